@@ -4,6 +4,7 @@ etcdscope_room(
   background.h
   backoff.cpp
   backoff.h
+  bytes.h
   call.h
   error.cpp
   error.h

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/fuzzypattern.h"
 
+#include "core/base/bytes.h"
 #include "core/base/utf8.h"
 
 #include <QString>
@@ -143,7 +144,7 @@ std::optional<int> FuzzyPattern::bestWay(QByteArrayView key) const
 
 int FuzzyPattern::scoreOf(QByteArrayView key, const Way &way) const
 {
-    const qsizetype lastSegment = key.lastIndexOf('/') + 1;
+    const qsizetype lastSegment = lastIndexOf(key, '/') + 1;
     int score = 0;
     for (size_t i = 0; i < way.size(); ++i) {
         const ByteRange &here = way[i];

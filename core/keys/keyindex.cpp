@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/keyindex.h"
 
+#include "core/base/bytes.h"
 #include "core/keys/indexwalk.h"
 #include "core/keys/keychanges.h"
 #include "core/keys/keycursor.h"
@@ -62,7 +63,7 @@ public:
 
 qsizetype directorySize(QByteArrayView key, char separator)
 {
-    const qsizetype size = key.first(std::min(key.size(), longestPrefix)).lastIndexOf(separator) + 1;
+    const qsizetype size = lastIndexOf(key.first(std::min(key.size(), longestPrefix)), separator) + 1;
     return size > 1 ? size : 0;
 }
 

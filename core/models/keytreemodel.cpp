@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/models/keytreemodel.h"
 
+#include "core/base/bytes.h"
 #include "core/base/printable.h"
 #include "core/keys/rowdetails.h"
 
@@ -429,7 +430,7 @@ void KeyTreeModel::noteDraft(QByteArrayView key)
     std::optional<RowRef> row = m_index.find(key);
     // The draft may be of a new key, which has no row yet. Then the directories above it count.
     for (qsizetype end = key.size(); !row && end > 0;
-         end = key.first(end - 1).lastIndexOf(m_index.separator()) + 1) {
+         end = lastIndexOf(key.first(end - 1), m_index.separator()) + 1) {
         if (const auto directory = m_index.findDirectory(key.first(end)))
             row = m_index.rowOf(*directory);
     }

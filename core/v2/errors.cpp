@@ -89,6 +89,13 @@ void takeCode(Error &error, const QJsonObject &object)
     const QString cause = object.value(QLatin1String("cause")).toString();
     if (error.v2Code == 210 && cause.contains(QLatin1String("too large")))
         error.kind = ErrorKind::TooLarge;
+    // etcd 3.5 cannot change the time to live of a directory. It calls that an internal error, but it has
+    // changed nothing.
+    if (error.v2Code == 300 && cause.startsWith(QLatin1String("nodePath ")) &&
+        cause.contains(QLatin1String(" : Not a file"))) {
+        error.kind = ErrorKind::Unsupported;
+        error.fate = RequestFate::Answered;
+    }
     if (!cause.isEmpty())
         error.serverMessage += QLatin1String(": ") + cause;
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/v2entries.h"
 
+#include "core/base/bytes.h"
+
 #include <QLocale>
 #include <QTimeZone>
 
@@ -64,7 +66,7 @@ QByteArray directoryOf(const KeyRange &range)
         if (prefixSuccessor(next) == range.end)
             common = next;
     }
-    const QByteArray directory = common.first(common.lastIndexOf('/') + 1).toByteArray();
+    const QByteArray directory = common.first(lastIndexOf(common, '/') + 1).toByteArray();
     return directory.isEmpty() ? QByteArrayLiteral("/") : directory;
 }
 

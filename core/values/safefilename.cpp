@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/safefilename.h"
 
+#include "core/base/bytes.h"
+
 #include <algorithm>
 
 namespace etcdscope {
@@ -10,7 +12,7 @@ QString safeFileName(QByteArrayView key, char separator)
     constexpr qsizetype longest = 100;
     while (key.endsWith(separator))
         key.chop(1);
-    QString name = QString::fromUtf8(key.sliced(key.lastIndexOf(separator) + 1));
+    QString name = QString::fromUtf8(key.sliced(lastIndexOf(key, separator) + 1));
     for (QChar &c : name) {
         const bool refused = QStringView(u"/\\:*?\"<>|").contains(c) || c == QChar::ReplacementCharacter;
         if (refused || !(c.isPrint() || c.isSurrogate()))

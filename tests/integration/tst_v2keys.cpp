@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The keys of the v2 API on a real etcd: every parameter, every error it can be brought to, and its traps.
+#include "core/v2/serverapi.h"
 #include "tests/support/etcdserver.h"
 #include "tests/unit/v2/v2testing.h"
 
@@ -232,14 +233,22 @@ void TestV2Keys::directories()
     V2_VERIFY_OK(set("/d/k", {.value = "v"}));
     // A time to live of the directory, and none again.
     const auto timed = set("/d", {.previousExists = true, .timeToLive = 500, .isDirectory = true});
-    V2_VERIFY_OK(timed);
-    QCOMPARE(get("/d")->node.timeToLive, 500);
-    V2_VERIFY_OK(set("/d", {.previousExists = true, .isDirectory = true}));
-    QVERIFY(!get("/d")->node.timeToLive);
-    const auto refreshed =
-        set("/d", {.previousExists = true, .timeToLive = 400, .isDirectory = true, .refresh = true});
-    V2_VERIFY_OK(refreshed);
-    QVERIFY(get("/d")->node.timeToLive.value_or(0) > 300);
+    const auto version = V2ClientFixture::wait(v2::ServerApi(m_fixture->client).version());
+    V2_VERIFY_OK(version);
+    if (version->isAtLeast(3, 5)) {
+        QVERIFY(!timed.ok());
+        QCOMPARE(timed.error().kind, ErrorKind::Unsupported);
+        QVERIFY(!get("/d")->node.timeToLive);
+    } else {
+        V2_VERIFY_OK(timed);
+        QCOMPARE(get("/d")->node.timeToLive, 500);
+        V2_VERIFY_OK(set("/d", {.previousExists = true, .isDirectory = true}));
+        QVERIFY(!get("/d")->node.timeToLive);
+        const auto refreshed =
+            set("/d", {.previousExists = true, .timeToLive = 400, .isDirectory = true, .refresh = true});
+        V2_VERIFY_OK(refreshed);
+        QVERIFY(get("/d")->node.timeToLive.value_or(0) > 300);
+    }
     QCOMPARE(*get("/d/k")->node.value, QByteArray("v"));
 
     QCOMPARE(remove("/d").error().v2Code, 102);

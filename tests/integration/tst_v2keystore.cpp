@@ -36,6 +36,16 @@ QByteArray textOf(const EntryBatch &batch)
 
 } // namespace
 
+/// Empty when the time to live of a directory was changed; or refused, by an etcd that cannot change it.
+QByteArray failureOfTiming(const std::optional<Result<TransactionResult>> &result, bool canTimeDirectories)
+{
+    if (canTimeDirectories)
+        return failureOfV2(result);
+    const bool isRefused = result && !*result && result->error().kind == ErrorKind::Unsupported &&
+                           result->error().fate == RequestFate::Answered;
+    return isRefused ? QByteArray() : "not refused as unsupported: " + failureOfV2(result);
+}
+
 /// V2KeyStore against a real etcd.
 class V2KeyStoreTest : public QObject
 {
@@ -314,22 +324,24 @@ private slots:
         result = commit({absent}, make);
         QVERIFY(result && *result && !(*result)->succeeded); // it is there
         m_link.put("/dir/made/key", "1");
+        const bool canTime = m_link.canTimeDirectories();
         for (const bool quiet : {false, true}) {
             result = commit({}, PutStep{.key = "/dir/made/",
                                         .keepValue = true,
                                         .timeToLive = TimeToLive::of(quiet ? 2'000 : 900),
                                         .isDirectory = true,
                                         .quiet = quiet});
-            QVERIFY2(failureOfV2(result).isEmpty(), failureOfV2(result).constData());
-            QVERIFY(read("/dir/made/")->timeToLive.value_or(0) > (quiet ? 1'800 : 800));
+            QCOMPARE(failureOfTiming(result, canTime), QByteArray());
+            const int least = !canTime ? 400 : quiet ? 1'800 : 800;
+            QVERIFY(read("/dir/made/")->timeToLive.value_or(0) > least);
         }
         QVERIFY(read("/dir/made/key"));
         result = commit({}, PutStep{.key = "/dir/made/",
                                     .keepValue = true,
                                     .timeToLive = TimeToLive::none(),
                                     .isDirectory = true});
-        QVERIFY2(failureOfV2(result).isEmpty(), failureOfV2(result).constData());
-        QVERIFY(!read("/dir/made/")->timeToLive);
+        QCOMPARE(failureOfTiming(result, canTime), QByteArray());
+        QCOMPARE(read("/dir/made/")->timeToLive.has_value(), !canTime);
         // Only an empty one goes by itself.
         result = commit({}, RemoveStep{.range = KeyRange::single("/dir/made/")});
         QVERIFY(result && !*result);
@@ -662,11 +674,14 @@ private slots:
             RemoveStep{.range = KeyRange::prefix("/app/")},
             PutStep{.key = "/app/", .isDirectory = true},
         };
+        const bool canTime = link.canTimeDirectories();
         for (const Step &step : steps) {
             Transaction transaction;
             transaction.success = {step};
             const auto result = link.wait(store.commit(transaction));
-            QVERIFY2(failureOfV2(result).isEmpty(), failureOfV2(result).constData());
+            const auto *const put = std::get_if<PutStep>(&step);
+            const bool isTiming = put && put->keepValue;
+            QCOMPARE(isTiming ? failureOfTiming(result, canTime) : failureOfV2(result), QByteArray());
         }
         const auto outside = link.wait(store.get("/apparent/"));
         QVERIFY(outside && !*outside);

@@ -6,6 +6,7 @@
 #include "core/edit/journal.h"
 #include "core/edit/renewal.h"
 #include "core/net/networkaccess.h"
+#include "core/v2/serverapi.h"
 #include "core/v2/v2keystore.h"
 #include "tests/integration/written.h"
 #include "tests/support/etcdserver.h"
@@ -68,6 +69,7 @@ private:
     EtcdServer m_server{v2Options()};
     std::unique_ptr<NetworkAccess> m_network;
     std::unique_ptr<NetworkAccess> m_polls;
+    std::shared_ptr<v2::Client> m_client;
     std::unique_ptr<V2KeyStore> m_store;
     std::unique_ptr<Journal> m_journal;
     std::unique_ptr<KeyWriter> m_writer;
@@ -80,9 +82,9 @@ void TestV2Writing::initTestCase()
     QVERIFY(m_server.start());
     m_network = std::make_unique<NetworkAccess>();
     m_polls = std::make_unique<NetworkAccess>();
-    auto client = std::make_shared<v2::Client>(
-        *m_network, *m_polls, *EndpointSet::parse({QString::fromLatin1(m_server.endpoint())}));
-    m_store = std::make_unique<V2KeyStore>(std::move(client));
+    m_client = std::make_shared<v2::Client>(*m_network, *m_polls,
+                                            *EndpointSet::parse({QString::fromLatin1(m_server.endpoint())}));
+    m_store = std::make_unique<V2KeyStore>(m_client);
     m_journal = std::make_unique<Journal>();
     m_writer = std::make_unique<KeyWriter>(*m_store, *m_journal);
 }
@@ -91,6 +93,7 @@ void TestV2Writing::cleanupTestCase()
 {
     m_writer.reset();
     m_store.reset();
+    m_client.reset();
 }
 
 /// As a service does that renews its key every few seconds.
@@ -224,8 +227,12 @@ void TestV2Writing::directoriesComeAndLive()
     QCOMPARE(made->kind, Entry::Kind::Directory);
     QVERIFY(made->timeToLive);
     QCOMPARE(wait(written(*m_writer, Write::makeDirectory("/dir/")))->kind, Kind::Conflict);
-    QCOMPARE(wait(written(*m_writer, Write::setTimeToLive(*made, TimeToLive::none())))->kind, Kind::Done);
-    QVERIFY(!read("/dir/")->timeToLive);
+    const auto timed = wait(written(*m_writer, Write::setTimeToLive(*made, TimeToLive::none())));
+    const auto version = wait(v2::ServerApi(m_client).version());
+    QVERIFY(timed && version);
+    const bool isRefused = version->isAtLeast(3, 5);
+    QCOMPARE(timed->kind, isRefused ? Kind::Failed : Kind::Done);
+    QCOMPARE(read("/dir/")->timeToLive.has_value(), isRefused);
     QVERIFY(!make("/dir/key", "value").key.isEmpty());
     QVERIFY(read("/dir/key"));
 }

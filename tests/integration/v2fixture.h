@@ -5,6 +5,7 @@
 #include "core/net/endpointset.h"
 #include "core/net/networkaccess.h"
 #include "core/v2/client.h"
+#include "core/v2/serverapi.h"
 #include "core/v2/v2services.h"
 #include "tests/support/etcdserver.h"
 
@@ -60,6 +61,13 @@ public:
         if (!QTest::qWaitFor([&] { return answer.has_value(); }, milliseconds))
             return std::nullopt;
         return answer;
+    }
+
+    /// etcd 3.5 refuses to change the time to live of a directory.
+    [[nodiscard]] bool canTimeDirectories()
+    {
+        const auto version = wait(v2::ServerApi(m_client).version());
+        return version && *version && !(*version)->isAtLeast(3, 5);
     }
 
     /// A request as curl would make it; `path` is percent-encoded and has its query.

@@ -126,8 +126,10 @@ public:
             }
             return;
         }
-        nghttp2_session_mem_recv(m_session, reinterpret_cast<const uint8_t *>(bytes.constData()),
-                                 size_t(bytes.size()));
+        const ssize_t taken = nghttp2_session_mem_recv(
+            m_session, reinterpret_cast<const uint8_t *>(bytes.constData()), size_t(bytes.size()));
+        if (taken == NGHTTP2_ERR_BAD_CLIENT_MAGIC && bytes.contains(" HTTP/1."))
+            m_server.m_http1Requests.append(bytes.left(bytes.indexOf('\r')));
         const QPointer<ScriptedHttp2Connection> self(this);
         const auto events = std::exchange(m_events, {});
         for (const auto &event : events) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QByteArrayList>
 #include <QList>
 #include <QObject>
 #include <QPointer>
@@ -71,6 +72,8 @@ public:
 
     [[nodiscard]] int requestCount() const { return int(m_requests.size()); }
     [[nodiscard]] const Request &request(int number) const { return m_requests[size_t(number)]; }
+    /// First lines of requests that came in HTTP/1, which get no answer.
+    [[nodiscard]] const QByteArrayList &http1Requests() const { return m_http1Requests; }
     [[nodiscard]] int connectionCount() const { return m_accepted; }
     [[nodiscard]] int openConnections() const { return int(m_connections.size()); }
     [[nodiscard]] int pingCount() const { return m_pings; }
@@ -107,6 +110,7 @@ private:
     std::unique_ptr<QTcpServer> m_server;
     std::vector<ScriptedHttp2Connection *> m_connections;
     std::vector<Request> m_requests;
+    QByteArrayList m_http1Requests;
     std::optional<QSslConfiguration> m_tls;
     std::optional<QByteArray> m_rawAnswer;
     bool m_closesAfterRaw = false;

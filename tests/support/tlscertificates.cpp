@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/tlscertificates.h"
 
+#include <QDateTime>
 #include <QDebug>
 #include <QFile>
 #include <QHostAddress>
@@ -62,22 +63,7 @@ QString TlsCertificates::issueServerFrom(const QString &name, const QStringList 
 {
     // First one as usual, for its key, its request and its extensions.
     const QString base = issueServer(name, serverNames);
-    QFile settings(path("ca.cnf"));
-    QFile database(path("ca.index"));
-    if (base.isEmpty() || !settings.open(QIODevice::WriteOnly) || !database.open(QIODevice::WriteOnly))
-        return {};
-    settings.write("[ca]\ndefault_ca=own\n[own]\ndatabase=" + database.fileName().toUtf8() +
-                   "\nnew_certs_dir=" + m_directory.path().toUtf8() +
-                   "\nrand_serial=yes\ndefault_md=sha256\npolicy=any\n[any]\ncommonName=supplied\n");
-    settings.close();
-    const bool issued =
-        openssl({QStringLiteral("ca"), QStringLiteral("-batch"), QStringLiteral("-notext"),
-                 QStringLiteral("-config"), settings.fileName(), QStringLiteral("-cert"), path("ca.pem"),
-                 QStringLiteral("-keyfile"), path("ca.key"), QStringLiteral("-startdate"), start,
-                 QStringLiteral("-enddate"), QStringLiteral("21001231000000Z"), QStringLiteral("-in"),
-                 base + QStringLiteral(".csr"), QStringLiteral("-extfile"), base + QStringLiteral(".ext"),
-                 QStringLiteral("-out"), base + QStringLiteral(".pem")});
-    return issued ? base : QString();
+    return !base.isEmpty() && sign(base, start, QStringLiteral("21001231000000Z")) ? base : QString();
 }
 
 QString TlsCertificates::makeSelfSigned(const QString &name, const QStringList &serverNames)
@@ -103,16 +89,41 @@ bool TlsCertificates::issue(const QString &file, const QString &commonName, cons
         return false;
     extensionFile.write("basicConstraints=CA:FALSE\n" + extensions.toUtf8() + '\n');
     extensionFile.close();
-    return openssl(QStringList{QStringLiteral("req"), QStringLiteral("-subj"),
-                               QStringLiteral("/CN=") + commonName, QStringLiteral("-keyout"),
-                               base + QStringLiteral(".key"), QStringLiteral("-out"),
-                               base + QStringLiteral(".csr")} +
-                   newKey) &&
-           openssl({QStringLiteral("x509"), QStringLiteral("-req"), QStringLiteral("-days"),
+    const bool requested = openssl(QStringList{QStringLiteral("req"), QStringLiteral("-subj"),
+                                               QStringLiteral("/CN=") + commonName, QStringLiteral("-keyout"),
+                                               base + QStringLiteral(".key"), QStringLiteral("-out"),
+                                               base + QStringLiteral(".csr")} +
+                                   newKey);
+    if (!requested)
+        return false;
+    if (days < 0) { // x509 starts every certificate now, and OpenSSL 3.5 refuses an end before the start
+        const QDateTime end = QDateTime::currentDateTimeUtc().addDays(days);
+        const QString format = QStringLiteral("yyyyMMddHHmmss'Z'");
+        return sign(base, end.addDays(-1).toString(format), end.toString(format));
+    }
+    return openssl({QStringLiteral("x509"), QStringLiteral("-req"), QStringLiteral("-days"),
                     QString::number(days), QStringLiteral("-in"), base + QStringLiteral(".csr"),
                     QStringLiteral("-CA"), path("ca.pem"), QStringLiteral("-CAkey"), path("ca.key"),
                     QStringLiteral("-CAcreateserial"), QStringLiteral("-extfile"), extensionFile.fileName(),
                     QStringLiteral("-out"), base + QStringLiteral(".pem")});
+}
+
+bool TlsCertificates::sign(const QString &base, const QString &start, const QString &end) const
+{
+    QFile settings(path("ca.cnf"));
+    QFile database(path("ca.index"));
+    if (!settings.open(QIODevice::WriteOnly) || !database.open(QIODevice::WriteOnly))
+        return false;
+    settings.write("[ca]\ndefault_ca=own\n[own]\ndatabase=" + database.fileName().toUtf8() +
+                   "\nnew_certs_dir=" + m_directory.path().toUtf8() +
+                   "\nrand_serial=yes\ndefault_md=sha256\npolicy=any\n[any]\ncommonName=supplied\n");
+    settings.close();
+    return openssl({QStringLiteral("ca"), QStringLiteral("-batch"), QStringLiteral("-notext"),
+                    QStringLiteral("-config"), settings.fileName(), QStringLiteral("-cert"), path("ca.pem"),
+                    QStringLiteral("-keyfile"), path("ca.key"), QStringLiteral("-startdate"), start,
+                    QStringLiteral("-enddate"), end, QStringLiteral("-in"), base + QStringLiteral(".csr"),
+                    QStringLiteral("-extfile"), base + QStringLiteral(".ext"), QStringLiteral("-out"),
+                    base + QStringLiteral(".pem")});
 }
 
 bool TlsCertificates::openssl(const QStringList &arguments) const

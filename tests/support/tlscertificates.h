@@ -46,6 +46,8 @@ private:
     [[nodiscard]] bool openssl(const QStringList &arguments) const;
     [[nodiscard]] bool issue(const QString &file, const QString &commonName, const QString &extensions,
                              int days = 2) const;
+    /// Signs the request `<base>.csr` for a time of any kind ("20991231000000Z"), past or future.
+    [[nodiscard]] bool sign(const QString &base, const QString &start, const QString &end) const;
 
     QTemporaryDir m_directory;
     bool m_valid = false;

@@ -98,6 +98,9 @@ QPalette paletteOf(const Colours &c)
     set(QPalette::Shadow, c.shadow);
     set(QPalette::Highlight, c.accent);
     set(QPalette::HighlightedText, c.accentText);
+#if QT_VERSION >= QT_VERSION_CHECK(6, 6, 0)
+    set(QPalette::Accent, c.accent);
+#endif
     set(QPalette::Link, c.link);
     set(QPalette::LinkVisited, c.visited);
     set(QPalette::PlaceholderText, c.placeholder);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/bulk/bulkscope.h"
 
+#include "core/base/bytes.h"
+
 #include <algorithm>
 
 namespace etcdscope {
@@ -20,7 +22,7 @@ QByteArray parentOf(const QByteArray &keyOrPrefix, char separator)
     QByteArrayView name(keyOrPrefix);
     if (name.endsWith(separator))
         name.chop(1);
-    return keyOrPrefix.first(name.lastIndexOf(separator) + 1);
+    return keyOrPrefix.first(lastIndexOf(name, separator) + 1);
 }
 
 QByteArray endOf(const KeyRange &range)

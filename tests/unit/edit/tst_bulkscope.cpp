@@ -109,6 +109,7 @@ void TestBulkScope::parentsAreUpToTheLastSeparator_data()
     QTest::newRow("top") << QByteArray("/a/") << QByteArray("/");
     QTest::newRow("no leading separator") << QByteArray("a/") << QByteArray();
     QTest::newRow("empty segment") << QByteArray("/a//") << QByteArray("/a/");
+    QTest::newRow("separator alone") << QByteArray("/") << QByteArray();
 }
 
 void TestBulkScope::parentsAreUpToTheLastSeparator()

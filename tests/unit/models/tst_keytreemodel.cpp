@@ -288,6 +288,7 @@ void tst_KeyTreeModel::draftsAreAskedFor()
     QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
     model.noteDraft("d/b"); // not exposed, nothing to tell
     model.noteDraft("none");
+    model.noteDraft("/new");
     QCOMPARE(changed.size(), 0);
     QVERIFY(cell(model.indexOf("d/b"), 0, KeyTreeModel::DraftRole).toBool());
     QVERIFY(!cell(model.index(0, 0), 0, KeyTreeModel::DraftRole).toBool());

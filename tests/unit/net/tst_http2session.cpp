@@ -628,19 +628,22 @@ void TestHttp2Session::dataCountsAsLifeWithoutPong()
 void TestHttp2Session::noPingWithoutStream()
 {
     Wire wire;
-    wire.timing.silence = 20;
-    wire.timing.pingAnswer = 20;
+    wire.timing.silence = 100;
+    wire.timing.pingAnswer = 100;
     wire.server.onRequestEnded = [&](int number) { wire.server.answer(number, "ok"); };
     Http2Reply *reply = wire.post("x");
     QTRY_VERIFY(reply->isFinished());
     QSignalSpy ended(wire.session.get(), &Http2Session::ended);
-    QVERIFY(!ended.wait(200));
+    QVERIFY(!ended.wait(400));
     QCOMPARE(wire.server.pingCount(), 0);
     // The time of silence begins with the stream, not with the last byte.
     wire.server.onRequestEnded = nullptr;
+    QElapsedTimer sinceStream;
+    sinceStream.start();
     Http2Reply *second = wire.post("y");
-    QTRY_COMPARE(wire.server.requestCount(), 2);
-    QCOMPARE(wire.server.pingCount(), 0);
+    QVERIFY(QTest::qWaitFor([&] { return wire.server.pingCount() > 0; }));
+    QVERIFY(sinceStream.elapsed() >= wire.timing.silence);
+    QCOMPARE(wire.server.requestCount(), 2);
     QVERIFY(!second->isFinished());
 }
 

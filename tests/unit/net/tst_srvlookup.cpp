@@ -48,6 +48,7 @@ class NameServer final
 {
 public:
     QMap<QByteArray, Records> records; ///< by lower-case name; others do not exist
+    QByteArrayList failing;            ///< names for which the server says that it has failed
     QHostAddress address{QStringLiteral("127.0.53.53")};
 
     bool listen()
@@ -80,10 +81,9 @@ private:
             place += question[place] + 1;
         }
         const Records found = records.value(name);
-        const bool known = records.contains(name);
-        QByteArray bytes =
-            question.left(2) + (known ? QByteArray("\x85\x80", 2) : QByteArray("\x85\x83", 2)) + number(1) +
-            number(int(found.size())) + number(0) + number(0) + question.mid(Header, place + 5 - Header);
+        const char outcome = failing.contains(name) ? '\x82' : records.contains(name) ? '\x80' : '\x83';
+        QByteArray bytes = question.left(2) + '\x85' + outcome + number(1) + number(int(found.size())) +
+                           number(0) + number(0) + question.mid(Header, place + 5 - Header);
         for (const SrvRecord &record : found) {
             QByteArray target;
             const QStringList labels = record.target.split(QLatin1Char('.'), Qt::SkipEmptyParts);
@@ -110,11 +110,11 @@ QString name(const char *text)
     return QString::fromLatin1(text);
 }
 
-std::optional<Result<SrvEndpoints>> wait(Call<SrvEndpoints> call)
+template<class T> std::optional<Result<T>> wait(Call<T> call)
 {
     QObject context;
-    std::optional<Result<SrvEndpoints>> answer;
-    call.then(&context, [&](Result<SrvEndpoints> result) { answer = std::move(result); });
+    std::optional<Result<T>> answer;
+    call.then(&context, [&](Result<T> result) { answer = std::move(result); });
     if (!QTest::qWaitFor([&] { return answer.has_value(); }, 60'000))
         return std::nullopt;
     return answer;
@@ -306,8 +306,10 @@ void TestSrvLookup::realNameServer()
     NameServer server;
     if (!server.listen())
         QSKIP("port 53 of the loopback network cannot be bound here");
-    server.records["_etcd-client-ssl._tcp.unclear.example"] = {}; // to Qt this looks like silence
+    server.failing << "_etcd-client-ssl._tcp.unclear.example";
     server.records["_etcd-client._tcp.unclear.example"] = {{name("c.lab.example."), 2379, 0, 0}};
+    server.records["_etcd-client-ssl._tcp.bare.example"] = {};
+    server.records["_etcd-client._tcp.bare.example"] = {{name("d.lab.example."), 2379, 0, 0}};
     server.records["_etcd-client._tcp.lab.example"] = {{name("b.lab.example."), 2379, 20, 1},
                                                        {name("a.lab.example."), 22379, 10, 1}};
     DnsSrvResolver resolver(server.address);
@@ -327,6 +329,19 @@ void TestSrvLookup::realNameServer()
     answer = wait(lookUpSrvEndpoints(resolver, name("unclear.example"), {}, SrvScheme::Http, 50'000));
     QVERIFY(answer && answer->ok());
     QCOMPARE((*answer)->endpoints, list("http://c.lab.example:2379"));
+
+    // A name that exists without such records looks like silence to Qt 6.4, but not to Qt 6.8.
+    const auto bare = wait(resolver.lookUp(name("_etcd-client-ssl._tcp.bare.example")));
+    answer = wait(lookUpSrvEndpoints(resolver, name("bare.example"), {}, SrvScheme::AsNamed, 50'000));
+    QVERIFY(bare && answer);
+    QCOMPARE(answer->ok(), bare->ok());
+    if (bare->ok()) {
+        QVERIFY((*bare)->isEmpty());
+        QCOMPARE((*answer)->endpoints, list("http://d.lab.example:2379"));
+    } else {
+        QCOMPARE(bare->error().kind, ErrorKind::Network);
+        QCOMPARE(answer->error().kind, ErrorKind::Network);
+    }
 }
 
 void TestSrvLookup::olderPortIsTriedBehind_data()

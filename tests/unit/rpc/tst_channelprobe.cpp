@@ -85,7 +85,8 @@ private slots:
         // The gateway is not there either: what counts is that it was asked.
         const auto channel = answerOf(openChannel(network, server.url()));
         QVERIFY(!channel);
-        QTRY_COMPARE(server.connectionCount(), 2);
+        // Not connections: Qt 6.8 opens one more, on which it sends nothing.
+        QTRY_COMPARE(server.http1Requests(), QByteArrayList{"POST /v3/maintenance/status HTTP/1.1"});
         QCOMPARE(server.requestCount(), 1);
     }
 

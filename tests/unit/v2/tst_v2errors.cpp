@@ -13,6 +13,7 @@ class TestV2Errors : public QObject
 private slots:
     void everyCode_data();
     void everyCode();
+    void refusalThatLooksLikeAnInternalError();
     void answersWithoutACode_data();
     void answersWithoutACode();
     void logForgetsComparedValues();
@@ -67,6 +68,16 @@ void TestV2Errors::everyCode()
     QCOMPARE(error.serverMessage, QStringLiteral("What happened: /why"));
     // What etcd could not say itself may have happened.
     QCOMPARE(error.fate, status == 500 ? RequestFate::MaybeSent : RequestFate::Answered);
+}
+
+void TestV2Errors::refusalThatLooksLikeAnInternalError()
+{
+    // etcd 3.5, asked to change the time to live of a directory.
+    const Error error = v2::errorOfAnswer(
+        500,
+        R"({"errorCode":300,"message":"Raft Internal Error","cause":"nodePath /1/d : Not a file ()","index":0})");
+    QCOMPARE(error.kind, ErrorKind::Unsupported);
+QCOMPARE(error.fate, RequestFate::Answered);
 }
 
 void TestV2Errors::answersWithoutACode_data()

@@ -181,6 +181,7 @@ void V2ListingReaderTest::directoryOfARange()
     QCOMPARE(v2entries::directoryOf(KeyRange::prefix("/app/")), QByteArray("/app/"));
     QCOMPARE(v2entries::directoryOf(KeyRange::prefix("/app/x/y")), QByteArray("/app/x/"));
     QCOMPARE(v2entries::directoryOf(KeyRange::span("/app/b", "/app/d")), QByteArray("/app/"));
+    QCOMPARE(v2entries::directoryOf(KeyRange::span("/app", "1")), QByteArray("/"));
     QCOMPARE(v2entries::directoryOf(KeyRange::single("/app/k")), QByteArray("/app/"));
     QVERIFY(v2entries::wholeDirectory(KeyRange::prefix("/app/")));
     QVERIFY(!v2entries::wholeDirectory(KeyRange::prefix("/app")));
