@@ -17,6 +17,10 @@ target_compile_definitions(
 target_compile_options(
   etcdscope_options INTERFACE -Wall -Wextra -Wpedantic $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local> -Wnon-virtual-dtor
                               -Woverloaded-virtual -Wimplicit-fallthrough)
+# Errors are a Result, and nothing catches an exception. No shared library replaces a function of ours. So the
+# compiler need not write code for either.
+target_compile_options(etcdscope_options INTERFACE -fno-exceptions -fvisibility-inlines-hidden
+                                                   $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
 if(ETCDSCOPE_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # A source that is compiled with others counts as a header, where this warning is right.
   target_compile_options(etcdscope_options INTERFACE -Wno-subobject-linkage)

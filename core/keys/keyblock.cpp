@@ -123,7 +123,7 @@ void KeyBlock::setCapacity(int rows, qsizetype byteCount)
     const size_t wanted = size_t(rows) * sizeof(KeyRecord) + size_t(byteCount);
     larger.m_memory.reset(static_cast<char *>(std::malloc(std::max<size_t>(wanted, 1))));
     if (!larger.m_memory)
-        throw std::bad_alloc();
+        qBadAlloc();
     larger.m_rowCapacity = quint16(rows);
     larger.m_byteCapacity = quint32(byteCount);
     larger.m_comparison = m_comparison;

@@ -33,7 +33,6 @@ etcdscope_tests(
   LIBRARIES
   etcdscope_proto
   Qt6::Network)
-set_target_properties(test_integration PROPERTIES UNITY_BUILD OFF) # each file has short names of its own
 etcdscope_test_classes(
   integration
   CLASSES

@@ -9,7 +9,7 @@
 
 using namespace etcdscope;
 using Stage = ConnectionTest::Stage;
-using State = ConnectionTest::State;
+using StageState = ConnectionTest::State;
 
 namespace {
 
@@ -90,7 +90,7 @@ void TestOlderPort::itIsLeftAloneWhereTheNamedPortAnswers()
     QCOMPARE(outcome(test->results()[0]), QStringLiteral("works"));
     QCOMPARE(outcome(test->results()[1]), QStringLiteral("undecided"));
     for (const ConnectionTest::StageResult &stage : test->results()[1].stages)
-        QCOMPARE(stage.state, State::Skipped);
+        QCOMPARE(stage.state, StageState::Skipped);
     QCOMPARE(test->firstFailing(), -1);
     QCOMPARE(test->deciding().size(), size_t(1));
     QCOMPARE(tried.size(), 0);
@@ -114,7 +114,7 @@ void TestOlderPort::whoCancelsWaitsForNeither()
         ConnectionTest test(settingsOf(inTheSecond ? unusedUrl() : url, url));
         QSignalSpy finished(&test, &ConnectionTest::finished);
         test.start();
-        QTRY_COMPARE_WITH_TIMEOUT(test.results()[inTheSecond].stage(Stage::Http).state, State::Running,
+        QTRY_COMPARE_WITH_TIMEOUT(test.results()[inTheSecond].stage(Stage::Http).state, StageState::Running,
                                   30'000);
         test.cancel();
         QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 1'000);

@@ -8,7 +8,7 @@
 #include <functional>
 
 using namespace etcdscope;
-using State = LockClaim::State;
+using ClaimState = LockClaim::State;
 
 /// Locks on a real etcd while the network between does what networks do.
 class TestV2LockFaults : public QObject
@@ -53,13 +53,13 @@ void TestV2LockFaults::renewingNeverMakesAKeyAgain()
     TcpRelay relay(m_server.port());
     Party far(relay.port());
     const auto claim = far.locks.acquire(m_name, lasting(60));
-    TRY_STATE(claim, State::Held);
+    TRY_STATE(claim, ClaimState::Held);
     relay.setPaused(true); // so that it cannot see what happens
     QVERIFY(m_we->wait(m_we->keys.remove(claim->key(), {}))->ok());
     claim->renew();
-    QCOMPARE(claim->state(), State::Held);
+    QCOMPARE(claim->state(), ClaimState::Held);
     relay.setPaused(false);
-    TRY_STATE(claim, State::Lost);
+    TRY_STATE(claim, ClaimState::Lost);
     QVERIFY(m_we->queue(m_name).empty());
 }
 
@@ -79,9 +79,9 @@ void TestV2LockFaults::aWriteWithoutAnswerIsSettled()
     relay.dropAfterBytesToClient(1);
     const auto claim = far.locks.acquire(m_name, lasting(60));
     QTRY_VERIFY_WITH_TIMEOUT(claim->error(), longTime);
-    QCOMPARE(claim->state(), State::Waiting);
+    QCOMPARE(claim->state(), ClaimState::Waiting);
     QVERIFY(claim->key().isEmpty());
-    TRY_STATE(claim, State::Held);
+    TRY_STATE(claim, ClaimState::Held);
     QVERIFY(!claim->error());
     const std::vector<Contender> queue = m_we->queue(m_name);
     QCOMPARE(queue.size(), size_t(1));
@@ -94,7 +94,7 @@ void TestV2LockFaults::aWriteWithoutAnswerIsSettled()
 void TestV2LockFaults::aHistoryOutOfReachIsNoLoop()
 {
     const auto holder = m_we->locks.acquire(m_name, lasting(std::nullopt));
-    TRY_STATE(holder, State::Held);
+    TRY_STATE(holder, ClaimState::Held);
     TcpRelay relay(m_server.port());
     Party far(relay.port());
     const auto claim = far.locks.acquire(m_name, lasting(std::nullopt));
@@ -120,10 +120,10 @@ void TestV2LockFaults::aHistoryOutOfReachIsNoLoop()
         pump(slot);
     QTRY_VERIFY_WITH_TIMEOUT(left <= 0, longTime);
     holder->release();
-    TRY_STATE(holder, State::Released);
-    QCOMPARE(claim->state(), State::Waiting);
+    TRY_STATE(holder, ClaimState::Released);
+    QCOMPARE(claim->state(), ClaimState::Waiting);
     relay.setListening(true);
-    TRY_STATE(claim, State::Held);
+    TRY_STATE(claim, ClaimState::Held);
 }
 
 void TestV2LockFaults::aShortLossOfTheNetworkIsSurvived()
@@ -131,17 +131,17 @@ void TestV2LockFaults::aShortLossOfTheNetworkIsSurvived()
     TcpRelay relay(m_server.port());
     Party far(relay.port());
     const auto claim = far.locks.acquire(m_name, lasting(60));
-    TRY_STATE(claim, State::Held);
+    TRY_STATE(claim, ClaimState::Held);
     const QByteArray key = claim->key();
     relay.setListening(false);
     relay.dropConnections();
     claim->renew();
     QTRY_VERIFY_WITH_TIMEOUT(claim->error(), longTime); // it says so, and is held all the same
-    QCOMPARE(claim->state(), State::Held);
+    QCOMPARE(claim->state(), ClaimState::Held);
     relay.setListening(true);
     claim->renew();
     QTRY_VERIFY_WITH_TIMEOUT(!claim->error(), longTime);
-    QCOMPARE(claim->state(), State::Held);
+    QCOMPARE(claim->state(), ClaimState::Held);
     QCOMPARE(m_we->queue(m_name)[0].key, key);
 }
 
@@ -150,16 +150,16 @@ void TestV2LockFaults::whatCannotBeRenewedIsLostInTime()
     TcpRelay relay(m_server.port());
     Party far(relay.port());
     const auto claim = far.locks.acquire(m_name, lasting(2));
-    TRY_STATE(claim, State::Held);
+    TRY_STATE(claim, ClaimState::Held);
     const auto next = m_we->locks.acquire(m_name, lasting(60));
     QTRY_COMPARE_WITH_TIMEOUT(next->ahead(), 1, longTime);
     bool heldByBoth = false;
     connect(next.get(), &LockClaim::changed, this, [&] {
-        heldByBoth = heldByBoth || (next->state() == State::Held && claim->state() == State::Held);
+        heldByBoth = heldByBoth || (next->state() == ClaimState::Held && claim->state() == ClaimState::Held);
     });
     relay.setPaused(true); // nobody says that it is gone
-    TRY_STATE(claim, State::Lost);
-    TRY_STATE(next, State::Held);
+    TRY_STATE(claim, ClaimState::Lost);
+    TRY_STATE(next, ClaimState::Held);
     QVERIFY(!heldByBoth);
     disconnect(next.get(), nullptr, this, nullptr);
 }
@@ -180,30 +180,30 @@ std::unique_ptr<LockClaim> TestV2LockFaults::deafClaim(TcpRelay &relay, Party &f
 void TestV2LockFaults::aPollThatFellSilentIsAskedAnew()
 {
     const auto holder = m_we->locks.acquire(m_name, lasting(60));
-    TRY_STATE(holder, State::Held);
+    TRY_STATE(holder, ClaimState::Held);
     TcpRelay relay(m_server.port());
     Party far(relay.port());
     const auto claim = deafClaim(relay, far);
     QVERIFY(claim);
     holder->release();
-    TRY_STATE(holder, State::Released);
-    QCOMPARE(claim->state(), State::Waiting);
-    TRY_STATE(claim, State::Held);
+    TRY_STATE(holder, ClaimState::Released);
+    QCOMPARE(claim->state(), ClaimState::Waiting);
+    TRY_STATE(claim, ClaimState::Held);
     QVERIFY(!claim->error());
 }
 
 void TestV2LockFaults::doubtIsLookedInto()
 {
     const auto holder = m_we->locks.acquire(m_name, lasting(60));
-    TRY_STATE(holder, State::Held);
+    TRY_STATE(holder, ClaimState::Held);
     TcpRelay relay(m_server.port());
     Party far(relay.port());
     const auto claim = deafClaim(relay, far);
     QVERIFY(claim);
     holder->release();
-    TRY_STATE(holder, State::Released);
+    TRY_STATE(holder, ClaimState::Released);
     far.locks.reconnect();
-    QTRY_COMPARE_WITH_TIMEOUT(claim->state(), State::Held, 10'000); // sooner than by itself
+    QTRY_COMPARE_WITH_TIMEOUT(claim->state(), ClaimState::Held, 10'000); // sooner than by itself
 }
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestV2LockFaults, QCoreApplication)

@@ -9,7 +9,7 @@
 #include <QSet>
 
 using namespace etcdscope;
-using State = LockClaim::State;
+using ClaimState = LockClaim::State;
 
 #define NEEDS_PYTHON()                                                                                       \
     do {                                                                                                     \
@@ -74,7 +74,7 @@ void TestV2Locks::pythonHoldsAndWeWait()
 
     const auto claim = m_we->locks.acquire(m_name, lasting(60));
     QTRY_COMPARE_WITH_TIMEOUT(claim->ahead(), 1, longTime);
-    QCOMPARE(claim->state(), State::Waiting);
+    QCOMPARE(claim->state(), ClaimState::Waiting);
     const std::vector<Contender> queue = m_we->queue(m_name);
     QCOMPARE(queue.size(), size_t(2));
     QCOMPARE(queue[0].token, token);
@@ -87,10 +87,10 @@ void TestV2Locks::pythonHoldsAndWeWait()
     QVERIFY2(uuid.match(QString::fromUtf8(claim->token())).hasMatch(), claim->token().constData());
 
     QVERIFY(python.release());
-    TRY_STATE(claim, State::Held);
+    TRY_STATE(claim, ClaimState::Held);
     QCOMPARE(claim->ahead(), 0);
     claim->release();
-    TRY_STATE(claim, State::Released);
+    TRY_STATE(claim, ClaimState::Released);
     QVERIFY(m_we->queue(m_name).empty());
 }
 
@@ -98,7 +98,7 @@ void TestV2Locks::weHoldAndPythonWaits()
 {
     NEEDS_PYTHON();
     const auto claim = m_we->locks.acquire(m_name, lasting(std::nullopt));
-    TRY_STATE(claim, State::Held);
+    TRY_STATE(claim, ClaimState::Held);
     PythonLock python(m_server.port(), m_name);
     python.startAcquiring(true, 60);
     QTRY_COMPARE_WITH_TIMEOUT(m_we->queue(m_name).size(), size_t(2), longTime);
@@ -122,14 +122,14 @@ void TestV2Locks::aHolderThatDiesIsFollowed()
     QVERIFY(!python.acquire(true, 2).isEmpty());
     const auto claim = m_we->locks.acquire(m_name, lasting(60));
     python.kill();
-    QCOMPARE(claim->state(), State::Waiting);
-    TRY_STATE(claim, State::Held); // when the time to live of the dead one has passed
+    QCOMPARE(claim->state(), ClaimState::Waiting);
+    TRY_STATE(claim, ClaimState::Held); // when the time to live of the dead one has passed
 }
 
 void TestV2Locks::waitingRenewsItsOwnTimeToLive()
 {
     const auto holder = m_we->locks.acquire(m_name, lasting(60));
-    TRY_STATE(holder, State::Held);
+    TRY_STATE(holder, ClaimState::Held);
     const auto claim = m_we->locks.acquire(m_name, lasting(1));
     QTRY_COMPARE_WITH_TIMEOUT(claim->ahead(), 1, longTime);
     const QByteArray key = claim->key();
@@ -139,10 +139,10 @@ void TestV2Locks::waitingRenewsItsOwnTimeToLive()
         (indexes.insert(m_we->queue(m_name).size() > 1 ? m_we->queue(m_name)[1].modRevision : 0),
          indexes.size() >= 7),
         longTime);
-    QCOMPARE(claim->state(), State::Waiting);
+    QCOMPARE(claim->state(), ClaimState::Waiting);
     QCOMPARE(claim->key(), key);
     holder->release();
-    TRY_STATE(claim, State::Held);
+    TRY_STATE(claim, ClaimState::Held);
     QCOMPARE(claim->key(), key);
 }
 
@@ -151,17 +151,17 @@ void TestV2Locks::withoutRenewingItEnds()
     LockOptions options = lasting(1);
     options.renewing = false;
     const auto claim = m_we->locks.acquire(m_name, options);
-    TRY_STATE(claim, State::Held);
+    TRY_STATE(claim, ClaimState::Held);
     const auto next = m_we->locks.acquire(m_name, lasting(60));
-    TRY_STATE(claim, State::Lost);
+    TRY_STATE(claim, ClaimState::Lost);
     QVERIFY(!claim->error());
-    TRY_STATE(next, State::Held);
+    TRY_STATE(next, ClaimState::Held);
 }
 
 void TestV2Locks::aBrokenLockIsLost()
 {
     const auto claim = m_we->locks.acquire(m_name, lasting(60));
-    TRY_STATE(claim, State::Held);
+    TRY_STATE(claim, ClaimState::Held);
     const auto next = m_we->locks.acquire(m_name, lasting(60));
     QTRY_COMPARE_WITH_TIMEOUT(next->ahead(), 1, longTime);
     Party other(m_server.port());
@@ -169,21 +169,21 @@ void TestV2Locks::aBrokenLockIsLost()
     QCOMPARE(queue.size(), size_t(2));
     const auto broken = other.wait(other.locks.remove(queue[0]));
     QVERIFY(broken && broken->ok());
-    TRY_STATE(claim, State::Lost);
-    TRY_STATE(next, State::Held);
+    TRY_STATE(claim, ClaimState::Lost);
+    TRY_STATE(next, ClaimState::Held);
     QCOMPARE(other.queue(m_name).size(), size_t(1));
     // One who waits can be removed too, and notices.
     const auto third = m_we->locks.acquire(m_name, lasting(std::nullopt));
     QTRY_COMPARE_WITH_TIMEOUT(third->ahead(), 1, longTime);
     QVERIFY(other.wait(other.locks.remove(other.queue(m_name)[1])));
-    TRY_STATE(third, State::Lost);
-    QCOMPARE(next->state(), State::Held);
+    TRY_STATE(third, ClaimState::Lost);
+    QCOMPARE(next->state(), ClaimState::Held);
 }
 
 void TestV2Locks::breakingComparesWithWhatWasSeen()
 {
     const auto claim = m_we->locks.acquire(m_name, lasting(60));
-    TRY_STATE(claim, State::Held);
+    TRY_STATE(claim, ClaimState::Held);
     const std::vector<Contender> seen = m_we->queue(m_name);
     QCOMPARE(seen.size(), size_t(1));
     claim->renew();
@@ -191,7 +191,7 @@ void TestV2Locks::breakingComparesWithWhatWasSeen()
     const auto refused = m_we->wait(m_we->locks.remove(seen[0]));
     QVERIFY(refused && !refused->ok());
     QCOMPARE(refused->error().kind, ErrorKind::Conflict);
-    QCOMPARE(claim->state(), State::Held);
+    QCOMPARE(claim->state(), ClaimState::Held);
     QVERIFY(m_we->wait(m_we->locks.remove(m_we->queue(m_name)[0]))->ok());
     const auto gone = m_we->wait(m_we->locks.remove(seen[0]));
     QVERIFY(gone && !gone->ok());
@@ -213,7 +213,8 @@ void TestV2Locks::oneHolderAtATime()
             claims.push_back(all.back()->locks.acquire(m_name, lasting(60)));
             LockClaim *claim = claims.back().get();
             connect(claim, &LockClaim::changed, claim, [&, claim] {
-                if (claim->state() != State::Held || claim->isReleasing() || order.contains(claim->key()))
+                if (claim->state() != ClaimState::Held || claim->isReleasing() ||
+                    order.contains(claim->key()))
                     return;
                 order.append(claim->key());
                 mostHolders = std::max(mostHolders, ++holders);
@@ -225,7 +226,7 @@ void TestV2Locks::oneHolderAtATime()
         }
     }
     for (const auto &claim : claims)
-        TRY_STATE(claim, State::Released);
+        TRY_STATE(claim, ClaimState::Released);
     QCOMPARE(order.size(), parties * each);
     QCOMPARE(mostHolders, 1);
     QByteArrayList sorted = order;
@@ -236,15 +237,15 @@ void TestV2Locks::oneHolderAtATime()
 void TestV2Locks::patienceEnds()
 {
     const auto holder = m_we->locks.acquire(m_name, lasting(60));
-    TRY_STATE(holder, State::Held);
+    TRY_STATE(holder, ClaimState::Held);
     LockOptions options = lasting(60);
     options.patience = 200;
     const auto claim = m_we->locks.acquire(m_name, options);
-    TRY_STATE(claim, State::Released);
+    TRY_STATE(claim, ClaimState::Released);
     QVERIFY(claim->error());
     QCOMPARE(claim->error()->kind, ErrorKind::Timeout);
     QCOMPARE(m_we->queue(m_name).size(), size_t(1));
-    QCOMPARE(holder->state(), State::Held);
+    QCOMPARE(holder->state(), ClaimState::Held);
 }
 
 void TestV2Locks::notWaitingStillTries()
@@ -252,32 +253,32 @@ void TestV2Locks::notWaitingStillTries()
     LockOptions options = lasting(60);
     options.patience = 1;
     const auto claim = m_we->locks.acquire(m_name, options);
-    TRY_STATE(claim, State::Held);
-    (void)QTest::qWaitFor([&] { return claim->state() != State::Held; }, 50);
-    QCOMPARE(claim->state(), State::Held);
+    TRY_STATE(claim, ClaimState::Held);
+    (void)QTest::qWaitFor([&] { return claim->state() != ClaimState::Held; }, 50);
+    QCOMPARE(claim->state(), ClaimState::Held);
 }
 
 void TestV2Locks::hiddenNamesAreWatchedToo()
 {
     const auto holder = m_we->locks.acquire("_hidden", lasting(std::nullopt));
-    TRY_STATE(holder, State::Held);
+    TRY_STATE(holder, ClaimState::Held);
     const auto claim = m_we->locks.acquire("_hidden", lasting(std::nullopt));
     QTRY_COMPARE_WITH_TIMEOUT(claim->ahead(), 1, longTime);
     holder->release();
-    TRY_STATE(claim, State::Held);
+    TRY_STATE(claim, ClaimState::Held);
     claim->release();
-    TRY_STATE(claim, State::Released);
+    TRY_STATE(claim, ClaimState::Released);
 }
 
 void TestV2Locks::leavesNothingWhenGivenUpBeforeItIsWritten()
 {
     const auto early = m_we->locks.acquire(m_name, lasting(60));
     early->release();
-    QCOMPARE(early->state(), State::Released);
+    QCOMPARE(early->state(), ClaimState::Released);
     const auto underWay = m_we->locks.acquire(m_name, lasting(60));
     QTRY_VERIFY_WITH_TIMEOUT(!underWay->token().isEmpty(), longTime); // it is on its way
     underWay->release();
-    TRY_STATE(underWay, State::Released);
+    TRY_STATE(underWay, ClaimState::Released);
     QVERIFY(m_we->queue(m_name).empty());
 }
 
@@ -287,7 +288,7 @@ void TestV2Locks::allListsEveryLock()
     const auto inside = m_we->locks.acquire("list/inside", lasting(60));
     const auto spaced = m_we->locks.acquire("list äö?#", lasting(60));
     for (LockClaim *claim : {one.get(), inside.get(), spaced.get()})
-        TRY_STATE(claim, State::Held); // the second is not behind the first
+        TRY_STATE(claim, ClaimState::Held); // the second is not behind the first
     const auto all = m_we->wait(m_we->locks.all());
     QVERIFY(all && all->ok());
     QByteArrayList names;
@@ -334,7 +335,7 @@ void TestV2Locks::elections()
 
     CandidateOptions options; // TTL 0: persistent, by the name of the host
     const auto first = elections.stand(m_name, options);
-    TRY_STATE(first, State::Held);
+    TRY_STATE(first, ClaimState::Held);
     QCOMPARE(first->token(), Elections::thisComputer());
     options.name = "second";
     options.timeToLive = 60;
@@ -343,7 +344,7 @@ void TestV2Locks::elections()
     options.name = "impatient";
     options.patience = 100;
     const auto third = elections.stand(m_name, options);
-    TRY_STATE(third, State::Released);
+    TRY_STATE(third, ClaimState::Released);
 
     const auto leader = m_we->wait(elections.leader(m_name));
     QVERIFY(leader && leader->ok() && leader->value());
@@ -352,8 +353,8 @@ void TestV2Locks::elections()
     QVERIFY(leader->value()->key.startsWith("/_elections/elections/"));
 
     QVERIFY(m_we->wait(elections.withdraw(m_name, Elections::thisComputer()))->ok());
-    TRY_STATE(first, State::Lost);
-    TRY_STATE(second, State::Held);
+    TRY_STATE(first, ClaimState::Lost);
+    TRY_STATE(second, ClaimState::Held);
     const auto gone = m_we->wait(elections.withdraw(m_name, "nobody"));
     QVERIFY(gone && !gone->ok());
     QCOMPARE(gone->error().kind, ErrorKind::NotFound);
@@ -367,12 +368,12 @@ void TestV2Locks::aCandidateTakesOverItsOwnPlace()
     CandidateOptions options;
     options.name = "me";
     auto before = elections.stand(m_name, options);
-    TRY_STATE(before, State::Held);
+    TRY_STATE(before, ClaimState::Held);
     const QByteArray key = before->key();
     before.reset(); // as if the program had died
     options.timeToLive = 60;
     const auto after = elections.stand(m_name, options);
-    TRY_STATE(after, State::Held);
+    TRY_STATE(after, ClaimState::Held);
     QCOMPARE(after->key(), key);
     QTRY_VERIFY_WITH_TIMEOUT(m_we->wait(elections.leader(m_name))->value()->timeToLive, longTime);
     const auto queue = m_we->wait(elections.queues().queue(m_name));
@@ -396,7 +397,7 @@ void TestV2Locks::namesThatCannotBe()
     if (name == "/a" || name == "a/")
         return; // the server would take them for "a"
     const auto claim = m_we->locks.acquire(name, lasting(60));
-    TRY_STATE(claim, State::Failed);
+    TRY_STATE(claim, ClaimState::Failed);
     QCOMPARE(claim->error()->kind, ErrorKind::Local);
 }
 

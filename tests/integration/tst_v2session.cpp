@@ -5,6 +5,7 @@
 #include "core/store/locks.h"
 #include "tests/integration/httpfront.h"
 #include "tests/integration/sessionfixture.h"
+#include "tests/integration/v2fixture.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/tlscertificates.h"
@@ -17,7 +18,7 @@
 #include <QTcpServer>
 
 using namespace etcdscope;
-using State = Session::State;
+using SessionState = Session::State;
 using Cause = ConnectionTest::Cause;
 using Stage = ConnectionTest::Stage;
 
@@ -62,7 +63,7 @@ public:
     explicit Complaints(Session &session)
     {
         QObject::connect(&session, &Session::stateChanged, &m_context, [this, &session] {
-            if (session.state() == State::Retrying && session.lastError())
+            if (session.state() == SessionState::Retrying && session.lastError())
                 m_texts += session.lastError()->toString();
         });
         QObject::connect(&session, &Session::loginRefused, &m_context,
@@ -114,13 +115,6 @@ private:
     QByteArray m_login;
     qint64 m_index = 0;
 };
-
-template<class T> QByteArray failureOf(const std::optional<Result<T>> &answer)
-{
-    if (!answer)
-        return "no answer in time";
-    return answer->ok() ? QByteArray() : answer->error().toString().toUtf8();
-}
 
 template<class T> std::optional<Result<T>> answerTo(Call<T> call)
 {
@@ -258,7 +252,7 @@ void TestV2Session::v3AloneOpensWithoutAComplaint()
     // Asked for by name, it is said that it is not there.
     Session older(settingsOf({server.url()}, Profile::ApiChoice::V2));
     older.open();
-    QTRY_COMPARE_WITH_TIMEOUT(older.state(), State::Retrying, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(older.state(), SessionState::Retrying, patience);
     QCOMPARE(older.lastError()->kind, ErrorKind::Unsupported);
     QVERIFY(older.lastError()->detail.contains(QLatin1String("--enable-v2")));
     const auto test = tested(settingsOf({server.url()}, Profile::ApiChoice::V2));
@@ -359,7 +353,7 @@ void TestV2Session::closedAndRenewed()
     QTRY_VERIFY_WITH_TIMEOUT(links[1]->keys().index().find("/renewed"), patience);
 
     session.close();
-    QCOMPARE(session.state(), State::Closed);
+    QCOMPARE(session.state(), SessionState::Closed);
     for (Link *link : links)
         QCOMPARE(link->keys().feed().state(), LiveFeed::State::Idle);
     m_raw.put("/while-closed", "1");
@@ -387,7 +381,7 @@ void TestV2Session::locksAreRenewedToo()
     const QSignalSpy stands(watch.get(), &LockWatch::changed);
     QTRY_VERIFY_WITH_TIMEOUT(claim->ahead() == 1 && !stands.isEmpty(), patience);
     const auto queue = answerTo(locks.queue("renewed"));
-    QVERIFY2(queue && *queue, failureOf(queue).constData());
+    QVERIFY2(queue && *queue, failureOfV2(queue).constData());
 
     relay.freezeConnections();
     QVERIFY(m_raw.send("DELETE", "/keys" + (*queue)->contenders.front().key));
@@ -433,7 +427,7 @@ void TestV2Session::readOnlyWritesNothing()
 
     session.setReadOnly(false);
     const auto written = answerTo(store.createInOrder("/app/", "x", {}));
-    QVERIFY2(written && *written, failureOf(written).constData());
+    QVERIFY2(written && *written, failureOfV2(written).constData());
     QVERIFY(m_raw.index() > index);
 }
 
@@ -462,7 +456,7 @@ void TestV2Session::readOnlyLosesNoLock()
     QTRY_COMPARE_WITH_TIMEOUT(refused->state(), LockClaim::State::Failed, patience);
     QCOMPARE(refused->error()->kind, ErrorKind::ReadOnly);
     const auto queue = answerTo(locks.queue("kept"));
-    QVERIFY2(queue && *queue, failureOf(queue).constData());
+    QVERIFY2(queue && *queue, failureOfV2(queue).constData());
     const auto broken = answerTo(locks.remove((*queue)->contenders.front())); // the same key, without leave
     QVERIFY(broken && !*broken);
     QCOMPARE(broken->error().kind, ErrorKind::ReadOnly);
@@ -570,7 +564,7 @@ void TestV2Session::certificates()
     {
         Session session(settings);
         session.open();
-        QTRY_COMPARE_WITH_TIMEOUT(session.state(), State::Retrying, patience);
+        QTRY_COMPARE_WITH_TIMEOUT(session.state(), SessionState::Retrying, patience);
     }
     QCOMPARE(outcome(settings), QStringLiteral("Tls ClientCertificateRequired"));
     settings.tls.certificateFile = certificates.clientFile();
@@ -584,7 +578,7 @@ void TestV2Session::certificates()
         // A change comes by the long poll, which has connections of its own to make.
         KeySpace *two = &session.links().back()->keys();
         const auto written = answerTo(two->store().createInOrder("/tls/", "x", {}));
-        QVERIFY2(written && *written, failureOf(written).constData());
+        QVERIFY2(written && *written, failureOfV2(written).constData());
         QTRY_VERIFY_WITH_TIMEOUT(two->index().find((*written)->key), patience);
     }
 }
@@ -602,7 +596,7 @@ void TestV2Session::memberIsLost()
     session.open();
     QTRY_VERIFY_WITH_TIMEOUT(allLive(session, 1), patience);
     const auto learned = answerTo(session.learnEndpoints());
-    QVERIFY2(learned && *learned, failureOf(learned).constData());
+    QVERIFY2(learned && *learned, failureOfV2(learned).constData());
     QCOMPARE((*learned)->size(), 2);
 
     Stranger raw;

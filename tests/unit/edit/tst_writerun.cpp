@@ -6,13 +6,12 @@
 #include <QTest>
 
 using namespace etcdscope;
-using Outcome = KeyOutcome;
-using State = WriteRun::State;
+using RunState = WriteRun::State;
 using Persistence = WriteRun::Persistence;
 
 namespace {
 
-Entry entry(const QByteArray &key, const QByteArray &value, qint64 mod, qint64 version)
+Entry entryAt(const QByteArray &key, const QByteArray &value, qint64 mod, qint64 version)
 {
     return {.key = key, .value = value, .createRevision = 2, .modRevision = mod, .version = version};
 }
@@ -52,9 +51,9 @@ private:
 
 void TestWriteRun::aGroupGoesInOneTransaction()
 {
-    const Entry old = entry("old", "v", 5, 1);
+    const Entry old = entryAt("old", "v", 5, 1);
     const WriteRun &run =
-        start({{Write::save(entry("a", "1", 3, 2), "2"), Write::create("b", "new"), Write::remove(old)}},
+        start({{Write::save(entryAt("a", "1", 3, 2), "2"), Write::create("b", "new"), Write::remove(old)}},
               Persistence::Once);
     QCOMPARE(m_store.transactions.size(), size_t(1));
     const Transaction &sent = m_store.transactions.back();
@@ -62,8 +61,8 @@ void TestWriteRun::aGroupGoesInOneTransaction()
     QCOMPARE(sent.success.size(), size_t(3));
     QCOMPARE(sent.failure.size(), size_t(3));
     m_store.commits.back().finish(answerWith(true));
-    QCOMPARE(run.state(), State::Finished);
-    QCOMPARE(run.outcomeOf(0), Outcome::Done);
+    QCOMPARE(run.state(), RunState::Finished);
+    QCOMPARE(run.outcomeOf(0), KeyOutcome::Done);
     QCOMPARE(m_journal.entries().size(), size_t(3));
     for (const JournalEntry &kept : m_journal.entries())
         QCOMPARE(kept.group, run.id());
@@ -74,33 +73,33 @@ void TestWriteRun::lostSavesAreSettledByOneReading()
     const size_t before = m_journal.entries().size();
     const size_t sent = m_store.transactions.size();
     const WriteRun &run =
-        start({{Write::save(entry("a", "1", 3, 2), "2")}, {Write::save(entry("b", "1", 4, 2), "2")}},
+        start({{Write::save(entryAt("a", "1", 3, 2), "2")}, {Write::save(entryAt("b", "1", 4, 2), "2")}},
               Persistence::UntilDone);
     m_store.commits.back().finish(Error{.kind = ErrorKind::Network, .fate = RequestFate::MaybeSent});
     QCOMPARE(m_store.transactions.size(), sent + 2);
     QVERIFY(!m_store.transactions.back().mutates());
     m_store.commits.back().finish(
-        answerWith(true, {{.entries = {entry("a", "2", 50, 3)}}, {.entries = {entry("b", "1", 4, 2)}}}));
-    QCOMPARE(run.outcomeOf(0), Outcome::Done);
+        answerWith(true, {{.entries = {entryAt("a", "2", 50, 3)}}, {.entries = {entryAt("b", "1", 4, 2)}}}));
+    QCOMPARE(run.outcomeOf(0), KeyOutcome::Done);
     QCOMPARE(run.settledByReading(), 1);
     const Transaction &again = m_store.transactions.back(); // of what has not happened
     QVERIFY(again.mutates());
     QCOMPARE(again.success.size(), size_t(1));
     QCOMPARE(std::get<PutStep>(again.success[0]).key, "b");
     m_store.commits.back().finish(answerWith(true));
-    QCOMPARE(run.state(), State::Finished);
+    QCOMPARE(run.state(), RunState::Finished);
     QCOMPARE(m_journal.entries().size(), before + 2);
 }
 
 void TestWriteRun::aConflictTellsWhatIsThereOfEachKey()
 {
     const WriteRun &run =
-        start({{Write::save(entry("a", "1", 3, 2), "2")}, {Write::create("b", "new")}}, Persistence::Once);
+        start({{Write::save(entryAt("a", "1", 3, 2), "2")}, {Write::create("b", "new")}}, Persistence::Once);
     m_store.commits.back().finish(answerWith(
-        false, {{.entries = {entry("a", "theirs", 50, 3)}}, {.entries = {entry("b", "b", 4, 2)}}}));
-    QCOMPARE(run.state(), State::Finished);
-    QCOMPARE(run.outcomeOf(0), Outcome::Changed);
-    QCOMPARE(run.outcomeOf(1), Outcome::Occupied);
+        false, {{.entries = {entryAt("a", "theirs", 50, 3)}}, {.entries = {entryAt("b", "b", 4, 2)}}}));
+    QCOMPARE(run.state(), RunState::Finished);
+    QCOMPARE(run.outcomeOf(0), KeyOutcome::Changed);
+    QCOMPARE(run.outcomeOf(1), KeyOutcome::Occupied);
     QCOMPARE(run.exceptions().size(), size_t(2));
     QCOMPARE(run.exceptions()[0].theirs->value, "theirs");
     QCOMPARE(run.exceptions()[1].key, "b");
@@ -109,30 +108,30 @@ void TestWriteRun::aConflictTellsWhatIsThereOfEachKey()
 void TestWriteRun::aConflictHoldsNoOtherGroupBack()
 {
     const WriteRun &run =
-        start({{Write::save(entry("a", "1", 3, 2), "2")}, {Write::save(entry("b", "1", 4, 2), "2")}},
+        start({{Write::save(entryAt("a", "1", 3, 2), "2")}, {Write::save(entryAt("b", "1", 4, 2), "2")}},
               Persistence::Once);
     m_store.commits.back().finish(answerWith(
-        false, {{.entries = {entry("a", "theirs", 50, 3)}}, {.entries = {entry("b", "1", 4, 2)}}}));
+        false, {{.entries = {entryAt("a", "theirs", 50, 3)}}, {.entries = {entryAt("b", "1", 4, 2)}}}));
     const Transaction &again = m_store.transactions.back();
     QCOMPARE(again.success.size(), size_t(1));
     QCOMPARE(std::get<PutStep>(again.success[0]).key, "b");
     m_store.commits.back().finish(answerWith(true));
-    QCOMPARE(run.outcomeOf(0), Outcome::Changed);
-    QCOMPARE(run.outcomeOf(1), Outcome::Done);
+    QCOMPARE(run.outcomeOf(0), KeyOutcome::Changed);
+    QCOMPARE(run.outcomeOf(1), KeyOutcome::Done);
 }
 
 /// The revisions are the same, so only the value tells.
 void TestWriteRun::aValueOfAnotherHistoryIsAConflict()
 {
     const WriteRun &run =
-        start({{Write::save(entry("a", "1", 3, 2), "2")}, {Write::save(entry("b", "1", 4, 2), "2")}},
+        start({{Write::save(entryAt("a", "1", 3, 2), "2")}, {Write::save(entryAt("b", "1", 4, 2), "2")}},
               Persistence::UntilDone);
     m_store.commits.back().finish(answerWith(
-        false, {{.entries = {entry("a", "restored", 3, 2)}}, {.entries = {entry("b", "1", 4, 2)}}}));
-    QCOMPARE(run.outcomeOf(0), Outcome::Changed);
+        false, {{.entries = {entryAt("a", "restored", 3, 2)}}, {.entries = {entryAt("b", "1", 4, 2)}}}));
+    QCOMPARE(run.outcomeOf(0), KeyOutcome::Changed);
     m_store.commits.back().finish(answerWith(true));
-    QCOMPARE(run.outcomeOf(1), Outcome::Done);
-    QCOMPARE(run.state(), State::Finished);
+    QCOMPARE(run.outcomeOf(1), KeyOutcome::Done);
+    QCOMPARE(run.state(), RunState::Finished);
 }
 
 ETCDSCOPE_TEST_MAIN(TestWriteRun, QCoreApplication)
