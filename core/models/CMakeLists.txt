@@ -5,6 +5,7 @@ etcdscope_room(
   expandedrows.h
   keytreemodel.cpp
   keytreemodel.h
+  keytreemodeldata.cpp
   operationlogmodel.cpp
   operationlogmodel.h
   searchresults.cpp

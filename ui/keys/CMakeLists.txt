@@ -47,10 +47,14 @@ etcdscope_room(
   keyspaceview.h
   keysworkspace.cpp
   keysworkspace.h
+  listbuttons.cpp
+  listbuttons.h
   nokeysnotice.cpp
   nokeysnotice.h
-  rightswords.cpp
-  rightswords.h
+  rightstext.cpp
+  rightstext.h
+  rowcopying.cpp
+  rowcopying.h
   search/exactrow.cpp
   search/exactrow.h
   search/foundkeys.cpp
@@ -63,8 +67,10 @@ etcdscope_room(
   search/searchbar.h
   search/searchnote.cpp
   search/searchnote.h
-  search/searchwords.cpp
-  search/searchwords.h
+  search/searchtext.cpp
+  search/searchtext.h
+  tree/directoryopener.cpp
+  tree/directoryopener.h
   tree/hiddenkeys.cpp
   tree/hiddenkeys.h
   tree/keycellaccessible.cpp

@@ -6,12 +6,14 @@
 #include "core/models/keytreemodel.h"
 #include "core/models/searchresults.h"
 #include "core/models/valuematches.h"
+#include "ui/keys/listbuttons.h"
 #include "ui/keys/nokeysnotice.h"
 #include "ui/keys/search/exactrow.h"
 #include "ui/keys/search/foundkeys.h"
 #include "ui/keys/search/resultlist.h"
 #include "ui/keys/search/searchbar.h"
 #include "ui/keys/search/searchnote.h"
+#include "ui/keys/tree/directoryopener.h"
 #include "ui/keys/tree/hiddenkeys.h"
 #include "ui/keys/tree/keycolumns.h"
 #include "ui/keys/tree/keytreedelegate.h"
@@ -19,23 +21,18 @@
 #include "ui/keys/tree/loadline.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/workspace/actionregistry.h"
 #include "ui/workspace/environmentlook.h"
 #include "ui/workspace/errortext.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
-#include <QAction>
 #include <QApplication>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QKeyEvent>
-#include <QMenu>
 #include <QScopedValueRollback>
 #include <QStackedWidget>
-#include <QToolButton>
 #include <QTreeView>
 #include <QVBoxLayout>
 
@@ -60,6 +57,7 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
     , m_missing(new MessageBar(this))
     , m_stack(new QStackedWidget(this))
     , m_tree(new KeyTreeView(*m_model, this))
+    , m_opener(new DirectoryOpener(keys, *m_tree))
     , m_results(new FoundKeys(*m_found, *new ValueMatches(*m_values, this), this))
     , m_empty(new EmptyView(this))
     , m_notice(new NoKeysNotice(keys, *m_found, *m_values, *m_search, *m_empty, this))
@@ -89,16 +87,6 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
     connect(m_tree, &KeyTreeView::menuRequested, this, &KeyBrowser::menuRequested);
     connect(m_load, &LoadLine::refreshRequested, this, &KeyBrowser::refreshRequested);
     connect(m_load, &LoadLine::everythingRequested, this, &KeyBrowser::everythingRequested);
-    connect(m_tree, &KeyTreeView::expanded, this, [this](const QModelIndex &index) {
-        if (m_keys.feed().mode() != LoadMode::OnDemand)
-            return;
-        const QByteArray opened = index.data(KeyTreeModel::KeyBytesRole).toByteArray();
-        m_wanted.insert(opened);
-        m_keys.feed().openDirectory(opened);
-    });
-    connect(m_tree, &KeyTreeView::collapsed, this, [this](const QModelIndex &index) {
-        m_wanted.erase(index.data(KeyTreeModel::KeyBytesRole).toByteArray());
-    });
     connect(m_notice, &NoKeysNotice::refreshRequested, this, &KeyBrowser::refreshRequested);
     connect(m_notice, &NoKeysNotice::newKeyRequested, this, &KeyBrowser::newKeyRequested);
     connect(m_notice, &NoKeysNotice::searchContinued, this, &KeyBrowser::focusList);
@@ -146,34 +134,7 @@ void KeyBrowser::buildLayout()
 
 void KeyBrowser::setHeadActions(QAction &create, const QList<QAction *> &more)
 {
-    const auto add = [this](const char *name, Glyph glyph) {
-        auto *const button = new QToolButton(this);
-        button->setObjectName(QLatin1String(name));
-        button->setIcon(glyphIcon(glyph));
-        button->setAutoRaise(true);
-        button->setFocusPolicy(Qt::TabFocus);
-        m_head->addWidget(button);
-        return button;
-    };
-    QToolButton *const newKey = add("browserNewKey", Glyph::Add);
-    newKey->setAccessibleName(ActionRegistry::plainTextOf(&create));
-    const auto follow = [newKey, action = &create] {
-        newKey->setEnabled(action->isEnabled());
-        newKey->setToolTip(action->toolTip());
-    };
-    connect(&create, &QAction::changed, newKey, follow);
-    connect(newKey, &QToolButton::clicked, &create, &QAction::trigger);
-    follow();
-    QToolButton *const others = add("browserMore", Glyph::More);
-    others->setToolTip(tr("More actions for the list"));
-    others->setAccessibleName(others->toolTip());
-    connect(others, &QToolButton::clicked, this, [this, others, more] {
-        auto *const menu = new QMenu(this);
-        menu->setAttribute(Qt::WA_DeleteOnClose);
-        menu->setToolTipsVisible(true); // why something is not available
-        menu->addActions(more);
-        menu->popup(others->mapToGlobal(QPoint(0, others->height())));
-    });
+    m_head->addWidget(new ListButtons(create, more, this));
 }
 
 void KeyBrowser::setHeads(const std::vector<QWidget *> &heads)
@@ -242,55 +203,18 @@ void KeyBrowser::applied()
     if (m_keys.index().goingCount() > 0 && !m_purge.isActive())
         m_purge.start();
     updatePage();
-    if (!m_openedOnly && m_keys.index().rowCount(rootDirectory) > 0)
-        openOnlyDirectory();
-    if (m_openedAbove.size() < m_keys.feed().ranges().size())
-        openAboveRanges();
+    m_opener->openFirstDirectories();
     if (m_keys.feed().state() == LiveFeed::State::Live || m_keys.feed().isPolling())
         m_tree->setJoinsDirectories(true);
     if (!m_awaited.isEmpty() && (m_keys.index().find(m_awaited) || m_keys.index().findDirectory(m_awaited)))
         reveal(QByteArray(m_awaited));
     if (m_keys.feed().mode() == LoadMode::OnDemand) {
-        readWanted();
-        approachAwaited();
+        m_opener->readWanted();
+        m_opener->readTowards(m_awaited);
     }
     if (m_search->isActive())
         m_search->updateScope();
     m_results->updateRows();
-}
-
-/// Has directories read that were opened: at once, or when the connection is back.
-void KeyBrowser::readWanted()
-{
-    const KeyIndex &index = m_keys.index();
-    LiveFeed &feed = m_keys.feed();
-    std::erase_if(m_wanted, [&](const QByteArray &prefix) {
-        const auto directory = index.findDirectory(prefix);
-        return !directory || (!index.isPartial(*directory) && !feed.isReading());
-    });
-    if (feed.state() != LiveFeed::State::Live || feed.demandLoader().readError())
-        return;
-    for (const QByteArray &prefix : m_wanted)
-        feed.openDirectory(prefix);
-}
-
-/// A key that is to be shown may lie in a directory that was not read yet.
-void KeyBrowser::approachAwaited()
-{
-    if (m_awaited.isEmpty() || m_keys.feed().isComplete() || m_keys.feed().isReading() ||
-        m_keys.feed().demandLoader().readError())
-        return;
-    const KeyIndex &index = m_keys.index();
-    for (qsizetype end = directorySize(m_awaited, index.separator()); end > 0;
-         end = m_awaited.lastIndexOf(index.separator(), end - 2) + 1) {
-        const auto directory = index.findDirectory(m_awaited.first(end));
-        if (directory && index.isPartial(*directory)) {
-            m_keys.feed().openDirectory(m_awaited.first(end));
-            return;
-        }
-        if (end < 2)
-            return;
-    }
 }
 
 void KeyBrowser::setRights(const QString &missing, const QString &refusal)
@@ -304,31 +228,6 @@ void KeyBrowser::setRights(const QString &missing, const QString &refusal)
                                    tr("Ask for a role that can read these keys, then reload (F5)."));
     }
     updatePage();
-}
-
-/// Opens what is above the prefixes that a session is limited to, once: it shows nothing else there.
-void KeyBrowser::openAboveRanges()
-{
-    const char separator = m_keys.index().separator();
-    for (const KeyRange &range : m_keys.feed().ranges()) {
-        const QByteArray &begin = range.begin;
-        const qsizetype last = begin.size() < 2 ? 0 : begin.lastIndexOf(separator, begin.size() - 2) + 1;
-        if (last < 2 || m_openedAbove.contains(begin) ||
-            !m_model->indexOfDirectory(QByteArrayView(begin).first(last)).isValid())
-            continue;
-        m_openedAbove.insert(begin);
-        for (qsizetype end = begin.indexOf(separator, 1) + 1; end > 0 && end <= last;
-             end = begin.indexOf(separator, end) + 1)
-            m_tree->expand(m_model->indexOfDirectory(QByteArrayView(begin).first(end)));
-    }
-}
-
-void KeyBrowser::openOnlyDirectory()
-{
-    m_openedOnly = true;
-    const QModelIndex only = m_model->index(0, 0);
-    if (m_model->rowCount() == 1 && m_model->hasChildren(only))
-        m_tree->expand(only);
 }
 
 // --- what is shown ---
@@ -518,7 +417,7 @@ void KeyBrowser::reveal(const QByteArray &key)
     m_awaited.clear();
     if (!m_tree->reveal(key)) {
         await(key);
-        approachAwaited();
+        m_opener->readTowards(m_awaited);
     }
 }
 

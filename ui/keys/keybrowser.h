@@ -8,7 +8,6 @@
 #include <QWidget>
 
 #include <optional>
-#include <set>
 #include <vector>
 
 class QAction;
@@ -18,6 +17,7 @@ class QVBoxLayout;
 
 namespace etcdscope {
 
+class DirectoryOpener;
 class EmptyView;
 class ExactRow;
 class FoundKeys;
@@ -47,6 +47,7 @@ public:
     /// The parent of tree and result list. Actions on keys belong to this widget.
     [[nodiscard]] QWidget *lists() const;
     [[nodiscard]] KeyTreeView &tree() { return *m_tree; }
+    [[nodiscard]] DirectoryOpener &opener() { return *m_opener; }
     /// Puts a button for `create` beside the field, and one for a menu with the other actions. All are
     /// borrowed.
     void setHeadActions(QAction &create, const QList<QAction *> &more);
@@ -115,10 +116,6 @@ private:
     void enter(bool exactly);
     void step(bool forward);
     void revealResult(const QByteArray &key);
-    void openOnlyDirectory();
-    void openAboveRanges();
-    void readWanted();
-    void approachAwaited();
     void await(const QByteArray &key);
     void selectionChanged();
 
@@ -131,6 +128,7 @@ private:
     MessageBar *m_missing;
     QStackedWidget *m_stack;
     KeyTreeView *m_tree;
+    DirectoryOpener *m_opener;
     FoundKeys *m_results;
     EmptyView *m_empty;
     NoKeysNotice *m_notice; // what m_empty says
@@ -139,16 +137,13 @@ private:
     QHBoxLayout *m_head = nullptr;
     QVBoxLayout *m_column = nullptr;
     std::vector<QWidget *> m_heads;
-    QTimer m_purge;                     // deleted rows are seen to go
-    std::set<QByteArray> m_wanted;      // directories that were opened and have not been read yet
-    std::set<QByteArray> m_openedAbove; // beginnings of ranges
-    QByteArray m_awaited;               // to be shown when it is loaded
+    QTimer m_purge;       // deleted rows are seen to go
+    QByteArray m_awaited; // to be shown when it is loaded
     QString m_missingText;
     QString m_entered;               // with Enter, while nothing was found yet
     QString m_lastSearch;            // before the person chose a key, for F3
     QByteArray m_lastFound;          // the key that was chosen
     std::optional<bool> m_stepAfter; // goes on from there once there are results: forward or back
-    bool m_openedOnly = false;
     bool m_revealing = false;
     bool m_fieldStandsIn = false; // it has the focus only because there was no list
 };

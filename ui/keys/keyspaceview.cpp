@@ -14,7 +14,9 @@
 #include "ui/keys/keybrowser.h"
 #include "ui/keys/keyfinder.h"
 #include "ui/keys/keypanel.h"
-#include "ui/keys/rightswords.h"
+#include "ui/keys/rightstext.h"
+#include "ui/keys/rowcopying.h"
+#include "ui/keys/tree/directoryopener.h"
 #include "ui/keys/tree/keycolumns.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/widgets/format.h"
@@ -24,7 +26,7 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/shellcommand.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
@@ -42,7 +44,6 @@ namespace etcdscope {
 
 namespace {
 constexpr int targetUpdateInterval = 100; // milliseconds
-constexpr int mostCopied = 10'000;        // rows
 
 /// Says in a panel why the shortcut that was pressed there does nothing.
 MessageBar *reasonBar(ActionRegistry &registry, const char *name, QWidget *panel)
@@ -191,22 +192,9 @@ void KeySpaceView::connectActions()
     on(m_actions->remove, [this] { startDelete(); });
     on(m_actions->rename, [this] { startRename(false); });
     on(m_actions->duplicate, [this] { startRename(true); });
-    const auto onCopy = [&](const QAction *action, void (KeyCopier::*copy)(const QByteArrayList &),
-                            bool alsoDirectories = false) {
-        on(action, [this, copy, alsoDirectories] {
-            if (const QByteArrayList keys = keysToCopy(alsoDirectories); !keys.isEmpty())
-                (m_copier->*copy)(keys);
-        });
-    };
-    onCopy(m_actions->copyKey, &KeyCopier::copyKeys, true);
-    onCopy(m_actions->copyKeyOnly, &KeyCopier::copyKeys, true);
-    onCopy(m_actions->copyValue, &KeyCopier::copyValues);
-    onCopy(m_actions->copyGet, &KeyCopier::copyGet);
-    onCopy(m_actions->copyPut, &KeyCopier::copyPut);
-    onCopy(m_actions->copyRemove, &KeyCopier::copyRemove);
-    onCopy(m_actions->copyJson, &KeyCopier::copyJson);
-    onCopy(m_actions->copyHex, &KeyCopier::copyHex);
-    onCopy(m_actions->copyBase64, &KeyCopier::copyBase64);
+    const auto *const copying =
+        new RowCopying(*m_actions, *m_copier, *m_browser, [this] { return currentTarget(); });
+    connect(copying, &RowCopying::refused, this, &KeySpaceView::messageRequested);
     on(m_actions->expandBelow, [this] {
         if (!m_browser->tree().expandAllBelow())
             emit messageRequested(tr("Too many keys to expand everything"));
@@ -319,27 +307,6 @@ SelectedKeys KeySpaceView::selection() const
     const SelectedKeys rows =
         m_browser->isElsewhere() ? selectionOf(m_shown, m_keys.index().separator()) : m_browser->selection();
     return within(rows, m_keys.feed().ranges());
-}
-
-/// Says why when there are none.
-QByteArrayList KeySpaceView::keysToCopy(bool alsoDirectories)
-{
-    const qint64 count = selection().rows;
-    if (count <= 1)
-        return {currentTarget().bytes};
-    if (count > mostCopied) {
-        emit messageRequested(tr("Nothing was copied: the limit is %1 rows").arg(formatNumber(mostCopied)));
-        return {};
-    }
-    QByteArrayList keys;
-    const auto rows = m_browser->selectedRows(mostCopied);
-    for (const KeyTarget &row : rows) {
-        if (row.isKey() || alsoDirectories)
-            keys += row.bytes;
-    }
-    if (keys.isEmpty())
-        emit messageRequested(tr("Nothing was copied: only directories are selected"));
-    return keys;
 }
 
 void KeySpaceView::selectionSettled()
@@ -597,19 +564,7 @@ KeyTreeView &KeySpaceView::tree() const
 
 void KeySpaceView::openDirectory(const QByteArray &prefix, bool children)
 {
-    KeyTreeModel &model = tree().keys();
-    const QModelIndex directory = model.indexOfDirectory(prefix);
-    if (!directory.isValid())
-        return;
-    for (QModelIndex above = directory; above.isValid(); above = above.parent())
-        tree().expand(above);
-    if (!children)
-        return;
-    for (int row = 0; row < model.rowCount(directory); ++row) {
-        const QModelIndex child = model.index(row, KeyTreeModel::NameColumn, directory);
-        if (model.directoryAt(child) != noDirectory)
-            tree().expand(child);
-    }
+    m_browser->opener().open(prefix, children);
 }
 
 void KeySpaceView::refresh()

@@ -77,7 +77,6 @@ private:
     void rightsChanged();
     [[nodiscard]] KeyTarget currentTarget() const;
     [[nodiscard]] SelectedKeys selection() const;
-    [[nodiscard]] QByteArrayList keysToCopy(bool alsoDirectories);
     void selectionSettled();
     void targetChanged(const KeyTarget &target);
     void openKey(const QByteArray &key);

@@ -4,13 +4,13 @@
 #include "core/edit/keyspace.h"
 #include "core/keys/valuesearch.h"
 #include "core/models/searchresults.h"
-#include "ui/keys/rightswords.h"
+#include "ui/keys/rightstext.h"
 #include "ui/keys/search/searchbar.h"
-#include "ui/keys/search/searchwords.h"
+#include "ui/keys/search/searchtext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
 #include <utility>
 

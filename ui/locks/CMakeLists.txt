@@ -15,8 +15,8 @@ etcdscope_room(
   lockqueuemodel.h
   locksworkspace.cpp
   locksworkspace.h
-  lockwords.cpp
-  lockwords.h
+  locktext.cpp
+  locktext.h
   mergedrowsmodel.cpp
   mergedrowsmodel.h
   USES

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/store/locks.h"
-#include "ui/locks/lockwords.h"
+#include "ui/locks/locktext.h"
 #include "ui/workspace/sheet.h"
 
 class QCheckBox;

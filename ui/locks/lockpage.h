@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/locks/lockwords.h"
+#include "ui/locks/locktext.h"
 
 #include <QByteArray>
 #include <QWidget>

@@ -3,7 +3,7 @@
 
 #include "core/coordination/elections.h"
 #include "core/coordination/lockboard.h"
-#include "ui/locks/lockwords.h"
+#include "ui/locks/locktext.h"
 
 #include <QPointer>
 #include <QTimer>

@@ -19,6 +19,8 @@ etcdscope_room(
   filterfield.h
   findbar.cpp
   findbar.h
+  flatshapes.cpp
+  flatshapes.h
   flatstyle.cpp
   flatstyle.h
   format.cpp

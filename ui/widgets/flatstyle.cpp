@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/flatstyle.h"
 
+#include "ui/widgets/flatshapes.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
@@ -21,8 +22,6 @@ namespace {
 
 constexpr auto roleProperty = "buttonRole";
 constexpr auto joinProperty = "joinedTo";
-enum Neighbour { Before = 1, After = 2 }; // values of joinProperty
-constexpr double radius = 3;
 constexpr int scrollBarWidth = 12;
 constexpr int iconGap = 6; // more between the icon of a tool button and its text
 constexpr int shortestHandle = 28;
@@ -30,7 +29,6 @@ constexpr int cellPadding = 8;
 constexpr int usualCellPadding = 3; // that of Fusion
 constexpr int arrowSide = 8;
 constexpr int separatorHeight = 7; // of menus
-const QColor danger(0xc6, 0x28, 0x28);
 
 ButtonRole roleOf(const QWidget *widget)
 {
@@ -58,147 +56,12 @@ int morePadding(const QStyleOption *option, const QWidget *view)
                 : 0;
 }
 
-/// A small triangle in the middle of `place`. `direction` is that in which the triangle points.
-void drawArrow(QPainter &painter, const QRect &place, Qt::ArrowType direction, const QColor &colour)
-{
-    QPolygonF arrow;
-    if (direction == Qt::DownArrow)
-        arrow = {{-4, -2}, {4, -2}, {0, 2}};
-    else if (direction == Qt::RightArrow)
-        arrow = {{-2, -4}, {-2, 4}, {2, 0}};
-    else
-        arrow = {{2, -4}, {2, 4}, {-2, 0}};
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(colour);
-    painter.drawPolygon(arrow.translated(QRectF(place).center()));
-    painter.restore();
-}
-
-/// Only the arrow that opens and closes the row.
-void drawBranch(QPainter &painter, const QStyleOption &option)
-{
-    if (!(option.state & QStyle::State_Children))
-        return;
-    const bool isBright = option.state & QStyle::State_Selected && option.state & QStyle::State_Active;
-    const Qt::ArrowType closed = option.direction == Qt::RightToLeft ? Qt::LeftArrow : Qt::RightArrow;
-    drawArrow(painter, option.rect, option.state & QStyle::State_Open ? Qt::DownArrow : closed,
-              isBright ? option.palette.color(QPalette::Active, QPalette::HighlightedText)
-                       : option.palette.color(QPalette::Text));
-}
-
-/// Under the mouse and pressed a ground moves towards the text on it.
-QColor touched(const QColor &ground, const QStyleOption &option)
-{
-    const QColor text = option.palette.color(QPalette::WindowText);
-    if (!(option.state & QStyle::State_Enabled))
-        return ground;
-    if (option.state & QStyle::State_Sunken)
-        return blended(ground, text, 0.14);
-    return option.state & QStyle::State_MouseOver ? blended(ground, text, 0.07) : ground;
-}
-
-void drawBox(QPainter &painter, const QRect &place, const QColor &fill, const QColor &border)
-{
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(border.isValid() ? QPen(border, 1) : QPen(Qt::NoPen));
-    painter.setBrush(fill);
-    painter.drawRoundedRect(QRectF(place).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
-    painter.restore();
-}
-
-void drawPushButton(QPainter &painter, const QStyleOption &option, ButtonRole role)
-{
-    const QPalette &palette = option.palette;
-    const bool isEnabled = option.state & QStyle::State_Enabled;
-    const bool hasFocus = option.state & QStyle::State_HasFocus;
-    if (role == ButtonRole::Link) {
-        const bool isTouched = isEnabled && option.state & (QStyle::State_MouseOver | QStyle::State_Sunken);
-        if (hasFocus || isTouched)
-            drawBox(painter, option.rect, touched(palette.color(QPalette::Window), option),
-                    hasFocus ? palette.color(QPalette::Highlight) : QColor());
-        return;
-    }
-    if (role != ButtonRole::Ordinary && isEnabled) {
-        const QColor fill =
-            role == ButtonRole::Main ? palette.color(QPalette::Active, QPalette::Highlight) : danger;
-        drawBox(painter, option.rect, touched(fill, option),
-                hasFocus ? palette.color(QPalette::WindowText) : QColor());
-        return;
-    }
-    const bool isOn = option.state & QStyle::State_On;
-    const QColor ground =
-        isOn ? palette.color(QPalette::Inactive, QPalette::Highlight) : palette.color(QPalette::Button);
-    const QColor border = hasFocus || isOn ? palette.color(QPalette::Active, QPalette::Highlight)
-                                           : palette.color(isEnabled ? QPalette::Mid : QPalette::Midlight);
-    drawBox(painter, option.rect, touched(isEnabled ? ground : palette.color(QPalette::Window), option),
-            border);
-}
-
-/// Of joined buttons each has the line behind it, and only the outer ones have round corners.
-void drawJoined(QPainter &painter, const QStyleOption &option, int neighbours)
-{
-    constexpr int hidden = int(radius) + 1;
-    QStyleOption part(option);
-    part.rect.adjust(neighbours & Before ? -hidden : 0, 0, neighbours & After ? hidden : 0, 0);
-    painter.save();
-    painter.setClipRect(option.rect, Qt::IntersectClip);
-    drawPushButton(painter, part, ButtonRole::Ordinary);
-    const bool stands = option.state & (QStyle::State_On | QStyle::State_HasFocus);
-    const QColor line = stands ? option.palette.color(QPalette::Active, QPalette::Highlight)
-                               : option.palette.color(QPalette::Mid);
-    if (neighbours & After)
-        painter.fillRect(QRect(option.rect.right(), option.rect.top(), 1, option.rect.height()), line);
-    if (neighbours & Before && stands)
-        painter.fillRect(QRect(option.rect.left(), option.rect.top(), 1, option.rect.height()), line);
-    painter.restore();
-}
-
-void drawToolButton(QPainter &painter, const QStyleOption &option, const QWidget *widget)
-{
-    if (const int neighbours = widget ? widget->property(joinProperty).toInt() : 0) {
-        drawJoined(painter, option, neighbours);
-        return;
-    }
-    const QPalette &palette = option.palette;
-    const bool isOn = option.state & QStyle::State_On;
-    if (!(option.state & QStyle::State_AutoRaise)) {
-        drawPushButton(painter, option, ButtonRole::Ordinary);
-        return;
-    }
-    const bool isTouched = option.state & QStyle::State_Enabled &&
-                           option.state & (QStyle::State_MouseOver | QStyle::State_Sunken);
-    if (!isOn && !isTouched)
-        return;
-    drawBox(painter, option.rect,
-            touched(isOn ? palette.color(QPalette::Inactive, QPalette::Highlight)
-                         : palette.color(QPalette::Window),
-                    option),
-            {});
-}
-
 /// Whether the button has words and opens a menu wherever it is clicked.
 bool hasArrow(const QStyleOptionToolButton &button)
 {
     return button.features & QStyleOptionToolButton::HasMenu &&
            !(button.features & QStyleOptionToolButton::MenuButtonPopup) &&
            button.toolButtonStyle != Qt::ToolButtonIconOnly && !button.text.isEmpty();
-}
-
-/// Flat, the current one in the colour of what is below it.
-void drawTab(QPainter &painter, const QStyleOptionTab &option)
-{
-    const QPalette &palette = option.palette;
-    const bool isSelected = option.state & QStyle::State_Selected;
-    const QColor ground = isSelected ? palette.color(QPalette::Window) : tabRowColour(palette);
-    painter.fillRect(option.rect, isSelected ? ground : touched(ground, option));
-    painter.fillRect(QRect(option.rect.right(), option.rect.top(), 1, option.rect.height()),
-                     palette.color(QPalette::Midlight));
-    if (!isSelected)
-        painter.fillRect(QRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1),
-                         palette.color(QPalette::Midlight));
 }
 
 } // namespace
@@ -212,8 +75,8 @@ void setButtonRole(QAbstractButton &button, ButtonRole role)
 void joinButtons(const QList<QAbstractButton *> &buttons)
 {
     for (QAbstractButton *button : buttons)
-        button->setProperty(joinProperty, (button == buttons.first() ? 0 : Before) |
-                                              (button == buttons.last() ? 0 : After));
+        button->setProperty(joinProperty, (button == buttons.first() ? 0 : flat::Before) |
+                                              (button == buttons.last() ? 0 : flat::After));
 }
 
 QColor tabRowColour(const QPalette &palette)
@@ -233,10 +96,10 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
 {
     switch (element) {
     case PE_PanelButtonCommand:
-        drawPushButton(*painter, *option, roleOf(widget));
+        flat::drawPushButton(*painter, *option, roleOf(widget));
         return;
     case PE_PanelButtonTool:
-        drawToolButton(*painter, *option, widget);
+        flat::drawToolButton(*painter, *option, widget ? widget->property(joinProperty).toInt() : 0);
         return;
     case PE_FrameLineEdit:
     case PE_PanelLineEdit:
@@ -244,9 +107,9 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
             frame && frame->lineWidth > 0) {
             const bool hasFocus = option->state & State_HasFocus;
             const QPalette &palette = option->palette;
-            drawBox(*painter, option->rect,
-                    palette.color(option->state & State_Enabled ? QPalette::Base : QPalette::Window),
-                    palette.color(hasFocus ? QPalette::Highlight : QPalette::Mid));
+            flat::drawBox(*painter, option->rect,
+                          palette.color(option->state & State_Enabled ? QPalette::Base : QPalette::Window),
+                          palette.color(hasFocus ? QPalette::Highlight : QPalette::Mid));
             return;
         }
         break;
@@ -260,7 +123,7 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
         painter->fillRect(option->rect, option->palette.color(QPalette::Window));
         return;
     case PE_IndicatorBranch:
-        drawBranch(*painter, *option);
+        flat::drawBranch(*painter, *option);
         return;
     default:
         break;
@@ -307,13 +170,13 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, 
         const auto *tab = qstyleoption_cast<const QStyleOptionTab *>(option);
         const auto *bar = qobject_cast<const QTabBar *>(widget);
         if (tab && bar && bar->documentMode()) {
-            drawTab(*painter, *tab);
+            flat::drawTab(*painter, *tab);
             return;
         }
     }
     if (element == CE_HeaderSection) {
         const QRect &place = option->rect;
-        painter->fillRect(place, touched(option->palette.color(QPalette::Window), *option));
+        painter->fillRect(place, flat::touched(option->palette.color(QPalette::Window), *option));
         painter->fillRect(QRect(place.left(), place.bottom(), place.width(), 1), line);
         return;
     }
@@ -345,8 +208,8 @@ void FlatStyle::drawComplexControl(ComplexControl control, const QStyleOptionCom
         QProxyStyle::drawComplexControl(control, &flat, painter, widget);
         const QRect end(button->rect.right() - arrowSide - 5, button->rect.top(), arrowSide,
                         button->rect.height());
-        drawArrow(*painter, visualRect(button->direction, button->rect, end), Qt::DownArrow,
-                  button->palette.color(QPalette::ButtonText));
+        flat::drawArrow(*painter, visualRect(button->direction, button->rect, end), Qt::DownArrow,
+                        button->palette.color(QPalette::ButtonText));
         return;
     }
     if (control != CC_ScrollBar) {
@@ -362,8 +225,8 @@ void FlatStyle::drawComplexControl(ComplexControl control, const QStyleOptionCom
     const bool isHeld =
         bar.activeSubControls & SC_ScrollBarSlider && bar.state & (State_Sunken | State_MouseOver);
     const QColor colour = palette.color(QPalette::Mid);
-    drawBox(*painter, handle.adjusted(2, 2, -2, -2),
-            isHeld ? blended(colour, palette.color(QPalette::WindowText), 0.3) : colour, {});
+    flat::drawBox(*painter, handle.adjusted(2, 2, -2, -2),
+                  isHeld ? blended(colour, palette.color(QPalette::WindowText), 0.3) : colour, {});
 }
 
 QRect FlatStyle::subControlRect(ComplexControl control, const QStyleOptionComplex *option, SubControl part,

@@ -23,8 +23,8 @@ etcdscope_room(
   sheet.h
   shellcommand.cpp
   shellcommand.h
-  storewords.cpp
-  storewords.h
+  storetext.cpp
+  storetext.h
   targetheader.cpp
   targetheader.h
   workspace.h

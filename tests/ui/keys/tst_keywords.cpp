@@ -4,7 +4,7 @@
 #include "tests/support/testclass.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
 #include <QSet>
 #include <QTest>

@@ -2,7 +2,7 @@
 #include "ui/keys/bulk/bulktext.h"
 
 #include "core/base/printable.h"
-#include "ui/keys/rightswords.h"
+#include "ui/keys/rightstext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"

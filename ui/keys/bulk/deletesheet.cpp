@@ -13,7 +13,7 @@
 #include "ui/workspace/confirmationfield.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>

@@ -2,7 +2,7 @@
 #include "ui/keys/key/conflictsheet.h"
 
 #include "ui/keys/key/threesides.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -7,7 +7,7 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
 #include <QHBoxLayout>
 #include <QToolButton>

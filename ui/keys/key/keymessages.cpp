@@ -4,7 +4,7 @@
 #include "core/edit/openkey.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/errortext.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
 #include <QPushButton>
 

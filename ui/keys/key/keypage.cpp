@@ -16,7 +16,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/errortext.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>

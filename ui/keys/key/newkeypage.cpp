@@ -14,7 +14,7 @@
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/formkeys.h"
 #include "ui/workspace/keytext.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 #include "ui/workspace/targetheader.h"
 #include "ui/workspace/writetarget.h"
 

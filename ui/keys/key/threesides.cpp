@@ -6,7 +6,7 @@
 #include "ui/widgets/conflictview.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/threewayrows.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
 #include <QStackedWidget>
 #include <QVBoxLayout>

@@ -2,7 +2,7 @@
 #include "ui/keys/key/timetolivefield.h"
 
 #include "ui/widgets/format.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
 #include <QLineEdit>
 

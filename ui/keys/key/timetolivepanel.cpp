@@ -9,7 +9,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/formkeys.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>

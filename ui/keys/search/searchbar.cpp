@@ -6,7 +6,7 @@
 #include "core/keys/valuesearch.h"
 #include "core/models/searchresults.h"
 #include "ui/keys/search/searchnote.h"
-#include "ui/keys/search/searchwords.h"
+#include "ui/keys/search/searchtext.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/glyphs.h"

@@ -7,7 +7,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
 #include <QDateTime>
 #include <QHBoxLayout>

@@ -4,7 +4,7 @@
 #include "core/session/link.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
 #include <QEvent>
 #include <QKeyEvent>

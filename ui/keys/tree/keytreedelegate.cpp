@@ -11,7 +11,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

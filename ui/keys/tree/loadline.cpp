@@ -3,14 +3,14 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
-#include "ui/keys/rightswords.h"
+#include "ui/keys/rightstext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
 #include <QHBoxLayout>
 #include <QProgressBar>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keys/rightswords.h"
+#include "ui/keys/rightstext.h"
 
 #include "core/base/printable.h"
 #include "core/session/session.h"
-#include "ui/keys/search/searchwords.h"
+#include "ui/keys/search/searchtext.h"
 #include "ui/workspace/errortext.h"
 
 #include <QCoreApplication>

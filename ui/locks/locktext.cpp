@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/locks/lockwords.h"
+#include "ui/locks/locktext.h"
 
 #include "core/base/printable.h"
 #include "core/coordination/lockboard.h"

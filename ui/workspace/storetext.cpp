@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
 #include "core/session/link.h"
 #include "core/values/textconversion.h"

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keys/search/searchwords.h"
+#include "ui/keys/search/searchtext.h"
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/keys/valuesearch.h"
 #include "core/models/searchresults.h"
-#include "ui/keys/rightswords.h"
+#include "ui/keys/rightstext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
-#include "ui/workspace/storewords.h"
+#include "ui/workspace/storetext.h"
 
 #include <QCoreApplication>
 

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What the cells and heads of KeyTreeModel say. Its rows and their changes are in keytreemodel.cpp.
+#include "core/base/printable.h"
+#include "core/keys/rowdetails.h"
+#include "core/models/keytreemodel.h"
+
+namespace etcdscope {
+
+namespace {
+
+bool isEmptyName(const KeyIndex::Row &row)
+{
+    // The label of a directory with an empty name is its separator alone.
+    return row.label.size() == (row.isDirectory() ? 1 : 0);
+}
+
+QString name(const KeyIndex::Row &row)
+{
+    const QString text = printable(row.label);
+    return isEmptyName(row) ? QStringLiteral("\"\"") + text : text;
+}
+
+Qt::Alignment alignmentOf(int column)
+{
+    const bool isText = column == KeyTreeModel::NameColumn || column == KeyTreeModel::ValueColumn;
+    return (isText ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter;
+}
+
+QVariant unlessZero(qint64 number)
+{
+    return number != 0 ? QVariant(qlonglong(number)) : QVariant();
+}
+
+} // namespace
+
+/// None while directories are unread, of which nobody has said how much they hold.
+QVariant KeyTreeModel::count(DirectoryId directory) const
+{
+    return m_index.unreadCount() > 0 ? QVariant() : QVariant(qlonglong(m_index.keyCount(directory)));
+}
+
+qint64 KeyTreeModel::expires(const KeyIndex::Row &row) const
+{
+    const auto *const lease = row.lease != 0 && m_details ? m_details->leaseTime(row.lease) : nullptr;
+    return lease ? lease->ends : row.expires;
+}
+
+QVariant KeyTreeModel::valueFact(RowRef at, int role) const
+{
+    const auto *const value = m_details ? m_details->value(m_index.key(at)) : nullptr;
+    if (!value)
+        return {};
+    return role == SizeRole ? QVariant(qlonglong(value->size)) : QVariant(value->begin);
+}
+
+QVariant KeyTreeModel::cell(RowRef at, const KeyIndex::Row &row, int column) const
+{
+    switch (column) {
+    case NameColumn:
+        return name(row);
+    case ValueColumn:
+        return row.isDirectory() ? QVariant() : valueFact(at, ValueRole);
+    case SizeColumn:
+        return row.isDirectory() ? QVariant() : valueFact(at, SizeRole);
+    case ExpiresColumn:
+        return unlessZero(expires(row));
+    case VersionColumn:
+        return unlessZero(row.version);
+    case RevisionColumn:
+        return unlessZero(row.modRevision);
+    case LeaseColumn:
+        return unlessZero(row.lease);
+    default:
+        return {};
+    }
+}
+
+QVariant KeyTreeModel::data(const QModelIndex &index, int role) const
+{
+    if (!index.isValid())
+        return {};
+    const RowRef at = rowAt(index);
+    const KeyIndex::Row row = m_index.row(at);
+    switch (role) {
+    case Qt::DisplayRole:
+    case Qt::AccessibleTextRole:
+        return cell(at, row, index.column());
+    case Qt::TextAlignmentRole:
+        return int(alignmentOf(index.column()));
+    case KeyBytesRole:
+        return m_index.key(at);
+    case IsDirectoryRole:
+        return row.isDirectory();
+    case IsExplicitRole:
+        return row.isExplicit;
+    case IsEmptyNameRole:
+        return isEmptyName(row);
+    case CountRole:
+        return row.isDirectory() ? count(row.directory) : QVariant();
+    case ModRevisionRole:
+        return qlonglong(row.modRevision);
+    case VersionRole:
+        return qlonglong(row.version);
+    case LeaseRole:
+        return qlonglong(row.lease);
+    case ExpiresRole:
+        return qlonglong(expires(row));
+    case RecentRole:
+        return row.modRevision > m_recentSince;
+    case GoingRole:
+        return row.isGoing;
+    case DraftRole:
+        if (row.isDirectory())
+            return m_hasDraftBelow && m_hasDraftBelow(m_index.key(at));
+        return m_hasDraft && m_hasDraft(m_index.key(at));
+    case ValueRole:
+    case SizeRole:
+        return row.isDirectory() ? QVariant() : valueFact(at, role);
+    case LifetimeRole: {
+        const auto *const lease = row.lease != 0 && m_details ? m_details->leaseTime(row.lease) : nullptr;
+        return qlonglong(lease ? lease->granted : 0);
+    }
+    default:
+        return {};
+    }
+}
+
+QVariant KeyTreeModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation != Qt::Horizontal || section < 0 || section >= ColumnCount)
+        return {};
+    if (role == Qt::DisplayRole)
+        return m_headers[size_t(section)];
+    if (role == Qt::TextAlignmentRole)
+        return int(alignmentOf(section));
+    return {};
+}
+
+bool KeyTreeModel::setHeaderData(int section, Qt::Orientation orientation, const QVariant &value, int role)
+{
+    if (orientation != Qt::Horizontal || section < 0 || section >= ColumnCount ||
+        (role != Qt::DisplayRole && role != Qt::EditRole))
+        return false;
+    m_headers[size_t(section)] = value;
+    emit headerDataChanged(orientation, section, section);
+    return true;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/rowcopying.h"
+
+#include "ui/keys/key/keycopier.h"
+#include "ui/keys/keyactions.h"
+#include "ui/keys/keybrowser.h"
+#include "ui/widgets/format.h"
+
+#include <QAction>
+
+namespace etcdscope {
+
+RowCopying::RowCopying(const KeyActions &actions, KeyCopier &copier, const KeyBrowser &browser,
+                       std::function<KeyTarget()> current)
+    : QObject(&copier)
+    , m_browser(browser)
+    , m_current(std::move(current))
+{
+    const auto onCopy = [&](const QAction *action, void (KeyCopier::*copy)(const QByteArrayList &),
+                            bool alsoDirectories = false) {
+        connect(action, &QAction::triggered, this, [this, &copier, copy, alsoDirectories] {
+            if (const QByteArrayList keys = keysToCopy(alsoDirectories); !keys.isEmpty())
+                (copier.*copy)(keys);
+        });
+    };
+    onCopy(actions.copyKey, &KeyCopier::copyKeys, true);
+    onCopy(actions.copyKeyOnly, &KeyCopier::copyKeys, true);
+    onCopy(actions.copyValue, &KeyCopier::copyValues);
+    onCopy(actions.copyGet, &KeyCopier::copyGet);
+    onCopy(actions.copyPut, &KeyCopier::copyPut);
+    onCopy(actions.copyRemove, &KeyCopier::copyRemove);
+    onCopy(actions.copyJson, &KeyCopier::copyJson);
+    onCopy(actions.copyHex, &KeyCopier::copyHex);
+    onCopy(actions.copyBase64, &KeyCopier::copyBase64);
+}
+
+/// Says why when there are none.
+QByteArrayList RowCopying::keysToCopy(bool alsoDirectories)
+{
+    constexpr int mostCopied = 10'000; // rows
+    const qint64 count = m_browser.isElsewhere() ? 1 : m_browser.selection().rows;
+    if (count <= 1)
+        return {m_current().bytes};
+    if (count > mostCopied) {
+        emit refused(tr("Nothing was copied: the limit is %1 rows").arg(formatNumber(mostCopied)));
+        return {};
+    }
+    QByteArrayList keys;
+    const auto rows = m_browser.selectedRows(mostCopied);
+    for (const KeyTarget &row : rows) {
+        if (row.isKey() || alsoDirectories)
+            keys += row.bytes;
+    }
+    if (keys.isEmpty())
+        emit refused(tr("Nothing was copied: only directories are selected"));
+    return keys;
+}
+
+} // namespace etcdscope
