@@ -11,6 +11,8 @@ etcdscope_room(
   bulk/renamesheet.h
   key/conflictsheet.cpp
   key/conflictsheet.h
+  key/deletekeysheet.cpp
+  key/deletekeysheet.h
   key/directorypage.cpp
   key/directorypage.h
   key/keycopier.cpp

@@ -8,6 +8,7 @@
 #include "ui/keys/bulk/bulktext.h"
 #include "ui/keys/bulk/deletesheet.h"
 #include "ui/keys/bulk/renamesheet.h"
+#include "ui/keys/key/deletekeysheet.h"
 #include "ui/keys/key/directorypage.h"
 #include "ui/keys/key/keypage.h"
 #include "ui/keys/key/newkeypage.h"
@@ -169,6 +170,25 @@ void KeyPanel::showNewKey(const QByteArray &key, NewKeyPage::Make make)
     m_newKey->suggest(key, make);
     show(m_newKey);
     m_newKey->focusKey();
+}
+
+void KeyPanel::showDeleteKey(const QByteArray &key)
+{
+    if (!m_deleteKey) {
+        m_deleteKey = new DeleteKeySheet(m_keys, m_target, this);
+        m_stack->addWidget(m_deleteKey);
+        connect(m_deleteKey, &Sheet::cancelled, this, &KeyPanel::sheetLeft);
+        connect(m_deleteKey, &DeleteKeySheet::confirmed, this,
+                [this](const QByteArray &name, const std::optional<Entry> &entry) {
+                    emit sheetLeft();
+                    if (entry)
+                        m_key.remove(*entry);
+                    else
+                        m_key.removeUnread(name);
+                });
+    }
+    show(m_deleteKey);
+    m_deleteKey->present(key, m_key.key() == key ? m_key.current() : std::nullopt);
 }
 
 // --- many keys ---

@@ -17,6 +17,7 @@ class QStackedWidget;
 namespace etcdscope {
 
 class BulkRunView;
+class DeleteKeySheet;
 class DeleteSheet;
 class DirectoryPage;
 class EmptyView;
@@ -52,6 +53,8 @@ public:
     [[nodiscard]] bool showsRun() const;
     /// The form, with `key` as the beginning of what is to be typed.
     void showNewKey(const QByteArray &key, NewKeyPage::Make make = NewKeyPage::Make::Key);
+    /// Asks whether to delete this key.
+    void showDeleteKey(const QByteArray &key);
     /// What deleting these rows would do, to be confirmed.
     void showDelete(const SelectedKeys &selection);
     /// The same for renaming or duplicating them.
@@ -92,6 +95,7 @@ private:
     MessageBar *m_kept;                       // what was typed and left
     MessageBar *m_note;
     DeleteSheet *m_delete = nullptr; // these are made when they are needed
+    DeleteKeySheet *m_deleteKey = nullptr;
     RenameSheet *m_rename = nullptr;
     BulkRunView *m_run = nullptr;
     QTimer m_noteTime; // a bar that changes at every turn cannot be read

@@ -19,12 +19,9 @@
 #include "ui/keys/tree/directoryopener.h"
 #include "ui/keys/tree/keycolumns.h"
 #include "ui/keys/tree/keytreeview.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
-#include "ui/workspace/errortext.h"
 #include "ui/workspace/shellcommand.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/writetarget.h"
@@ -32,8 +29,6 @@
 #include <QAction>
 #include <QHeaderView>
 #include <QMenu>
-#include <QMessageBox>
-#include <QPushButton>
 #include <QSplitter>
 #include <QVBoxLayout>
 
@@ -265,11 +260,6 @@ void KeySpaceView::takeLayout(const KeySpaceView &other)
     m_actions->values->setChecked(other.m_actions->values->isChecked());
 }
 
-void KeySpaceView::focusFirst()
-{
-    focusList();
-}
-
 void KeySpaceView::focusList()
 {
     m_parts->turnToList();
@@ -430,27 +420,12 @@ void KeySpaceView::keyCreated(const QByteArray &key, Position position)
 void KeySpaceView::startDelete()
 {
     const SelectedKeys selected = selection();
-    const KeyTarget target = selected.only;
-    if (!target.isKey() || m_target->asksToType(1)) {
-        m_panel->page().flush();
-        m_parts->turnToPage();
-        if (!selected.isEmpty())
-            m_panel->showDelete(selected);
-        return;
-    }
-    if (m_openKey->key() == target.bytes && m_openKey->current()) {
-        askDelete(target.bytes, m_openKey->current());
-        return;
-    }
-    m_toDelete = m_keys.store().get(target.bytes);
-    m_toDelete.then(this, [this, key = target.bytes](Result<ReadResult> result) {
-        if (!result && result.error().kind == ErrorKind::PermissionDenied)
-            askDelete(key, std::nullopt);
-        else if (!result)
-            emit messageRequested(tr("Nothing was deleted. %1").arg(errorSentence(result.error())));
-        else if (result->entry)
-            askDelete(key, result->entry);
-    });
+    m_panel->page().flush();
+    m_parts->turnToPage();
+    if (selected.only.isKey() && !m_target->asksToType(1))
+        m_panel->showDeleteKey(selected.only.bytes);
+    else if (!selected.isEmpty())
+        m_panel->showDelete(selected);
 }
 
 void KeySpaceView::startRename(bool duplicate)
@@ -485,47 +460,9 @@ void KeySpaceView::selectRenamed()
     m_renamed.clear();
     if (!m_panel->showsRun() || !row.isValid())
         return; // the user has gone elsewhere
-    for (QModelIndex above = row.parent(); above.isValid(); above = above.parent())
-        tree().expand(above);
+    openDirectory(row.parent().data(KeyTreeModel::KeyBytesRole).toByteArray(), false);
     tree().setCurrentIndex(row);
     tree().scrollTo(row);
-}
-
-/// Without an entry the user may not read the key.
-void KeySpaceView::askDelete(const QByteArray &key, const std::optional<Entry> &entry)
-{
-    auto *const question = new QMessageBox(this);
-    question->setObjectName(QStringLiteral("deleteQuestion"));
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setIcon(QMessageBox::Warning);
-    question->setWindowTitle(tr("Delete Key"));
-    QString name = printable(key);
-    if (name.size() > 200)
-        name = name.left(120) + QChar(u'…') + name.right(70);
-    m_target->showText(question, [question, name](const QString &text) {
-        question->setText(tr("Delete 1 key in %1?\n\n%2").arg(text, name));
-    });
-    QString more =
-        entry ? tr("Now at %1, value %2. If somebody changes it first, nothing is deleted.")
-                    .arg(positionText(features(), entry->modRevision), formatSize(entry->value.size()))
-              : unreadText();
-    if (m_keys.drafts().contains(key))
-        more += QLatin1Char(' ') + tr("Your unsaved edit is kept.");
-    setPlainText(*question, question->text(), more);
-    connect(m_target, &WriteTarget::changed, question, &QDialog::reject); // what it offers is refused now
-    QPushButton *const remove = question->addButton(tr("Delete"), QMessageBox::DestructiveRole);
-    remove->setObjectName(QStringLiteral("deleteConfirm"));
-    QPushButton *const cancel = question->addButton(QMessageBox::Cancel);
-    cancel->setObjectName(QStringLiteral("deleteCancel"));
-    question->setDefaultButton(cancel);
-    question->setEscapeButton(cancel);
-    connect(remove, &QPushButton::clicked, this, [this, key, entry] {
-        if (entry)
-            m_openKey->remove(*entry);
-        else
-            m_openKey->removeUnread(key);
-    });
-    question->open();
 }
 
 void KeySpaceView::written(const WriteOutcome &outcome)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
 #include "core/store/keystore.h"
 #include "ui/keys/tree/keytarget.h"
 #include "ui/keys/tree/selectedkeys.h"
@@ -9,7 +8,6 @@
 #include <QTimer>
 #include <QWidget>
 
-#include <optional>
 #include <vector>
 
 class QVBoxLayout;
@@ -43,7 +41,7 @@ public:
     KeySpaceView(Session &session, Link &link, ActionRegistry &registry, QWidget *parent = nullptr);
     ~KeySpaceView() override;
 
-    void focusFirst();
+    void focusFirst() { focusList(); }
     [[nodiscard]] int unsavedCount() const;
     [[nodiscard]] Link &link() const { return m_link; }
     [[nodiscard]] KeySpace &keys() const { return m_keys; }
@@ -91,7 +89,6 @@ private:
     void startRename(bool duplicate);
     void watchBulk();
     void selectRenamed();
-    void askDelete(const QByteArray &key, const std::optional<Entry> &entry);
     void written(const WriteOutcome &outcome);
     void showMenu(const QPoint &globalPosition);
     void refresh();
@@ -112,8 +109,7 @@ private:
     KeyTarget m_shown;        // in the panel
     QByteArray m_maybeFolder; // was typed, and may be the name of a folder
     qint64 m_selectedRows = 0;
-    QByteArray m_renamed; // the new name of the selected row, until that is in the tree
-    Call<ReadResult> m_toDelete;
+    QByteArray m_renamed;  // the new name of the selected row, until that is in the tree
     QTimer m_targetUpdate; // what is shown of a directory follows the keys, as fast as a person reads
 };
 

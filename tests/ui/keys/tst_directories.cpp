@@ -13,9 +13,9 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QComboBox>
+#include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QTest>
@@ -551,11 +551,10 @@ void TestDirectories::whatIsShownIsDeletedNotWhatWasSelected()
     emit list->itemActivated(list->item(0));
     QTRY_COMPARE(f->workspace->current().state(), OpenKey::State::Present);
     f->action("keys.delete")->trigger();
-    QTRY_VERIFY(f->find<QMessageBox>("deleteQuestion"));
-    QVERIFY2(f->find<QMessageBox>("deleteQuestion")
-                 ->text()
-                 .endsWith(QLatin1String("/_locks/job/00000000000000000009")),
-             qPrintable(f->find<QMessageBox>("deleteQuestion")->text()));
+    QTRY_VERIFY(f->isShown("deleteQuestion"));
+    QVERIFY2(
+        f->find<QLabel>("deleteTitle")->text().endsWith(QLatin1String("/_locks/job/00000000000000000009")),
+        qPrintable(f->find<QLabel>("deleteTitle")->text()));
     f->click("deleteConfirm");
     QTRY_VERIFY(!f->store->entry("/_locks/job/00000000000000000009"));
     QVERIFY(f->store->entry("/app/a"));

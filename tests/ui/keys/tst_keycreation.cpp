@@ -7,8 +7,8 @@
 #include "ui/widgets/messagebar.h"
 
 #include <QApplication>
+#include <QLabel>
 #include <QLineEdit>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QTest>
 
@@ -246,15 +246,14 @@ void TestKeyCreation::deletingAsksWithTheSafeButtonAndCompares()
 {
     f->select("/app/a");
     f->press(Qt::Key_Delete);
-    auto *const question = f->find<QMessageBox>("deleteQuestion");
+    auto *const question = f->find<QLabel>("deleteTitle");
     QTRY_VERIFY(question && question->isVisible());
     QVERIFY(question->text().contains(QLatin1String("/app/a")));
     QVERIFY(question->text().contains(QLatin1String("playground")));
-    QCOMPARE(question->defaultButton()->objectName(), QStringLiteral("deleteCancel"));
-    QTest::keyClick(question, Qt::Key_Return); // the default
-    QTRY_VERIFY(!f->find<QMessageBox>("deleteQuestion"));
+    QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("deleteCancel"));
+    f->press(Qt::Key_Return);
+    QTRY_VERIFY(!f->isShown("deleteQuestion"));
     QVERIFY(f->store->entry("/app/a"));
-    f->window().activateWindow(); // what a window manager does
     QTRY_COMPARE(QApplication::focusWidget(), f->tree());
 
     f->press(Qt::Key_Delete);
@@ -284,7 +283,7 @@ void TestKeyCreation::aDirectoryIsNotDeletedByTheQuestionForAKey()
     f->select("/app/");
     QVERIFY(f->action("keys.delete")->isEnabled());
     f->press(Qt::Key_Delete);
-    QVERIFY(!f->find<QMessageBox>("deleteQuestion"));
+    QVERIFY(!f->find<QWidget>("deleteQuestion"));
     QVERIFY(f->isShown("deleteSheet"));
 }
 

@@ -21,7 +21,6 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QMenuBar>
-#include <QMessageBox>
 #include <QProcess>
 #include <QPushButton>
 #include <QSettings>
@@ -202,10 +201,17 @@ void TestTwoApis::menusMeanTheTreeInFront()
     QVERIFY(opensOnFooOfV2());
     KeyIndex &v2 = m_view->session().links()[1]->keys().index();
     menuAction("keys.delete")->trigger();
-    QMessageBox *question = nullptr;
-    QTRY_VERIFY((question = m_view->findChild<QMessageBox *>(QStringLiteral("deleteQuestion"))));
-    QVERIFY2(question->text().contains(QStringLiteral("v2 keys")), qPrintable(question->text()));
-    question->findChild<QPushButton *>(QStringLiteral("deleteConfirm"))->click();
+    const auto shownSheet = [this] {
+        const auto sheets = m_view->findChildren<QWidget *>(QStringLiteral("deleteQuestion"));
+        const auto shown = std::ranges::find_if(sheets, &QWidget::isVisible);
+        return shown == sheets.end() ? nullptr : *shown;
+    };
+    QWidget *question = nullptr;
+    const auto title = [&] { return question->findChild<QLabel *>(QStringLiteral("deleteTitle"))->text(); };
+    const auto confirm = [&] { return question->findChild<QPushButton *>(QStringLiteral("deleteConfirm")); };
+    QTRY_VERIFY((question = shownSheet()) && confirm()->isEnabled());
+    QVERIFY2(title().contains(QStringLiteral("v2 keys")), qPrintable(title()));
+    confirm()->click();
     QTRY_VERIFY_WITH_TIMEOUT(!v2.find("/foo"), 30'000);
     QCOMPARE(m_server.etcdctl({"get", "/foo", "--print-value-only"}), QByteArray("of v3\n"));
 
@@ -213,9 +219,9 @@ void TestTwoApis::menusMeanTheTreeInFront()
     showKeySpace(*m_view, m_view->session().links()[0]->keys());
     selectKey(*m_view, "/foo");
     menuAction("keys.delete")->trigger();
-    QTRY_VERIFY((question = m_view->findChild<QMessageBox *>(QStringLiteral("deleteQuestion"))));
-    QVERIFY2(question->text().contains(QStringLiteral("v3 keys")), qPrintable(question->text()));
-    question->findChild<QPushButton *>(QStringLiteral("deleteConfirm"))->click();
+    QTRY_VERIFY((question = shownSheet()) && confirm()->isEnabled());
+    QVERIFY2(title().contains(QStringLiteral("v3 keys")), qPrintable(title()));
+    confirm()->click();
     QTRY_VERIFY(m_server.etcdctl({"get", "/foo"}).isEmpty());
 }
 

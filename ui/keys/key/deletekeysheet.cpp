@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/key/deletekeysheet.h"
+
+#include "core/base/printable.h"
+#include "core/edit/keyspace.h"
+#include "ui/keys/bulk/bulktext.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/storetext.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QLabel>
+#include <QPushButton>
+
+namespace etcdscope {
+
+DeleteKeySheet::DeleteKeySheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
+    : Sheet(target, QStringLiteral("delete"), Kind::Question, parent)
+    , m_keys(keys)
+    , m_facts(makeSentences(QStringLiteral("deleteFacts"), this))
+{
+    setObjectName(QStringLiteral("deleteQuestion"));
+    setButtonRole(confirmButton(), ButtonRole::Danger);
+    confirmButton().setText(tr("Delete"));
+    add(m_facts);
+    addSpace();
+    connect(&target, &WriteTarget::textChanged, this, &DeleteKeySheet::showTitle);
+}
+
+void DeleteKeySheet::present(const QByteArray &key, const std::optional<Entry> &seen)
+{
+    m_key = key;
+    m_reading.cancel();
+    showTitle();
+    backButton().setFocus(Qt::OtherFocusReason);
+    if (seen) {
+        offer(seen);
+        return;
+    }
+    refuse(tr("Loading…"));
+    m_reading = m_keys.store().get(key);
+    m_reading.then(this, [this](Result<ReadResult> result) {
+        if (!result && result.error().kind == ErrorKind::PermissionDenied)
+            offer(std::nullopt);
+        else if (!result)
+            refuse(errorSentence(result.error()));
+        else if (!result->entry)
+            refuse(tr("This key does not exist."));
+        else
+            offer(result->entry);
+    });
+}
+
+void DeleteKeySheet::showTitle()
+{
+    QString name = printable(m_key);
+    if (name.size() > 200)
+        name = name.left(120) + QChar(u'…') + name.right(70);
+    title().setText(tr("Delete 1 key from %1?\n\n%2").arg(target().text(), name));
+}
+
+void DeleteKeySheet::offer(const std::optional<Entry> &entry)
+{
+    m_entry = entry;
+    m_objection.clear();
+    QStringList facts{
+        entry
+            ? tr("Its value has %2 and was written at %1. If somebody changes it first, nothing is deleted.")
+                  .arg(positionText(m_keys.store().features(), entry->modRevision),
+                       formatSize(entry->value.size()))
+            : unreadText()};
+    if (m_keys.drafts().contains(m_key))
+        facts += tr("Your unsaved edit is kept.");
+    m_facts->setText(facts.join(QLatin1Char('\n')));
+    check();
+}
+
+void DeleteKeySheet::refuse(const QString &reason)
+{
+    m_objection = reason;
+    m_facts->setText(reason);
+    check();
+}
+
+} // namespace etcdscope
