@@ -73,11 +73,10 @@ void TestV2Errors::everyCode()
 void TestV2Errors::refusalThatLooksLikeAnInternalError()
 {
     // etcd 3.5, asked to change the time to live of a directory.
-    const Error error = v2::errorOfAnswer(
-        500,
-        R"({"errorCode":300,"message":"Raft Internal Error","cause":"nodePath /1/d : Not a file ()","index":0})");
+    const Error error = v2::errorOfAnswer(500, "{\"errorCode\":300,\"message\":\"Raft Internal Error\","
+                                               "\"cause\":\"nodePath /1/d : Not a file ()\",\"index\":0}");
     QCOMPARE(error.kind, ErrorKind::Unsupported);
-QCOMPARE(error.fate, RequestFate::Answered);
+    QCOMPARE(error.fate, RequestFate::Answered);
 }
 
 void TestV2Errors::answersWithoutACode_data()
