@@ -34,6 +34,7 @@ private slots:
     void anErrorIsSaidAndTriedAgain();
     void anotherRowLeavesTheSheet();
     void f2RenamesAKey();
+    void writingIsAllowedAgainAfterARename();
     void unsavedEditsGoAlongWithARenamedKey();
     void unsavedEditsGoAlongWithARenamedDirectory();
     void aDirectoryKeepsItsSeparator();
@@ -250,6 +251,14 @@ void TestBulkOperations::f2RenamesAKey()
     QCOMPARE(std::ranges::count_if(commits, &Transaction::mutates), 1);
 }
 
+void TestBulkOperations::writingIsAllowedAgainAfterARename()
+{
+    f2RenamesAKey();
+    f->session->setReadOnly(true);
+    f->session->setReadOnly(false); // every sheet checks its button, also the hidden ones
+    QVERIFY(!f->find<QPushButton>("renameConfirm")->isEnabled());
+}
+
 void TestBulkOperations::unsavedEditsGoAlongWithARenamedKey()
 {
     f->select("/zoo/lion");
@@ -464,6 +473,15 @@ void TestBulkOperations::whatTheSessionDoesNotShowIsLeftAlone()
     f->open();
     f->keys->feed().start(KeyRanges::prefixes({"/prod/team-a/", "/prod/team-c/"}));
     QTRY_COMPARE(f->keys->index().keyCount(), inside.size());
+
+    clickRow(first, Qt::NoModifier);
+    clickRow(last, Qt::ShiftModifier);
+    f->action("keys.duplicate")->trigger();
+    f->find<QLineEdit>("renameName")->setText(QStringLiteral("/copied/"));
+    QTRY_VERIFY(ready("renameConfirm"));
+    f->click("renameConfirm");
+    QTRY_VERIFY(f->store->entry("/copied/team-a/1") && !f->keys->bulk().isBusy());
+    QVERIFY(!f->store->entry("/copied/team-b/1"));
 
     clickRow(first, Qt::NoModifier);
     clickRow(last, Qt::ShiftModifier);

@@ -96,14 +96,14 @@ void RenameSheet::present(const SelectedKeys &selection, BulkKind kind)
     m_nameLabel->setText(selection.isOne() ? tr("&New name:") : tr("Move to &directory:"));
     m_name->setAccessibleName(selection.isOne() ? tr("New name") : tr("Move to directory"));
     m_preview.reset();
-    m_targets.reset();
+    forgetTargets();
     m_name->setText(suggestion());
     read();
 }
 
 void RenameSheet::resume()
 {
-    m_targets.reset();
+    forgetTargets();
     read();
 }
 
@@ -144,8 +144,7 @@ void RenameSheet::read()
 
 void RenameSheet::abandon()
 {
-    m_rest.stop();
-    m_targets.reset();
+    forgetTargets();
     m_preview.reset();
 }
 
@@ -213,8 +212,7 @@ void RenameSheet::nameChanged()
                                         : BulkMapping::into(BulkScope(m_selection.parts), name);
     m_problem->setText(problem);
     m_problem->setVisible(!problem.isEmpty());
-    m_targets.reset();
-    m_lookedUp = false;
+    forgetTargets();
     m_skip->setChecked(false);
     m_consent->setChecked(false);
     showSample();
@@ -222,9 +220,14 @@ void RenameSheet::nameChanged()
     showFacts();
     if (m_mapping && isReady())
         m_rest.start();
-    else
-        m_rest.stop();
     choicesChanged();
+}
+
+void RenameSheet::forgetTargets()
+{
+    m_rest.stop();
+    m_targets.reset();
+    m_lookedUp = false;
 }
 
 void RenameSheet::lookUp()

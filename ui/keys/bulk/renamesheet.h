@@ -58,6 +58,7 @@ private:
     void read();
     void previewEnded();
     void nameChanged();
+    void forgetTargets();
     void lookUp();
     void lookedUp();
     void showSample();
