@@ -18,7 +18,6 @@
 #include <QLabel>
 #include <QLocale>
 #include <QMessageBox>
-#include <QPainter>
 #include <QPushButton>
 #include <QScreen>
 #include <QTreeWidget>
@@ -50,18 +49,6 @@ StatusDot::State dotOf(State state)
         break;
     }
     return StatusDot::State::Idle;
-}
-
-QIcon iconOf(State state, const QWidget &widget)
-{
-    const int side = 16;
-    QPixmap pixmap(QSize(side, side) * widget.devicePixelRatioF());
-    pixmap.setDevicePixelRatio(widget.devicePixelRatioF());
-    pixmap.fill(Qt::transparent);
-    QPainter painter(&pixmap);
-    painter.setRenderHint(QPainter::Antialiasing);
-    StatusDot::paintShape(painter, QRectF(3, 3, side - 6, side - 6), dotOf(state), widget.palette());
-    return QIcon(pixmap);
 }
 
 QString nameOf(const ConnectionTest::EndpointResult &result)
@@ -196,7 +183,7 @@ void TestSheet::refresh()
 void TestSheet::showStage(QTreeWidgetItem *row, const ConnectionTest::EndpointResult &result, Stage stage)
 {
     const ConnectionTest::StageResult &now = result.stage(stage);
-    row->setIcon(StateColumn, iconOf(now.state, *this));
+    row->setIcon(StateColumn, StatusDot::icon(dotOf(now.state), *this));
     row->setText(StateColumn, stateText(now.state));
     row->setText(TimeColumn, timeText(now.microseconds));
     row->setTextAlignment(TimeColumn, Qt::AlignRight | Qt::AlignVCenter);

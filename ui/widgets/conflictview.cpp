@@ -14,16 +14,6 @@
 
 namespace etcdscope {
 
-namespace {
-
-void followEachOther(QScrollBar *one, QScrollBar *other)
-{
-    QObject::connect(one, &QScrollBar::valueChanged, other, &QScrollBar::setValue);
-    QObject::connect(other, &QScrollBar::valueChanged, one, &QScrollBar::setValue);
-}
-
-} // namespace
-
 ConflictView::ConflictView(QWidget *parent)
     : QWidget(parent)
     , m_summary(new QLabel(this))
@@ -58,10 +48,8 @@ ConflictView::ConflictView(QWidget *parent)
         connect(m_rows[side], &RowTextView::changeRequested, this,
                 [this, side](bool forward) { goToChange(m_rows[side], forward); });
     }
-    for (size_t side = 1; side < 3; ++side) {
-        followEachOther(m_rows[0]->verticalScrollBar(), m_rows[side]->verticalScrollBar());
-        followEachOther(m_rows[0]->horizontalScrollBar(), m_rows[side]->horizontalScrollBar());
-    }
+    scrollTogether(&QAbstractScrollArea::verticalScrollBar);
+    scrollTogether(&QAbstractScrollArea::horizontalScrollBar);
     setTitles(tr("Base"), tr("Mine"), tr("Theirs"));
     setFocusProxy(m_rows[Mine]);
     auto *const layout = new QVBoxLayout(this);
@@ -70,6 +58,19 @@ ConflictView::ConflictView(QWidget *parent)
     m_summary->setContentsMargins(16, 0, 16, 0);
     layout->addWidget(m_summary);
     layout->addWidget(columns, 1);
+}
+
+void ConflictView::scrollTogether(QScrollBar *(QAbstractScrollArea::*bar)() const)
+{
+    for (const RowTextView *const leader : m_rows) {
+        connect((leader->*bar)(), &QScrollBar::valueChanged, this, [this, bar](int value) {
+            if (std::exchange(m_isFollowing, true))
+                return; // a side with shorter lines must not pull the others back
+            for (const RowTextView *const rows : m_rows)
+                (rows->*bar)()->setValue(value);
+            m_isFollowing = false;
+        });
+    }
 }
 
 void ConflictView::setTitles(const QString &base, const QString &mine, const QString &theirs)
@@ -92,8 +93,12 @@ void ConflictView::setMerge(ThreeWayRows merge)
     auto &sides = merge.sides;
     int first = -1;
     for (int row = 0; first < 0 && row < sides[Mine].size(); ++row) {
-        const auto conflicting = [&](Side side) { return sides[side][row].gutter.endsWith(u'!'); };
-        if (conflicting(Base) || conflicting(Mine) || conflicting(Theirs))
+        const auto isWanted = [&](Side side) {
+            return merge.conflicts > 0 ? sides[side][row].gutter.endsWith(u'!')
+                                       : sides[side][row].kind == RowKind::Changed ||
+                                             sides[side][row].kind == RowKind::Filler;
+        };
+        if (isWanted(Mine) || isWanted(Theirs))
             first = row;
     }
     for (size_t side = 0; side < 3; ++side)
@@ -136,6 +141,8 @@ void ConflictView::goToRow(int row)
 {
     for (RowTextView *const rows : m_rows)
         rows->goToRow(row);
+    for (RowTextView *const rows : m_rows)
+        rows->showEmphasis();
 }
 
 } // namespace etcdscope

@@ -42,12 +42,14 @@ public slots:
     void previousChange();
 
 private:
+    void scrollTogether(QScrollBar *(QAbstractScrollArea::*bar)() const);
     void goToChange(const RowTextView *from, bool forward);
     void goToRow(int row);
 
     std::array<QLabel *, 3> m_titles{};
     std::array<RowTextView *, 3> m_rows{};
     QLabel *m_summary;
+    bool m_isFollowing = false; // the sides are following the one that was scrolled
 };
 
 } // namespace etcdscope

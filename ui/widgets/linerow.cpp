@@ -26,6 +26,13 @@ qsizetype sequenceStart(QByteArrayView bytes, qsizetype at)
     return at;
 }
 
+qsizetype sequenceEnd(QByteArrayView bytes, qsizetype at)
+{
+    while (at < bytes.size() && (uchar(bytes[at]) & 0xc0) == 0x80)
+        ++at;
+    return at;
+}
+
 QString cutMark(qsizetype bytes)
 {
     return LineRow::tr("[… %1 …]").arg(formatSize(bytes));
@@ -78,7 +85,7 @@ TextRow lineRow(QByteArrayView line, QChar sign, RowKind kind, qsizetype from, q
     if (start > 0)
         row.text += cutMark(start);
     const qsizetype emphasisFrom = std::clamp(sequenceStart(line, from), start, end);
-    const qsizetype emphasisTo = std::clamp(from + changed, emphasisFrom, end);
+    const qsizetype emphasisTo = std::clamp(sequenceEnd(line, from + changed), emphasisFrom, end);
     row.text += visibleLine(line.sliced(start, emphasisFrom - start));
     row.emphasisStart = int(row.text.size());
     row.text += visibleLine(line.sliced(emphasisFrom, emphasisTo - emphasisFrom));

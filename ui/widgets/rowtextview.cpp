@@ -8,6 +8,7 @@
 #include <QKeyEvent>
 #include <QMimeData>
 #include <QPainter>
+#include <QScrollBar>
 #include <QTextBlock>
 #include <QTextLayout>
 
@@ -99,6 +100,18 @@ void RowTextView::goToRow(int row)
     centerCursor();
 }
 
+void RowTextView::showEmphasis()
+{
+    const TextRow row = m_rows.value(currentRow());
+    if (row.emphasisLength == 0)
+        return;
+    QTextCursor start(textCursor().block());
+    start.setPosition(start.position() + row.emphasisStart);
+    const int x = cursorRect(start).x();
+    if (x < 0 || x > viewport()->width() * 3 / 4)
+        horizontalScrollBar()->setValue(horizontalScrollBar()->value() + x - viewport()->width() / 2);
+}
+
 bool RowTextView::isChange(int row) const
 {
     return m_rows[row].kind != RowKind::Plain && m_rows[row].kind != RowKind::Heading;
@@ -183,6 +196,7 @@ void RowTextView::resizeEvent(QResizeEvent *event)
 {
     QPlainTextEdit::resizeEvent(event);
     placeGutter();
+    showEmphasis(); // the rows often come before the view has its size
 }
 
 void RowTextView::changeEvent(QEvent *event)

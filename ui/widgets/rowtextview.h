@@ -37,6 +37,8 @@ public:
 
     /// Moves the cursor to a row and scrolls there.
     void goToRow(int row);
+    /// Scrolls sideways if the changed part of the current row begins out of sight.
+    void showEmphasis();
     [[nodiscard]] int currentRow() const { return textCursor().blockNumber(); }
 
     /// Returns the first row of the next or previous change, starting from the current row; -1 when there is

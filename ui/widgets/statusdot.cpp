@@ -4,6 +4,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
+#include <QIcon>
 #include <QPainter>
 
 namespace etcdscope {
@@ -77,6 +78,27 @@ void StatusDot::paintEvent(QPaintEvent *)
     const QRect words = rect().adjusted(size + gap, 0, 0, 0);
     painter.drawText(words, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextSingleLine,
                      fontMetrics().elidedText(m_text, Qt::ElideRight, words.width()));
+}
+
+QIcon StatusDot::icon(State state, const QWidget &view)
+{
+    const QRect place(0, 0, 16, 16);
+    QIcon icon;
+    for (const QIcon::Mode mode : {QIcon::Normal, QIcon::Selected}) {
+        QPixmap pixmap(place.size() * view.devicePixelRatioF());
+        pixmap.setDevicePixelRatio(view.devicePixelRatioF());
+        pixmap.fill(Qt::transparent);
+        QPainter painter(&pixmap);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(view.palette().base());
+        if (mode == QIcon::Selected)
+            painter.drawEllipse(place);
+        paintShape(painter, place.adjusted(3, 3, -3, -3), state, view.palette());
+        painter.end();
+        icon.addPixmap(pixmap, mode);
+    }
+    return icon;
 }
 
 void StatusDot::paintShape(QPainter &painter, const QRectF &place, State state, const QPalette &palette)

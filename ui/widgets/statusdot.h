@@ -33,8 +33,10 @@ public:
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
 
-    /// Paints only the shape, filling `place`. For the icons of tabs and lists.
+    /// Paints only the shape, filling `place`.
     static void paintShape(QPainter &painter, const QRectF &place, State state, const QPalette &palette);
+    /// The shape as an icon for a row of `view`. On a selected row it stands on a disc, to keep its contrast.
+    [[nodiscard]] static QIcon icon(State state, const QWidget &view);
 
 protected:
     void paintEvent(QPaintEvent *event) override;

@@ -143,7 +143,7 @@ private:
             row.text = hexText(line.first(std::min<qsizetype>(256, line.size())));
         } else {
             const LineRange changed =
-                line.size() > longestShownLine ? changedPart(ranges, side, i) : LineRange{0, 0};
+                kind != MergeKind::Unchanged ? changedPart(ranges, side, i) : LineRange{0, 0};
             row = lineRow(line, QChar(), look.kind, changed.first, changed.count);
         }
         row.kind = look.kind;

@@ -160,6 +160,23 @@ private slots:
         QCOMPARE(sides[1][4].kind, RowKind::Filler);
     }
 
+    void changedCharactersAreMarkedAndInSight()
+    {
+        const auto line = [](const char *middle) {
+            return QByteArray(150, 'a') + middle + QByteArray(50, 'z');
+        };
+        ConflictView view;
+        view.setMerge(threeWayRows(mergeOf(line("ä"), line("Ĥ"), line("Ť")))); // their last bytes are equal
+        view.resize(600, 300);
+        view.show();
+        const RowTextView *const mine = view.rows(ConflictView::Mine);
+        const TextRow row = mine->rows().first();
+        QCOMPARE(row.text.mid(row.emphasisStart, row.emphasisLength), QStringLiteral("Ĥ"));
+        QTextCursor change(mine->document());
+        change.setPosition(row.emphasisStart);
+        QTRY_VERIFY(mine->viewport()->rect().contains(mine->cursorRect(change)));
+    }
+
     void theColumnsScrollTogether()
     {
         ConflictView view;

@@ -141,6 +141,15 @@ private slots:
         }
     }
 
+    void aCrossKeepsItsGroundOnASelectedRow()
+    {
+        const QWidget view;
+        const QIcon cross = StatusDot::icon(StatusDot::State::Error, view);
+        const QImage selected = cross.pixmap(16, QIcon::Selected).toImage();
+        QCOMPARE(selected.pixelColor(8, 2), view.palette().color(QPalette::Base));
+        QVERIFY(selected.pixelColor(8, 8).red() > selected.pixelColor(8, 8).blue() + 80);
+    }
+
     void theWordsAreTheAccessibleName()
     {
         StatusDot dot;
