@@ -13,8 +13,7 @@ namespace etcdscope {
 /// text.
 /// - Visible UTF-8 stays as it is, backslashes included: `C:\temp\new`.
 /// - Each byte of a control character, an invisible character or invalid UTF-8 becomes `\xNN`. So does a
-/// space
-///   at either end.
+///   space at either end.
 /// - A backslash becomes `\x5c` where it would look like the start of `\xNN`.
 ///
 /// `places` gets the position of each byte in the text, then the length of the text. All bytes of a character

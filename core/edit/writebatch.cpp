@@ -23,7 +23,15 @@ bool isDirectory(const Write &write)
            (write.expected && write.expected->kind == Entry::Kind::Directory);
 }
 
-void addConditions(std::vector<Condition> &conditions, const Write &write, bool hasRoomForValues)
+/// Whether v2 can compare the value beside the index. It cannot compare an empty value, and it sends U+FFFD
+/// in place of bytes that are not UTF-8. A deletion would carry the value in its URL, which proxies log.
+bool canCompareWithoutTransaction(const Write &write)
+{
+    return write.wanted == Wanted::Value && write.expected && !write.expected->value.isEmpty() &&
+           write.expected->value.size() <= longestRead && !write.expected->value.contains("\xef\xbf\xbd");
+}
+
+void addConditions(std::vector<Condition> &conditions, const Write &write, bool mayCompareValues)
 {
     if (write.guard == Guard::Nothing)
         return;
@@ -37,7 +45,7 @@ void addConditions(std::vector<Condition> &conditions, const Write &write, bool 
     }
     if (write.guard != Guard::Value)
         conditions.push_back(Condition::unchangedSince(write.key, write.expected->modRevision));
-    if (write.guard == Guard::Value || (write.guard == Guard::RevisionAndValue && hasRoomForValues))
+    if (write.guard == Guard::Value || (write.guard == Guard::RevisionAndValue && mayCompareValues))
         conditions.push_back(
             {.key = write.key, .target = Condition::Target::Value, .value = write.expected->value});
 }
@@ -103,10 +111,10 @@ bool isOvertaken(const Write &write, const Entry *now)
 }
 
 /// Adds what a group of writes compares and changes.
-void addTo(Transaction &transaction, const std::vector<Write> &group, bool hasRoomForValues)
+void addTo(Transaction &transaction, const std::vector<Write> &group, bool mayCompareValues)
 {
     for (const Write &write : group)
-        addConditions(transaction.conditions, write, hasRoomForValues);
+        addConditions(transaction.conditions, write, mayCompareValues);
     // A new name comes before the old one goes: the log calls a transaction by its first step.
     for (auto write = group.rbegin(); write != group.rend(); ++write) {
         if (write->wanted == Wanted::Gone)
@@ -176,10 +184,12 @@ Call<TransactionResult> WriteBatch::send(KeyStore &store)
             size += 3 * write.key.size() + write.value.size() +
                     (write.expected ? write.expected->value.size() : 0);
     }
-    const bool hasRoomForValues = features.transactions && size <= features.requestLimit;
+    const bool mayCompareValues =
+        size <= features.requestLimit &&
+        (features.transactions || canCompareWithoutTransaction(items.front().writes.front()));
     Transaction transaction;
     for (const Item &item : items)
-        addTo(transaction, item.writes, hasRoomForValues);
+        addTo(transaction, item.writes, mayCompareValues);
     if (!transaction.conditions.empty()) // else the user may have no right to read
         transaction.failure = reads();
     sent.start();

@@ -65,7 +65,9 @@ void HistoryCheck::start(const QByteArray &readable, Extent extent)
         const bool isEarlier =
             result->position < reached || (result->term != 0 && result->term < m_watches.lastTerm());
         const bool isSame = !isEarlier && confirms(result->entry, known, isThen);
-        if (!isSame || extent != Extent::ThenAndKeys || !startCount(known))
+        if (isSame && !isThen && extent != Extent::Now && !confirms(result->entry, known, true))
+            emit undecided();
+        else if (!isSame || extent != Extent::ThenAndKeys || !startCount(known))
             emit finished(std::nullopt, isSame);
     });
 }

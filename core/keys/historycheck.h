@@ -43,6 +43,9 @@ public:
     [[nodiscard]] const QElapsedTimer &asked() const { return m_asked; }
 
 signals:
+    /// Emitted instead of finished() when a store without history cannot tell, because the newest known key
+    /// has changed since. Only a new listing shows the truth then.
+    void undecided();
     /// Emitted once after each start(). If there is an error, `isSame` means nothing.
     void finished(const std::optional<etcdscope::Error> &error, bool isSame);
 

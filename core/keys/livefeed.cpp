@@ -3,8 +3,6 @@
 
 #include "core/keys/keyindex.h"
 
-#include <QPointer>
-
 #include <algorithm>
 #include <initializer_list>
 #include <utility>
@@ -60,6 +58,10 @@ LiveFeed::LiveFeed(KeyStore &store, KeyIndex &index, QObject *parent)
     connect(&m_watches, &RangeWatches::finished, this, &LiveFeed::watchFinished);
     connect(&m_pacer, &BatchPacer::wake, this, &LiveFeed::applyPending);
     connect(&m_history, &HistoryCheck::finished, this, &LiveFeed::verified);
+    connect(&m_history, &HistoryCheck::undecided, this, [this] {
+        m_watches.close();
+        listAgain();
+    });
     m_retry.setSingleShot(true);
     connect(&m_retry, &QTimer::timeout, this, &LiveFeed::retry);
     m_fade.setInterval(fadeInterval);
@@ -253,12 +255,10 @@ void LiveFeed::loaderFinished(const std::optional<Error> &error)
     if (m_store.features().watchesMayBeHeldBack)
         m_watches.setOpenDeadline(std::max(rereadInterval, m_isPolling ? int(4 * m_listed.elapsed()) : 0));
     m_watches.open();
-    const QPointer<LiveFeed> alive(this);
     if (compared) // the listing is done: what is still missing is the watch
         setState(State::Reconnecting);
-    if (alive)
-        emit positionChanged();
-    if (alive && bridged)
+    emit positionChanged();
+    if (bridged)
         emit gapBridged(m_gap.first, m_gap.second);
 }
 
@@ -317,10 +317,8 @@ void LiveFeed::goLive()
     m_lastError.reset();
     m_isPolling = false;
     m_opened.start();
-    const QPointer<LiveFeed> alive(this);
     setState(State::Live);
-    if (alive)
-        applyPending(); // what came during the check
+    applyPending(); // what came during the check
 }
 
 void LiveFeed::check()
@@ -342,10 +340,8 @@ void LiveFeed::replaceHistory()
     becomeStale();
     m_index.clear();
     load(false, {});
-    const QPointer<LiveFeed> alive(this);
     setState(State::Loading);
-    if (alive)
-        emit historyReplaced();
+    emit historyReplaced();
 }
 
 void LiveFeed::applyPending()
@@ -364,14 +360,11 @@ void LiveFeed::applyPending()
         m_expiry.start();
     if (!m_fade.isActive())
         m_fade.start();
-    const QPointer<LiveFeed> alive(this);
     if (m_watches.hasPending())
         (void)m_pacer.ready(); // asks for wake()
     advance();
-    if (alive)
-        emit applied();
-    if (alive)
-        m_watches.settle();
+    emit applied();
+    m_watches.settle();
 }
 
 void LiveFeed::advance()

@@ -23,30 +23,24 @@
 namespace etcdscope {
 
 /// Keeps a KeyIndex equal to the store. The feed loads ranges of keys at one position and watches each range
-/// from there. After a loss it tries again by itself. Slots may stop, restart or destroy the feed, but the
-/// observer of the index may not.
+/// from there. After a loss it tries again by itself. Slots may stop or restart the feed, but the observer
+/// of the index may not. To destroy the feed from a slot, use deleteLater().
 ///
 /// - **Lost watches** go on after the last change that was applied. If the server has forgotten that
-/// position,
-///   the feed lists the ranges again and compares, so that rows of unchanged keys do not move.
+///   position, the feed lists the ranges again and compares, so that rows of unchanged keys do not move.
 /// - **Another history:** the address may lead to another cluster now, or to data from a backup. So a store
-/// that
-///   comes back first has to confirm the newest change that is known. Where all keys are loaded, it also has
-///   to confirm their number, because deletions leave no change to ask for. A store that does not confirm has
-///   another history. Then the feed empties the index and loads anew.
+///   that comes back first has to confirm the newest change that is known. Where all keys are loaded, it also
+///   has to confirm their number, because deletions leave no change to ask for. A store that does not confirm
+///   has another history. Then the feed empties the index and loads anew.
 /// - **Several ranges** are listed at one position. Later changes are complete and in order within each
-/// range.
-///   A transaction over two ranges may be visible in one of them a moment earlier. position() tells up to
-///   where all ranges are true.
+///   range. A transaction over two ranges may be visible in one of them a moment earlier. position() tells up
+///   to where all ranges are true.
 /// - **Refused ranges:** the server may refuse some ranges to this user. Their keys leave the index,
-/// refused()
-///   names them, and the feed goes on with the others.
+///   refused() names them, and the feed goes on with the others.
 /// - **Silent renewals:** another client can renew a key's TTL silently. When such a key should have expired,
-/// the
-///   feed reads it again.
+///   the feed reads it again.
 /// - **Proxies** may hold back the changes that a watch reports. Then the feed reads the ranges every few
-/// seconds
-///   instead, see isPolling().
+///   seconds instead, see isPolling().
 class LiveFeed final : public QObject
 {
     Q_OBJECT

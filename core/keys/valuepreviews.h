@@ -17,8 +17,8 @@ namespace etcdscope {
 /// the values of the rows on screen are read from the store.
 ///
 /// - Neighbouring keys are read with one request. The first request asks for 4 values, because a server
-/// builds
-///   its whole answer before it sends the first byte. While values are small, the next requests ask for more.
+///   builds its whole answer before it sends the first byte. While values are small, the next requests ask
+///   for more.
 /// - A store without pages is asked for each key by itself. If all keys of a directory are among the rows, it
 ///   is asked for the directory instead.
 class ValuePreviews final : public QObject

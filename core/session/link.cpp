@@ -48,7 +48,7 @@ void Link::start(LoadMode mode)
 {
     m_rights.ask();
     m_pulse.start();
-    m_rights.startFeed(mode); // last, because a slot of the feed may destroy the link
+    m_rights.startFeed(mode);
 }
 
 void Link::stop()

@@ -66,13 +66,10 @@ public:
     /// change arrives, and at the moment a question was sent that the store has answered.
     [[nodiscard]] qint64 silence() const;
     /// Call this when connections may be broken. Everything that waits for news (feed, locks) connects again.
-    /// A slot of the feed may destroy the link.
     void reconnect();
-    /// Call this when calls go to another member. The watches are renewed as needed. A slot of the feed may
-    /// destroy the link.
+    /// Call this when calls go to another member. The watches are renewed as needed.
     void followEndpoint();
-    /// Call this when the pulse has changed. If the cluster seems silent, the feed connects again. A slot of
-    /// the feed may destroy the link.
+    /// Call this when the pulse has changed. If the cluster seems silent, the feed connects again.
     void followPulse();
 
 signals:

@@ -4,7 +4,6 @@
 #include "core/session/v2finder.h"
 #include "core/session/v3finder.h"
 
-#include <QPointer>
 #include <QRandomGenerator>
 
 #include <algorithm>
@@ -56,9 +55,8 @@ Session::~Session()
 
 template<class Act> void Session::forEachOpenLink(Act act)
 {
-    const QPointer<Session> alive(this);
     for (Link *link : links()) {
-        if (alive && m_state == State::Open)
+        if (m_state == State::Open)
             act(*link);
     }
 }
@@ -81,12 +79,10 @@ void Session::enterOpen()
     const bool isFirstTime = !std::exchange(m_wasOpened, true);
     // Set the state first: slots of the feed's signals look at it, and may change it.
     m_state = State::Open;
-    const QPointer<Session> alive(this);
     forEachOpenLink([this](Link &link) { link.start(m_settings.loadMode); });
-    if (alive && isFirstTime)
+    if (isFirstTime)
         emit opened();
-    if (alive)
-        emit stateChanged();
+    emit stateChanged();
 }
 
 void Session::setLoadMode(LoadMode mode)
@@ -102,11 +98,9 @@ void Session::setReadOnly(bool readOnly)
     if (readOnly == isReadOnly())
         return;
     m_policy.setReadOnly(readOnly);
-    const QPointer<Session> alive(this);
     if (readOnly)
         m_network.endWritingStreams();
-    if (alive)
-        emit readOnlyChanged();
+    emit readOnlyChanged();
 }
 
 void Session::refresh()
@@ -181,10 +175,8 @@ void Session::renewConnections()
         for (Link *link : links())
             link->pulse().forget();
         m_network.dropConnections();
-        const QPointer<Session> alive(this);
         forEachOpenLink([](Link &link) { link.reconnect(); });
-        if (alive)
-            forEachOpenLink([](Link &link) { link.pulse().beat(); });
+        forEachOpenLink([](Link &link) { link.pulse().beat(); });
     }
 }
 
@@ -202,12 +194,10 @@ void Session::close()
     m_v3->stop();
     if (m_v2)
         m_v2->stop();
-    const QPointer<Session> alive(this);
     for (Link *link : links()) {
-        if (alive)
-            link->stop();
+        link->stop();
     }
-    if (alive && m_state != State::Closed)
+    if (m_state != State::Closed)
         setState(State::Closed);
 }
 
@@ -278,11 +268,9 @@ void Session::addLink(std::unique_ptr<Link> link)
     connect(added, &Link::loginRefused, this, &Session::loginRefused);
     connect(added, &Link::refusingEndpointLeft, this, &Session::refusingEndpointLeft);
     connect(added, &Link::endpointChanged, this, [this, added] {
-        const QPointer<Session> alive(this);
         if (m_state == State::Open)
             added->followEndpoint();
-        if (alive)
-            emit endpointChanged();
+        emit endpointChanged();
     });
 }
 
@@ -304,10 +292,7 @@ void Session::takePulse(Link &link)
     const std::optional<Error> &error = link.pulse().error();
     if (error && error->kind == ErrorKind::Tls) // a certificate may have been replaced
         (void)m_network.prepare(m_settings);
-    const QPointer<Session> alive(this);
     link.followPulse();
-    if (!alive)
-        return;
     if (link.api() == Api::V3 && m_v2Misses > 0 && m_v2Misses < mostV2Misses && wants(Profile::ApiChoice::V2))
         v2().look();
     emit statusChanged();

@@ -23,6 +23,7 @@ class V3Finder;
 
 /// One open cluster. A session owns the networks to the cluster, the policy that says which calls may leave,
 /// and a link for each API that the cluster serves. Several sessions live side by side and share nothing.
+/// A slot may close the session. To destroy it from a slot, use deleteLater().
 ///
 /// The settings may name the API. Otherwise the session looks for both:
 /// - The v3 API opens the session as soon as it answers.
@@ -139,8 +140,7 @@ private:
     void addV2();
     void addLink(std::unique_ptr<Link> link);
     void enterOpen();
-    /// Calls `act` for each link. A slot may close or destroy the session meanwhile; then the other links are
-    /// left out.
+    /// Calls `act` for each link. A slot may close the session meanwhile; then the other links are skipped.
     template<class Act> void forEachOpenLink(Act act);
     void followLogin(Link &link);
     void takePulse(Link &link);

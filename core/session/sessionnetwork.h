@@ -37,7 +37,7 @@ public:
 
     /// Closes all connections. Calls under way end with an error, and the next calls make new connections.
     void dropConnections();
-    /// Ends the streams that keep writing, as if the policy had refused them. A slot may destroy this object.
+    /// Ends the streams that keep writing, as if the policy had refused them.
     void endWritingStreams();
 
 private:

@@ -6,8 +6,6 @@
 #include "core/session/v2link.h"
 #include "core/session/v3finder.h"
 
-#include <QPointer>
-
 #include <utility>
 
 namespace etcdscope {
@@ -90,12 +88,9 @@ void Session::v2Found()
     if (m_state == State::Open) {
         addV2();
         Link *const added = linkOf(Api::V2);
-        const QPointer<Session> alive(this);
         added->start(m_settings.loadMode);
-        if (alive)
-            emit linkAdded(added);
-        if (alive)
-            emit statusChanged();
+        emit linkAdded(added);
+        emit statusChanged();
     } else if (m_settings.api == Profile::ApiChoice::V2 || (m_state == State::Connecting && m_v3Error)) {
         useV2();
     } // otherwise the result for v3 decides

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/sessionrights.h"
 
-#include <QPointer>
-
 #include <algorithm>
 #include <utility>
 
@@ -88,18 +86,16 @@ void SessionRights::followFeed()
 /// Restarts the feed if the user may read other keys than the feed shows.
 void SessionRights::use()
 {
-    const QPointer<SessionRights> alive(this);
     if (m_follows && m_wasRefused) {
         m_rightsAreNew = false;
         const KeyRanges before = m_shown;
         const KeyRanges allowed = m_rights->everything ? m_wanted : m_wanted.within(m_rights->readable);
         if (allowed != before && !allowed.isEmpty())
             startFeed(m_mode);
-        if (alive && m_wanted == KeyRanges::prefixes({}))
+        if (m_wanted == KeyRanges::prefixes({}))
             expect(m_shown);
     }
-    if (alive)
-        emit changed();
+    emit changed();
 }
 
 /// Remembers the ranges that are shown, so that the window can say when one of them is no longer readable.

@@ -31,6 +31,7 @@ class TestV2Writing : public QObject
 private slots:
     void initTestCase();
     void cleanupTestCase();
+    void anotherValueAtTheSameIndexIsAConflict();
     void aSaveKeepsTheTimeToLive();
     void aQuietRenewalIsNoConflict();
     void aTimeToLiveChangesWithoutTheValue();
@@ -123,6 +124,18 @@ void TestV2Writing::aQuietRenewalIsNoConflict()
     registerAgain("theirs");
     QCOMPARE(wait(written(*m_writer, Write::save(former, "newer")))->kind, Kind::Conflict);
     QCOMPARE(read("/renewed/again")->value, QByteArray("theirs"));
+}
+
+void TestV2Writing::anotherValueAtTheSameIndexIsAConflict()
+{
+    Entry seen = make("/history/key", "theirs");
+    seen.value = "from before the backup was restored";
+    QCOMPARE(wait(written(*m_writer, Write::save(seen, "mine")))->kind, Kind::Conflict);
+    QCOMPARE(read("/history/key")->value, QByteArray("theirs"));
+    for (const QByteArray value : {"", "a+b &c=%20;\r\n"}) {
+        const Entry base = make("/history/" + QByteArray::number(value.size()), value);
+        QCOMPARE(wait(written(*m_writer, Write::save(base, "mine")))->kind, Kind::Done);
+    }
 }
 
 void TestV2Writing::aSaveKeepsTheTimeToLive()

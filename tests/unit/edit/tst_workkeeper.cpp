@@ -250,8 +250,12 @@ void TestWorkKeeper::nothingTakesThePlaceOfWhatWasSetAside()
 
 void TestWorkKeeper::whatCannotBeSetAsideIsNotWrittenOver()
 {
-    // A file that cannot be opened, whoever runs the test, and no name is free.
-    QVERIFY(QDir().mkpath(m_path));
+    // A file that cannot be understood, and no name is free.
+    QVERIFY(QDir().mkpath(QFileInfo(m_path).path()));
+    QFile file(m_path);
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    file.write("damaged");
+    file.close();
     for (int i = 1; i <= 100; ++i) {
         QFile taken(m_path + QStringLiteral(".unreadable") +
                     (i > 1 ? QStringLiteral("-%1").arg(i) : QString()));
@@ -265,7 +269,8 @@ void TestWorkKeeper::whatCannotBeSetAsideIsNotWrittenOver()
         QVERIFY(!work.drafts.isKept()); // who closes the window is asked
     }
     QVERIFY(QThreadPool::globalInstance()->waitForDone(30'000));
-    QVERIFY(QFileInfo(m_path).isDir());
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    QCOMPARE(file.readAll(), QByteArray("damaged"));
 }
 
 void TestWorkKeeper::theJournalAloneIsRemoved()

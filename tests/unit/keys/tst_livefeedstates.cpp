@@ -563,7 +563,11 @@ void TestLiveFeedStates::destructionInASlot()
 {
     QFETCH(int, signal);
     goLive(10);
-    const auto destroy = [this] { m_feed.reset(); };
+    const QPointer feed = m_feed.get();
+    const auto destroy = [this] {
+        if (m_feed)
+            m_feed.release()->deleteLater();
+    };
     if (signal == 0)
         connect(m_feed.get(), &LiveFeed::positionChanged, this, destroy);
     else if (signal == 1)
@@ -574,7 +578,7 @@ void TestLiveFeedStates::destructionInASlot()
         m_feed->reconnect();
     else
         m_store->changes()->give({{"c", 11}});
-    QTRY_VERIFY(!m_feed);
+    QTRY_VERIFY(!feed);
     QTRY_VERIFY(!m_store->changes());
 }
 

@@ -249,13 +249,13 @@ void TestSessionStates::destructionInASlot()
     QFETCH(bool, reachable);
     ScriptedHttpServer server;
     serveStatus(server);
-    auto session =
-        std::make_unique<Session>(settings({reachable ? server.url().toString() : refusingEndpoint()}));
+    const QPointer session =
+        new Session(settings({reachable ? server.url().toString() : refusingEndpoint()}));
     if (state < 0)
-        connect(session.get(), &Session::opened, this, [&] { session.reset(); });
+        connect(session.get(), &Session::opened, this, [&] { session->deleteLater(); });
     connect(session.get(), &Session::stateChanged, this, [&] {
         if (session && session->state() == State(state))
-            session.reset();
+            session->deleteLater();
     });
     session->open();
     if (State(state) == State::Closed)
