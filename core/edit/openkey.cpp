@@ -167,7 +167,8 @@ void OpenKey::take(const std::optional<Entry> &entry, Position at)
                       .position = {now},
                       .theirs = {},
                       .error = {},
-                      .settledByReading = true});
+                      .settledByReading = true},
+                     false);
     else
         emit followed(before);
 }
@@ -411,7 +412,7 @@ void OpenKey::writeFinished(const WriteOutcome &outcome)
         settleDraft(outcome, *wrote);
     if (outcome.key == m_key && m_state != State::Nothing)
         takeOutcome(outcome, wrote);
-    emit written(outcome);
+    emit written(outcome, !wrote);
 }
 
 void OpenKey::removeUnread(const QByteArray &key)

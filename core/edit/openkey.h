@@ -115,7 +115,7 @@ signals:
     /// Somebody else has changed the key, and value() now has the new value, as there was no draft.
     void followed(qint64 fromRevision);
     /// A write that this object started has ended, for the open key or for an earlier one.
-    void written(const etcdscope::WriteOutcome &outcome);
+    void written(const etcdscope::WriteOutcome &outcome, bool isDeletion);
 
 private:
     /// A write that was started here.

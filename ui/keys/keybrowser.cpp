@@ -88,6 +88,7 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
     connect(m_load, &LoadLine::refreshRequested, this, &KeyBrowser::refreshRequested);
     connect(m_load, &LoadLine::everythingRequested, this, &KeyBrowser::everythingRequested);
     connect(m_notice, &NoKeysNotice::refreshRequested, this, &KeyBrowser::refreshRequested);
+    connect(m_notice, &NoKeysNotice::signInRequested, this, &KeyBrowser::signInRequested);
     connect(m_notice, &NoKeysNotice::newKeyRequested, this, &KeyBrowser::newKeyRequested);
     connect(m_notice, &NoKeysNotice::searchContinued, this, &KeyBrowser::focusList);
     if (m_hidden) {
@@ -342,6 +343,8 @@ void KeyBrowser::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() == Qt::Key_F3)
         step(!(event->modifiers() & Qt::ShiftModifier));
+    else if (event->key() == Qt::Key_Escape && m_keys.feed().state() == LiveFeed::State::Loading)
+        m_keys.feed().cancelReading(); // from the empty field, which has the keyboard until there are rows
     else
         QWidget::keyPressEvent(event);
 }

@@ -96,6 +96,7 @@ signals:
     /// The person wants all keys loaded, not only those of opened directories.
     void everythingRequested();
     void newKeyRequested();
+    void signInRequested();
 
 protected:
     bool event(QEvent *event) override;

@@ -8,6 +8,7 @@
 #include "core/session/session.h"
 #include "ui/keys/bulk/bulktext.h"
 #include "ui/keys/key/keycopier.h"
+#include "ui/keys/key/keymessages.h"
 #include "ui/keys/key/keypage.h"
 #include "ui/keys/key/newkeypage.h"
 #include "ui/keys/keyactions.h"
@@ -115,6 +116,7 @@ void KeySpaceView::connectParts()
     connect(m_browser, &KeyBrowser::keyTyped, this, &KeySpaceView::openTyped);
     connect(m_browser, &KeyBrowser::menuRequested, this, &KeySpaceView::showMenu);
     connect(m_browser, &KeyBrowser::refreshRequested, this, &KeySpaceView::refresh);
+    connect(m_browser, &KeyBrowser::signInRequested, this, &KeySpaceView::signInRequested);
     connect(m_browser, &KeyBrowser::everythingRequested, m_actions->readOnDemand, &QAction::trigger);
     connect(m_browser, &KeyBrowser::newKeyRequested, this,
             [this] { startNewKey(m_keys.feed().ranges().hull().begin); });
@@ -132,7 +134,10 @@ void KeySpaceView::connectParts()
     connect(m_panel, &KeyPanel::newKeyRequested, this, [this](const QByteArray &key) { startNewKey(key); });
     connect(&m_panel->newKey(), &NewKeyPage::created, this, &KeySpaceView::keyCreated);
     connect(&m_panel->newKey(), &NewKeyPage::openRequested, this, &KeySpaceView::goToKey);
-    connect(m_openKey, &OpenKey::written, this, &KeySpaceView::written);
+    connect(m_openKey, &OpenKey::written, this, [this](const WriteOutcome &outcome, bool isDeletion) {
+        if (const QString text = KeyMessages::statusText(outcome, isDeletion, *m_openKey); !text.isEmpty())
+            emit messageRequested(text);
+    });
     connect(m_openKey, &OpenKey::opened, this, &KeySpaceView::openFolderInstead, Qt::QueuedConnection);
     connect(m_target, &WriteTarget::unlockRequested, this, &KeySpaceView::unlockRequested);
     const auto offer = [this] { m_browser->setWritable(m_target->refusal().isEmpty()); };
@@ -463,27 +468,6 @@ void KeySpaceView::selectRenamed()
     openDirectory(row.parent().data(KeyTreeModel::KeyBytesRole).toByteArray(), false);
     tree().setCurrentIndex(row);
     tree().scrollTo(row);
-}
-
-void KeySpaceView::written(const WriteOutcome &outcome)
-{
-    const QString key = printable(outcome.key);
-    const QString at = positionText(features(), outcome.position.value);
-    const bool isOpen = outcome.key == m_openKey->key();
-    switch (outcome.kind) {
-    case WriteOutcome::Kind::Done:
-        emit messageRequested(tr("Saved at %1: %2").arg(at, key));
-        break;
-    case WriteOutcome::Kind::Conflict:
-        if (!isOpen)
-            emit messageRequested(tr("Not saved because somebody else changed it: %1").arg(key));
-        break;
-    case WriteOutcome::Kind::Failed:
-    case WriteOutcome::Kind::Unknown:
-        if (!isOpen)
-            emit messageRequested(tr("Not saved. Open the key to see why: %1").arg(key));
-        break;
-    }
 }
 
 // --- the rest ---

@@ -27,7 +27,6 @@ class ListAndPage;
 class OpenKey;
 class Session;
 class WriteTarget;
-struct WriteOutcome;
 
 /// The keys of one key space: the live tree on the left, the key one stands on on the right. Puts the parts
 /// together and turns actions into what they do.
@@ -64,6 +63,7 @@ signals:
     /// See Workspace.
     void messageRequested(const QString &text);
     void unlockRequested();
+    void signInRequested();
 
 private:
     void buildLayout(ActionRegistry &registry);
@@ -89,7 +89,6 @@ private:
     void startRename(bool duplicate);
     void watchBulk();
     void selectRenamed();
-    void written(const WriteOutcome &outcome);
     void showMenu(const QPoint &globalPosition);
     void refresh();
 

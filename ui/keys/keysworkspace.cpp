@@ -146,6 +146,7 @@ void KeysWorkspace::add(Link &link)
     m_views.push_back(added);
     connect(added, &KeySpaceView::messageRequested, this, &Workspace::messageRequested);
     connect(added, &KeySpaceView::unlockRequested, this, &Workspace::unlockRequested);
+    connect(added, &KeySpaceView::signInRequested, this, &Workspace::signInRequested);
     if (m_views.size() > 1) {
         added->takeLayout(openView());
         makeHeads();

@@ -36,6 +36,9 @@ void NoKeysNotice::takeRemedy()
     case Remedy::Refresh:
         emit refreshRequested();
         break;
+    case Remedy::SignIn:
+        emit signInRequested();
+        break;
     case Remedy::NewKey:
         emit newKeyRequested();
         break;
@@ -77,6 +80,10 @@ void NoKeysNotice::sayNoKeys()
         say(tr("No keys loaded"), tr("Loading was stopped."), Remedy::Refresh, tr("Load Keys"));
         break;
     case LiveFeed::State::Failed:
+        if (feed.lastError()->kind == ErrorKind::Unauthenticated) {
+            say(tr("Not signed in"), tr("Sign in to see the keys."), Remedy::SignIn, tr("Sign In…"));
+            break;
+        }
         say(tr("The keys cannot be loaded"),
             feed.lastError()->kind == ErrorKind::PermissionDenied && !m_refusal.isEmpty() ? m_refusal : why,
             Remedy::Refresh, tr("Try Again"));
@@ -86,8 +93,8 @@ void NoKeysNotice::sayNoKeys()
     case LiveFeed::State::Comparing:
         if (const QString scope = scopeNames(feed.ranges()); scope.isEmpty() && m_hasOthers)
             say(tr("No %1", "v3 keys").arg(spaceName(m_keys.store())),
-                tr("New keys appear automatically. This cluster also has keys in the other API."),
-                Remedy::NewKey, tr("New Key…"));
+                tr("New keys appear automatically. The other API has its own tree."), Remedy::NewKey,
+                tr("New Key…"));
         else if (scope.isEmpty())
             say(tr("No keys"), tr("This cluster is empty. New keys appear automatically."), Remedy::NewKey,
                 tr("New Key…"));

@@ -31,19 +31,20 @@ public:
     void setRefusal(const QString &refusal) { m_refusal = refusal; }
     /// Whether the notice may offer to make a key; true in the beginning. Returns whether that is new.
     bool setWritable(bool writable);
-    /// The cluster has keys of another API too, in a tree of their own.
+    /// The cluster serves another API too, which has its own tree.
     void setHasOthers() { m_hasOthers = true; }
 
 signals:
     /// The user wants the keys to be read again.
     void refreshRequested();
+    void signInRequested();
     void newKeyRequested();
     /// The notice cleared the search or sent it to the server. The list shall take the focus.
     void searchContinued();
 
 private:
     /// What the button of the view does.
-    enum class Remedy { None, Refresh, NewKey, ClearSearch, SearchServer, GoOn };
+    enum class Remedy { None, Refresh, SignIn, NewKey, ClearSearch, SearchServer, GoOn };
 
     void takeRemedy();
     void sayNoResult();

@@ -345,6 +345,7 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
     restoreLayout(*workspace, m_settings);
     m_settings.endGroup();
     connect(workspace, &Workspace::unlockRequested, m_readOnly, &ReadOnlySwitch::requestUnlock);
+    connect(workspace, &Workspace::signInRequested, this, &SessionView::loginRequested);
     connect(workspace, &Workspace::messageRequested, m_status, &StatusLine::showNote);
     connect(workspace, &Workspace::frontChanged, this, &SessionView::actionsChanged);
     restoreState(entry);

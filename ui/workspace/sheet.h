@@ -21,8 +21,7 @@ class WriteTarget;
 /// The keyboard works the same everywhere:
 /// - Escape leaves the sheet. What was typed is kept: see setAside().
 /// - Enter presses the button that has the focus. In a form, Enter confirms from every field, and so do
-/// Ctrl+S
-///   and Ctrl+Enter.
+///   Ctrl+S and Ctrl+Enter.
 /// - In a field where the user types a confirmation, Enter only moves to the button. A second Enter presses
 ///   it.
 class Sheet : public QWidget

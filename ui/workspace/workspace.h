@@ -67,6 +67,8 @@ signals:
 
     /// The user wants to write, but the session is read-only.
     void unlockRequested();
+    /// The user wants to enter a user name and password.
+    void signInRequested();
 };
 
 } // namespace etcdscope

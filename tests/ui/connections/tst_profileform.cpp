@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/session/profilesettings.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/connections/connectionsfixture.h"
@@ -44,6 +45,7 @@ private slots:
     void aPinnedCertificateCanBeRemoved();
     void aPastedCommandLineFillsTheFields();
     void pastedAddressesFillTheUserToo();
+    void httpsCanBeChosenForSrvRecords();
     void everyFieldSavesWithTheSameKeys();
     void whatWasNotUnderstoodIsListed();
     void aPasswordIsInNoFile();
@@ -322,6 +324,14 @@ void TestProfileForm::pastedAddressesFillTheUserToo()
     field->moveCursor(QTextCursor::End);
     field->paste(); // beside others it is a text like any other
     QCOMPARE(form->profile().endpoints.size(), 3);
+}
+
+void TestProfileForm::httpsCanBeChosenForSrvRecords()
+{
+    const ProfileForm *form = create();
+    QCOMPARE(srvSchemeOf(form->profile()), SrvScheme::AsNamed);
+    part<QComboBox>("form.srvScheme")->setCurrentText(QStringLiteral("Always (https)"));
+    QCOMPARE(srvSchemeOf(form->profile()), SrvScheme::Https);
 }
 
 void TestProfileForm::everyFieldSavesWithTheSameKeys()

@@ -56,6 +56,7 @@ private slots:
     void noTwoActionsShareAShortcut();
     void tabLeavesEveryControl();
     void aStoppedLoadSaysSoAndGoesOn();
+    void escapeStopsALoad();
     void anEmptyClusterOffersANewKey();
     void aListThatComesLateGetsTheKeyboard();
     void aClusterThatCannotBeReachedSaysWhy();
@@ -439,6 +440,26 @@ void TestKeyBrowsing::aStoppedLoadSaysSoAndGoesOn()
                  QStringLiteral("%1 at revision %2").arg(keysText(203)).arg(f->store->revision()));
     QVERIFY(!f->isShown("loadButton"));
     QVERIFY(f->tree()->isVisible());
+}
+
+void TestKeyBrowsing::escapeStopsALoad()
+{
+    f->store->holdListings(true);
+    f->open();
+    f->keys->feed().start(KeyRange::all());
+    f->workspace->focusFirst(); // the field, as long as there is no row
+    f->press(Qt::Key_Escape);
+    QCOMPARE(f->keys->feed().state(), LiveFeed::State::Idle);
+
+    f->store->holdListings(false);
+    f->click("loadButton");
+    QTRY_COMPARE(f->keys->feed().state(), LiveFeed::State::Live);
+    f->store->holdListings(true);
+    f->keys->feed().refresh();
+    QCOMPARE(f->keys->feed().state(), LiveFeed::State::Comparing);
+    f->tree()->setFocus();
+    f->press(Qt::Key_Escape);
+    QTRY_COMPARE(f->keys->feed().state(), LiveFeed::State::Live);
 }
 
 void TestKeyBrowsing::anEmptyClusterOffersANewKey()

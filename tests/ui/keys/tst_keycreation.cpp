@@ -262,6 +262,8 @@ void TestKeyCreation::deletingAsksWithTheSafeButtonAndCompares()
     const Condition condition = f->store->commits().back().conditions.front();
     QCOMPARE(condition.target, Condition::Target::ModRevision);
     QCOMPARE(condition.number, 2);
+    QTRY_VERIFY(
+        f->messages.contains(QStringLiteral("Deleted at revision %1: /app/a").arg(f->store->revision())));
     QTRY_VERIFY(f->isShown("keyNotice"));
     QCOMPARE(f->find<EmptyView>("keyNotice")->title(), QStringLiteral("This key was deleted"));
 }

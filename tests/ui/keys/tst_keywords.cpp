@@ -19,6 +19,7 @@ class TestKeyWords : public QObject
 private slots:
     void everyKindOfErrorHasASentenceOfItsOwn();
     void theServersWordsAreKept();
+    void learnersAndRedirectsAreNamed();
     void aProxysAnswerIsNotTheClusters_data();
     void aProxysAnswerIsNotTheClusters();
     void whatStandsInTheWayIsNotCalledSomebodyElse();
@@ -49,6 +50,14 @@ void TestKeyWords::theServersWordsAreKept()
     QVERIFY(errorSentence(error).contains(error.serverMessage));
     QVERIFY(!errorSentence(error).contains(error.detail));
     QVERIFY(errorText(error).endsWith(errorRemedy(error)));
+}
+
+void TestKeyWords::learnersAndRedirectsAreNamed()
+{
+    QVERIFY(errorText({.kind = ErrorKind::Unavailable,
+                       .serverMessage = QStringLiteral("etcdserver: rpc not supported for learner")})
+                .contains(QLatin1String("until it is promoted")));
+    QVERIFY(errorText({.kind = ErrorKind::Protocol, .httpStatus = 307}).contains(QLatin1String("redirects")));
 }
 
 void TestKeyWords::aProxysAnswerIsNotTheClusters_data()

@@ -320,6 +320,7 @@ void TestTabConnections::aLinkOpensReadOnlyAtItsKey()
     QVERIFY(click("linkOpen"));
     QTRY_VERIFY_WITH_TIMEOUT(isLive(view()), 30'000);
     QVERIFY(view()->session().isReadOnly());
+    QVERIFY(view()->session().settings().isFromOthers); // so it gets no password from the environment
     const auto current = [this] {
         const KeyTreeView *tree = keyTree(*view());
         return tree && tree->currentTarget().isKey() ? tree->currentTarget().bytes : QByteArray();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/keymessages.h"
 
+#include "core/base/printable.h"
 #include "core/edit/openkey.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/errortext.h"
@@ -19,6 +20,27 @@ KeyMessages::KeyMessages(OpenKey &key, MessageBar &bar, QObject *parent)
     , m_bar(bar)
 {
     connect(&bar, &MessageBar::closed, this, &KeyMessages::closed);
+}
+
+QString KeyMessages::statusText(const WriteOutcome &outcome, bool isDeletion, const OpenKey &open)
+{
+    const QString key = printable(outcome.key);
+    if (outcome.kind == WriteOutcome::Kind::Done)
+        return (isDeletion ? tr("Deleted at %1: %2") : tr("Saved at %1: %2"))
+            .arg(positionText(open.features(), outcome.position.value), key);
+    if (outcome.key == open.key())
+        return {};
+    if (outcome.kind == WriteOutcome::Kind::Conflict)
+        return (isDeletion ? tr("Not deleted because somebody else changed it: %1")
+                           : tr("Not saved because somebody else changed it: %1"))
+            .arg(key);
+    if (outcome.kind == WriteOutcome::Kind::Unknown)
+        return (isDeletion ? tr("It is not known whether this key was deleted: %1")
+                           : tr("It is not known whether this key was saved: %1"))
+            .arg(key);
+    return (isDeletion ? tr("Not deleted. Open the key to see why: %1")
+                       : tr("Not saved. Open the key to see why: %1"))
+        .arg(key);
 }
 
 QString KeyMessages::at(qint64 position) const

@@ -23,6 +23,10 @@ class KeyMessages final : public QObject
 public:
     KeyMessages(OpenKey &key, MessageBar &bar, QObject *parent = nullptr);
 
+    /// What the status line says about a write. Empty when the message bar of the open key says it instead.
+    [[nodiscard]] static QString statusText(const WriteOutcome &outcome, bool isDeletion,
+                                            const OpenKey &open);
+
     /// Another key is open: what was said is done with.
     void reset();
     /// Looks again at what there is to say. `comparing`: what overtook the edit is on screen already.
