@@ -87,6 +87,12 @@ class Cluster:
                      os.path.join(self.folder, "data"), "--initial-cluster=default=" + peer,
                      "--initial-advertise-peer-urls=" + peer)
 
+    def copy_folder(self, source, target):
+        """Stops the server and copies its folder "data", or a copy back. A snapshot has no v2 keys."""
+        self.stop()
+        shutil.rmtree(os.path.join(self.folder, target), ignore_errors=True)
+        subprocess.run(["cp", "-a", "--sparse=always", source, target], cwd=self.folder, check=True)
+
     def compact(self):
         revision = json.loads(self.etcdctl("get", "-w", "json", "--", "x"))["header"]["revision"]
         self.etcdctl("compact", revision)

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Servers that go and come back, backups, passwords, a part of the keys, restarts."""
+import os
+from unittest import mock
 
 
 def go_on_after_the_server_was_away(me):
@@ -69,6 +71,30 @@ def notice_a_backup_that_was_restored(me):
     me.expects("key", "theirs")
 
 
+def notice_a_data_directory_that_was_restored_in_v2(me):
+    me.turns_to("v2")
+    me.has("key", "1")
+    me.cluster.copy_folder("data", "copy")
+    me.cluster.start()
+    me.has("lost", "1")
+    me.selects("lost")
+    me.cluster.copy_folder("copy", "data")
+    with me.cluster.out_of_sight():
+        for number in range(5):
+            me.somebody_writes(f"other-{number}", "1")
+    me.compares()
+    me.turns_to("v3")
+
+
+def start_where_the_chosen_platform_is_not_installed(me):
+    me.has("key", "1")
+    me.closes_the_window()
+    with mock.patch.dict(os.environ, QT_QPA_PLATFORM="nosuch"):
+        me.opens_the_window()
+    me.opens("key")
+    me.expects("key", "1")
+
+
 def close_and_find_the_edit_again(me):
     me.has("key", "1000")
     me.opens("key")
@@ -111,6 +137,15 @@ def sign_in_lose_the_server_and_go_on(me):
     me.is_live()
     me.saves()
     me.expects("key", "3")
+    me.closes_the_window()
+    me.cluster.forbid_strangers(False)
+
+
+def sign_in_where_the_keys_would_be(me):
+    me.has("key", "1")
+    me.has_to_sign_in(from_the_bar=False)
+    me.sees("*root*", "label")
+    me.compares()
     me.closes_the_window()
     me.cluster.forbid_strangers(False)
 

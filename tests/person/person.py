@@ -12,7 +12,7 @@ import subprocess
 
 from cluster import text_of
 from desk import start, wait_until
-from window import Menus, Window
+from window import Menus, Window, fits
 
 WAYS = ("menu", "key", "context menu", "palette")
 
@@ -78,11 +78,14 @@ class Person:
         wait_until(lambda: self.window.process.poll() is not None, "the window does not close")
         self.window = None
 
-    def has_to_sign_in(self):
+    def has_to_sign_in(self, from_the_bar=True):
         """Somebody switches authentication on; the window is opened anew and signs in with a dialog."""
         self.closes_the_window()
         self.cluster.forbid_strangers()
         self.opens_the_window(live=False)
+        if not from_the_bar:
+            self.clicks("Close", "button")
+            self.sees_not("*requires a user name*")
         self.clicks("Sign In…")
         self.fills("User", "root")
         self.fills("Password", "secret")
@@ -212,6 +215,13 @@ class Person:
     def sees_typed(self, field, text):
         wait_until(lambda: self.sees(field, "text").text == text,
                    lambda: f"{field!r} has {self.sees(field, 'text').text!r}, not {text!r}")
+
+    def sees_selected(self, key):
+        wait_until(lambda: self._row(text_of(self.name(key))).is_selected, f"the row of {key} is not selected")
+
+    def sees_cell(self, tree, text):
+        wait_until(lambda: any(fits(cell, text) for cell in self.window.cells(tree)),
+                   lambda: f"{text!r} is not among {self.window.cells(tree)}")
 
     def sees_value(self, text):
         """The value of the key that is open, as text."""
