@@ -3691,7 +3691,7 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::ImportSheet</name>
+    <name>etcdscope::ImportDialog</name>
     <message>
         <source>%1 has no value.</source>
         <translation type="unfinished"></translation>
@@ -6343,7 +6343,7 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::SecretSheet</name>
+    <name>etcdscope::SecretDialog</name>
     <message>
         <source>Open %1</source>
         <comment>a connection</comment>
@@ -6541,7 +6541,7 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::ShortcutSheet</name>
+    <name>etcdscope::ShortcutDialog</name>
     <message>
         <source>Shortcuts</source>
         <translation type="unfinished"></translation>
@@ -6662,7 +6662,7 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::TestSheet</name>
+    <name>etcdscope::TestDialog</name>
     <message>
         <source>%1 ms</source>
         <translation type="unfinished"></translation>

@@ -197,7 +197,7 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::ImportSheet</name>
+    <name>etcdscope::ImportDialog</name>
     <message numerus="yes">
         <source>%n connection(s) imported.</source>
         <translation>
@@ -317,7 +317,7 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::TestSheet</name>
+    <name>etcdscope::TestDialog</name>
     <message numerus="yes">
         <source>%n endpoint(s) working.</source>
         <translation>

@@ -20,8 +20,8 @@ etcdscope_room(
   formgroup.h
   generalgroup.cpp
   generalgroup.h
-  importsheet.cpp
-  importsheet.h
+  importdialog.cpp
+  importdialog.h
   keysgroup.cpp
   keysgroup.h
   networkgroup.cpp
@@ -40,10 +40,10 @@ etcdscope_room(
   profiletreemodel.h
   secretinquiry.cpp
   secretinquiry.h
-  secretsheet.cpp
-  secretsheet.h
-  testsheet.cpp
-  testsheet.h
+  secretdialog.cpp
+  secretdialog.h
+  testdialog.cpp
+  testdialog.h
   testtext.cpp
   testtext.h
   tlsgroup.cpp

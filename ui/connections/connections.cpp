@@ -2,12 +2,12 @@
 #include "ui/connections/connections.h"
 
 #include "core/session/profilesettings.h"
-#include "ui/connections/importsheet.h"
+#include "ui/connections/importdialog.h"
 #include "ui/connections/profileform.h"
 #include "ui/connections/profiletext.h"
+#include "ui/connections/secretdialog.h"
 #include "ui/connections/secretinquiry.h"
-#include "ui/connections/secretsheet.h"
-#include "ui/connections/testsheet.h"
+#include "ui/connections/testdialog.h"
 #include "ui/workspace/errortext.h"
 
 #include <QDir>
@@ -74,7 +74,7 @@ void Connections::prepare(const QUuid &id, const ProfileSecrets &known, QWidget 
     const auto profile = m_store.profile(id);
     if (!profile)
         return;
-    inquire(*profile, known, SecretSheet::Purpose::Open, window,
+    inquire(*profile, known, SecretDialog::Purpose::Open, window,
             [this, proceed](const Profile &asked, const ProfileSecrets &secrets) {
                 resolve(asked, secrets, proceed);
             });
@@ -122,8 +122,8 @@ ProfileForm *Connections::showForm(const Profile &profile, bool isNew, QWidget *
                 testProfile(tested, secrets, form, form);
             });
     connect(form, &ProfileForm::importRequested, form, [form] {
-        auto *sheet = new ImportSheet(ImportSheet::Purpose::FillForm, form);
-        connect(sheet, &ImportSheet::profileRead, form, &ProfileForm::take);
+        auto *sheet = new ImportDialog(ImportDialog::Purpose::FillForm, form);
+        connect(sheet, &ImportDialog::profileRead, form, &ProfileForm::take);
         sheet->open();
     });
     // What the form says about the keychain must be true when it is read.
@@ -239,7 +239,7 @@ void Connections::settle(const Profile &profile, const ProfileSecrets &secrets,
 void Connections::testProfile(const Profile &profile, const ProfileSecrets &typed, QWidget *window,
                               ProfileForm *form)
 {
-    const auto purpose = form ? SecretSheet::Purpose::TestOfForm : SecretSheet::Purpose::Test;
+    const auto purpose = form ? SecretDialog::Purpose::TestOfForm : SecretDialog::Purpose::Test;
     inquire(profile, typed, purpose, window,
             [this, form = QPointer<ProfileForm>(form), fromForm = form != nullptr,
              window = QPointer<QWidget>(window)](const Profile &asked, const ProfileSecrets &secrets) {
@@ -260,8 +260,8 @@ void Connections::showTest(const SessionSettings &settings, const Profile &profi
                            ProfileForm *form)
 {
     const bool canKeep = form || m_store.profile(profile.id);
-    auto *sheet = new TestSheet(settings, profileTitle(profile), window, canKeep);
-    connect(sheet, &TestSheet::acceptRequested, form ? static_cast<QObject *>(form) : this,
+    auto *sheet = new TestDialog(settings, profileTitle(profile), window, canKeep);
+    connect(sheet, &TestDialog::acceptRequested, form ? static_cast<QObject *>(form) : this,
             [this, form, id = profile.id](const QByteArrayList &fingerprints) {
                 if (form) { // kept with the rest of the form, or not at all
                     form->setPinned(fingerprints);
@@ -278,14 +278,14 @@ void Connections::showTest(const SessionSettings &settings, const Profile &profi
 
 void Connections::import(QWidget *window)
 {
-    auto *sheet = new ImportSheet(ImportSheet::Purpose::Connections, window);
-    connect(sheet, &ImportSheet::profileRead, this,
+    auto *sheet = new ImportDialog(ImportDialog::Purpose::Connections, window);
+    connect(sheet, &ImportDialog::profileRead, this,
             [this, window = QPointer<QWidget>(window)](const Profile &read,
                                                        const std::optional<QString> &password) {
                 if (window)
                     create({}, window)->take(read, password);
             });
-    connect(sheet, &ImportSheet::fileRead, this, [this, sheet](const QByteArray &bytes) {
+    connect(sheet, &ImportDialog::fileRead, this, [this, sheet](const QByteArray &bytes) {
         const auto imported = m_store.import(bytes);
         if (imported)
             sheet->showImported(*imported);

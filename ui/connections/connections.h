@@ -7,7 +7,7 @@
 #include "core/profiles/secretremoval.h"
 #include "core/session/session.h"
 #include "ui/connections/formgroup.h"
-#include "ui/connections/secretsheet.h"
+#include "ui/connections/secretdialog.h"
 
 #include <functional>
 #include <vector>
@@ -83,7 +83,7 @@ signals:
     void noted(const QString &text);
 
 private:
-    using Answered = std::function<void(const SecretSheet &)>;
+    using Answered = std::function<void(const SecretDialog &)>;
     using WithSecrets = std::function<void(const Profile &, const ProfileSecrets &)>;
 
     void tellOfOthers(const QList<QUuid> &contested);
@@ -99,12 +99,12 @@ private:
     /// Stores the secrets that the user has just typed, and the place that the user chose for them. Nothing
     /// else of the connection is saved.
     void keepAnswer(const QUuid &id, const ProfileSecrets &secrets, Profile::SecretKeeping keeping);
-    /// For SecretSheet::Purpose::TestOfForm, `window` is the form.
-    void inquire(const Profile &profile, const ProfileSecrets &typed, SecretSheet::Purpose purpose,
+    /// For SecretDialog::Purpose::TestOfForm, `window` is the form.
+    void inquire(const Profile &profile, const ProfileSecrets &typed, SecretDialog::Purpose purpose,
                  QWidget *window, const WithSecrets &proceed);
     /// Shows the question. If the connection is saved, first finds out whether there is a keychain.
-    void ask(const Profile &profile, const SecretSheet::Question &question, QWidget *window,
-             const std::function<void(SecretSheet &)> &prepare, const Answered &answered);
+    void ask(const Profile &profile, const SecretDialog::Question &question, QWidget *window,
+             const std::function<void(SecretDialog &)> &prepare, const Answered &answered);
     /// Calls `proceed` with the reason why there is no keychain; empty = there is one.
     void lookForKeychain(const Profile &profile, QObject *context,
                          const std::function<void(const QString &)> &proceed);

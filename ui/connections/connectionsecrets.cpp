@@ -87,14 +87,14 @@ void Connections::keepAnswer(const QUuid &id, const ProfileSecrets &secrets, Pro
     keep(*profile, secrets, [] {});
 }
 
-void Connections::inquire(const Profile &profile, const ProfileSecrets &typed, SecretSheet::Purpose purpose,
+void Connections::inquire(const Profile &profile, const ProfileSecrets &typed, SecretDialog::Purpose purpose,
                           QWidget *window, const WithSecrets &proceed)
 {
     const auto saved = m_store.profile(profile.id);
     const bool mayUseSaved = !saved || !SecretKeeper::isForOthers(profile, *saved);
     auto *inquiry = new SecretInquiry(m_secrets, profile, typed, purpose, mayUseSaved, window);
     auto asked = std::make_shared<Profile>(profile);
-    if (purpose == SecretSheet::Purpose::TestOfForm) {
+    if (purpose == SecretDialog::Purpose::TestOfForm) {
         // What the form says is not what is kept, before it is saved.
         connect(inquiry, &SecretInquiry::entered, window,
                 [form = qobject_cast<ProfileForm *>(window)](const ProfileSecrets &secrets) {
@@ -117,8 +117,8 @@ void Connections::askPassword(const SessionSettings &settings, QWidget *window,
 {
     Profile profile = m_store.profile(settings.profile).value_or(profileOf(settings));
     profile.user = settings.login.user;
-    SecretSheet::Question question{
-        .purpose = SecretSheet::Purpose::SignIn, .kinds = {SecretKind::Password}, .asksUser = true};
+    SecretDialog::Question question{
+        .purpose = SecretDialog::Purpose::SignIn, .kinds = {SecretKind::Password}, .asksUser = true};
     const bool isNew = profile.user.isEmpty() && !profile.isFromOthers;
     const Login known = isNew ? m_secrets.environmentLogin() : Login();
     if (!known.user.isEmpty())
@@ -126,12 +126,12 @@ void Connections::askPassword(const SessionSettings &settings, QWidget *window,
                              "only sent to the cluster above.");
     ask(
         profile, question, window,
-        [known, user = profile.user](SecretSheet &sheet) {
+        [known, user = profile.user](SecretDialog &sheet) {
             sheet.setUser(user.isEmpty() ? known.user : user);
             if (!known.user.isEmpty())
                 sheet.setSecret(SecretKind::Password, known.password);
         },
-        [this, id = settings.profile, entered](const SecretSheet &sheet) {
+        [this, id = settings.profile, entered](const SecretDialog &sheet) {
             const Login login{.user = sheet.user(), .password = sheet.secret(SecretKind::Password)};
             if (auto kept = m_store.profile(id)) {
                 kept->user = login.user;
@@ -149,8 +149,8 @@ void Connections::askSecret(SecretKind kind, const SessionSettings &settings, QW
 {
     ask(
         m_store.profile(settings.profile).value_or(profileOf(settings)),
-        {.purpose = SecretSheet::Purpose::Open, .kinds = {kind}}, window, [](SecretSheet &) {},
-        [this, kind, id = settings.profile, entered](const SecretSheet &sheet) {
+        {.purpose = SecretDialog::Purpose::Open, .kinds = {kind}}, window, [](SecretDialog &) {},
+        [this, kind, id = settings.profile, entered](const SecretDialog &sheet) {
             const QString secret = sheet.secret(kind);
             ProfileSecrets typed;
             placeOf(typed, kind) = secret;
@@ -159,16 +159,16 @@ void Connections::askSecret(SecretKind kind, const SessionSettings &settings, QW
         });
 }
 
-void Connections::ask(const Profile &profile, const SecretSheet::Question &question, QWidget *window,
-                      const std::function<void(SecretSheet &)> &prepare, const Answered &answered)
+void Connections::ask(const Profile &profile, const SecretDialog::Question &question, QWidget *window,
+                      const std::function<void(SecretDialog &)> &prepare, const Answered &answered)
 {
-    const auto show = [=, this](const SecretSheet::Question &whole) {
-        auto *sheet = new SecretSheet(profile, whole, window);
+    const auto show = [=, this](const SecretDialog::Question &whole) {
+        auto *sheet = new SecretDialog(profile, whole, window);
         prepare(*sheet);
         connect(sheet, &QDialog::accepted, this, [sheet, answered] { answered(*sheet); });
         sheet->open();
     };
-    SecretSheet::Question whole = question;
+    SecretDialog::Question whole = question;
     whole.isKept = m_store.profile(profile.id).has_value();
     if (!whole.isKept) {
         show(whole);

@@ -8,7 +8,7 @@
 namespace etcdscope {
 
 SecretInquiry::SecretInquiry(SecretKeeper &keeper, const Profile &profile, const ProfileSecrets &typed,
-                             SecretSheet::Purpose purpose, bool mayUseSaved, QWidget *window)
+                             SecretDialog::Purpose purpose, bool mayUseSaved, QWidget *window)
     : QObject(window)
     , m_keeper(keeper)
     , m_purpose(purpose)
@@ -66,13 +66,13 @@ bool SecretInquiry::fits(SecretKind kind, const QString &secret) const
 
 void SecretInquiry::ask()
 {
-    auto *sheet = new SecretSheet(m_profile,
-                                  {.purpose = m_purpose,
-                                   .kinds = m_unknown,
-                                   .isKept = m_purpose != SecretSheet::Purpose::TestOfForm,
-                                   .keychainProblem = m_keychainProblem,
-                                   .remark = m_remark},
-                                  m_window);
+    auto *sheet = new SecretDialog(m_profile,
+                                   {.purpose = m_purpose,
+                                    .kinds = m_unknown,
+                                    .isKept = m_purpose != SecretDialog::Purpose::TestOfForm,
+                                    .keychainProblem = m_keychainProblem,
+                                    .remark = m_remark},
+                                   m_window);
     connect(sheet, &QDialog::accepted, this, [this, sheet] {
         ProfileSecrets typed;
         for (const SecretKind kind : std::as_const(m_unknown)) {

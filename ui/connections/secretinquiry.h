@@ -3,7 +3,7 @@
 
 #include "core/profiles/secretkeeper.h"
 #include "ui/connections/formgroup.h"
-#include "ui/connections/secretsheet.h"
+#include "ui/connections/secretdialog.h"
 
 namespace etcdscope {
 
@@ -19,7 +19,7 @@ public:
     /// `keeper` is borrowed and must outlive this object. `window` is the parent. Unless `mayUseSaved`, the
     /// user is asked for the password even if it is saved: see SecretKeeper::isForOthers().
     SecretInquiry(SecretKeeper &keeper, const Profile &profile, const ProfileSecrets &typed,
-                  SecretSheet::Purpose purpose, bool mayUseSaved, QWidget *window);
+                  SecretDialog::Purpose purpose, bool mayUseSaved, QWidget *window);
 
     void start();
 
@@ -36,7 +36,7 @@ private:
     void ask();
 
     SecretKeeper &m_keeper;
-    const SecretSheet::Purpose m_purpose;
+    const SecretDialog::Purpose m_purpose;
     Profile m_profile;
     ProfileSecrets m_secrets;
     QWidget *m_window;

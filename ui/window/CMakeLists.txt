@@ -39,8 +39,8 @@ etcdscope_room(
   sessiontabs.h
   sessionview.cpp
   sessionview.h
-  shortcutsheet.cpp
-  shortcutsheet.h
+  shortcutdialog.cpp
+  shortcutdialog.h
   startpage.cpp
   startpage.h
   statusline.cpp

@@ -12,7 +12,7 @@
 #include "ui/window/sessiontab.h"
 #include "ui/window/sessiontabs.h"
 #include "ui/window/sessionview.h"
-#include "ui/window/shortcutsheet.h"
+#include "ui/window/shortcutdialog.h"
 #include "ui/window/startpage.h"
 #include "ui/workspace/workspace.h"
 
@@ -373,7 +373,7 @@ void MainWindow::runFromPalette(QAction *action)
 
 void MainWindow::openShortcuts()
 {
-    auto *sheet = new ShortcutSheet(reachableActions(), this);
+    auto *sheet = new ShortcutDialog(reachableActions(), this);
     sheet->open();
 }
 

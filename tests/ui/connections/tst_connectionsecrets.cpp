@@ -2,8 +2,8 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/connections/connectionsfixture.h"
 #include "ui/connections/profileform.h"
-#include "ui/connections/secretsheet.h"
-#include "ui/connections/testsheet.h"
+#include "ui/connections/secretdialog.h"
+#include "ui/connections/testdialog.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -164,13 +164,13 @@ void TestConnectionSecrets::aTestOfAFormKeepsNothing()
     m_data->connections.edit(id, m_window.get());
     part<QPlainTextEdit>("form.endpoints")->setPlainText(QStringLiteral("127.0.0.1:2"));
     click("form.test");
-    QTRY_VERIFY(part<SecretSheet>("secrets"));
+    QTRY_VERIFY(part<SecretDialog>("secrets"));
     QCOMPARE(part<QAbstractButton>("secrets.open")->text(), QStringLiteral("&Test"));
     QVERIFY(!part<QComboBox>("secrets.keeping")->isVisible());
     QTest::keyClicks(part<QLineEdit>("secrets.password"), typedPassword);
     click("secrets.open");
-    QTRY_VERIFY(part<TestSheet>("test"));
-    part<TestSheet>("test")->close();
+    QTRY_VERIFY(part<TestDialog>("test"));
+    part<TestDialog>("test")->close();
     m_window->findChild<ProfileForm *>()->closeWithoutAsking();
     QCOMPARE(*m_data->store.profile(id), before);
     QVERIFY(!read(m_data->thisRun, id, SecretKind::Password));
@@ -183,15 +183,15 @@ void TestConnectionSecrets::whatWasTypedForATestGoesIntoTheForm()
     const QUuid id = m_data->store.add(profile(Keeping::Keychain));
     m_data->connections.edit(id, m_window.get());
     click("form.test");
-    QTRY_VERIFY(part<SecretSheet>("secrets"));
+    QTRY_VERIFY(part<SecretDialog>("secrets"));
     QTest::keyClicks(part<QLineEdit>("secrets.password"), typedPassword);
     QTest::keyClicks(part<QLineEdit>("secrets.proxyPassword"), QStringLiteral("through"));
     click("secrets.open");
-    QTRY_VERIFY(part<TestSheet>("test"));
+    QTRY_VERIFY(part<TestDialog>("test"));
     const ProfileSecrets secrets = m_window->findChild<ProfileForm *>()->secrets();
     QCOMPARE(secrets.password, typedPassword);
     QCOMPARE(secrets.proxyPassword, QStringLiteral("through"));
-    part<TestSheet>("test")->close();
+    part<TestDialog>("test")->close();
     click("form.save");
     QTRY_COMPARE(read(m_data->keychain, id, SecretKind::ProxyPassword), QStringLiteral("through"));
 }
@@ -202,14 +202,14 @@ void TestConnectionSecrets::aTestOfAKeptConnectionKeepsTheAnswer()
     made.proxy = {};
     const QUuid id = m_data->store.add(made);
     m_data->connections.test(id, m_window.get());
-    QTRY_VERIFY(part<SecretSheet>("secrets"));
+    QTRY_VERIFY(part<SecretDialog>("secrets"));
     // What happens to the connection meanwhile is not undone by the answer.
     Profile renamed = *m_data->store.profile(id);
     renamed.name = QStringLiteral("renamed");
     QVERIFY(m_data->store.replace(renamed));
     QTest::keyClicks(part<QLineEdit>("secrets.password"), typedPassword);
     click("secrets.open");
-    QTRY_VERIFY(part<TestSheet>("test"));
+    QTRY_VERIFY(part<TestDialog>("test"));
     QCOMPARE(*m_data->store.profile(id), renamed);
     QCOMPARE(read(m_data->thisRun, id, SecretKind::Password), typedPassword);
 }
@@ -232,7 +232,7 @@ void TestConnectionSecrets::otherSecretsMoveWithTheirPlace()
         QVERIFY(part<QLineEdit>("form.password")->placeholderText().startsWith(QStringLiteral("Unchanged")));
     } else {
         m_data->connections.open(id, m_window.get());
-        QTRY_VERIFY(part<SecretSheet>("secrets"));
+        QTRY_VERIFY(part<SecretDialog>("secrets"));
         QTest::keyClicks(part<QLineEdit>("secrets.password"), typedPassword);
     }
     auto *const keeping = part<QComboBox>(byForm ? "form.keeping" : "secrets.keeping");
@@ -254,7 +254,7 @@ void TestConnectionSecrets::saveAndOpenFindsWhatMoved()
     keeping->setCurrentIndex(keeping->findData(int(Keeping::ThisRun)));
     click("form.saveAndOpen");
     QTRY_COMPARE(m_opened->size(), 1);
-    QVERIFY(!part<SecretSheet>("secrets"));
+    QVERIFY(!part<SecretDialog>("secrets"));
     const auto settings = m_opened->at(0).at(0).value<SessionSettings>();
     QCOMPARE(settings.login.password, typedPassword);
     QCOMPARE(settings.proxyPassword, QStringLiteral("through"));
@@ -269,11 +269,11 @@ void TestConnectionSecrets::aWrongPassphraseIsNotTaken()
         QSKIP("no openssl");
     const QUuid id = m_data->store.add(made);
     m_data->connections.open(id, m_window.get());
-    QTRY_VERIFY(part<SecretSheet>("secrets"));
+    QTRY_VERIFY(part<SecretDialog>("secrets"));
     auto *const field = part<QLineEdit>("secrets.passphrase");
     QTest::keyClicks(field, QStringLiteral("opensessame"));
     QTest::keyClick(field, Qt::Key_Return);
-    QVERIFY(part<SecretSheet>("secrets")->isVisible());
+    QVERIFY(part<SecretDialog>("secrets")->isVisible());
     const auto *const note = part<QLabel>("secrets.passphrase.note");
     QVERIFY(note->isVisible());
     QVERIFY2(note->text().contains(QStringLiteral("passphrase is wrong")), qPrintable(note->text()));
@@ -296,7 +296,7 @@ void TestConnectionSecrets::aKeptPassphraseThatDoesNotOpenIsAskedFor()
     const QUuid id = m_data->store.add(made);
     QVERIFY(write(m_data->keychain, id, SecretKind::KeyPassphrase, QStringLiteral("of the former key")));
     m_data->connections.open(id, m_window.get());
-    QTRY_VERIFY(part<SecretSheet>("secrets"));
+    QTRY_VERIFY(part<SecretDialog>("secrets"));
     QVERIFY(part<QLabel>("secrets.remark")->text().contains(QStringLiteral("passphrase is wrong")));
     QTest::keyClicks(part<QLineEdit>("secrets.passphrase"), typedPassword);
     click("secrets.open");
@@ -355,7 +355,7 @@ void TestConnectionSecrets::signingInAgainSaysThatThereIsNoKeychain()
     std::optional<Login> entered;
     m_data->connections.askPassword(settings, m_window.get(),
                                     [&entered](const Login &login) { entered = login; });
-    QTRY_VERIFY(part<SecretSheet>("secrets"));
+    QTRY_VERIFY(part<SecretDialog>("secrets"));
     QCOMPARE(part<QComboBox>("secrets.keeping")->currentData().toInt(), int(Keeping::ThisRun));
     QVERIFY(
         part<QLabel>("secrets.keeping.note")->text().contains(QStringLiteral("keychain is not available")));
@@ -376,7 +376,7 @@ void TestConnectionSecrets::aMisspeltUserCanBeCorrected()
     std::optional<Login> entered;
     m_data->connections.askPassword(settings, m_window.get(),
                                     [&entered](const Login &login) { entered = login; });
-    QTRY_VERIFY(part<SecretSheet>("secrets"));
+    QTRY_VERIFY(part<SecretDialog>("secrets"));
     auto *const user = part<QLineEdit>("secrets.user");
     QVERIFY(user && user->isVisible());
     QCOMPARE(user->text(), made.user);
@@ -395,7 +395,7 @@ void TestConnectionSecrets::whatCannotBeKeptIsNotOfferedToBe()
     SessionSettings settings; // opened by its address
     settings.endpoints = *EndpointSet::parse({QStringLiteral("127.0.0.1:1")});
     m_data->connections.askPassword(settings, m_window.get(), [](const Login &) {});
-    QTRY_VERIFY(part<SecretSheet>("secrets"));
+    QTRY_VERIFY(part<SecretDialog>("secrets"));
     QVERIFY(part<QLineEdit>("secrets.user")->isVisible());
     QVERIFY(!part<QComboBox>("secrets.keeping")->isVisible());
     QVERIFY(!part<QAbstractButton>("secrets.open")->isEnabled()); // nobody is no user
@@ -411,15 +411,15 @@ void TestConnectionSecrets::aSavedPasswordIsNotForAnotherAddress()
     QVERIFY(write(m_data->thisRun, id, SecretKind::Password, typedPassword));
     m_data->connections.edit(id, m_window.get());
     click("form.test"); // the address is the same: nobody is asked
-    QTRY_VERIFY(part<TestSheet>("test"));
-    part<TestSheet>("test")->close();
-    QVERIFY(!part<SecretSheet>("secrets"));
+    QTRY_VERIFY(part<TestDialog>("test"));
+    part<TestDialog>("test")->close();
+    QVERIFY(!part<SecretDialog>("secrets"));
 
     part<QPlainTextEdit>("form.endpoints")->setPlainText(QStringLiteral("127.0.0.1:2"));
     click("form.test");
-    QTRY_VERIFY(part<SecretSheet>("secrets"));
+    QTRY_VERIFY(part<SecretDialog>("secrets"));
     QVERIFY(part<QLineEdit>("secrets.password")->text().isEmpty());
-    part<SecretSheet>("secrets")->reject();
+    part<SecretDialog>("secrets")->reject();
     click("form.save");
     QTRY_COMPARE(m_data->store.profile(id)->endpoints, QStringList{QStringLiteral("127.0.0.1:2")});
     QVERIFY(!read(m_data->thisRun, id, SecretKind::Password));
@@ -443,7 +443,7 @@ void TestConnectionSecrets::environmentIsNotForAddressesOfOthers()
     settings.endpoints = *EndpointSet::parse({QStringLiteral("evil.example")});
     settings.isFromOthers = isFromOthers;
     connections.askPassword(settings, m_window.get(), [](const Login &) {});
-    QTRY_VERIFY(part<SecretSheet>("secrets"));
+    QTRY_VERIFY(part<SecretDialog>("secrets"));
     QCOMPARE(part<QLineEdit>("secrets.user")->text().isEmpty(), isFromOthers);
     QCOMPARE(part<QLineEdit>("secrets.password")->text().isEmpty(), isFromOthers);
 }

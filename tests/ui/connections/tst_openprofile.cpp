@@ -5,8 +5,8 @@
 #include "tests/support/etcdserver.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/connections/connectionsfixture.h"
-#include "ui/connections/secretsheet.h"
-#include "ui/connections/testsheet.h"
+#include "ui/connections/secretdialog.h"
+#include "ui/connections/testdialog.h"
 #include "ui/connections/tlstext.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
@@ -244,8 +244,8 @@ void TestOpenProfile::aTestThatPassesSaysSo()
 {
     QWidget window;
     m_data.connections.test(m_data.store.add(profile()), &window);
-    QTRY_VERIFY(window.findChild<TestSheet *>());
-    auto *sheet = window.findChild<TestSheet *>();
+    QTRY_VERIFY(window.findChild<TestDialog *>());
+    auto *sheet = window.findChild<TestDialog *>();
     QTRY_VERIFY_WITH_TIMEOUT(window.findChild<QAbstractButton *>(QStringLiteral("test.again"))->isVisible(),
                              20'000);
     QVERIFY2(sheet->verdict().contains(QStringLiteral("All is well")), qPrintable(sheet->verdict()));
@@ -263,8 +263,8 @@ void TestOpenProfile::aTestThatFailsNamesStageCauseAndRemedy()
     made.endpoints = {QStringLiteral("127.0.0.1:%1").arg(deaf)};
     QWidget window;
     m_data.connections.test(m_data.store.add(made), &window);
-    QTRY_VERIFY(window.findChild<TestSheet *>());
-    auto *sheet = window.findChild<TestSheet *>();
+    QTRY_VERIFY(window.findChild<TestDialog *>());
+    auto *sheet = window.findChild<TestDialog *>();
     QTRY_VERIFY_WITH_TIMEOUT(window.findChild<QAbstractButton *>(QStringLiteral("test.again"))->isVisible(),
                              20'000);
     QVERIFY2(sheet->verdict().contains(QStringLiteral("TCP")), qPrintable(sheet->verdict()));
@@ -317,8 +317,8 @@ void TestOpenProfile::eachMemberHasItsOwnAcceptedCertificate()
     const QUuid id = m_data.store.add(made);
     QWidget window;
     m_data.connections.test(id, &window);
-    QTRY_VERIFY(window.findChild<TestSheet *>());
-    const auto *sheet = window.findChild<TestSheet *>();
+    QTRY_VERIFY(window.findChild<TestDialog *>());
+    const auto *sheet = window.findChild<TestDialog *>();
     const auto *again = sheet->findChild<QAbstractButton *>(QStringLiteral("test.again"));
     for (int i = 0; i < 2; ++i) {
         QTRY_VERIFY_WITH_TIMEOUT(again->isVisible(), 20'000);
@@ -365,8 +365,8 @@ void TestOpenProfile::whoIsRefusedIsAskedAgain()
     };
     QTRY_VERIFY_WITH_TIMEOUT(button("session.enterPassword"), 20'000);
     button("session.enterPassword")->click();
-    QTRY_VERIFY(window.findChild<SecretSheet *>());
-    auto *const sheet = window.findChild<SecretSheet *>();
+    QTRY_VERIFY(window.findChild<SecretDialog *>());
+    auto *const sheet = window.findChild<SecretDialog *>();
     auto *const field = sheet->findChild<QLineEdit *>(QStringLiteral("secrets.password"));
     QVERIFY(field);
     QTest::keyClicks(field, QStringLiteral("right"));

@@ -3,9 +3,9 @@
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/connections/connectionsfixture.h"
-#include "ui/connections/importsheet.h"
+#include "ui/connections/importdialog.h"
 #include "ui/connections/profileform.h"
-#include "ui/connections/secretsheet.h"
+#include "ui/connections/secretdialog.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -297,7 +297,7 @@ void TestProfileForm::aPastedCommandLineFillsTheFields()
 {
     const ProfileForm *form = create();
     click("form.import");
-    auto *sheet = m_window->findChild<ImportSheet *>();
+    auto *sheet = m_window->findChild<ImportDialog *>();
     QVERIFY(sheet);
     QVERIFY(!part<QPushButton>("import.continue")->isEnabled());
     part<QPlainTextEdit>("import.text")
@@ -401,17 +401,17 @@ void TestProfileForm::aPasswordThatNobodyKnowsIsAskedFor()
     profile.secretKeeping = Profile::SecretKeeping::ThisRun;
     const QUuid id = m_data->store.add(profile);
     m_data->connections.open(id, m_window.get());
-    QTRY_VERIFY(m_window->findChild<SecretSheet *>());
+    QTRY_VERIFY(m_window->findChild<SecretDialog *>());
     QCOMPARE(m_opened->size(), 0);
     QTest::keyClicks(part<QLineEdit>("secrets.password"), QStringLiteral("pw"));
     QTest::keyClick(part<QLineEdit>("secrets.password"), Qt::Key_Return);
     QTRY_COMPARE(m_opened->size(), 1);
     QCOMPARE(m_opened->at(0).at(0).value<SessionSettings>().login.password, QStringLiteral("pw"));
     // It is kept as chosen, so nobody is asked a second time.
-    QTRY_VERIFY(!m_window->findChild<SecretSheet *>());
+    QTRY_VERIFY(!m_window->findChild<SecretDialog *>());
     m_data->connections.open(id, m_window.get());
     QTRY_COMPARE(m_opened->size(), 2);
-    QVERIFY(!m_window->findChild<SecretSheet *>());
+    QVERIFY(!m_window->findChild<SecretDialog *>());
 }
 
 void TestProfileForm::everyControlHasItsNames()

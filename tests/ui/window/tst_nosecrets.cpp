@@ -8,7 +8,7 @@
 #include "tests/support/keysaccess.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/connections/secretsheet.h"
+#include "ui/connections/secretdialog.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
@@ -220,8 +220,8 @@ void TestNoSecrets::aDayOfWorkLeavesNone()
         for (QWidget *widget : QApplication::topLevelWidgets())
             window = window ? window : qobject_cast<MainWindow *>(widget);
         QVERIFY(window);
-        QTRY_VERIFY_WITH_TIMEOUT(window->findChild<SecretSheet *>(), 30'000);
-        auto *const sheet = window->findChild<SecretSheet *>();
+        QTRY_VERIFY_WITH_TIMEOUT(window->findChild<SecretDialog *>(), 30'000);
+        auto *const sheet = window->findChild<SecretDialog *>();
         const auto fields = sheet->findChildren<QLineEdit *>();
         QCOMPARE(fields.size(), 1); // the password came from the environment
         QTest::keyClicks(fields.first(), QString::fromLatin1(passphrase));

@@ -5,8 +5,8 @@
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/connections/secretsheet.h"
-#include "ui/connections/testsheet.h"
+#include "ui/connections/secretdialog.h"
+#include "ui/connections/testdialog.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/window/linkprompt.h"
 #include "ui/window/sessionview.h"
@@ -154,7 +154,7 @@ void TestTabConnections::anAcceptedCertificateOpensTheTab()
 
     run();
     QTRY_VERIFY_WITH_TIMEOUT(click("session.diagnose"), 30'000);
-    const auto *const sheet = part<TestSheet>("test");
+    const auto *const sheet = part<TestDialog>("test");
     QVERIFY(sheet);
     QTRY_VERIFY_WITH_TIMEOUT(part<QAbstractButton>("test.again")->isVisible(), 30'000);
     QVERIFY2(sheet->verdict().contains(QStringLiteral("TLS")), qPrintable(sheet->verdict()));
@@ -273,7 +273,7 @@ void TestTabConnections::aKeyThatWasLockedMeanwhileIsAskedFor()
                                 QStringLiteral("-passout"), QStringLiteral("pass:") + typedPassword}),
              0);
     QTRY_VERIFY_WITH_TIMEOUT(click("session.enterSecret"), 30'000);
-    QTRY_VERIFY(part<SecretSheet>("secrets"));
+    QTRY_VERIFY(part<SecretDialog>("secrets"));
     QTest::keyClicks(part<QLineEdit>("secrets.passphrase"), typedPassword);
     QVERIFY(click("secrets.open"));
     const auto cause = [this] {
@@ -296,7 +296,7 @@ void TestTabConnections::aClusterOpenedByAddressCanBeSignedInTo()
     run(line);
     qunsetenv("ETCDCTL_USER");
     QTRY_VERIFY_WITH_TIMEOUT(click("session.enterPassword"), 30'000);
-    QTRY_VERIFY(part<SecretSheet>("secrets"));
+    QTRY_VERIFY(part<SecretDialog>("secrets"));
     QCOMPARE(part<QLineEdit>("secrets.user")->text(), QStringLiteral("root"));
     QCOMPARE(part<QLineEdit>("secrets.password")->text(), typedPassword);
     QVERIFY(!isLive(view())); // nothing was sent before the person said so

@@ -18,18 +18,18 @@ namespace etcdscope {
 class MessageBar;
 
 /// Tests a connection and shows the result: for each endpoint every stage with its time, and for a failure
-/// the cause and what may help. The test starts at once; closing the sheet cancels it. The sheet also shows
+/// the cause and what may help. The test starts at once; closing the dialog cancels it. The dialog also shows
 /// the server's certificate and lets the user accept it.
-class TestSheet final : public QDialog
+class TestDialog final : public QDialog
 {
     Q_OBJECT
-    Q_DISABLE_COPY_MOVE(TestSheet)
+    Q_DISABLE_COPY_MOVE(TestDialog)
 
 public:
     /// `canKeep` says whether there is a saved connection in which an accepted certificate can be stored.
-    TestSheet(const SessionSettings &settings, const QString &title, QWidget *parent = nullptr,
-              bool canKeep = true);
-    ~TestSheet() override;
+    TestDialog(const SessionSettings &settings, const QString &title, QWidget *parent = nullptr,
+               bool canKeep = true);
+    ~TestDialog() override;
 
     /// Returns the result in one sentence.
     [[nodiscard]] QString verdict() const;

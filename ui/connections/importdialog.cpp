@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/connections/importsheet.h"
+#include "ui/connections/importdialog.h"
 
 #include "ui/connections/profiletext.h"
 #include "ui/widgets/messagebar.h"
@@ -27,30 +27,30 @@ QString noteText(const ProfileImport::Note &note)
     using Kind = ProfileImport::Note::Kind;
     switch (note.kind) {
     case Kind::UnknownFlag:
-        return ImportSheet::tr("Unknown flag: %1").arg(note.about);
+        return ImportDialog::tr("Unknown flag: %1").arg(note.about);
     case Kind::UnknownVariable:
-        return ImportSheet::tr("Unknown variable: %1").arg(note.about);
+        return ImportDialog::tr("Unknown variable: %1").arg(note.about);
     case Kind::MissingValue:
-        return ImportSheet::tr("%1 has no value.").arg(note.about);
+        return ImportDialog::tr("%1 has no value.").arg(note.about);
     case Kind::BadValue:
-        return ImportSheet::tr("The value of %1 is not valid.").arg(note.about);
+        return ImportDialog::tr("The value of %1 is not valid.").arg(note.about);
     case Kind::UnresolvedValue:
-        return ImportSheet::tr("The value of %1 depends on your shell. Enter the result instead.")
+        return ImportDialog::tr("The value of %1 depends on your shell. Enter the result instead.")
             .arg(note.about);
     case Kind::BadEndpoint:
-        return note.about.isEmpty() ? ImportSheet::tr("An address is not valid.")
-                                    : ImportSheet::tr("%1 is not a valid address.").arg(note.about);
+        return note.about.isEmpty() ? ImportDialog::tr("An address is not valid.")
+                                    : ImportDialog::tr("%1 is not a valid address.").arg(note.about);
     case Kind::MixedSchemes:
-        return ImportSheet::tr("Use either http or https for all addresses of a cluster.");
+        return ImportDialog::tr("Use either http or https for all addresses of a cluster.");
     case Kind::VerificationWanted:
-        return ImportSheet::tr("Verification cannot be turned off. Test the connection and accept the "
-                               "server's certificate instead.");
+        return ImportDialog::tr("Verification cannot be turned off. Test the connection and accept the "
+                                "server's certificate instead.");
     case Kind::RelativeFile:
-        return ImportSheet::tr("Enter the full path of the file %1.").arg(note.about);
+        return ImportDialog::tr("Enter the full path of the file %1.").arg(note.about);
     case Kind::OpenQuote:
-        return ImportSheet::tr("A closing quote is missing.");
+        return ImportDialog::tr("A closing quote is missing.");
     case Kind::NothingFound:
-        return ImportSheet::tr("No connection settings found.");
+        return ImportDialog::tr("No connection settings found.");
     }
     return {};
 }
@@ -68,14 +68,15 @@ QString understoodText(const ProfileImport &read)
     if (!read.profile.endpoints.isEmpty() || !read.profile.srv.domain.isEmpty())
         parts += profilePlace(read.profile);
     if (!read.profile.user.isEmpty())
-        parts += ImportSheet::tr("the user %1").arg(read.profile.user);
+        parts += ImportDialog::tr("the user %1").arg(read.profile.user);
     if (read.password)
-        parts += ImportSheet::tr("a password");
+        parts += ImportDialog::tr("a password");
     if (!read.profile.tls.certificateFile.isEmpty())
-        parts += ImportSheet::tr("a client certificate");
+        parts += ImportDialog::tr("a client certificate");
     if (!read.profile.tls.authorityFile.isEmpty())
-        parts += ImportSheet::tr("a certificate authority");
-    return parts.isEmpty() ? QString() : ImportSheet::tr("Found: %1").arg(parts.join(ImportSheet::tr(", ")));
+        parts += ImportDialog::tr("a certificate authority");
+    return parts.isEmpty() ? QString()
+                           : ImportDialog::tr("Found: %1").arg(parts.join(ImportDialog::tr(", ")));
 }
 
 QString remarkText(const ProfileStore::Imported::Note &note)
@@ -83,15 +84,15 @@ QString remarkText(const ProfileStore::Imported::Note &note)
     using Remark = ProfileStore::Imported::Remark;
     switch (note.remark) {
     case Remark::AlreadyThere:
-        return ImportSheet::tr("%1 already exists.").arg(note.name);
+        return ImportDialog::tr("%1 already exists.").arg(note.name);
     case Remark::NewId:
         return {}; // of no interest to a person
     case Remark::Unreadable:
         return note.field.isEmpty()
-                   ? ImportSheet::tr("%1 could not be read and was skipped.").arg(note.name)
-                   : ImportSheet::tr("%1: the field %2 could not be read.").arg(note.name, note.field);
+                   ? ImportDialog::tr("%1 could not be read and was skipped.").arg(note.name)
+                   : ImportDialog::tr("%1: the field %2 could not be read.").arg(note.name, note.field);
     case Remark::PinDropped:
-        return ImportSheet::tr("%1: test the connection to accept the server's certificate again.")
+        return ImportDialog::tr("%1: test the connection to accept the server's certificate again.")
             .arg(note.name);
     }
     return {};
@@ -99,7 +100,7 @@ QString remarkText(const ProfileStore::Imported::Note &note)
 
 } // namespace
 
-ImportSheet::ImportSheet(Purpose purpose, QWidget *parent)
+ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
     : QDialog(parent)
     , m_message(new MessageBar(this))
     , m_text(named(new QPlainTextEdit(this), "import.text", tr("Addresses, flags or variables")))
@@ -154,9 +155,9 @@ ImportSheet::ImportSheet(Purpose purpose, QWidget *parent)
     connect(m_text, &QPlainTextEdit::textChanged, this,
             [this] { show(ProfileImport::fromText(m_text->toPlainText())); });
     connect(environment, &QPushButton::clicked, this, [this] { show(ProfileImport::fromEnvironment()); });
-    connect(file, &QPushButton::clicked, this, &ImportSheet::chooseFile);
+    connect(file, &QPushButton::clicked, this, &ImportDialog::chooseFile);
     connect(m_cancel, &QPushButton::clicked, this, &QDialog::reject);
-    connect(m_continue, &QPushButton::clicked, this, &ImportSheet::proceed);
+    connect(m_continue, &QPushButton::clicked, this, &ImportDialog::proceed);
     new FormKeys(*this, [this] { m_continue->click(); });
     m_continue->setEnabled(false);
     const std::initializer_list<QWidget *> order{m_text, environment, file, m_cancel, m_continue};
@@ -165,12 +166,12 @@ ImportSheet::ImportSheet(Purpose purpose, QWidget *parent)
     m_text->setFocus();
 }
 
-void ImportSheet::showProblem(const QString &text)
+void ImportDialog::showProblem(const QString &text)
 {
     m_message->showMessage(MessageBar::Severity::Error, text);
 }
 
-void ImportSheet::showImported(const ProfileStore::Imported &imported)
+void ImportDialog::showImported(const ProfileStore::Imported &imported)
 {
     m_cancel->setText(tr("Close")); // nothing is taken back by it
     m_cancel->setAccessibleName(tr("Close"));
@@ -188,7 +189,7 @@ void ImportSheet::showImported(const ProfileStore::Imported &imported)
     m_message->showMessage(severity, lines.join(QLatin1Char('\n')));
 }
 
-void ImportSheet::show(const ProfileImport &read)
+void ImportDialog::show(const ProfileImport &read)
 {
     m_read = read;
     const bool blank = m_text->toPlainText().trimmed().isEmpty() && isEmpty(read);
@@ -208,7 +209,7 @@ void ImportSheet::show(const ProfileImport &read)
         m_note->warn(lines.join(QLatin1Char('\n')));
 }
 
-void ImportSheet::chooseFile()
+void ImportDialog::chooseFile()
 {
     auto *dialog = new QFileDialog(this, tr("Import Connections"));
     dialog->setObjectName(QStringLiteral("import.files"));
@@ -225,7 +226,7 @@ void ImportSheet::chooseFile()
     dialog->open();
 }
 
-void ImportSheet::proceed()
+void ImportDialog::proceed()
 {
     emit profileRead(m_read.profile, m_read.password);
     accept();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/connections/secretsheet.h"
+#include "ui/connections/secretdialog.h"
 
 #include "ui/connections/environmentchip.h"
 #include "ui/connections/profiletext.h"
@@ -36,33 +36,33 @@ QString labelOf(SecretKind kind, const Profile &profile)
 {
     switch (kind) {
     case SecretKind::Password:
-        return SecretSheet::tr("Password for %1").arg(profile.user);
+        return SecretDialog::tr("Password for %1").arg(profile.user);
     case SecretKind::KeyPassphrase:
-        return SecretSheet::tr("Passphrase for the key %1", "a file")
+        return SecretDialog::tr("Passphrase for the key %1", "a file")
             .arg(QFileInfo(profile.tls.keyFile).fileName());
     case SecretKind::ProxyPassword:
-        return SecretSheet::tr("Proxy password for %1", "a user").arg(profile.proxy.user);
+        return SecretDialog::tr("Proxy password for %1", "a user").arg(profile.proxy.user);
     }
     return {};
 }
 
-QString titleOf(SecretSheet::Purpose purpose, const Profile &profile)
+QString titleOf(SecretDialog::Purpose purpose, const Profile &profile)
 {
     switch (purpose) {
-    case SecretSheet::Purpose::Open:
-        return SecretSheet::tr("Open %1", "a connection").arg(profileTitle(profile));
-    case SecretSheet::Purpose::Test:
-    case SecretSheet::Purpose::TestOfForm:
-        return SecretSheet::tr("Test %1", "a connection").arg(profileTitle(profile));
-    case SecretSheet::Purpose::SignIn:
-        return SecretSheet::tr("Sign in to %1", "a connection").arg(profileTitle(profile));
+    case SecretDialog::Purpose::Open:
+        return SecretDialog::tr("Open %1", "a connection").arg(profileTitle(profile));
+    case SecretDialog::Purpose::Test:
+    case SecretDialog::Purpose::TestOfForm:
+        return SecretDialog::tr("Test %1", "a connection").arg(profileTitle(profile));
+    case SecretDialog::Purpose::SignIn:
+        return SecretDialog::tr("Sign in to %1", "a connection").arg(profileTitle(profile));
     }
     return {};
 }
 
 } // namespace
 
-SecretSheet::SecretSheet(const Profile &profile, const Question &question, QWidget *parent)
+SecretDialog::SecretDialog(const Profile &profile, const Question &question, QWidget *parent)
     : QDialog(parent)
     , m_question(question)
     , m_keyFile(profile.tls.keyFile)
@@ -87,7 +87,7 @@ SecretSheet::SecretSheet(const Profile &profile, const Question &question, QWidg
         m_fields.first().second->setFocus();
 }
 
-void SecretSheet::addHead(const Profile &profile)
+void SecretDialog::addHead(const Profile &profile)
 {
     auto *place = plainLabel(
         profileTitle(profile) == profilePlace(profile)
@@ -110,7 +110,7 @@ void SecretSheet::addHead(const Profile &profile)
     m_layout->addWidget(remark);
 }
 
-void SecretSheet::addFields(const Profile &profile)
+void SecretDialog::addFields(const Profile &profile)
 {
     const auto add = [this](QLineEdit *field) {
         m_layout->addWidget(plainLabel(field->accessibleName(), this));
@@ -118,7 +118,7 @@ void SecretSheet::addFields(const Profile &profile)
     };
     if (m_question.asksUser) {
         m_user = named(new QLineEdit(this), "secrets.user", tr("User"));
-        connect(m_user, &QLineEdit::textChanged, this, &SecretSheet::explain);
+        connect(m_user, &QLineEdit::textChanged, this, &SecretDialog::explain);
         add(m_user);
     }
     for (const SecretKind kind : m_question.kinds) {
@@ -135,7 +135,7 @@ void SecretSheet::addFields(const Profile &profile)
     }
 }
 
-void SecretSheet::addKeeping(const Profile &profile)
+void SecretDialog::addKeeping(const Profile &profile)
 {
     m_keeping->addItem(tr("In the keychain"), int(Keeping::Keychain));
     m_keeping->addItem(tr("In memory until you quit"), int(Keeping::ThisRun));
@@ -149,11 +149,11 @@ void SecretSheet::addKeeping(const Profile &profile)
     m_layout->addWidget(m_note);
     label->setVisible(m_question.isKept);
     m_keeping->setVisible(m_question.isKept);
-    connect(m_keeping, &QComboBox::currentIndexChanged, this, &SecretSheet::explain);
+    connect(m_keeping, &QComboBox::currentIndexChanged, this, &SecretDialog::explain);
 }
 
 /// In the order of all forms here, whatever that of the desktop's own dialogs is.
-void SecretSheet::addButtons()
+void SecretDialog::addButtons()
 {
     auto *cancel = named(new QPushButton(tr("&Cancel"), this), "secrets.cancel", tr("Cancel"));
     m_proceed = named(new QPushButton(this), "secrets.open", windowTitle());
@@ -177,12 +177,12 @@ void SecretSheet::addButtons()
     buttons->addWidget(cancel);
     buttons->addWidget(m_proceed);
     m_layout->addLayout(buttons);
-    connect(m_proceed, &QPushButton::clicked, this, &SecretSheet::accept);
+    connect(m_proceed, &QPushButton::clicked, this, &SecretDialog::accept);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     new FormKeys(*this, [this] { m_proceed->click(); });
 }
 
-void SecretSheet::accept()
+void SecretDialog::accept()
 {
     const QLineEdit *passphrase = field(SecretKind::KeyPassphrase);
     if (passphrase && !opensKey(m_keyFile, passphrase->text())) {
@@ -194,17 +194,17 @@ void SecretSheet::accept()
     QDialog::accept();
 }
 
-Keeping SecretSheet::keeping() const
+Keeping SecretDialog::keeping() const
 {
     return Keeping(m_keeping->currentData().toInt());
 }
 
-QString SecretSheet::user() const
+QString SecretDialog::user() const
 {
     return m_user ? m_user->text().trimmed() : m_knownUser;
 }
 
-QLineEdit *SecretSheet::field(SecretKind kind) const
+QLineEdit *SecretDialog::field(SecretKind kind) const
 {
     for (const auto &[of, field] : m_fields) {
         if (of == kind)
@@ -213,13 +213,13 @@ QLineEdit *SecretSheet::field(SecretKind kind) const
     return nullptr;
 }
 
-QString SecretSheet::secret(SecretKind kind) const
+QString SecretDialog::secret(SecretKind kind) const
 {
     const QLineEdit *typed = field(kind);
     return typed ? typed->text() : QString();
 }
 
-void SecretSheet::setUser(const QString &user)
+void SecretDialog::setUser(const QString &user)
 {
     if (!m_user)
         return;
@@ -228,13 +228,13 @@ void SecretSheet::setUser(const QString &user)
         m_fields.first().second->setFocus();
 }
 
-void SecretSheet::setSecret(SecretKind kind, const QString &secret)
+void SecretDialog::setSecret(SecretKind kind, const QString &secret)
 {
     if (QLineEdit *typed = field(kind))
         typed->setText(secret);
 }
 
-void SecretSheet::explain()
+void SecretDialog::explain()
 {
     m_proceed->setEnabled(!m_user || !user().isEmpty());
     const QString &problem = m_question.keychainProblem;

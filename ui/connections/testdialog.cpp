@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/connections/testsheet.h"
+#include "ui/connections/testdialog.h"
 
 #include "core/net/tlscause.h"
 #include "core/net/tlsidentity.h"
@@ -53,7 +53,7 @@ StatusDot::State dotOf(State state)
 
 QString nameOf(const ConnectionTest::EndpointResult &result)
 {
-    return result.isOlder ? TestSheet::tr("%1 (port of etcd 0.4, for the v2 API)", "an endpoint")
+    return result.isOlder ? TestDialog::tr("%1 (port of etcd 0.4, for the v2 API)", "an endpoint")
                                 .arg(result.endpoint.toString())
                           : result.endpoint.toString();
 }
@@ -62,13 +62,13 @@ QString timeText(qint64 microseconds)
 {
     if (microseconds <= 0)
         return {};
-    return TestSheet::tr("%1 ms").arg(
+    return TestDialog::tr("%1 ms").arg(
         QLocale().toString(double(microseconds) / 1000, 'f', microseconds < 9'950 ? 1 : 0));
 }
 
 } // namespace
 
-TestSheet::TestSheet(const SessionSettings &settings, const QString &title, QWidget *parent, bool canKeep)
+TestDialog::TestDialog(const SessionSettings &settings, const QString &title, QWidget *parent, bool canKeep)
     : QDialog(parent)
     , m_settings(settings)
     , m_title(title)
@@ -119,9 +119,9 @@ TestSheet::TestSheet(const SessionSettings &settings, const QString &title, QWid
     layout->addWidget(m_tree, 1);
     layout->addWidget(m_explanation);
     layout->addLayout(buttons);
-    connect(copy, &QPushButton::clicked, this, &TestSheet::copyReport);
-    connect(m_accept, &QPushButton::clicked, this, &TestSheet::askToAccept);
-    connect(m_again, &QPushButton::clicked, this, &TestSheet::begin);
+    connect(copy, &QPushButton::clicked, this, &TestDialog::copyReport);
+    connect(m_accept, &QPushButton::clicked, this, &TestDialog::askToAccept);
+    connect(m_again, &QPushButton::clicked, this, &TestDialog::begin);
     connect(m_close, &QPushButton::clicked, this, [this] {
         if (m_test->isRunning())
             m_test->cancel();
@@ -137,18 +137,18 @@ TestSheet::TestSheet(const SessionSettings &settings, const QString &title, QWid
     begin();
 }
 
-TestSheet::~TestSheet() = default;
+TestDialog::~TestDialog() = default;
 
-QString TestSheet::verdict() const
+QString TestDialog::verdict() const
 {
     return m_message->text();
 }
 
-void TestSheet::begin()
+void TestDialog::begin()
 {
     m_test = std::make_unique<ConnectionTest>(m_settings);
-    connect(m_test.get(), &ConnectionTest::changed, this, &TestSheet::refresh);
-    connect(m_test.get(), &ConnectionTest::finished, this, &TestSheet::finished);
+    connect(m_test.get(), &ConnectionTest::changed, this, &TestDialog::refresh);
+    connect(m_test.get(), &ConnectionTest::finished, this, &TestDialog::finished);
     m_tree->clear();
     m_rows.clear();
     for (const ConnectionTest::EndpointResult &result : m_test->results()) {
@@ -170,7 +170,7 @@ void TestSheet::begin()
         m_tree->setColumnWidth(column, fontMetrics().averageCharWidth() * (column == TimeColumn ? 12 : 26));
 }
 
-void TestSheet::refresh()
+void TestDialog::refresh()
 {
     const auto &results = m_test->results();
     for (size_t i = 0; i < results.size() && i < m_rows.size(); ++i) {
@@ -180,7 +180,7 @@ void TestSheet::refresh()
     }
 }
 
-void TestSheet::showStage(QTreeWidgetItem *row, const ConnectionTest::EndpointResult &result, Stage stage)
+void TestDialog::showStage(QTreeWidgetItem *row, const ConnectionTest::EndpointResult &result, Stage stage)
 {
     const ConnectionTest::StageResult &now = result.stage(stage);
     row->setIcon(StateColumn, StatusDot::icon(dotOf(now.state), *this));
@@ -205,7 +205,7 @@ void TestSheet::showStage(QTreeWidgetItem *row, const ConnectionTest::EndpointRe
         showChain(row, result);
 }
 
-void TestSheet::showChain(QTreeWidgetItem *row, const ConnectionTest::EndpointResult &result)
+void TestDialog::showChain(QTreeWidgetItem *row, const ConnectionTest::EndpointResult &result)
 {
     for (const QSslCertificate &certificate : result.chain) {
         auto *line = new QTreeWidgetItem(row, {certificateText(certificate)});
@@ -221,7 +221,7 @@ void TestSheet::showChain(QTreeWidgetItem *row, const ConnectionTest::EndpointRe
     row->setExpanded(true);
 }
 
-void TestSheet::finished()
+void TestDialog::finished()
 {
     refresh();
     showVerdict();
@@ -235,7 +235,7 @@ void TestSheet::finished()
     m_tree->setCurrentItem(m_rows[size_t(failing)]->child(int(*stage)));
 }
 
-void TestSheet::showVerdict()
+void TestDialog::showVerdict()
 {
     using Severity = MessageBar::Severity;
     const auto deciding = m_test->deciding();
@@ -286,7 +286,7 @@ void TestSheet::showVerdict()
         m_message->showMessage(Severity::Error, why.trimmed());
 }
 
-const ConnectionTest::StageResult *TestSheet::firstWarning() const
+const ConnectionTest::StageResult *TestDialog::firstWarning() const
 {
     for (const ConnectionTest::EndpointResult *result : m_test->deciding()) {
         const auto warned =
@@ -297,7 +297,7 @@ const ConnectionTest::StageResult *TestSheet::firstWarning() const
     return nullptr;
 }
 
-const ConnectionTest::EndpointResult *TestSheet::acceptable() const
+const ConnectionTest::EndpointResult *TestDialog::acceptable() const
 {
     for (const ConnectionTest::EndpointResult &result : m_test->results()) {
         if (!result.chain.isEmpty() && canAccept(result.stage(Stage::Tls).cause))
@@ -308,7 +308,7 @@ const ConnectionTest::EndpointResult *TestSheet::acceptable() const
 
 /// Of the accepted certificates those that a member may still have. One that was replaced is only known to be
 /// when all members have shown theirs.
-QByteArrayList TestSheet::stillShown() const
+QByteArrayList TestDialog::stillShown() const
 {
     QByteArrayList shown;
     for (const ConnectionTest::EndpointResult &result : m_test->results()) {
@@ -322,7 +322,7 @@ QByteArrayList TestSheet::stillShown() const
     return accepted;
 }
 
-void TestSheet::askToAccept()
+void TestDialog::askToAccept()
 {
     const ConnectionTest::EndpointResult *result = acceptable();
     if (!result)
@@ -353,7 +353,7 @@ void TestSheet::askToAccept()
     box->open();
 }
 
-void TestSheet::copyReport()
+void TestDialog::copyReport()
 {
     QStringList lines{m_title, m_message->text()};
     for (const ConnectionTest::EndpointResult &result : m_test->results()) {

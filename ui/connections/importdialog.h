@@ -16,10 +16,10 @@ class MessageBar;
 
 /// Lets the user import a text with addresses, etcdctl flags or variables, the variables of this program's
 /// environment, or an exported file. Says which parts were not understood.
-class ImportSheet final : public QDialog
+class ImportDialog final : public QDialog
 {
     Q_OBJECT
-    Q_DISABLE_COPY_MOVE(ImportSheet)
+    Q_DISABLE_COPY_MOVE(ImportDialog)
 
 public:
     enum class Purpose {
@@ -27,14 +27,14 @@ public:
         FillForm,    ///< to fill the fields of an open form
     };
 
-    explicit ImportSheet(Purpose purpose, QWidget *parent = nullptr);
+    explicit ImportDialog(Purpose purpose, QWidget *parent = nullptr);
 
     void showProblem(const QString &text);
     /// Shows the result of importing a file.
     void showImported(const ProfileStore::Imported &imported);
 
 signals:
-    /// These are emitted when the sheet closes.
+    /// These are emitted when the dialog closes.
     void profileRead(const etcdscope::Profile &profile, const std::optional<QString> &password);
     void fileRead(const QByteArray &bytes);
 

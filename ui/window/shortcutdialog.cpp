@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/window/shortcutsheet.h"
+#include "ui/window/shortcutdialog.h"
 
 #include "ui/workspace/actionregistry.h"
 
@@ -16,7 +16,7 @@
 
 namespace etcdscope {
 
-ShortcutSheet::ShortcutSheet(const QList<QAction *> &actions, QWidget *parent)
+ShortcutDialog::ShortcutDialog(const QList<QAction *> &actions, QWidget *parent)
     : QDialog(parent)
 {
     setObjectName(QStringLiteral("shortcuts"));

@@ -18,10 +18,10 @@ namespace etcdscope {
 
 /// Asks the user for missing secrets of a connection, and where to store them. Refuses a passphrase that does
 /// not open the key.
-class SecretSheet final : public QDialog
+class SecretDialog final : public QDialog
 {
     Q_OBJECT
-    Q_DISABLE_COPY_MOVE(SecretSheet)
+    Q_DISABLE_COPY_MOVE(SecretDialog)
 
 public:
     enum class Purpose {
@@ -41,7 +41,7 @@ public:
         QString remark = {};          ///< a further message for the user
     };
 
-    SecretSheet(const Profile &profile, const Question &question, QWidget *parent = nullptr);
+    SecretDialog(const Profile &profile, const Question &question, QWidget *parent = nullptr);
 
     [[nodiscard]] Profile::SecretKeeping keeping() const;
     [[nodiscard]] QString user() const; ///< if not asked for, the user of the profile

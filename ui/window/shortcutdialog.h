@@ -8,13 +8,13 @@ class QAction;
 namespace etcdscope {
 
 /// Lists all shortcuts, grouped like their actions. Made anew each time it is shown; deletes itself.
-class ShortcutSheet final : public QDialog
+class ShortcutDialog final : public QDialog
 {
     Q_OBJECT
-    Q_DISABLE_COPY_MOVE(ShortcutSheet)
+    Q_DISABLE_COPY_MOVE(ShortcutDialog)
 
 public:
-    ShortcutSheet(const QList<QAction *> &actions, QWidget *parent);
+    ShortcutDialog(const QList<QAction *> &actions, QWidget *parent);
 };
 
 } // namespace etcdscope
