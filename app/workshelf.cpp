@@ -4,6 +4,7 @@
 #include "core/base/background.h"
 #include "core/base/printable.h"
 #include "core/session/session.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/sessionview.h"
 
@@ -133,6 +134,7 @@ void WorkShelf::askAbout(const QList<Draft> &left, const QString &path)
     QPushButton *const restore = question->addButton(tr("Restore"), QMessageBox::AcceptRole);
     restore->setObjectName(QStringLiteral("keptEdits.restore"));
     QPushButton *const remove = question->addButton(tr("Delete"), QMessageBox::DestructiveRole);
+    setButtonRole(*remove, ButtonRole::Danger);
     remove->setObjectName(QStringLiteral("keptEdits.delete"));
     QPushButton *const later = question->addButton(tr("Decide Later"), QMessageBox::RejectRole);
     later->setObjectName(QStringLiteral("keptEdits.later"));

@@ -96,6 +96,7 @@ private slots:
     void initTestCase();
     void leaderIsKilledWhileOthersWrite();
     void learnedEndpointsAreFallenBackOn();
+    void aNamedMemberIsAskedIfItIsKnown();
     void silentMemberIsLeft();
     void learnerServesOncePromoted();
     void sleepRenewsConnections();
@@ -224,6 +225,24 @@ void TestFailover::learnedEndpointsAreFallenBackOn()
     QTRY_VERIFY_WITH_TIMEOUT(isLive(session), 20'000);
     QVERIFY(session.endpointInUse() != cluster.at(0).url());
     QVERIFY(cluster.restartMember(0));
+}
+
+void TestFailover::aNamedMemberIsAskedIfItIsKnown()
+{
+    EtcdCluster &cluster = *m_cluster;
+    Session session(settingsFor({cluster.at(0).url(), cluster.at(1).url()}));
+    session.open();
+    QTRY_VERIFY_WITH_TIMEOUT(isLive(session), 20'000);
+    std::vector<Result<MemberStatus>> answers;
+    for (int member = 0; member < 3; ++member) {
+        auto call = session.firstLink()->maintenance()->status(cluster.at(member).url());
+        call.then(this, [&](Result<MemberStatus> answer) { answers.push_back(std::move(answer)); });
+        QTRY_COMPARE_WITH_TIMEOUT(int(answers.size()), member + 1, 20'000);
+    }
+    QVERIFY(answers[0] && answers[1]);
+    QVERIFY(answers[0]->memberId != answers[1]->memberId);
+    QVERIFY(!answers[2]); // credentials would go there
+    QCOMPARE(answers[2].error().kind, ErrorKind::Local);
 }
 
 void TestFailover::silentMemberIsLeft()

@@ -9,6 +9,7 @@
 #include "ui/connections/profiletreemodel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
@@ -322,6 +323,7 @@ void ConnectionsPage::confirmRemoval()
         *box, question,
         tr("The clusters are not changed. You can undo this until you delete something else or quit."));
     QPushButton *go = box->addButton(tr("&Delete"), QMessageBox::DestructiveRole);
+    setButtonRole(*go, ButtonRole::Danger);
     go->setObjectName(QStringLiteral("connections.delete"));
     QPushButton *stay = box->addButton(QMessageBox::Cancel);
     box->setDefaultButton(stay);

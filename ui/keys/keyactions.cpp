@@ -54,6 +54,8 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     copyJson = add(lists, "keys.copyJson", tr("&JSON"), Effect::Reads);
     copyHex = add(lists, "keys.copyHex", tr("&Hex"), Effect::Reads);
     copyBase64 = add(lists, "keys.copyBase64", tr("&Base64"), Effect::Reads);
+    copyRevision =
+        add(lists, "keys.copyRevision", m_features.history ? tr("&Revision") : tr("&Index"), Effect::Reads);
 
     section = MenuSection::ValueFile;
     loadFile = add(workspace, "keys.loadFile", tr("&Load Value from File…"), Effect::Local);
@@ -147,7 +149,7 @@ void KeyActions::updateAvailability()
     const QString forDirectory = target.isDirectory() ? QString() : tr("Select a directory first.");
     for (QAction *const action : {copyKey, copyKeyOnly})
         ActionRegistry::setUnavailable(action, nothing);
-    for (QAction *const action : {copyValue, copyJson, copyHex, copyBase64})
+    for (QAction *const action : {copyValue, copyJson, copyHex, copyBase64, copyRevision})
         ActionRegistry::setUnavailable(action, notThis);
     ActionRegistry::setUnavailable(copyGet, noCommand);
     ActionRegistry::setUnavailable(copyPut, noCommand.isEmpty() ? notThis : noCommand);
@@ -171,9 +173,10 @@ QMenu *KeyActions::makeMenu(QWidget *parent) const
     auto *const menu = new QMenu(parent);
     menu->setObjectName(QStringLiteral("keyMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    QList<QAction *> actions{newKeyHere,  rename,   duplicate,   remove,        copyKey,   copyValue,
-                             copyKeyOnly, copyGet,  copyPut,     copyRemove,    copyJson,  copyHex,
-                             copyBase64,  saveFile, expandBelow, collapseBelow, readAgain, readOnDemand};
+    QList<QAction *> actions{newKeyHere,  rename,        duplicate,  remove,       copyKey,
+                             copyValue,   copyKeyOnly,   copyGet,    copyPut,      copyRemove,
+                             copyJson,    copyHex,       copyBase64, copyRevision, saveFile,
+                             expandBelow, collapseBelow, readAgain,  readOnDemand};
     if (m_features.explicitDirectories)
         actions += newDirectory;
     if (m_features.hiddenKeys)

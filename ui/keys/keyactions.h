@@ -60,6 +60,7 @@ public:
     QAction *copyJson;
     QAction *copyHex;
     QAction *copyBase64;
+    QAction *copyRevision;
     QAction *expandBelow;
     QAction *collapseBelow;
     QAction *readAgain;

@@ -32,6 +32,7 @@ RowCopying::RowCopying(const KeyActions &actions, KeyCopier &copier, const KeyBr
     onCopy(actions.copyJson, &KeyCopier::copyJson);
     onCopy(actions.copyHex, &KeyCopier::copyHex);
     onCopy(actions.copyBase64, &KeyCopier::copyBase64);
+    onCopy(actions.copyRevision, &KeyCopier::copyRevisions);
 }
 
 /// Says why when there are none.

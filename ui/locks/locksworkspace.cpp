@@ -15,41 +15,44 @@
 
 namespace etcdscope {
 
-Locks *LocksWorkspace::locksOf(Session &session)
-{
-    for (const Link *link : session.links()) {
-        if (link->locks())
-            return link->locks();
-    }
-    return nullptr;
-}
-
 QString LocksWorkspace::whyNot(Session &session)
 {
-    return locksOf(session) ? QString()
-                            : tr("Only locks of the v2 API are supported, and this session has no v2 keys.");
+    return std::ranges::any_of(session.links(), &Link::locks)
+               ? QString()
+               : tr("Only locks of the v2 API are supported, and this session has no v2 keys.");
 }
 
-LocksWorkspace::LocksWorkspace(Session &session, Locks &locks, ActionRegistry &registry, QWidget *parent)
+LocksWorkspace::LocksWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
     : Workspace(parent)
+    , m_registry(registry)
+    , m_target(new WriteTarget(session, this))
     , m_tabs(new QTabWidget(this))
 {
     setObjectName(QStringLiteral("locksWorkspace"));
-    auto *const target = new WriteTarget(session, this);
-    connect(target, &WriteTarget::unlockRequested, this, &LocksWorkspace::unlockRequested);
+    connect(m_target, &WriteTarget::unlockRequested, this, &LocksWorkspace::unlockRequested);
     m_tabs->setObjectName(QStringLiteral("locksTabs"));
     m_tabs->setAccessibleName(tr("Locks and elections"));
     m_tabs->setDocumentMode(true);
     m_tabs->tabBar()->setObjectName(QStringLiteral("locksTabBar"));
     m_tabs->tabBar()->setAccessibleName(tr("Locks and elections"));
-    add(new LockPanel(locks, LockKind::Lock, *target, registry, this),
-        lockWord(LockKind::Lock, LockWord::Tab));
-    if (Locks *candidacies = locks.candidacies())
-        add(new LockPanel(*candidacies, LockKind::Election, *target, registry, this),
-            lockWord(LockKind::Election, LockWord::Tab));
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_tabs);
+    const auto addLink = [this](const Link *link) {
+        if (link->locks())
+            addLocks(*link->locks());
+    };
+    std::ranges::for_each(session.links(), addLink);
+    connect(&session, &Session::linkAdded, this, addLink);
+}
+
+void LocksWorkspace::addLocks(Locks &locks)
+{
+    add(new LockPanel(locks, LockKind::Lock, *m_target, m_registry, this),
+        lockWord(LockKind::Lock, LockWord::Tab));
+    if (Locks *candidacies = locks.candidacies())
+        add(new LockPanel(*candidacies, LockKind::Election, *m_target, m_registry, this),
+            lockWord(LockKind::Election, LockWord::Tab));
 }
 
 void LocksWorkspace::add(LockPanel *panel, const QString &name)
@@ -111,7 +114,7 @@ WorkspaceSpec locksWorkspace()
             .title = LocksWorkspace::tr("Locks"),
             .icon = glyphIcon(Glyph::Locked),
             .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
-                return new LocksWorkspace(session, *LocksWorkspace::locksOf(session), actions, parent);
+                return new LocksWorkspace(session, actions, parent);
             },
             .whyNot = &LocksWorkspace::whyNot};
 }

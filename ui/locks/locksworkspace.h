@@ -15,21 +15,24 @@ class LockClaim;
 class LockPanel;
 class Locks;
 class Session;
+class WriteTarget;
 
-/// The workspace for the locks and elections of a key space.
+/// The workspace for the locks and elections of all links of a session.
 class LocksWorkspace final : public Workspace
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(LocksWorkspace)
 
 public:
-    /// Returns the locks of the first key space that has some; null when none has, see whyNot().
-    [[nodiscard]] static Locks *locksOf(Session &session);
     /// Returns why an open session does not have this workspace; empty when it has.
     [[nodiscard]] static QString whyNot(Session &session);
 
     /// Everything is borrowed and must outlive the workspace.
-    LocksWorkspace(Session &session, Locks &locks, ActionRegistry &registry, QWidget *parent = nullptr);
+    LocksWorkspace(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
+
+    /// Adds tabs for `locks`, which are borrowed. The workspace does this itself for each link of the
+    /// session.
+    void addLocks(Locks &locks);
 
     [[nodiscard]] QString title() const override;
     [[nodiscard]] QIcon icon() const override;
@@ -44,6 +47,8 @@ private:
     /// The active claims of all panels.
     [[nodiscard]] std::vector<LockClaim *> claims() const;
 
+    ActionRegistry &m_registry;
+    WriteTarget *m_target;
     QTabWidget *m_tabs;
     std::vector<LockPanel *> m_panels;
 };

@@ -61,6 +61,12 @@ void EmptyView::setContent(const QString &title, const QString &explanation, con
     setAccessibleDescription(explanation);
 }
 
+void EmptyView::focusButton()
+{
+    if (!m_button->isHidden())
+        m_button->setFocus(Qt::OtherFocusReason);
+}
+
 QString EmptyView::title() const
 {
     return m_title->text();

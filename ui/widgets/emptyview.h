@@ -22,6 +22,8 @@ public:
 
     [[nodiscard]] QString title() const;
     [[nodiscard]] QString explanation() const;
+    /// Gives the focus to the button, if there is one.
+    void focusButton();
 
 signals:
     /// The user pressed the button.

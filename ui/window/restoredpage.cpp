@@ -34,7 +34,7 @@ void RestoredPage::request()
 
 void RestoredPage::focusFirst()
 {
-    m_view->findChild<QPushButton *>()->setFocus(Qt::OtherFocusReason);
+    m_view->focusButton();
 }
 
 } // namespace etcdscope

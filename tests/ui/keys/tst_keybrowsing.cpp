@@ -41,6 +41,7 @@ private slots:
     void oddKeysAreShownUnmistakablyAndCopiedExactly_data();
     void oddKeysAreShownUnmistakablyAndCopiedExactly();
     void commandsCopiedAreByteExact();
+    void aRevisionIsCopiedWithoutSeparators();
     void severalRowsAreCopiedInEveryForm();
     void severalRowsShowTheirNumber();
     void shortcutsThatCannotActSayWhy();
@@ -171,6 +172,16 @@ void TestKeyBrowsing::commandsCopiedAreByteExact()
     f->select(QByteArray("/n\0", 3));
     QVERIFY(!f->action("keys.copyGet")->isEnabled());
     QVERIFY(ActionRegistry::reasonOf(f->action("keys.copyGet")).contains(QLatin1String("NUL")));
+}
+
+void TestKeyBrowsing::aRevisionIsCopiedWithoutSeparators()
+{
+    while (f->store->revision() < 1'234)
+        f->store->put("/often", "written");
+    QTRY_COMPARE(f->keys->feed().position().value, 1'234);
+    f->select("/often");
+    f->action("keys.copyRevision")->trigger();
+    QTRY_COMPARE(QApplication::clipboard()->text(), QStringLiteral("1234"));
 }
 
 void TestKeyBrowsing::severalRowsAreCopiedInEveryForm()
@@ -452,7 +463,7 @@ void TestKeyBrowsing::escapeStopsALoad()
     QCOMPARE(f->keys->feed().state(), LiveFeed::State::Idle);
 
     f->store->holdListings(false);
-    f->click("loadButton");
+    f->keys->feed().refresh();
     QTRY_COMPARE(f->keys->feed().state(), LiveFeed::State::Live);
     f->store->holdListings(true);
     f->keys->feed().refresh();

@@ -114,7 +114,8 @@ void TestLocksWorkspace::open(Environment::Kind kind, bool readOnly)
     settings.environment.kind = kind;
     settings.readOnly = readOnly;
     m_session = std::make_unique<Session>(std::move(settings));
-    m_window = std::make_unique<LocksWorkspace>(*m_session, *m_locks, *m_actions);
+    m_window = std::make_unique<LocksWorkspace>(*m_session, *m_actions);
+    m_window->addLocks(*m_locks);
     m_window->resize(1'100, 600);
     m_window->show();
     m_window->activateWindow();

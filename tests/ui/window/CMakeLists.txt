@@ -69,3 +69,4 @@ etcdscope_test_classes(
   LABELS
   ui
   integration)
+etcdscope_test_classes(ui_window CLASSES frame LABELS ui integration)

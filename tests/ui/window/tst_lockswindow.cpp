@@ -194,7 +194,7 @@ void TestLocksWindow::aReadOnlySessionTakesNoLock()
     QVERIFY(!action("leader.acquire")->isEnabled());
     QVERIFY(action("locks.refresh")->isEnabled());
     // Past the buttons: the guard is the policy.
-    Locks *locks = LocksWorkspace::locksOf(m_view->session());
+    Locks *locks = m_view->session().links().back()->locks();
     QVERIFY(locks);
     const auto claim = locks->acquire("forbidden", {});
     QTRY_COMPARE_WITH_TIMEOUT(claim->state(), LockClaim::State::Failed, 30'000);

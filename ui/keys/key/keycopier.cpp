@@ -177,6 +177,17 @@ void KeyCopier::copyBase64(const QByteArrayList &keys)
     });
 }
 
+void KeyCopier::copyRevisions(const QByteArrayList &keys)
+{
+    withEntries(keys, [this](const std::vector<Entry> &entries) {
+        QStringList lines;
+        for (const Entry &entry : entries)
+            lines += QString::number(entry.modRevision);
+        put(lines, lines.size() == 1 ? tr("%1 copied").arg(lines.first())
+                                     : tr("%1 numbers copied").arg(formatNumber(lines.size())));
+    });
+}
+
 void KeyCopier::withEntries(const QByteArrayList &keys, const Use &use)
 {
     m_toRead = keys;

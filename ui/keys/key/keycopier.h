@@ -35,10 +35,12 @@ public:
     void copyValues(const QByteArrayList &keys);
     void copyPut(const QByteArrayList &keys);
     /// An object with a member for each key. Its value is the JSON that the key holds; any other text is a
-    /// string, and binary data is a string in Base64.
+    /// string, and binary data is {"base64": "…"}.
     void copyJson(const QByteArrayList &keys);
     void copyHex(const QByteArrayList &keys);
     void copyBase64(const QByteArrayList &keys);
+    /// The revision (v2: index) of each key's last change, without separators.
+    void copyRevisions(const QByteArrayList &keys);
 
 signals:
     /// What was copied, or why it could not be.

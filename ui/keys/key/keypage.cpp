@@ -399,8 +399,8 @@ void KeyPage::focusValue()
         m_focusWhenRead = true; // what is typed meanwhile must not end up elsewhere
     else if (m_body->currentIndex() != NoticePage)
         m_body->currentWidget()->setFocus(Qt::OtherFocusReason);
-    else if (auto *const button = m_notice->findChild<QPushButton *>(); button && button->isVisible())
-        button->setFocus(Qt::OtherFocusReason);
+    else
+        m_notice->focusButton();
 }
 
 void KeyPage::updateFooter()
