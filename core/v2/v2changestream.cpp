@@ -21,6 +21,7 @@ constexpr qint64 shortPoll =
 constexpr int pauseAfterShort = 200;
 constexpr qint64 quietAfter = 5'000; // no event that was there when a poll was opened takes that long to come
 constexpr int renewEvery = 20'000;
+constexpr qint64 longestLag = 1'000; // milliseconds by which members behind one address may differ
 
 } // namespace
 
@@ -98,9 +99,15 @@ void V2ChangeStream::askMore()
 
 void V2ChangeStream::pollOpened(Poll *poll, const v2::Headers &headers)
 {
+    // A poll that ends without an event is asked again, and a restored server may answer then. It would wait
+    // in silence for an index that it has not reached. The feed checks the history after a lost connection.
+    if (headers.etcdIndex > 0 && headers.etcdIndex < m_newest && m_newestAge.hasExpired(longestLag)) {
+        end(Error{.kind = ErrorKind::Network, .detail = QStringLiteral("the server's index went back")});
+        return;
+    }
     poll->openedAt = headers.etcdIndex;
     poll->age.restart();
-    m_newest = std::max(m_newest, headers.etcdIndex);
+    noteIndex(headers.etcdIndex);
     if (headers.clusterId != 0)
         m_clusterId = headers.clusterId;
     m_term = std::max(m_term, quint64(headers.raftTerm));
@@ -148,7 +155,7 @@ void V2ChangeStream::pollFinished(Poll *poll, const Result<v2::Response> &respon
     poll->event = *event;
     if (event->node.modifiedIndex <= poll->openedAt) // it was history when it was asked for
         v2entries::setTimeLeft(poll->event->node, event->headers.date);
-    m_newest = std::max(m_newest, event->node.modifiedIndex);
+    noteIndex(event->node.modifiedIndex);
     deliver();
 }
 
@@ -229,6 +236,14 @@ void V2ChangeStream::renew()
     std::erase_if(m_polls, [this](const auto &poll) { return poll->from != m_resume.value + 1; });
     ask(m_resume.value + 1);
     m_idle.start(std::max(m_query.openDeadline, renewEvery));
+}
+
+void V2ChangeStream::noteIndex(qint64 index)
+{
+    if (index <= m_newest)
+        return;
+    m_newest = index;
+    m_newestAge.start();
 }
 
 void V2ChangeStream::noteQuiet(const Poll &poll)

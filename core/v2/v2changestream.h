@@ -65,6 +65,7 @@ private:
     void deliver();
     void add(const v2::KeysAnswer &event);
     void renew();
+    void noteIndex(qint64 index);
     void noteQuiet(const Poll &poll);
     void release(Poll *poll);
     void end(const std::optional<Error> &error);
@@ -79,6 +80,7 @@ private:
     Position m_resume;
     qint64 m_quiet = 0;  // store index at which a poll stayed open for long without an event
     qint64 m_newest = 0; // highest index that the store is known to have reached
+    QElapsedTimer m_newestAge;
     quint64 m_clusterId = 0;
     quint64 m_term = 0;
     bool m_isOpened = false;

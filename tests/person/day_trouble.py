@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Servers that go and come back, backups, passwords, a part of the keys, restarts."""
 import os
+import signal
 from unittest import mock
 
 
@@ -82,6 +83,22 @@ def notice_a_data_directory_that_was_restored_in_v2(me):
     with me.cluster.out_of_sight():
         for number in range(5):
             me.somebody_writes(f"other-{number}", "1")
+    me.compares()
+    me.turns_to("v3")
+
+
+def sleep_while_a_backup_without_v2_keys_is_restored(me):
+    me.turns_to("v2")
+    me.cluster.save_backup()
+    for number in range(10):
+        me.has("lost", str(number))
+    me.compares()
+    me.window.process.send_signal(signal.SIGSTOP)
+    me.cluster.restore_backup()
+    me.cluster.start()
+    me.window.process.send_signal(signal.SIGCONT)
+    me.has("new", "1")
+    me.selects("new")
     me.compares()
     me.turns_to("v3")
 
