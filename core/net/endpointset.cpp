@@ -21,6 +21,11 @@ Result<QUrl> EndpointSet::parseOne(const QString &text)
     const QString typed = text.trimmed();
     if (typed.isEmpty())
         return Error::local(QStringLiteral("endpoint is empty"));
+    if (typed.contains(QLatin1Char('@'))) {
+        // The text is not repeated: what stands before the @ may be a password.
+        return Error::local(
+            QStringLiteral("endpoint: user and password are given separately, not in the address"));
+    }
 
     QString scheme = QStringLiteral("http");
     QString rest = typed;
@@ -32,11 +37,6 @@ Result<QUrl> EndpointSet::parseOne(const QString &text)
         return refused(typed, "the scheme must be http or https");
     if (rest.contains(QLatin1Char('?')) || rest.contains(QLatin1Char('#')))
         return refused(typed, "a query or fragment has no place here");
-    if (rest.contains(QLatin1Char('@'))) {
-        // The text is not repeated: what stands before the @ may be a password.
-        return Error::local(
-            QStringLiteral("endpoint: user and password are given separately, not in the address"));
-    }
     if (rest.endsWith(QLatin1Char('/')))
         rest.chop(1);
     if (rest.contains(QLatin1Char('/')))

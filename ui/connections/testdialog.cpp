@@ -199,6 +199,9 @@ void TestDialog::showStage(QTreeWidgetItem *row, const ConnectionTest::EndpointR
             words += now.error->serverMessage;
     }
     row->setText(FindingColumn, troubled ? words.first() : findingText(result, stage));
+    if (stage == Stage::Tls && troubled && !result.chain.isEmpty()) // before names, which may imitate one
+        words.prepend(
+            tr("SHA-256: %1", "fingerprint").arg(fingerprintText(fingerprintOf(result.chain.first()))));
     row->setData(NameColumn, Qt::UserRole, words.join(QLatin1Char('\n')));
     row->setToolTip(FindingColumn, plainToolTip(row->text(FindingColumn)));
     if (stage == Stage::Tls && row->childCount() == 0 && !result.chain.isEmpty())

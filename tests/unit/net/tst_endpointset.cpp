@@ -117,9 +117,12 @@ void TestEndpointSet::refusedTexts()
 
 void TestEndpointSet::refusalNeverRepeatsAPassword()
 {
-    const Result<QUrl> result = EndpointSet::parseOne(QStringLiteral("https://root:secret@etcd:2379"));
-    QVERIFY(!result.ok());
-    QVERIFY(!result.error().detail.contains(QLatin1String("secret")));
+    for (const char *const text :
+         {"https://root:secret@etcd:2379", "etcd://root:secret@h/k", "root:secret#1@h"}) {
+        const Result<QUrl> result = EndpointSet::parseOne(QLatin1String(text));
+        QVERIFY(!result.ok());
+        QVERIFY(!result.error().detail.contains(QLatin1String("secret")));
+    }
 }
 
 void TestEndpointSet::listsKeepOrderAndDropRepetitions()
