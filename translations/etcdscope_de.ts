@@ -136,10 +136,6 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Nothing was done because some keys could not be changed: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Stopped. Finished steps are not undone. %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -160,7 +156,11 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Applies only to keys starting with “%1”. “%2” and “%3”, for example, are not affected.</source>
+        <source>Applies only to keys starting with “%1”. Keys like “%2” and “%3” are not affected.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was written yet: %1 Continue to write the other keys.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -859,10 +859,6 @@ Try &apos;%1 --help&apos;.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Choose this certificate as the authority, or check its fingerprint and accept it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Ask the cluster&apos;s administrator for a new one.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -880,10 +876,6 @@ Try &apos;%1 --help&apos;.
     </message>
     <message>
         <source>Check the port.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Check the address and that a member is running there. Etcdscope keeps trying.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -931,15 +923,53 @@ Try &apos;%1 --help&apos;.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Add another member&apos;s address, or promote this member. Etcdscope keeps trying.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>If the address belongs to the cluster, add it as an endpoint. For the v2 API you can also allow redirects.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Live changes are held back, usually by a proxy. For nginx, set “proxy_buffering off;”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A proxy in front of the cluster does not let a request of this size through.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A proxy in front of the cluster answers %1.</source>
+        <comment>an HTTP status</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A proxy or another web server answers %1 instead of etcd.</source>
+        <comment>an HTTP status</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use a smaller value, or raise the proxy&apos;s limit. For nginx, that is “client_max_body_size”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The proxy limits how many requests it accepts. Wait a moment, or raise its limit.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the members are running and that the proxy can reach them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the address, and the rules of the proxy if there is one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose this certificate as the authority, or check its fingerprint and accept it in the test of a saved connection.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the address and that a member is running there. Etcdscope reconnects by itself.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add another member&apos;s address, or promote this member. Etcdscope reconnects by itself.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1360,10 +1390,6 @@ Try &apos;%1 --help&apos;.
         </translation>
     </message>
     <message>
-        <source>Your unsaved edits will be lost.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>An operation that is stopped now stays half done and cannot be continued.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1393,6 +1419,10 @@ Try &apos;%1 --help&apos;.
     </message>
     <message>
         <source>&amp;Keep Open</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These edits are not kept on this computer and will be lost.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2657,6 +2687,10 @@ Not available: %2</source>
         <source>Create Again</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>This key has another value now, probably from a restored backup. Your edit is kept but not saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ConflictView</name>
@@ -2685,7 +2719,11 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 Changed (*): %2 mine, %3 theirs. Same change by both (=): %4.</source>
+        <source>Changed (*): %1 mine, %2 theirs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Same change by both (=): %1.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3017,6 +3055,35 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::DeleteKeySheet</name>
+    <message>
+        <source>Delete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This key does not exist.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete 1 key from %1?
+
+%2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its value has %2 and was written at %1. If somebody changes it first, nothing is deleted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your unsaved edit is kept.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::DeleteSheet</name>
     <message>
         <source>Delete %1 from %2</source>
@@ -3063,10 +3130,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>These keys do not fit in the session&apos;s journal. Deleting them cannot be undone.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>No keys are left at %1.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3080,10 +3143,6 @@ Not available: %2</source>
     </message>
     <message>
         <source>Preview at %1. Keys changed or created since then are skipped.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The keys and values (%1) are saved in the session&apos;s journal.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3120,6 +3179,10 @@ Not available: %2</source>
     </message>
     <message>
         <source>With a lease: %1. The leases are kept.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This cannot be undone.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4022,13 +4085,17 @@ Not available: %2</source>
         <source>The v2 API cannot do this in one step. Create a new key and delete this one.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>&amp;Revision</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Index</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyBrowser</name>
-    <message>
-        <source>More actions for the list</source>
-        <translation type="unfinished"></translation>
-    </message>
     <message>
         <source>Ask for a role that can read these keys, then reload (F5).</source>
         <translation type="unfinished"></translation>
@@ -4156,6 +4223,14 @@ Not available: %2</source>
     </message>
     <message>
         <source>Nothing was copied: the key no longer exists</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 copied</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 numbers copied</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4369,6 +4444,38 @@ Not available: %2</source>
         <source>Somebody else already deleted this key.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Deleted at %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Saved at %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not deleted because somebody else changed it: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not saved because somebody else changed it: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is not known whether this key was deleted: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is not known whether this key was saved: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not deleted. Open the key to see why: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not saved. Open the key to see why: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyPage</name>
@@ -4434,10 +4541,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Not found at %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Create Key…</source>
         <translation type="unfinished"></translation>
     </message>
@@ -4475,6 +4578,10 @@ Not available: %2</source>
     </message>
     <message>
         <source>No value is open.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not found in %1 at %2.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4548,53 +4655,7 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Nothing was deleted. %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Delete Key</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Delete 1 key in %1?
-
-%2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Too many keys to expand everything</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing was copied: the limit is %1 rows</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing was copied: only directories are selected</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Now at %1, value %2. If somebody changes it first, nothing is deleted.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Your unsaved edit is kept.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Saved at %1: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Not saved because somebody else changed it: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Not saved. Open the key to see why: %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4790,6 +4851,13 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ListButtons</name>
+    <message>
+        <source>More actions for the list</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::LoadLine</name>
     <message>
         <source>Keys loaded</source>
@@ -4932,6 +5000,10 @@ Not available: %2</source>
         <source>No keys loaded</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Nothing loaded</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LockButton</name>
@@ -4954,6 +5026,10 @@ Not available: %2</source>
     </message>
     <message>
         <source>You can change the cluster. Click to make the session read-only.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Writing allowed for %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5343,6 +5419,18 @@ Not available: %2</source>
         <source>&amp;System Colours</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>There is nothing to undo.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is nothing to redo.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No text is being edited.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::MergePanel</name>
@@ -5628,6 +5716,14 @@ Not available: %2</source>
         <source>The new key “%1” has not been created yet.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>This is the key you began earlier. You asked for “%1”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use That Name</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NoKeysNotice</name>
@@ -5665,10 +5761,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>New keys appear automatically. This cluster also has keys in the other API.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>New Key…</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5702,6 +5794,31 @@ Not available: %2</source>
     </message>
     <message>
         <source>Clear Search</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not signed in</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign in to see the keys.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign In…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New keys appear automatically. The other API has its own tree.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the %1 were searched.</source>
+        <comment>v3 keys</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Search in Values</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6087,10 +6204,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>These keys do not fit in the session&apos;s journal. This cannot be undone.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>This is already its name.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6182,6 +6295,17 @@ Not available: %2</source>
     </message>
     <message>
         <source>It reconnects when you show this tab.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RowCopying</name>
+    <message>
+        <source>Nothing was copied: the limit is %1 rows</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was copied: only directories are selected</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6311,6 +6435,18 @@ Not available: %2</source>
         <source>Loads up to %1 keys that start with exactly this text</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Search options</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Case, expressions and values</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>values as of %1, F5 reloads · %2</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SearchNote</name>
@@ -6332,13 +6468,6 @@ Not available: %2</source>
     </message>
     <message>
         <source>Stop</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::SecretInquiry</name>
-    <message>
-        <source>The saved passphrase is wrong.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6454,6 +6583,13 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::SecretInquiry</name>
+    <message>
+        <source>The saved passphrase is wrong.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::SessionView</name>
     <message>
         <source>Log</source>
@@ -6472,10 +6608,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter Password…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Save This &amp;Connection…</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6489,14 +6621,6 @@ Not available: %2</source>
     </message>
     <message>
         <source>The cluster requires a user name and password.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The cluster rejects the user “%1”. Either the password is wrong, or the user may not read these keys. Enter the password again, or limit the connection to prefixes this user may read.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The password of the user “%1” is wrong. Enter it again to reconnect.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6530,6 +6654,18 @@ Not available: %2</source>
     </message>
     <message>
         <source>&amp;Reload</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster rejects the user “%1”. Either the user name or password is wrong, or the user may not read these keys. Sign in again, or limit the connection to prefixes this user may read.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user name or password is wrong. The cluster rejects the user “%1”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign In &amp;As…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6798,6 +6934,11 @@ The certificate claims, without proof: %3</source>
         <source>&amp;Do Not Accept</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>The certificate is valid for: %1.</source>
+        <comment>names</comment>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ThreeSides</name>
@@ -6860,10 +7001,6 @@ The certificate claims, without proof: %3</source>
 <context>
     <name>etcdscope::TimeToLivePanel</name>
     <message>
-        <source>Remove</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Keep refreshing while open</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6893,14 +7030,6 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>Change</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Set</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Refresh</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6971,6 +7100,18 @@ The certificate claims, without proof: %3</source>
         <source>It is being saved.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Remove TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Refresh TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TlsGroup</name>
@@ -7015,10 +7156,6 @@ The certificate claims, without proof: %3</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Accepted:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>TLS</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7028,10 +7165,6 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>Server name</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Accepted</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7064,6 +7197,14 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>This connection trusts only these server certificates, even if they are not valid.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Accepted certificates</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Accepted certificates:</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7311,6 +7452,10 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>%1 is too much to paste as text. Load the value from a file instead.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The value is still loading. You can edit it once everything is here.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

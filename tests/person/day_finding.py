@@ -54,6 +54,17 @@ def go_to_a_directory(me, slash):
     me.sees_selected("inner/")
 
 
+def go_to_a_directory_that_shares_its_row(me):
+    me.has("beside", "1")
+    me.has("a/b/c/key", "1")
+    me.selects("beside")
+    me.sees_cell("Keys", "a/b/c/")
+    me.presses("ctrl+l")
+    me.replaces_all(me.name("a/b"))
+    me.presses("Return")
+    me.sees_selected("a/b/")
+
+
 def find_a_key_in_the_palette(me):
     me.has("quokka", "found")
     me.compares()

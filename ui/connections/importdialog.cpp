@@ -2,6 +2,7 @@
 #include "ui/connections/importdialog.h"
 
 #include "ui/connections/profiletext.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/formkeys.h"
@@ -131,6 +132,7 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
     file->setVisible(purpose == Purpose::Connections);
     m_cancel->setAutoDefault(false);
     m_continue->setDefault(true);
+    setButtonRole(*m_continue, ButtonRole::Main);
     auto *sources = new QHBoxLayout;
     sources->setSpacing(8);
     sources->addWidget(environment);

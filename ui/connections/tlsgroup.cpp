@@ -27,7 +27,7 @@ TlsGroup::TlsGroup(QWidget *parent)
     , m_passphrase(named(new QLineEdit(this), "form.passphrase", tr("Passphrase")))
     , m_serverName(named(new QLineEdit(this), "form.serverName", tr("Server name")))
     , m_serverNameNote(new FieldNote(m_serverName))
-    , m_pin(named(new QLineEdit(this), "form.pin", tr("Accepted")))
+    , m_pin(named(new QLineEdit(this), "form.pin", tr("Accepted certificates")))
     , m_unpin(named(new QPushButton(tr("&Remove"), this), "form.unpin", tr("Remove")))
     , m_pinNote(new FieldNote(m_pin))
 {
@@ -59,7 +59,7 @@ TlsGroup::TlsGroup(QWidget *parent)
     layout->addRow(tr("&Passphrase:"), m_passphrase);
     layout->addRow(tr("Server &name:"), m_serverName);
     layout->addRow(QString(), m_serverNameNote);
-    auto *pinLabel = new QLabel(tr("Accepted:"), this);
+    auto *pinLabel = new QLabel(tr("Accepted certificates:"), this);
     pinLabel->setBuddy(m_pin);
     layout->addRow(pinLabel, pinRow);
     layout->addRow(QString(), m_pinNote);

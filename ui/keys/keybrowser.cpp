@@ -22,6 +22,7 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/pagestack.h"
 #include "ui/workspace/environmentlook.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/storetext.h"
@@ -32,7 +33,6 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QScopedValueRollback>
-#include <QStackedWidget>
 #include <QTreeView>
 #include <QVBoxLayout>
 
@@ -55,7 +55,7 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
     , m_search(new SearchBar(keys, *m_found, *m_values, this))
     , m_exact(new ExactRow(this))
     , m_missing(new MessageBar(this))
-    , m_stack(new QStackedWidget(this))
+    , m_stack(new PageStack(this))
     , m_tree(new KeyTreeView(*m_model, this))
     , m_opener(new DirectoryOpener(keys, *m_tree))
     , m_results(new FoundKeys(*m_found, *new ValueMatches(*m_values, this), this))
@@ -157,6 +157,8 @@ void KeyBrowser::connectSearch()
         const QByteArray typed = m_search->typedKey().bytes;
         emit keyTyped(typed, m_keys.index().find(typed) || !folderNamed(typed));
     });
+    connect(m_values, &ValueSearch::progressed, this,
+            &KeyBrowser::updateHeads); // after the list has its rows
     connect(m_load, &LoadLine::needChanged, this, &KeyBrowser::updateHeads);
     connect(m_search, &SearchBar::listRequested, this, &KeyBrowser::focusList);
     connect(m_search, &SearchBar::left, this, &KeyBrowser::focusList);

@@ -16,10 +16,10 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/pagestack.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QPushButton>
-#include <QStackedWidget>
 #include <QVBoxLayout>
 
 namespace etcdscope {
@@ -29,7 +29,7 @@ KeyPanel::KeyPanel(KeySpace &keys, OpenKey &key, KeyActions &actions, WriteTarge
     , m_keys(keys)
     , m_key(key)
     , m_target(target)
-    , m_stack(new QStackedWidget(this))
+    , m_stack(new PageStack(this))
     , m_empty(new EmptyView(this))
     , m_page(new KeyPage(key, target, actions, keys.index().separator(), this))
     , m_newKey(new NewKeyPage(keys.writer(), target, keys.store().features(), this))

@@ -6,9 +6,9 @@
 #include "ui/keys/tree/keyspacehead.h"
 #include "ui/keys/tree/restoredtree.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/pagestack.h"
 
 #include <QJsonArray>
-#include <QStackedWidget>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -20,7 +20,7 @@ KeysWorkspace::KeysWorkspace(Session &session, ActionRegistry &registry, QWidget
     : Workspace(parent)
     , m_session(session)
     , m_registry(registry)
-    , m_stack(new QStackedWidget(this))
+    , m_stack(new PageStack(this))
 {
     setObjectName(QStringLiteral("keysWorkspace"));
     auto *const layout = new QVBoxLayout(this);

@@ -50,6 +50,10 @@ void NoKeysNotice::takeRemedy()
         m_search.searchServer();
         emit searchContinued();
         break;
+    case Remedy::SearchValues:
+        m_search.searchValuesToo();
+        emit searchContinued();
+        break;
     case Remedy::GoOn:
         m_values.resume();
         break;
@@ -118,8 +122,15 @@ void NoKeysNotice::sayNoResult()
     QString text = noResultText(m_keys, m_found);
     if (m_search.searchesValues() && m_values.state() == ValueSearch::State::Finished)
         text += QLatin1Char(' ') + tr("Values searched: %1.").arg(formatNumber(m_values.searched()));
-    say(noResultTitle(m_keys, m_found), text, onServer ? Remedy::SearchServer : Remedy::ClearSearch,
-        onServer ? tr("Search the Server") : tr("Clear Search"));
+    if (m_hasOthers)
+        text += QLatin1Char(' ') + tr("Only the %1 were searched.", "v3 keys").arg(spaceName(m_keys.store()));
+    const QString title = noResultTitle(m_keys, m_found);
+    if (onServer)
+        say(title, text, Remedy::SearchServer, tr("Search the Server"));
+    else if (isLoaded && !m_search.searchesValues())
+        say(title, text, Remedy::SearchValues, tr("Search in Values"));
+    else
+        say(title, text, Remedy::ClearSearch, tr("Clear Search"));
 }
 
 void NoKeysNotice::say(const QString &title, const QString &text, Remedy remedy, const QString &button)

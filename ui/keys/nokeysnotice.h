@@ -44,7 +44,7 @@ signals:
 
 private:
     /// What the button of the view does.
-    enum class Remedy { None, Refresh, SignIn, NewKey, ClearSearch, SearchServer, GoOn };
+    enum class Remedy { None, Refresh, SignIn, NewKey, ClearSearch, SearchServer, SearchValues, GoOn };
 
     void takeRemedy();
     void sayNoResult();

@@ -10,6 +10,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/pagestack.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/errortext.h"
@@ -22,7 +23,6 @@
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
-#include <QStackedWidget>
 #include <QToolButton>
 #include <QTreeView>
 
@@ -37,11 +37,11 @@ LockPanel::LockPanel(Locks &locks, LockKind kind, WriteTarget &target, ActionReg
     , m_board(locks)
     , m_model(new LockListModel(m_board, m_kind, this))
     , m_list(new QTreeView(this))
-    , m_left(new QStackedWidget(this))
+    , m_left(new PageStack(this))
     , m_nothing(new EmptyView(this))
     , m_note(makeSentences(QStringLiteral("lockNote"), this))
     , m_message(new MessageBar(this))
-    , m_right(new QStackedWidget(this))
+    , m_right(new PageStack(this))
     , m_unchosen(new EmptyView(this))
     , m_acquireSheet(new AcquireSheet(locks, m_kind, target, this))
     , m_breakSheet(new BreakSheet(m_kind, target, this))
@@ -105,9 +105,9 @@ void LockPanel::buildList()
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(LockListModel::Name, QHeaderView::Stretch);
     const int digit = fontMetrics().horizontalAdvance(QLatin1Char('0'));
-    m_list->header()->resizeSection(LockListModel::Holder, digit * 15);
-    m_list->header()->resizeSection(LockListModel::Waiting, digit * 9);
-    m_list->header()->resizeSection(LockListModel::Left, digit * 14);
+    m_list->header()->setSectionResizeMode(LockListModel::Holder, QHeaderView::Stretch);
+    m_list->header()->resizeSection(LockListModel::Waiting, digit * 8);
+    m_list->header()->resizeSection(LockListModel::Left, digit * 13);
     m_nothing->setObjectName(QStringLiteral("lockNothing"));
     m_left->addWidget(m_list);
     m_left->addWidget(m_nothing);

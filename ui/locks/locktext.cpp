@@ -65,7 +65,6 @@ public:
     {
         switch (word) {
         case LockWord::Tab:
-            return tr("Leader");
         case LockWord::Group:
         case LockWord::Names:
             return tr("Elections");

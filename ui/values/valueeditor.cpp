@@ -114,6 +114,8 @@ void ValueEditor::openValue(const QByteArray &value, const QByteArray &viewer)
     m_saved.reset();
     take(value);
     m_reader->setBytes({});
+    m_text->moveCursor(QTextCursor::Start); // the place in the former value means nothing here
+    m_hex->select(0, 0);
     showIn(viewer.isEmpty() ? suitableViewer() : viewer);
 }
 
@@ -239,6 +241,10 @@ void ValueEditor::commit()
 {
     m_commit.stop();
     m_held = false;
+    if (m_value.size() <= atOnce) {
+        m_detection = detectValue(m_value);
+        updateDetection();
+    }
     emit edited(m_value);
 }
 

@@ -53,6 +53,7 @@ etcdscope_room(
   listandpage.h
   messagebar.cpp
   messagebar.h
+  pagestack.h
   palette.cpp
   palette.h
   plaintext.cpp

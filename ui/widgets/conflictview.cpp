@@ -84,12 +84,14 @@ void ConflictView::setTitles(const QString &base, const QString &mine, const QSt
 
 void ConflictView::setMerge(ThreeWayRows merge)
 {
-    const QString conflicts = merge.conflicts == 0
-                                  ? tr("No conflicts: the changes do not overlap.")
-                                  : tr("Conflicts (!): %1.").arg(formatNumber(merge.conflicts));
-    m_summary->setText(
-        tr("%1 Changed (*): %2 mine, %3 theirs. Same change by both (=): %4.")
-            .arg(conflicts, formatNumber(merge.mine), formatNumber(merge.theirs), formatNumber(merge.both)));
+    QStringList sentences{merge.conflicts == 0 ? tr("No conflicts: the changes do not overlap.")
+                                               : tr("Conflicts (!): %1.").arg(formatNumber(merge.conflicts))};
+    if (merge.mine + merge.theirs > 0)
+        sentences +=
+            tr("Changed (*): %1 mine, %2 theirs.").arg(formatNumber(merge.mine), formatNumber(merge.theirs));
+    if (merge.both > 0)
+        sentences += tr("Same change by both (=): %1.").arg(formatNumber(merge.both));
+    m_summary->setText(sentences.join(u' '));
     auto &sides = merge.sides;
     int first = -1;
     for (int row = 0; first < 0 && row < sides[Mine].size(); ++row) {

@@ -64,6 +64,14 @@ bool hasArrow(const QStyleOptionToolButton &button)
            button.toolButtonStyle != Qt::ToolButtonIconOnly && !button.text.isEmpty();
 }
 
+/// Fusion's own outlines are hardly visible on a dark ground.
+void outlineOnDark(QPainter &painter, const QStyleOption &option)
+{
+    const auto role = option.state & QStyle::State_HasFocus ? QPalette::Highlight : QPalette::Mid;
+    if (isDark(option.palette))
+        flat::drawBox(painter, option.rect, Qt::transparent, option.palette.color(role));
+}
+
 } // namespace
 
 void setButtonRole(QAbstractButton &button, ButtonRole role)
@@ -113,6 +121,12 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
             return;
         }
         break;
+    case PE_Frame:
+    case PE_PanelMenu:
+    case PE_IndicatorCheckBox:
+        QProxyStyle::drawPrimitive(element, option, painter, widget);
+        outlineOnDark(*painter, *option);
+        return;
     case PE_FrameFocusRect:
         if (qobject_cast<const QAbstractButton *>(widget) && widget->inherits("QPushButton"))
             return; // its border says so
@@ -214,6 +228,8 @@ void FlatStyle::drawComplexControl(ComplexControl control, const QStyleOptionCom
     }
     if (control != CC_ScrollBar) {
         QProxyStyle::drawComplexControl(control, option, painter, widget);
+        if (control == CC_ComboBox || control == CC_SpinBox)
+            outlineOnDark(*painter, *option);
         return;
     }
     const auto &bar = *qstyleoption_cast<const QStyleOptionSlider *>(option);
@@ -374,8 +390,9 @@ int FlatStyle::pixelMetric(PixelMetric metric, const QStyleOption *option, const
 int FlatStyle::styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
                          QStyleHintReturn *data) const
 {
-    return hint == SH_DialogButtonBox_ButtonsHaveIcons ? 0
-                                                       : QProxyStyle::styleHint(hint, option, widget, data);
+    return hint == SH_DialogButtonBox_ButtonsHaveIcons || hint == SH_EtchDisabledText
+               ? 0
+               : QProxyStyle::styleHint(hint, option, widget, data);
 }
 
 } // namespace etcdscope

@@ -45,7 +45,7 @@ public:
     {
         QStringList sentences;
         if (loss.unsaved > 0)
-            sentences += tr("Your unsaved edits will be lost.");
+            sentences += tr("These edits are not kept on this computer and will be lost.");
         if (loss.runs > 0)
             sentences += tr("An operation that is stopped now stays half done and cannot be continued.");
         if (loss.claims > 0)

@@ -7,6 +7,7 @@
 #include "ui/log/logworkspace.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/pagestack.h"
 #include "ui/window/connectingpage.h"
 #include "ui/window/endpointlearning.h"
 #include "ui/window/layoutmemory.h"
@@ -24,7 +25,6 @@
 #include <QPointer>
 #include <QSettings>
 #include <QSplitter>
-#include <QStackedWidget>
 
 #include <algorithm>
 
@@ -63,7 +63,7 @@ SessionView::SessionView(std::unique_ptr<Session> session, std::vector<Workspace
     , m_learning(new EndpointLearning(*m_session, *this, *m_messages, actions))
     , m_rail(new WorkspaceRail(this))
     , m_splitter(new QSplitter(Qt::Vertical, this))
-    , m_stack(new QStackedWidget(this))
+    , m_stack(new PageStack(this))
     , m_connecting(new ConnectingPage(this))
     , m_status(new StatusLine(this))
     , m_group(new QActionGroup(this))

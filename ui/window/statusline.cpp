@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/statusline.h"
 
+#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QBoxLayout>
@@ -57,13 +58,13 @@ StatusLine::StatusLine(QWidget *parent)
     , m_unsaved(label("status.unsaved", this))
     , m_roundTrip(label("status.roundTrip", this))
     , m_user(label("status.user", this))
-    , m_note(label("status.note", this))
+    , m_note(new CutLabel(this))
 {
     setObjectName(QStringLiteral("status"));
     setAccessibleName(tr("Session status"));
     m_state->setObjectName(QStringLiteral("status.state"));
     m_note->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_note->setObjectName(QStringLiteral("status.note"));
 
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(8, 4, 8, 4);
@@ -74,7 +75,10 @@ StatusLine::StatusLine(QWidget *parent)
     layout->addWidget(m_note, 1);
 
     m_noteTimer.setSingleShot(true);
-    connect(&m_noteTimer, &QTimer::timeout, m_note, &QLabel::clear);
+    connect(&m_noteTimer, &QTimer::timeout, this, [this] {
+        m_note->clear();
+        makeRoom();
+    });
 }
 
 /// The window may be narrower than all facts.
@@ -89,7 +93,8 @@ void StatusLine::makeRoom()
     for (QLabel *label : {m_endpoint, m_user})
         label->setVisible(!label->text().isEmpty());
     for (QLabel *label : {m_endpoint, m_user}) {
-        if (layout()->sizeHint().width() > width())
+        const int note = label == m_endpoint ? std::min(m_note->sizeHint().width(), width() / 4) : 0;
+        if (layout()->sizeHint().width() + note > width())
             label->hide();
     }
 }
@@ -118,6 +123,7 @@ void StatusLine::showSummary(const SessionSummary &summary)
 void StatusLine::showNote(const QString &text)
 {
     m_note->setText(text);
+    makeRoom();
     m_noteTimer.start(noteTime);
 }
 

@@ -126,7 +126,8 @@ public:
         case TlsCause::UnknownAuthority:
             return tr("Choose the file of the certificate authority that issued it.");
         case TlsCause::SelfSigned:
-            return tr("Choose this certificate as the authority, or check its fingerprint and accept it.");
+            return tr("Choose this certificate as the authority, or check its fingerprint and accept it in "
+                      "the test of a saved connection.");
         case TlsCause::Revoked:
             return tr("Ask the cluster's administrator for a new one.");
         case TlsCause::NotAccepted:
@@ -147,7 +148,8 @@ public:
     {
         switch (kind) {
         case ErrorKind::Network:
-            return tr("Check the address and that a member is running there. Etcdscope keeps trying.");
+            return tr(
+                "Check the address and that a member is running there. Etcdscope reconnects by itself.");
         case ErrorKind::Tls:
             return tr("Check the connection's certificates.");
         case ErrorKind::Timeout:
@@ -195,7 +197,8 @@ QString errorSentence(const Error &error)
 QString errorRemedy(const Error &error)
 {
     if (error.isOfLearner())
-        return ErrorText::tr("Add another member's address, or promote this member. Etcdscope keeps trying.");
+        return ErrorText::tr(
+            "Add another member's address, or promote this member. Etcdscope reconnects by itself.");
     if (error.isRedirect())
         return redirectRemedy();
     if (isForeignAnswer(error))

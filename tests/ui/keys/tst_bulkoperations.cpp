@@ -340,6 +340,10 @@ void TestBulkOperations::escapeKeepsTheNewName()
     QVERIFY(f->find<MessageBar>("keptNote")->text().contains(QLatin1String("/zoo/tiger")));
     f->click("keptContinue");
     QCOMPARE(f->find<QLineEdit>("renameName")->text(), QStringLiteral("/zoo/tiger"));
+    f->press(Qt::Key_Escape);
+    f->text()->setFocus(); // F2 works in the value too
+    f->press(Qt::Key_F2);
+    QCOMPARE(f->find<QLineEdit>("renameName")->text(), QStringLiteral("/zoo/tiger"));
     f->click("renameCancel");
     QVERIFY(f->isShown("renameSheet"));
     f->click("discardTyped");

@@ -10,8 +10,10 @@
 #include <QAbstractButton>
 #include <QApplication>
 #include <QElapsedTimer>
+#include <QHeaderView>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScopeGuard>
 #include <QScrollBar>
 #include <QToolButton>
 
@@ -40,6 +42,9 @@ private slots:
     void f3WalksThroughTheMatches();
     void manyMatchesDoNotMakeTheWindowHigher();
     void valuesAreFoundOnRequest();
+    void oldMatchesInValuesSaySoAndAreReloaded();
+    void aNarrowFieldKeepsRoomForItsText();
+    void furtherColumnsLeaveTheKeysTheirRoom();
     void manyMatchesLeaveTheWindowItsSize();
     void aStoppedSearchInValuesSaysHowFarItCameAndGoesOn();
     void theArrowsLeadFromNamesToValues();
@@ -267,6 +272,43 @@ void TestFindingKeys::valuesAreFoundOnRequest()
     QTRY_VERIFY(f->isShown("browserEmpty"));
     QTRY_VERIFY(
         f->find<EmptyView>("browserEmpty")->explanation().contains(QLatin1String("Values searched: 3,005")));
+}
+
+void TestFindingKeys::oldMatchesInValuesSaySoAndAreReloaded()
+{
+    search(QStringLiteral("a limited number"));
+    QTRY_VERIFY(f->isShown("browserEmpty"));
+    emit f->find<EmptyView>("browserEmpty")->activated(); // Search in Values
+    QTRY_VERIFY2(note().endsWith(QLatin1String("1 of 3,005 values match")), qPrintable(note()));
+    m_server.etcdctl({"put", "/later", "a limited number too"});
+    const auto clearUp = qScopeGuard([this] { m_server.etcdctl({"del", "/later"}); });
+    QTRY_VERIFY2(note().contains(QLatin1String("values as of revision")), qPrintable(note()));
+    f->action("keys.readAgain")->trigger();
+    QTRY_VERIFY2(note().endsWith(QLatin1String("2 of 3,006 values match")), qPrintable(note()));
+}
+
+void TestFindingKeys::aNarrowFieldKeepsRoomForItsText()
+{
+    f->window().resize(850, 450);
+    search(QStringLiteral("limit"));
+    QTRY_VERIFY(f->isShown("searchOptions"));
+    QTRY_VERIFY(f->find<QLineEdit>("keyFilter")->width() > 140);
+    f->find<QToolButton>("searchOptions")->click();
+    QApplication::activePopupWidget()->actions().last()->trigger();
+    QApplication::activePopupWidget()->close();
+    QTRY_COMPARE(found("valueResults").size(), 2);
+}
+
+void TestFindingKeys::furtherColumnsLeaveTheKeysTheirRoom()
+{
+    f->window().resize(1'280, 700);
+    QHeaderView *const head = f->tree()->header();
+    QTRY_VERIFY(!head->isSectionHidden(1)); // the values
+    emit head->customContextMenuRequested({5, 5});
+    for (QAction *const column : QApplication::activePopupWidget()->actions().last(3))
+        column->trigger();
+    QApplication::activePopupWidget()->close();
+    QTRY_VERIFY(head->isSectionHidden(1) && head->sectionSize(0) >= 220);
 }
 
 void TestFindingKeys::manyMatchesLeaveTheWindowItsSize()

@@ -41,7 +41,7 @@ private slots:
     void oddKeysAreShownUnmistakablyAndCopiedExactly_data();
     void oddKeysAreShownUnmistakablyAndCopiedExactly();
     void commandsCopiedAreByteExact();
-    void aRevisionIsCopiedWithoutSeparators();
+    void revisionsAreCopiedWithoutSeparators();
     void severalRowsAreCopiedInEveryForm();
     void severalRowsShowTheirNumber();
     void shortcutsThatCannotActSayWhy();
@@ -174,7 +174,7 @@ void TestKeyBrowsing::commandsCopiedAreByteExact()
     QVERIFY(ActionRegistry::reasonOf(f->action("keys.copyGet")).contains(QLatin1String("NUL")));
 }
 
-void TestKeyBrowsing::aRevisionIsCopiedWithoutSeparators()
+void TestKeyBrowsing::revisionsAreCopiedWithoutSeparators()
 {
     while (f->store->revision() < 1'234)
         f->store->put("/often", "written");

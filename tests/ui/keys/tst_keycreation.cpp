@@ -33,6 +33,7 @@ private slots:
     void aNewKeyCanHaveALease();
     void whatWasTypedStaysWhileAnotherKeyIsLookedAt();
     void escapeKeepsANewKeyAndSaysSo();
+    void aKeptNewKeyOffersTheNameThatWasAskedFor();
     void cancelAsksBeforeANewKeyIsLost();
     void tabLeadsFromTheNameToTheValue();
     void controlSCreatesANewKey();
@@ -190,6 +191,19 @@ void TestKeyCreation::escapeKeepsANewKeyAndSaysSo()
     QVERIFY(f->isShown("newKeyPage"));
     QVERIFY(!f->isShown("keptNote"));
     QCOMPARE(f->find<QLineEdit>("newKeyName")->text(), QStringLiteral("/half"));
+}
+
+void TestKeyCreation::aKeptNewKeyOffersTheNameThatWasAskedFor()
+{
+    f->action("keys.new")->trigger();
+    f->type(QStringLiteral("/begun"));
+    const auto *const name = qobject_cast<QLineEdit *>(QApplication::focusWidget());
+    f->press(Qt::Key_Escape);
+    f->select("/app/a");
+    f->action("keys.newHere")->trigger();
+    QCOMPARE(name->text(), QStringLiteral("/begun"));
+    f->click("useNameButton");
+    QCOMPARE(name->text(), QStringLiteral("/app/"));
 }
 
 void TestKeyCreation::cancelAsksBeforeANewKeyIsLost()

@@ -261,9 +261,7 @@ private slots:
     {
         ConflictView view;
         view.setMerge(threeWayRows(mergeOf("a\nb\nc\nd\ne\n", "M\nb\nx\nd\ne\n", "a\nb\ny\nd\nE\n")));
-        QCOMPARE(
-            view.summary(),
-            QStringLiteral("Conflicts (!): 1. Changed (*): 1 mine, 1 theirs. Same change by both (=): 0."));
+        QCOMPARE(view.summary(), QStringLiteral("Conflicts (!): 1. Changed (*): 1 mine, 1 theirs."));
         for (const auto side : {ConflictView::Base, ConflictView::Mine, ConflictView::Theirs})
             QVERIFY(!view.rows(side)->accessibleName().isEmpty());
     }

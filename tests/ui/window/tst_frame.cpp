@@ -55,6 +55,7 @@ void TestFrame::noButtonIsCutAndOneIsFilled()
 
     SessionView *const view = run.window->addSession(sessionOn(QString::fromLatin1(server.endpoint())));
     QTRY_VERIFY_WITH_TIMEOUT(view->summary().level == SessionSummary::Level::Live, 30'000);
+    view->showInformation(QStringLiteral("A message takes room too."));
     selectKey(*view, "/key");
     for (const char *const id : {"keys.viewHex", "keys.delete", "keys.rename", "keys.new", "view.log"}) {
         auto *const action = view->findChild<QAction *>(QLatin1String(id));

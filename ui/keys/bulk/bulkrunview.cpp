@@ -54,8 +54,8 @@ BulkRunView::BulkRunView(BulkRunner &runner, WriteTarget &target, QWidget *paren
 
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
     buttons->parts().addStretch(1);
-    buttons->parts().addWidget(m_action);
     buttons->parts().addWidget(m_close);
+    buttons->parts().addWidget(m_action);
     auto *const page = new QVBoxLayout;
     page->setContentsMargins(16, 12, 16, 12);
     page->setSpacing(8);

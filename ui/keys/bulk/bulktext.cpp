@@ -114,8 +114,7 @@ QString boundaryText(const SelectedKeys &selection)
     if (!selection.only.isDirectory() || selection.only.bytes.size() < 2)
         return {};
     const QByteArray name = selection.only.bytes.chopped(1);
-    return BulkText::tr(
-               "Applies only to keys starting with “%1”. “%2” and “%3”, for example, are not affected.")
+    return BulkText::tr("Applies only to keys starting with “%1”. Keys like “%2” and “%3” are not affected.")
         .arg(shortName(selection.only.bytes), shortName(name), shortName(name + "-2"));
 }
 
@@ -161,7 +160,7 @@ QString runText(const BulkRun &run)
         return BulkText::tr("%1. Stopping…").arg(progress);
     case State::Stopped:
         if (run.count(Outcome::Done) == 0 && run.count(Outcome::Unknown) == 0 && !run.exceptions().empty())
-            return BulkText::tr("Nothing was done because some keys could not be changed: %1").arg(rest);
+            return BulkText::tr("Nothing was written yet: %1 Continue to write the other keys.").arg(rest);
         return BulkText::tr("Stopped. Finished steps are not undone. %1").arg(sum);
     case State::Failed:
         return BulkText::tr("Not finished. %1 %2").arg(why, sum);

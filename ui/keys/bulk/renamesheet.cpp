@@ -80,6 +80,7 @@ RenameSheet::RenameSheet(BulkRunner &runner, KeyStore &store, char separator, Wr
     m_rest.setInterval(typingPause);
     connect(&m_rest, &QTimer::timeout, this, &RenameSheet::lookUp);
     connect(m_name, &QLineEdit::textChanged, this, &RenameSheet::nameChanged);
+    connect(this, &Sheet::setAside, this, [this] { m_isSetAside = true; });
     connect(m_skip, &QCheckBox::toggled, this, &RenameSheet::choicesChanged);
     connect(m_consent, &QCheckBox::toggled, this, &RenameSheet::choicesChanged);
     connect(&target, &WriteTarget::textChanged, this, &RenameSheet::showTitle);
@@ -91,6 +92,12 @@ RenameSheet::RenameSheet(BulkRunner &runner, KeyStore &store, char separator, Wr
 
 void RenameSheet::present(const SelectedKeys &selection, BulkKind kind)
 {
+    if (m_isSetAside && kind == m_kind && selection.isOne() && m_selection.isOne() &&
+        selection.only.bytes == m_selection.only.bytes) {
+        resume();
+        return;
+    }
+    m_isSetAside = false;
     m_selection = selection;
     m_kind = kind;
     m_nameLabel->setText(selection.isOne() ? tr("&New name:") : tr("Move to &directory:"));
@@ -103,6 +110,7 @@ void RenameSheet::present(const SelectedKeys &selection, BulkKind kind)
 
 void RenameSheet::resume()
 {
+    m_isSetAside = false;
     forgetTargets();
     read();
 }

@@ -89,6 +89,7 @@ private:
     QCheckBox *m_skip;
     QCheckBox *m_consent;
     ConfirmationField *m_confirmation;
+    bool m_isSetAside = false; // left with Escape: the typed name is kept
 };
 
 } // namespace etcdscope

@@ -76,6 +76,9 @@ void ConflictSheet::present(const Draft &mine, const std::optional<Entry> &their
     else if (mine.base.modRevision == 0)
         title().setText(
             tr("Somebody else created this key at %1. Your text is kept but not saved.").arg(their));
+    else if (theirs->modRevision <= mine.base.modRevision)
+        title().setText(tr("This key has another value now, probably from a restored backup. Your edit is "
+                           "kept but not saved."));
     else
         title().setText(tr("Somebody else changed this key. You edited %1, the cluster now has %2. Your edit "
                            "is kept but not saved.")

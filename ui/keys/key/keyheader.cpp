@@ -114,9 +114,9 @@ void KeyHeader::setFacts(const std::optional<Entry> &entry, const QString &words
     if (m_features.timeToLive)
         facts += e.timeToLive ? Fact{tr("TTL %1 s when loaded"), formatNumber(*e.timeToLive)}
                               : Fact{tr("no TTL"), {}};
-    facts += Fact{tr("key %1"), formatSize(e.key.size())};
     if (e.kind == Entry::Kind::Value)
         facts += Fact{tr("value %1"), formatSize(e.value.size())};
+    facts += Fact{tr("key %1"), formatSize(e.key.size())};
     whole += tr("Key: %1").arg(formatExactSize(e.key.size()));
     if (e.kind == Entry::Kind::Value)
         whole += tr("Value: %1").arg(formatExactSize(e.value.size()));

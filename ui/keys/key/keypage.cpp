@@ -14,6 +14,7 @@
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/pagestack.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/storetext.h"
@@ -24,7 +25,6 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QSplitter>
-#include <QStackedWidget>
 #include <QVBoxLayout>
 
 #include <utility>
@@ -39,7 +39,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, char se
     , m_header(new KeyHeader(separator, this))
     , m_message(new MessageBar(this))
     , m_messages(new KeyMessages(key, *m_message, this))
-    , m_body(new QStackedWidget(this))
+    , m_body(new PageStack(this))
     , m_merging(new MergePanel(key.features(), this))
     , m_editor(new ValueEditor(QStringLiteral("value"), this))
     , m_fileMessage(new MessageBar(this))
@@ -190,7 +190,8 @@ void KeyPage::showNotice()
         else
             m_notice->setContent(
                 tr("This key does not exist"),
-                tr("Not found at %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
+                tr("Not found in %1 at %2.")
+                    .arg(m_target.text(), positionText(m_key.features(), m_key.readAt().value)),
                 writable ? tr("Create Key…") : QString());
         break;
     }

@@ -180,8 +180,20 @@ void NewKeyPage::suggest(const QByteArray &key, Make make)
 {
     if (isEmpty())
         m_make->setCurrentIndex(std::max(m_make->findData(int(make)), 0));
-    if (!m_key->text().isEmpty() && m_key->text() != m_suggested)
+    if (!m_key->text().isEmpty() && m_key->text() != m_suggested) {
+        const QString wanted = printable(key);
+        if (m_key->text().startsWith(wanted))
+            return;
+        m_message->showMessage(MessageBar::Severity::Information,
+                               tr("This is the key you began earlier. You asked for “%1”.").arg(wanted));
+        connect(m_message->addButton(tr("Use That Name"), QStringLiteral("useNameButton")),
+                &QPushButton::clicked, this, [this, wanted] {
+                    m_message->dismiss();
+                    m_key->setText(wanted);
+                    focusKey();
+                });
         return;
+    }
     m_suggested = printable(key);
     m_key->setText(m_suggested);
 }

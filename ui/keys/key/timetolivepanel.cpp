@@ -31,8 +31,8 @@ TimeToLivePanel::TimeToLivePanel(KeySpace &keys, WriteTarget &target, QWidget *p
     , m_note(new QLabel(this))
     , m_field(new TimeToLiveField(false, this))
     , m_set(new QPushButton(this))
-    , m_remove(new QPushButton(tr("Remove"), this))
-    , m_refresh(new QPushButton(tr("Refresh"), this))
+    , m_remove(new QPushButton(tr("Remove TTL"), this))
+    , m_refresh(new QPushButton(tr("Refresh TTL"), this))
     , m_keep(new QCheckBox(tr("Keep refreshing while open"), this))
     , m_message(new MessageBar(this))
 {
@@ -278,7 +278,7 @@ void TimeToLivePanel::check()
     const QString busy = m_writing.isActive() ? tr("It is being saved.") : QString();
     const QString notNow = !refusal.isEmpty() ? refusal : busy;
     const QString notSo = !notNow.isEmpty() ? notNow : problem;
-    m_set->setText(hasTime ? tr("Change") : tr("Set"));
+    m_set->setText(hasTime ? tr("Change") : tr("Set TTL"));
     m_set->setEnabled(m_entry && notSo.isEmpty());
     m_set->setToolTip(plainToolTip(notSo));
     m_remove->setVisible(hasTime);

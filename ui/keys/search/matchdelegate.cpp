@@ -19,7 +19,7 @@ namespace {
 QTextCharFormat markFormat(const QPalette &palette, QPalette::ColorGroup group, bool isSelected)
 {
     QTextCharFormat format;
-    if (isSelected) {
+    if (isSelected && group == QPalette::Active) {
         // The other way round.
         const QColor background = palette.color(group, QPalette::HighlightedText);
         format.setBackground(background);

@@ -13,10 +13,12 @@
 #include "ui/widgets/keyhint.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/storetext.h"
 
 #include <QApplication>
 #include <QHBoxLayout>
 #include <QKeyEvent>
+#include <QMenu>
 #include <QPainter>
 #include <QSignalBlocker>
 #include <QStyleOptionFrame>
@@ -27,6 +29,7 @@ namespace etcdscope {
 
 namespace {
 constexpr int lensSide = 14;
+constexpr int leastWidthForModes = 320;
 } // namespace
 
 SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueSearch &values, QWidget *parent)
@@ -53,7 +56,7 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueSearch &values, 
     line->addWidget(m_field, 1);
     line->addWidget(m_hint);
     buildModes();
-    for (QToolButton *button : {m_case, m_expression, m_fuzzy, m_values, m_clear})
+    for (QToolButton *button : {m_case, m_expression, m_fuzzy, m_values, m_modeMenu, m_clear})
         line->addWidget(button);
 
     connect(m_field, &QLineEdit::textChanged, this, &SearchBar::startSearch);
@@ -71,6 +74,11 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueSearch &values, 
     };
     connect(&names, &SearchResults::progressed, this, progressed);
     connect(&values, &ValueSearch::progressed, this, progressed);
+    connect(&keys.feed(), &LiveFeed::historyReplaced, this, &SearchBar::startValueSearch);
+    connect(&keys.feed(), &LiveFeed::stateChanged, this, [this] {
+        if (m_keys.feed().state() == LiveFeed::State::Comparing && !m_keys.feed().isPolling())
+            startValueSearch(); // the keys are being reloaded
+    });
     updateLook();
     updateScope();
 }
@@ -87,6 +95,10 @@ void SearchBar::buildModes()
     m_values = addMode(tr("in values", "on a button: search in values too"), tr("In values"),
                        tr("Also searches the values. This loads them from the cluster."), "searchValues");
     m_values->setProperty("remembered", false); // it reads much
+    m_modeMenu = addMode(QStringLiteral("▾"), tr("Search options"), tr("Case, expressions and values"),
+                         "searchOptions");
+    m_modeMenu->setCheckable(false);
+    connect(m_modeMenu, &QToolButton::clicked, this, &SearchBar::showModeMenu);
     m_clear = addMode({}, tr("Clear Search"), tr("Back to the tree (Esc)"), "searchClear");
     m_clear->setCheckable(false);
     m_clear->setFocusPolicy(Qt::NoFocus);
@@ -105,6 +117,8 @@ void SearchBar::buildModes()
     exclude(m_fuzzy, m_expression);
     connect(m_case, &QToolButton::toggled, this, &SearchBar::startSearch);
     connect(m_values, &QToolButton::toggled, this, [this] {
+        if (isActive())
+            m_address.reset();
         startValueSearch();
         updateScope();
         emit changed();
@@ -113,6 +127,18 @@ void SearchBar::buildModes()
         clear();
         emit left();
     });
+}
+
+void SearchBar::showModeMenu()
+{
+    auto *const menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (QToolButton *const mode : {m_case, m_expression, m_fuzzy, m_values}) {
+        QAction *const action = menu->addAction(mode->accessibleName(), mode, &QToolButton::toggle);
+        action->setCheckable(true);
+        action->setChecked(mode->isChecked());
+    }
+    menu->popup(m_modeMenu->mapToGlobal(m_modeMenu->rect().bottomLeft()));
 }
 
 QToolButton *SearchBar::addMode(const QString &sign, const QString &name, const QString &help,
@@ -196,7 +222,14 @@ void SearchBar::showProblem(const QString &problem)
 
 bool SearchBar::searchesValues() const
 {
-    return m_values->isChecked();
+    return m_values->isChecked() && !m_address; // an address names a key
+}
+
+void SearchBar::searchValuesToo()
+{
+    m_address.reset();
+    m_values->setChecked(true);
+    startSearch();
 }
 
 void SearchBar::startSearch()
@@ -218,6 +251,7 @@ void SearchBar::startValueSearch()
     if (wanted.kind == KeyPattern::Kind::Fuzzy)
         wanted.kind = KeyPattern::Kind::Substring; // in a long text nearly everything would match
     KeyMatcher matcher(wanted);
+    m_valuesSince = m_keys.feed().position().value;
     if (!matcher.isEmpty() || m_valueSearch.state() != ValueSearch::State::Idle)
         m_valueSearch.start(std::move(matcher), m_keys.feed().ranges());
 }
@@ -273,6 +307,9 @@ void SearchBar::updateScope()
     QString text = scopeText(m_keys, m_results);
     if (searchesValues())
         text += QStringLiteral(" · ") + valuesText(m_keys, m_valueSearch);
+    if (searchesValues() && m_valuesSince > 0 && m_keys.feed().position().value != m_valuesSince)
+        text = tr("values as of %1, F5 reloads · %2")
+                   .arg(positionText(m_keys.store().features(), m_valuesSince), text);
     m_note->setScope(text);
     if (isServer)
         m_note->setServer(m_results.server().isActive() ? tr("Cancel") : tr("Reload"), {}, true);
@@ -336,10 +373,19 @@ void SearchBar::updateLook()
 {
     const bool isUsed = !m_field->text().isEmpty() || isAncestorOf(QApplication::focusWidget());
     m_hint->setVisible(!isUsed);
-    for (QToolButton *button : {m_case, m_expression, m_fuzzy, m_values})
-        button->setVisible(isUsed);
+    const bool hasRoom = width() >= leastWidthForModes;
+    for (QToolButton *button : {m_case, m_expression, m_fuzzy})
+        button->setVisible(isUsed && (hasRoom || button->isChecked()));
+    m_values->setVisible(isUsed && hasRoom); // the results show whether it is on
+    m_modeMenu->setVisible(isUsed && !hasRoom);
     m_clear->setVisible(!m_field->text().isEmpty());
     update();
+}
+
+void SearchBar::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    updateLook();
 }
 
 QSize SearchBar::sizeHint() const

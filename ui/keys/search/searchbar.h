@@ -55,6 +55,7 @@ public:
 
     /// Whether the values are searched too.
     [[nodiscard]] bool searchesValues() const;
+    void searchValuesToo();
     /// Whether searchServer() would ask for something.
     [[nodiscard]] bool canSearchServer() const;
     void searchServer();
@@ -74,9 +75,11 @@ signals:
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void buildModes();
+    void showModeMenu();
     QToolButton *addMode(const QString &sign, const QString &name, const QString &help,
                          const char *objectName);
     [[nodiscard]] bool handleKey(const QKeyEvent &event);
@@ -101,6 +104,8 @@ private:
     QToolButton *m_fuzzy = nullptr;
     QToolButton *m_values = nullptr;
     QToolButton *m_clear = nullptr;
+    QToolButton *m_modeMenu = nullptr; // takes the place of the modes in a narrow field
+    qint64 m_valuesSince = 0;          // position of the feed when the search in values began
 };
 
 } // namespace etcdscope

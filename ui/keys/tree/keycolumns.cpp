@@ -22,9 +22,10 @@ constexpr int leastWindowWidth = 1'100; // pixels for values beside the keys
 // In digits of the view's font.
 constexpr int leastKeyWidth = 30;
 constexpr int valueWidth = 28;
-constexpr int sizeWidth = 9;
+constexpr int sizeWidth = 10;
 constexpr int expiresWidth = 10;
 constexpr int numberWidth = 11;
+constexpr int sharedWidth = 110; // of the whole tree
 
 int digit(const QAbstractItemView &view)
 {
@@ -99,7 +100,10 @@ bool KeyColumns::eventFilter(QObject *watched, QEvent *event)
 /// Counts with the default widths, so that a column that the user makes wider does not hide itself.
 bool KeyColumns::hasRoom() const
 {
-    const int needed = leastKeyWidth + valueWidth + sizeWidth;
+    int needed = leastKeyWidth + valueWidth + sizeWidth;
+    for (const int column :
+         {KeyTreeModel::VersionColumn, KeyTreeModel::RevisionColumn, KeyTreeModel::LeaseColumn})
+        needed += m_header.isSectionHidden(column) ? 0 : numberWidth;
     return m_tree.window()->width() >= leastWindowWidth &&
            m_tree.viewport()->width() >= needed * digit(m_tree);
 }
@@ -115,6 +119,14 @@ void KeyColumns::update()
     };
     show(KeyTreeModel::ValueColumn, showsValues);
     show(KeyTreeModel::SizeColumn, showsValues);
+    // In a very wide tree the values share the room with the keys.
+    const auto mode = m_tree.viewport()->width() > sharedWidth * digit(m_tree) ? QHeaderView::Stretch
+                                                                               : QHeaderView::Interactive;
+    if (m_header.sectionResizeMode(KeyTreeModel::ValueColumn) != mode) {
+        m_header.setSectionResizeMode(KeyTreeModel::ValueColumn, mode);
+        if (mode == QHeaderView::Interactive)
+            m_header.resizeSection(KeyTreeModel::ValueColumn, valueWidth * digit(m_tree));
+    }
     show(KeyTreeModel::ExpiresColumn, details.hasExpiring());
     // The state of the head may have been taken from another API, see KeySpaceView::takeLayout().
     if (!m_hasVersions)
@@ -135,8 +147,10 @@ void KeyColumns::showMenu(const QPoint &place)
             menu->addAction(m_tree.keys().headerData(column, Qt::Horizontal, Qt::DisplayRole).toString());
         action->setCheckable(true);
         action->setChecked(!m_header.isSectionHidden(column));
-        connect(action, &QAction::toggled, &m_header,
-                [this, column](bool isShown) { m_header.setSectionHidden(column, !isShown); });
+        connect(action, &QAction::toggled, this, [this, column](bool isShown) {
+            m_header.setSectionHidden(column, !isShown);
+            update();
+        });
     };
     if (m_hasVersions)
         offer(KeyTreeModel::VersionColumn);

@@ -110,8 +110,9 @@ void KeySpaceHead::paintEvent(QPaintEvent *)
     painter.setPen(toneText(palette(), Tone::Muted, QPalette::Window));
     const int stateFrom = nameFrom + nameWidth + margin;
     const int stateWidth = inner.width() - stateFrom;
-    painter.drawText(place(stateFrom, stateWidth), Qt::AlignVCenter | Qt::AlignLeft,
-                     painter.fontMetrics().elidedText(m_state, Qt::ElideRight, stateWidth));
+    if (m_place != Place::Open) // the status line and the load line speak for the open tree
+        painter.drawText(place(stateFrom, stateWidth), Qt::AlignVCenter | Qt::AlignLeft,
+                         painter.fontMetrics().elidedText(m_state, Qt::ElideRight, stateWidth));
     if (hasFocus()) {
         QStyleOptionFocusRect focus;
         focus.initFrom(this);

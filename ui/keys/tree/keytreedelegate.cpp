@@ -266,7 +266,8 @@ const QIcon &KeyTreeDelegate::draftIcon(const QStyleOptionViewItem &option) cons
     };
     m_draftIcon = QIcon();
     m_draftIcon.addPixmap(dot(option.palette.color(QPalette::Link)));
-    m_draftIcon.addPixmap(dot(option.palette.color(QPalette::HighlightedText)), QIcon::Selected);
+    m_draftIcon.addPixmap(dot(option.palette.color(QPalette::Active, QPalette::HighlightedText)),
+                          QIcon::Selected);
     return m_draftIcon;
 }
 

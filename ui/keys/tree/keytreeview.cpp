@@ -219,6 +219,11 @@ bool KeyTreeView::reveal(const QByteArray &key, bool names)
         return false;
     for (QModelIndex above = index.parent(); above.isValid(); above = above.parent())
         setExpanded(above, true);
+    if (const DirectoryId directory = m_model.directoryAt(index);
+        directory != noDirectory && m_rows.isJoined(directory)) {
+        m_rows.setJoined(directory, false); // else the innermost directory of its line would be chosen
+        scheduleDelayedItemsLayout();
+    }
     const bool onScreen = viewport()->rect().contains(visualRect(index));
     goTo(index, Reach::Only);
     scrollTo(index, onScreen ? EnsureVisible : PositionAtCenter);

@@ -199,7 +199,8 @@ void LoadLine::updateNow()
         button = isLoading(feed) ? tr("Cancel") : tr("Try Again");
         break;
     case LiveFeed::State::Failed:
-        text = tr("%1, not live: %2").arg(count, why);
+        // Without rows the reason stands in their place.
+        text = m_keys.index().keyCount() == 0 ? tr("Nothing loaded") : tr("%1, not live: %2").arg(count, why);
         button = tr("Try Again");
         break;
     }
