@@ -14,7 +14,8 @@
 namespace etcdscope {
 
 namespace {
-constexpr int pause = 120; // milliseconds
+constexpr int searchedAtOnce = 32'768; // characters
+constexpr int pause = 120;             // milliseconds
 constexpr qsizetype longestSelection = 200;
 } // namespace
 
@@ -95,6 +96,11 @@ void ValueFinder::search()
     const QString needle = m_bar.text();
     if (m_text) {
         const auto sensitivity = m_bar.isCaseSensitive() ? Qt::CaseSensitive : Qt::CaseInsensitive;
+        // The match is then selected before the next key, which may close the bar and replace the match.
+        if (!needle.isEmpty() && m_text->document()->characterCount() <= searchedAtOnce) {
+            found(m_text->snapshot().find(needle, sensitivity, mostFound), {}, 0);
+            return;
+        }
         inBackground(
             this,
             [snapshot = needle.isEmpty() ? TextSnapshot() : m_text->snapshot(), needle, sensitivity] {

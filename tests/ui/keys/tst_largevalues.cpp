@@ -480,6 +480,17 @@ private slots:
         QCOMPARE(draft(), "xyz" + value);
     }
 
+    void aMatchIsSelectedBeforeTheNextKey()
+    {
+        open("limit: 100, on");
+        m_keys->text()->setFocus();
+        m_keys->press(Qt::Key_F, Qt::ControlModifier);
+        m_keys->type(QStringLiteral("100"));
+        QKeyEvent enter(QEvent::KeyPress, Qt::Key_Return, Qt::NoModifier);
+        QCoreApplication::sendEvent(QApplication::focusWidget(), &enter); // without a turn of the event loop
+        QCOMPARE(m_keys->text()->textCursor().selectedText(), QStringLiteral("100"));
+    }
+
 private:
     void open(const QByteArray &value)
     {
