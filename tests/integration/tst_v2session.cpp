@@ -9,6 +9,7 @@
 #include "tests/support/etcdcluster.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/tlscertificates.h"
+#include "tests/unit/v2/v2testing.h"
 
 #include <QCoreApplication>
 #include <QNetworkAccessManager>
@@ -75,13 +76,6 @@ private:
     QObject m_context;
     QStringList m_texts;
 };
-
-QUrl deadUrl()
-{
-    QTcpServer server;
-    server.listen(QHostAddress::LocalHost);
-    return QUrl(QStringLiteral("http://127.0.0.1:%1").arg(server.serverPort()));
-}
 
 /// Somebody else who speaks v2: requests that no session has a part in.
 class Stranger
