@@ -135,16 +135,17 @@ void LockPanel::buildLayout()
         tools->parts().addWidget(button);
     }
     tools->parts().addStretch(1);
-    auto *const note = new QVBoxLayout;
-    note->setContentsMargins(12, 8, 12, 8);
-    note->addWidget(m_note);
     auto *const column = new QVBoxLayout(left);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addWidget(tools);
     column->addWidget(m_left, 1);
-    if (!m_note->text().isEmpty())
+    if (!m_note->text().isEmpty()) {
+        auto *const note = new QVBoxLayout;
+        note->setContentsMargins(12, 8, 12, 8);
+        note->addWidget(m_note);
         column->addLayout(note);
+    }
 
     auto *const right = new QWidget(this);
     auto *const details = new QVBoxLayout(right);
