@@ -8,6 +8,7 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
+#include "ui/widgets/palette.h"
 #include "ui/window/connectingpage.h"
 #include "ui/window/endpointlearning.h"
 #include "ui/window/layoutmemory.h"
@@ -21,6 +22,7 @@
 
 #include <QActionGroup>
 #include <QBoxLayout>
+#include <QFontMetrics>
 #include <QLineEdit>
 #include <QPointer>
 #include <QSettings>
@@ -48,6 +50,18 @@ QWidget *line(Qt::Orientation orientation, QWidget *parent)
     return made;
 }
 
+/// Qt loads a font when it is first used. Doing that ahead shortens the turn in which the workspaces are
+/// built.
+void loadFonts(const QFont &usual)
+{
+    for (QFont font : {usual, monospaceFont()}) {
+        for (const bool isBold : {false, true}) {
+            font.setBold(isBold);
+            (void)QFontMetrics(font).boundingRect(QStringLiteral("a 0"));
+        }
+    }
+}
+
 } // namespace
 
 SessionView::SessionView(std::unique_ptr<Session> session, std::vector<WorkspaceSpec> workspaces,
@@ -69,6 +83,7 @@ SessionView::SessionView(std::unique_ptr<Session> session, std::vector<Workspace
     , m_group(new QActionGroup(this))
 {
     setObjectName(QStringLiteral("session"));
+    loadFonts(font());
     buildLayout();
     buildEntries(std::move(workspaces), actions);
     buildSessionActions(actions);
