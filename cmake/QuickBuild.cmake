@@ -87,3 +87,16 @@ function(etcdscope_quick_build target)
     set_target_properties(${target} PROPERTIES AUTOMOC_EXECUTABLE "${CMAKE_BINARY_DIR}/moc") # see cmake/moc.in
   endif()
 endfunction()
+
+# Compiles the sources of a target some at a time, together with what moc writes for them. Most templates are then
+# instantiated once for the batch. Names in unnamed namespaces have to be unique in the target.
+function(etcdscope_compile_together target)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY} UNITY_BUILD_BATCH_SIZE 18)
+  get_target_property(hasMoc ${target} AUTOMOC)
+  if(hasMoc AND NOT CMAKE_CONFIGURATION_TYPES)
+    # Older versions of CMake add this file only after they have made the batches.
+    set(mocs "${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp")
+    set_source_files_properties("${mocs}" PROPERTIES GENERATED ON SKIP_AUTOGEN ON)
+    target_sources(${target} PRIVATE "${mocs}")
+  endif()
+endfunction()

@@ -9,7 +9,7 @@ function(etcdscope_room name)
   list(TRANSFORM ROOM_USES PREPEND etcdscope_)
   target_link_libraries(etcdscope_${name} PRIVATE etcdscope_options Qt6::Core ${ROOM_USES} ${ROOM_LIBRARIES})
   etcdscope_quick_build(etcdscope_${name})
-  set_target_properties(etcdscope_${name} PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY})
+  etcdscope_compile_together(etcdscope_${name})
 endfunction()
 
 # etcdscope_tests(room [SOURCES ...] [USES room ...] [LIBRARIES lib ...])
@@ -22,12 +22,9 @@ function(etcdscope_tests room)
   target_link_libraries(test_${room} PRIVATE etcdscope_options etcdscope_testmain etcdscope_qttest Qt6::Core Qt6::Network
                                              ${TESTS_USES} ${TESTS_LIBRARIES})
   etcdscope_quick_build(test_${room})
-  set_target_properties(test_${room} PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY})
+  etcdscope_compile_together(test_${room})
   # Tests are long functions that run once, and Qt Test itself names the line that fails.
   target_compile_options(test_${room} PRIVATE "$<$<AND:$<CXX_COMPILER_ID:GNU>,$<NOT:$<CONFIG:Debug>>>:-Og;-g0>")
-  # This file is nearly always empty, because each test includes its own moc file.
-  set_source_files_properties("${CMAKE_CURRENT_BINARY_DIR}/test_${room}_autogen/mocs_compilation.cpp"
-                              PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 endfunction()
 
 # etcdscope_test_classes(room CLASSES name ... LABELS ... [TIMEOUT s])

@@ -5,7 +5,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int longestPause = 10'000; // milliseconds
+constexpr int longestPollPause = 10'000; // milliseconds
 constexpr int firstPauseAfterEmpty = 100;
 constexpr int firstPauseAfterError = 1'000;
 constexpr int renewPollEvery = 20'000;
@@ -24,8 +24,8 @@ std::shared_ptr<V2LockFeed> V2LockFeed::make(const v2::KeysApi &keys, const QByt
 V2LockFeed::V2LockFeed(v2::KeysApi keys, QByteArray directory)
     : m_keys(std::move(keys))
     , m_directory(std::move(directory))
-    , m_afterEmpty(firstPauseAfterEmpty, longestPause)
-    , m_afterError(firstPauseAfterError, longestPause)
+    , m_afterEmpty(firstPauseAfterEmpty, longestPollPause)
+    , m_afterError(firstPauseAfterError, longestPollPause)
 {
     m_again.setSingleShot(true);
     connect(&m_again, &QTimer::timeout, this, &V2LockFeed::poll);

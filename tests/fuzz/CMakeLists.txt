@@ -37,7 +37,8 @@ add_executable(
   ${CORE}/rpc/fieldscanner.cpp
   ${CORE}/rpc/grpcframes.cpp
   ${CORE}/rpc/hotdecoder.cpp)
-set_target_properties(fuzz_framestoindex PROPERTIES AUTOMOC OFF UNITY_BUILD ${ETCDSCOPE_UNITY})
+set_target_properties(fuzz_framestoindex PROPERTIES AUTOMOC OFF)
+etcdscope_compile_together(fuzz_framestoindex)
 target_link_libraries(fuzz_framestoindex PRIVATE etcdscope_options Qt6::Core etcdscope_proto)
 target_compile_definitions(fuzz_framestoindex PRIVATE QT_FORCE_ASSERTS)
 if(ETCDSCOPE_HAS_SANITIZERS)

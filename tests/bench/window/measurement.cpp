@@ -26,7 +26,7 @@
 namespace etcdscope {
 
 namespace {
-constexpr std::chrono::minutes patience(5);
+constexpr std::chrono::minutes longestLoad(5);
 }
 
 Measurement::Measurement(Application &program, const CommandLine &commandLine)
@@ -40,7 +40,7 @@ Measurement::Measurement(Application &program, const CommandLine &commandLine)
     m_after.setInterval(std::chrono::seconds(commandLine.measureSeconds));
     connect(&m_after, &QTimer::timeout, this, &Measurement::end);
     m_patience.setSingleShot(true);
-    m_patience.setInterval(patience);
+    m_patience.setInterval(longestLoad);
     connect(&m_patience, &QTimer::timeout, this, [this] { giveUp(QStringLiteral("not live in time")); });
     connect(&program, &Application::arriving, this, &Measurement::follow);
     begin();
