@@ -40,6 +40,7 @@ target_link_libraries(
           etcdscope_widgets
           etcdscope_ui_workspace
           etcdscope_ui_keys
+          etcdscope_ui_leases
           etcdscope_ui_locks
           etcdscope_ui_connections
           etcdscope_ui_window
@@ -48,7 +49,7 @@ target_link_libraries(
           Qt6::Network
           Qt6::Widgets)
 etcdscope_quick_build(etcdscope_app)
-set_target_properties(etcdscope_app PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY})
+etcdscope_compile_together(etcdscope_app)
 
 set_source_files_properties(program.cpp PROPERTIES COMPILE_DEFINITIONS ETCDSCOPE_VERSION="${PROJECT_VERSION}")
 

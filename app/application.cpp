@@ -13,6 +13,7 @@
 #include "ui/connections/connectionspage.h"
 #include "ui/connections/profiletext.h"
 #include "ui/keys/keysworkspace.h"
+#include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"
 #include "ui/window/linkprompt.h"
 #include "ui/window/mainwindow.h"
@@ -54,7 +55,8 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     m_theme.apply(theme);
     m_profiles = std::make_unique<ProfileServices>(settings);
     m_loadProblem = m_profiles->loadProblem();
-    m_window = std::make_unique<MainWindow>(settings, std::vector{keysWorkspace(), locksWorkspace()});
+    m_window = std::make_unique<MainWindow>(
+        settings, std::vector{keysWorkspace(), leasesWorkspace(), locksWorkspace()});
     m_window->setTheme(theme);
     m_finder = std::make_unique<ConnectionFinder>(m_profiles->store,
                                                   [this](const QUuid &id) { showConnection(id); });

@@ -1076,6 +1076,178 @@ Try &apos;%1 --help&apos;.
     </message>
 </context>
 <context>
+    <name>LeaseText</name>
+    <message>
+        <source>a lock or an election</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a Kubernetes API server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more key(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>keys that this user may not read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no loaded keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1
+Lease %2, in decimal %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>expired %1 ago</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>revoked %1 ago</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ended %1 ago</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>asking…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>extended by a change of leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>overdue, waiting for the leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>extended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>by a change of leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>overdue</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waiting for the leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>by you</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this window</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>every %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nobody for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no renewal seen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>last by this window</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>extended by a new leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was renewed every %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was renewed before</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another client</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>about every %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lease does not exist. It may have expired.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A lease with this ID already exists.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, so the change may or may not have happened.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 keys were written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A key that somebody else has written or deleted in the meantime is left alone.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>LineRow</name>
     <message>
         <source>[… %1 …]</source>
@@ -1085,91 +1257,7 @@ Try &apos;%1 --help&apos;.
 <context>
     <name>LockText</name>
     <message>
-        <source>Locks</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Holder</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Waiting</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Acquire…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Renew &amp;Now</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Re&amp;lease</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Break…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Acquire a lock</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Acquire</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Name of the lock</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Leader</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Elections</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Candidates waiting</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Stand for Election…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Withdraw</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Remove Candidate…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Stand for election</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Stand</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Name of the election</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Held by %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 leads.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nobody waits.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1181,116 +1269,11 @@ Try &apos;%1 --help&apos;.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>until released</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Holder and waiting clients</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No v2 locks below %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Locks from python-etcd and aio-etcd appear here. Locks of the v3 API (etcdctl lock) are not shown.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No lock selected</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Select a lock to see who holds it and who waits.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Reload Loc&amp;ks</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Leader and other candidates</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No v2 elections below %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There are no candidates. Elections of the v3 API (etcdctl elect) are not shown.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No election selected</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Select an election to see the leader and the other candidates.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Reload &amp;Elections</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Only programs that keep their candidates below /_elections take part. The value of each key is the candidate&apos;s name. The old module /mod/v2/leader no longer exists: client libraries raise NotImplementedError for it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Not held.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>No leader.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No other candidates.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n waiting.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n other candidate(s).</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This session holds the lock.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This session&apos;s candidate is the leader.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This session is requesting the lock…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This session&apos;s candidate is joining…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>This session is waiting, %n ahead.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This session is releasing the lock…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This session&apos;s candidate is withdrawing…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1339,6 +1322,227 @@ Try &apos;%1 --help&apos;.
     </message>
     <message>
         <source>expired</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>v3 · election of etcd&apos;s own clients</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>v3 · lock of etcd&apos;s own clients</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>v3 · lock of python-etcd3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>v3 · Kubernetes lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>v2 · lock of python-etcd</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>v2 · election by in-order keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another key below its name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (this window)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this window</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>named by its other keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no name known</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>asking…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>free since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>expired: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>last: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not renewed for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>renewed %1 ago</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>over %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not listed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In this recipe, waiting clients leave no key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln candidate(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>expired at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>led until %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>held it until %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>before %1</source>
+        <comment>since before 14:21</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not of this lock, but blocks it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waits since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>leads since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>holds it since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Value: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Created at revision %1, with the lease %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Created at index %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renewed at %1 by its holder&apos;s clock</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has stopped renewing it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Led by %1, before %Ln other candidate(s).</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Led by %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Held by %1, which blocks %Ln other(s).</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The key of %1 does not expire. It stays until somebody deletes it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If %1 stops renewing, %2 is next when the time is up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If %1 stops renewing, its key is deleted when the time is up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This window holds the lock.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This window&apos;s candidate is the leader.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This window is requesting the lock…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This window&apos;s candidate is joining…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>This window is waiting, %n ahead.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This window is releasing the lock…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This window&apos;s candidate is withdrawing…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1423,6 +1627,21 @@ Try &apos;%1 --help&apos;.
     </message>
     <message>
         <source>These edits are not kept on this computer and will be lost.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Leases still kept alive</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lease(s) kept alive in %1</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A lease that nobody keeps alive expires, and its keys are deleted.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2273,10 +2492,6 @@ Connects only to your clusters.</source>
 <context>
     <name>etcdscope::AcquireSheet</name>
     <message>
-        <source>Keep &amp;renewing it while this session is open</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source> s</source>
         <translation type="unfinished"></translation>
     </message>
@@ -2290,11 +2505,6 @@ Connects only to your clusters.</source>
     </message>
     <message>
         <source>Seconds to wait</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 in %2</source>
-        <comment>what is done, cluster</comment>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -2355,6 +2565,50 @@ Connects only to your clusters.</source>
     </message>
     <message>
         <source>Enter a name for the candidate.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep &amp;renewing it while this tab is open</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Recipe</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, below %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Campaign</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Acquire</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Campaign in an election in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take a lock in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rec&amp;ipe</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Name of the election</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Name of the lock</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose another recipe.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2527,7 +2781,15 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The holder stays the same.</source>
+        <source>The holder stays the same. The client is not told and may go on waiting.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revoking its lease tells a client that watches its session. That also deletes all other keys of the lease.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revoke the Lease…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3460,6 +3722,60 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ExpiryPanel</name>
+    <message>
+        <source>Remove TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Refresh TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep refreshing while open</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removes the TTL, so it no longer expires</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restarts the TTL without notifying watchers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Refreshes after each third of the TTL until you open something else</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>At %1 by this computer&apos;s clock</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is being saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::FieldSheet</name>
+    <message>
+        <source>Fill in the field first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your entry “%1” is kept.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::FileField</name>
     <message>
         <source>Choose a file: %1</source>
@@ -3663,6 +3979,55 @@ Not available: %2</source>
     </message>
     <message>
         <source>&amp;Custom…</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::GrantSheet</name>
+    <message>
+        <source>Keep it &amp;alive while this tab is open</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New lease in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Grant</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>any</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;ID, hexadecimal</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An ID is a hexadecimal number from 1 to 7fffffffffffffff.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::GroupedList</name>
+    <message>
+        <source>%1 · %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::GroupedListModel</name>
+    <message>
+        <source>%1 · %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3912,6 +4277,13 @@ Not available: %2</source>
     </message>
     <message>
         <source>No ETCDCTL_ variables are set.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ItemPage</name>
+    <message>
+        <source>More actions for the selection</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4705,6 +5077,18 @@ Not available: %2</source>
         <source>expired</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>lock</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>election</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>lease</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyTreeView</name>
@@ -4772,6 +5156,433 @@ Not available: %2</source>
     <name>etcdscope::KeysWorkspace</name>
     <message>
         <source>Keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LeaseChart</name>
+    <message>
+        <source>Time left</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>0 s: its keys are deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>lowest seen: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LeaseKeyTable</name>
+    <message>
+        <source>not read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keys of the lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LeasePage</name>
+    <message>
+        <source>Lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>remaining %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>kept alive by %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The last values are gone: the cluster has compacted its history since.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keys could not be read. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>None of the keys that this tab has loaded ended with this lease.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These keys were deleted. The values are their last ones.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No key is attached to this lease.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This lease belongs to a lock or an election.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show in Locks</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LeasePanel</name>
+    <message>
+        <source>Set TTL…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show Lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keys to change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change this key alone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change all its keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Refreshing stopped: the key has left its lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Does not expire</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Expires in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lease: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Its lease holds %Ln other key(s). A refresh is for all keys.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its lease also holds keys that this user may not read.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It has a lease of its own.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Another client renews this lease, and would not renew a changed TTL.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was written. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>One of the keys belongs to a lock, has just changed, or cannot be read.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removed for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Refreshed to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The refresh was not confirmed. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Refreshing stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Refreshing, TTL %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No answer, trying again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Refreshing stopped. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LeasesWorkspace</name>
+    <message>
+        <source>Leases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Find a lease by its key or ID</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No lease selected</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a lease to see its keys and its time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keys on it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remaining</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kept alive by</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lease %1 is no longer kept alive.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;New Lease…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renew &amp;Once</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Keep Alive</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Stop Keeping Alive</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Attach Key…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Detach Key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>S&amp;how Key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy &amp;ID</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copied the ID of the lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Revoke…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create A&amp;gain…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Clear Ended Leases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Re&amp;load Leases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ended while you watched</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Clear</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Alive</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the leases of loaded keys are shown, because the cluster does not list the others. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The leases and their times may be out of date. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No lease matches</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The leases cannot be listed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No leases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keys that should vanish by themselves need one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>time asked for %1 of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a lease first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lease has ended.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select one of its keys first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without its lease, this key would block its lock for ever.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This window keeps it alive already.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep Alive is not switched on for this lease.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lease has not ended.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No value is known, or the keys belong to locks.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lease may or may not have been granted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No lease was granted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Granted the lease %1 for %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renewed the lease %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The renewal was not confirmed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Attach a key to the lease %1 in %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ke&amp;y</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key keeps its value, and leaves any other lease. It is deleted when this lease ends.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Attach</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is no longer on this lease.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key %1 does not exist.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Detached %1. It no longer expires.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Attached %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Created %1 again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the v3 API has leases.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4852,6 +5663,17 @@ Not available: %2</source>
 </context>
 <context>
     <name>etcdscope::ListButtons</name>
+    <message>
+        <source>More actions for the list</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ListWorkspace</name>
+    <message>
+        <source>&amp;Find</source>
+        <translation type="unfinished"></translation>
+    </message>
     <message>
         <source>More actions for the list</source>
         <translation type="unfinished"></translation>
@@ -5034,9 +5856,103 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::LockListModel</name>
+    <name>etcdscope::LockNote</name>
+    <message>
+        <source>This key belongs to a lock or an election. Other programs depend on it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show in Locks</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LockPage</name>
+    <message>
+        <source>No.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Time left</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waited, held</source>
+        <translation type="unfinished"></translation>
+    </message>
     <message>
         <source>Name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Dashes: it waited. Solid: it was first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Former leaders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Former holders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show Lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes manages this object, so it is only shown here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only programs that keep their candidates below /_elections take part. The old module /mod/v2/leader no longer exists: client libraries raise NotImplementedError for it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A lock is advisory: any client can still write the keys that it protects. To fence a write, compare the create revision of the holder&apos;s key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy as Compare</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A lock is advisory: any client can still write the keys that it protects.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LocksWorkspace</name>
+    <message>
+        <source>Locks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Find a lock, an election or a holder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No lock selected</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a lock to see who holds it and who waits.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Held by</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Held for</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5044,37 +5960,119 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Ends in</source>
+        <source>&amp;Take a Lock…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>this session</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::LockPage</name>
-    <message>
-        <source>Directory</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::LockPanel</name>
-    <message>
-        <source>Deleted %1.</source>
+        <source>Campaign in an &amp;Election…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Reload</source>
+        <source>Copied a comparison for etcdctl txn</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Continue</source>
+        <source>&amp;Wait in Queue…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Loading failed</source>
+        <source>Renew &amp;Now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Proclaim…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Release</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Break Lock…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy as Co&amp;mpare</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show &amp;Key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show &amp;Lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Look &amp;Under Another Prefix…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Clear Free Locks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rel&amp;oad Locks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Others wait</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Held</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let go while you watched</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Clear</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>v3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>v2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not all %1 locks can be read. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The %1 locks may be out of date, because the keys are not live.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The v3 locks cannot be seen, because the keys cannot be read. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not all v3 keys are loaded, so there may be more locks. You can name their prefix below.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This tab or its user sees only a part of the v3 keys. There may be locks among the others.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>v2: locks of python-etcd and elections appear here if they lie below %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>v3: etcdctl lock, etcdctl elect, python-etcd3 and Kubernetes leases appear here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No lock matches</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5082,19 +6080,43 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>This session neither holds nor waits for the selected lock.</source>
+        <source>Nobody holds a lock of a known recipe</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>This session has no candidate in the selected election.</source>
+        <source>No lock can be seen</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>It is already being released.</source>
+        <source>Select a lock first.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>It has no TTL.</source>
+        <source>C&amp;ampaign…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>T&amp;ake This Lock…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Resign</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Stop Waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remo&amp;ve Candidate…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remo&amp;ve from Queue…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes manages this object.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5102,7 +6124,67 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The previous request is still running.</source>
+        <source>It is already being released.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This window neither holds nor waits for the selected lock.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It has no TTL.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the leader of a v3 election can proclaim a value.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This key is no client of the lock. Look at it with Show Key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only a held lock with a lease can fence a transaction.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its key has no lease.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proclaim a value as the leader of “%1” in %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>V&amp;alue</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All who observe the election get the new value. This window stays the leader.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proclaim</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proclaimed the value.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The value may or may not have been proclaimed. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was proclaimed. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This window no longer leads.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deleted %1.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5110,7 +6192,7 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Nothing was deleted: %1 was renewed in the meantime, so it is still in use.</source>
+        <source>Nothing was deleted: %1 was written in the meantime, so it is still in use.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5121,50 +6203,8 @@ Not available: %2</source>
         <source>%1 could not be deleted. %2</source>
         <translation type="unfinished"></translation>
     </message>
-</context>
-<context>
-    <name>etcdscope::LockQueueModel</name>
     <message>
-        <source>Place</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Token</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Candidate</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Ends in</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Created at</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 (this session)</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::LocksWorkspace</name>
-    <message>
-        <source>Locks and elections</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Locks</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Only locks of the v2 API are supported, and this session has no v2 keys.</source>
+        <source>This store has no locks.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5596,10 +6636,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>none</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>&amp;Key:</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5724,6 +6760,18 @@ Not available: %2</source>
         <source>Use That Name</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>instead of a TTL: the ID of an existing lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a TTL or a lease, not both. A TTL makes a new lease.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was written. The lease %1 does not exist. For a key that expires, enter a TTL instead.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NoKeysNotice</name>
@@ -5842,6 +6890,25 @@ Not available: %2</source>
     </message>
     <message>
         <source>The playground&apos;s etcd has stopped.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::PrefixRow</name>
+    <message>
+        <source>Look Under Another Prefix…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Also look under</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prefixes with blanks between them, then Enter</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not here?</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6055,6 +7122,29 @@ Not available: %2</source>
     </message>
     <message>
         <source>, </source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::PutBackSheet</name>
+    <message>
+        <source>Create %1 again in %2?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create Again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keys get a new lease, which nobody keeps alive. A key that exists is left alone.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keys will not expire. A key that exists is left alone.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6295,6 +7385,68 @@ Not available: %2</source>
     </message>
     <message>
         <source>It reconnects when you show this tab.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RevokeSheet</name>
+    <message>
+        <source>Revoke the lease %1 in %2?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading its keys…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revoke</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its keys could not be read. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It has no keys.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This deletes %1, at once and for every client.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That includes %1 outside of what this tab shows.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Revoke and Delete %Ln Key(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its owner loses its place in a lock or an election. It is told only if it watches its session.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its owner is alive and may write the keys again. To take a server out of service, stop its program.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revoked the lease %1 with %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was deleted: the lease has got further keys. Please look at them first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, so the lease %1 may or may not be revoked. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lease %1 was not revoked. %2</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6677,6 +7829,13 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::SheetStack</name>
+    <message>
+        <source>Continue</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ShortcutDialog</name>
     <message>
         <source>Shortcuts</source>
@@ -6982,28 +8141,24 @@ The certificate claims, without proof: %3</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>none</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>TTL</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>For example 90 s, 10 min, 1 h 30 min or 7 d</source>
+        <source>For example 90 s, 10 min, 1 h 30 min or 7 d. Or when it ends: 14:30, 2030-01-31 18:00</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>“%1” is not a valid TTL. Enter a number with a unit, for example 90 s, 10 min or 7 d.</source>
+        <source>none; or 90 s, 10 min, at 14:30</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid TTL. Enter a number with a unit, for example 90 s, 10 min or 7 d, or a future time such as 14:30.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
     <name>etcdscope::TimeToLivePanel</name>
-    <message>
-        <source>Keep refreshing while open</source>
-        <translation type="unfinished"></translation>
-    </message>
     <message>
         <source>Does not expire</source>
         <translation type="unfinished"></translation>
@@ -7029,31 +8184,11 @@ The certificate claims, without proof: %3</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Change</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Removes the TTL, so it no longer expires</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Restarts the TTL without notifying watchers</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Refreshes after each third of the TTL until you open something else</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Refreshing stopped. %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Overdue</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>At %1 by this computer&apos;s clock</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7094,22 +8229,6 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>Refreshing stopped, so it will expire. %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>It is being saved.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Remove TTL</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Refresh TTL</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Set TTL</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

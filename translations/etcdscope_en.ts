@@ -22,26 +22,43 @@
     </message>
 </context>
 <context>
+    <name>LeaseText</name>
+    <message numerus="yes">
+        <source>and %Ln more key(s)</source>
+        <translation>
+            <numerusform>and %Ln more key</numerusform>
+            <numerusform>and %Ln more keys</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>LockText</name>
     <message numerus="yes">
-        <source>%n waiting.</source>
+        <source>%Ln candidate(s)</source>
         <translation>
-            <numerusform>%n waiting.</numerusform>
-            <numerusform>%n waiting.</numerusform>
+            <numerusform>%Ln candidate</numerusform>
+            <numerusform>%Ln candidates</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n other candidate(s).</source>
+        <source>Led by %1, before %Ln other candidate(s).</source>
         <translation>
-            <numerusform>%n other candidate.</numerusform>
-            <numerusform>%n other candidates.</numerusform>
+            <numerusform>Led by %1, before %Ln other candidate.</numerusform>
+            <numerusform>Led by %1, before %Ln other candidates.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>This session is waiting, %n ahead.</source>
+        <source>Held by %1, which blocks %Ln other(s).</source>
         <translation>
-            <numerusform>This session is waiting, %n ahead.</numerusform>
-            <numerusform>This session is waiting, %n ahead.</numerusform>
+            <numerusform>Held by %1, which blocks %Ln other.</numerusform>
+            <numerusform>Held by %1, which blocks %Ln others.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This window is waiting, %n ahead.</source>
+        <translation>
+            <numerusform>This window is waiting, %n ahead.</numerusform>
+            <numerusform>This window is waiting, %n ahead.</numerusform>
         </translation>
     </message>
 </context>
@@ -66,6 +83,13 @@
         <translation>
             <numerusform>%n lock or candidate in %1</numerusform>
             <numerusform>%n locks or candidates in %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lease(s) kept alive in %1</source>
+        <translation>
+            <numerusform>%n lease kept alive in %1</numerusform>
+            <numerusform>%n leases kept alive in %1</numerusform>
         </translation>
     </message>
 </context>
@@ -260,6 +284,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::LeasePanel</name>
+    <message numerus="yes">
+        <source>Its lease holds %Ln other key(s). A refresh is for all keys.</source>
+        <translation>
+            <numerusform>Its lease holds %Ln other key. A refresh is for all keys.</numerusform>
+            <numerusform>Its lease holds %Ln other keys. A refresh is for all keys.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::LoadLine</name>
     <message numerus="yes">
         <source>The cluster compacts its history faster than the keys can be loaded. Loading restarted %n time(s).</source>
@@ -313,6 +347,16 @@
         <translation>
             <numerusform>Run in %n step. &amp;Other clients may see a partial result.</numerusform>
             <numerusform>Run in %n steps. &amp;Other clients may see a partial result.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RevokeSheet</name>
+    <message numerus="yes">
+        <source>Revoke and Delete %Ln Key(s)</source>
+        <translation>
+            <numerusform>Revoke and Delete %Ln Key</numerusform>
+            <numerusform>Revoke and Delete %Ln Keys</numerusform>
         </translation>
     </message>
 </context>

@@ -6,6 +6,7 @@ etcdscope_room(
   backoff.h
   bytes.h
   call.h
+  chained.h
   error.cpp
   error.h
   fileclaim.cpp
@@ -18,9 +19,12 @@ etcdscope_room(
   result.h
   slicer.cpp
   slicer.h
+  steadytime.cpp
+  steadytime.h
   threadclock.cpp
   threadclock.h
   utf8.cpp
   utf8.h
   wholefile.cpp
+  wire.h
   wholefile.h)

@@ -1,1 +1,30 @@
-etcdscope_room(coordination SOURCES elections.cpp elections.h lockboard.cpp lockboard.h USES store)
+etcdscope_room(
+  coordination
+  SOURCES
+  elections.cpp
+  elections.h
+  indexedlocks.cpp
+  indexedlocks.h
+  kuberneteslease.cpp
+  kuberneteslease.h
+  leaseboard.cpp
+  leaseboard.h
+  leaseclock.cpp
+  leaseclock.h
+  leasecontents.cpp
+  leasecontents.h
+  leasesearch.cpp
+  leasesearch.h
+  lockboard.cpp
+  lockboard.h
+  lockobserver.cpp
+  lockobserver.h
+  observedlock.cpp
+  observedlock.h
+  readsteps.cpp
+  readsteps.h
+  USES
+  base
+  store
+  keys
+  edit)

@@ -9,8 +9,9 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int pollInterval = 10'000; // milliseconds
-constexpr int leastPause = 150;      // between two readings, however much happens
+constexpr int pollInterval = 10'000;       // milliseconds
+constexpr qint64 leastPause = 40;          // between two readings, however much happens
+constexpr qint64 locksPerMillisecond = 25; // many locks make the pause longer
 
 } // namespace
 
@@ -19,7 +20,6 @@ LockBoard::LockBoard(Locks &locks, QObject *parent)
     , m_locks(locks)
 {
     m_soon.setSingleShot(true);
-    m_soon.setInterval(leastPause);
     m_poll.setInterval(pollInterval);
     connect(&m_soon, &QTimer::timeout, this, &LockBoard::refresh);
     connect(&m_poll, &QTimer::timeout, this, &LockBoard::schedule);
@@ -39,8 +39,10 @@ void LockBoard::start()
 
 void LockBoard::schedule()
 {
-    if (!m_soon.isActive())
-        m_soon.start();
+    if (m_soon.isActive())
+        return;
+    const qint64 pause = std::max(leastPause, qint64(m_queues.size()) / locksPerMillisecond);
+    m_soon.start(int(std::max<qint64>(m_isRead && !m_error ? pause - m_sinceRead.elapsed() : pause, 0)));
 }
 
 void LockBoard::refresh()
@@ -104,8 +106,11 @@ std::vector<LockClaim *> LockBoard::claims() const
 
 LockClaim *LockBoard::claimOf(const Contender &contender) const
 {
-    const auto found =
-        std::ranges::find(m_claims, contender.key, [](const auto &claim) { return claim->key(); });
+    // The holders of a single key follow each other under one name.
+    const auto found = std::ranges::find_if(m_claims, [this, &contender](const auto &claim) {
+        return claim->key() == contender.key &&
+               (m_locks.recipe() != LockRecipe::SingleKey || claim->token() == contender.token);
+    });
     return found == m_claims.end() ? nullptr : found->get();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/keywriter.h"
 
+#include "core/base/chained.h"
 #include "core/edit/orderedcreation.h"
 #include "core/edit/writerun.h"
 
@@ -10,14 +11,20 @@ namespace etcdscope {
 
 namespace {
 
-WriteOutcome outcomeOfOne(const WriteRun &run, const QByteArray &key)
+WriteOutcome summaryOf(const WriteRun &run, const QByteArray &key)
 {
-    const KeyOutcome became = run.outcomeOf(0);
+    quint32 first = 0;
+    while (first + 1 < run.total() && run.outcomeOf(first) == KeyOutcome::Done)
+        ++first;
+    KeyOutcome became = run.count(KeyOutcome::Unknown) > 0 ? KeyOutcome::Unknown : run.outcomeOf(first);
+    if (became == KeyOutcome::Pending && run.total() > 1) // the run has failed before this key
+        became = KeyOutcome::Refused;
     WriteOutcome outcome{.key = key, .position = run.position(), .error = run.error()};
     outcome.kind = became == KeyOutcome::Done      ? WriteOutcome::Kind::Done
                    : became == KeyOutcome::Refused ? WriteOutcome::Kind::Failed
                    : became == KeyOutcome::Unknown ? WriteOutcome::Kind::Unknown
                                                    : WriteOutcome::Kind::Conflict;
+    outcome.written = run.count(KeyOutcome::Done);
     outcome.settledByReading = run.settledByReading() > 0;
     if (!run.exceptions().empty()) {
         outcome.theirs = run.exceptions().back().theirs;
@@ -39,17 +46,59 @@ KeyWriter::~KeyWriter() = default;
 
 quint64 KeyWriter::start(const Write &write)
 {
-    std::vector<std::vector<Write>> groups(1, {write});
-    auto work = std::make_unique<WriteRun>(m_store, m_journal, std::make_unique<WriteList>(std::move(groups)),
-                                           WriteRun::Persistence::Once);
-    WriteRun *const run = work.get();
-    const quint64 id = run->id();
-    connect(run, &WriteRun::rested, this,
-            [this, run, key = write.key] { end(run->id(), outcomeOfOne(*run, key)); });
-    m_runs.push_back({id, write.key, std::move(work), {}});
-    run->start();
-    emit started(write.key);
+    return startAll({write});
+}
+
+quint64 KeyWriter::startAll(std::vector<Write> writes)
+{
+    const quint64 id = m_journal.newGroup();
+    const QByteArray key = writes.front().key;
+    const TimeToLive timeToLive = writes.front().timeToLive;
+    m_runs.push_back({id, key, nullptr, {}});
+    if (m_leases && timeToLive.kind == TimeToLive::Kind::Seconds) {
+        m_runs.back().granting =
+            m_leases->grant(timeToLive.seconds)
+                .then(this, [this, id, key, writes](const Result<LeaseState> &lease) {
+                    if (lease)
+                        commit(id, writes, lease->id);
+                    else
+                        end(id, {.kind = WriteOutcome::Kind::Failed, .key = key, .error = lease.error()});
+                });
+    } else {
+        commit(id, std::move(writes), 0);
+    }
+    emit started(key);
     return id;
+}
+
+void KeyWriter::commit(quint64 id, std::vector<Write> writes, qint64 newLease)
+{
+    const QByteArray key = writes.front().key;
+    std::vector<std::vector<Write>> groups;
+    for (Write &write : writes) {
+        if (newLease != 0) {
+            write.lease = LeaseChoice::attach(newLease);
+            write.timeToLive = TimeToLive::keep();
+        } else if (m_leases && write.timeToLive.kind == TimeToLive::Kind::None &&
+                   write.lease.kind == LeaseChoice::Kind::Keep) {
+            write.lease = LeaseChoice::detach();
+        }
+        groups.push_back({std::move(write)});
+    }
+    auto work = std::make_unique<WriteRun>(m_store, m_journal, std::make_unique<WriteList>(std::move(groups)),
+                                           writes.size() == 1 ? WriteRun::Persistence::Once
+                                                              : WriteRun::Persistence::UntilDone);
+    WriteRun *const run = work.get();
+    connect(run, &WriteRun::rested, this, [this, id, run, key, newLease] {
+        const WriteOutcome outcome = summaryOf(*run, key);
+        // Revoking deletes keys. A single write is the only one that certainly has not used the lease.
+        if (newLease != 0 && run->total() == 1 && outcome.written == 0 &&
+            outcome.kind != WriteOutcome::Kind::Unknown)
+            letFinish(m_leases->revoke(newLease), this);
+        end(id, outcome);
+    });
+    std::ranges::find(m_runs, id, &Run::id)->work = std::move(work);
+    run->start();
 }
 
 quint64 KeyWriter::createInOrder(const QByteArray &directory, const QByteArray &value, TimeToLive timeToLive)
@@ -80,7 +129,8 @@ void KeyWriter::end(quint64 run, WriteOutcome outcome)
     const auto it = std::ranges::find_if(m_runs, [run](const Run &held) { return held.id == run; });
     Run held = std::move(*it);
     m_runs.erase(it);
-    held.work.release()->deleteLater(); // it speaks here
+    if (held.work)
+        held.work.release()->deleteLater(); // it speaks here
     outcome.run = run;
     emit finished(outcome);
     held.promise.finish(std::move(outcome)); // last: the receiver may delete this object

@@ -5,6 +5,7 @@
 #include "core/edit/write.h"
 #include "core/edit/writeoutcome.h"
 #include "core/store/keystore.h"
+#include "core/store/leases.h"
 
 #include <QObject>
 
@@ -26,8 +27,16 @@ public:
     KeyWriter(KeyStore &store, Journal &journal, QObject *parent = nullptr);
     ~KeyWriter() override;
 
+    /// Gives writes a time to live in a store that has leases instead: TimeToLive::of() first grants a lease
+    /// for the run, and TimeToLive::none() detaches the key. `leases` is borrowed.
+    void useLeases(Leases *leases) { m_leases = leases; }
+
     /// Sends a write, and never sends it a second time. Returns the id of its run.
     quint64 start(const Write &write);
+    /// Writes one key or more, all with the same time to live. A key that somebody else has changed is left
+    /// alone. The outcome is that of the first key that was not written, if there is one; see
+    /// WriteOutcome::written.
+    quint64 startAll(std::vector<Write> writes);
     /// Creates a key in `directory`. The server chooses the name, and WriteOutcome::key tells it. Returns the
     /// id of the run. Nothing can be compared here, so a second call creates a second key.
     ///
@@ -55,12 +64,15 @@ private:
         QByteArray key;
         std::unique_ptr<QObject> work;
         Promise<WriteOutcome> promise;
+        Call<LeaseState> granting = {};
     };
 
+    void commit(quint64 id, std::vector<Write> writes, qint64 newLease);
     void end(quint64 run, WriteOutcome outcome);
 
     KeyStore &m_store;
     Journal &m_journal;
+    Leases *m_leases = nullptr;
     std::vector<Run> m_runs;
 };
 

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/openkey.h"
 
+#include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
-
-#include <QDateTime>
 
 #include <algorithm>
 #include <utility>
@@ -135,7 +134,7 @@ void OpenKey::take(const std::optional<Entry> &entry, Position at)
     if (at < m_readAt)
         return;
     m_readAt = at;
-    m_readTime = QDateTime::currentMSecsSinceEpoch();
+    m_readTime = steadyNow();
     const bool first = m_state == State::Reading || m_state == State::Failed;
     const qint64 before = m_current ? m_current->modRevision : 0;
     const qint64 now = entry ? entry->modRevision : 0;

@@ -56,7 +56,7 @@ public:
     [[nodiscard]] const std::optional<Entry> &current() const { return m_current; }
     /// The position at which current() was read.
     [[nodiscard]] Position readAt() const { return m_readAt; }
-    /// The time at which current() was read, in milliseconds since 1970.
+    /// The time at which current() was read, as steadyNow().
     [[nodiscard]] qint64 readTime() const { return m_readTime; }
     [[nodiscard]] KeySpace &keys() const { return m_keys; }
     [[nodiscard]] StoreFeatures features() const;

@@ -41,6 +41,11 @@ Write Write::setTimeToLive(const Entry &base, TimeToLive timeToLive, bool quiet)
             .quiet = quiet};
 }
 
+Write Write::setLease(const Entry &base, LeaseChoice lease)
+{
+    return {.key = base.key, .expected = base, .wanted = Wanted::Unchanged, .lease = lease};
+}
+
 Write Write::makeDirectory(const QByteArray &directory, TimeToLive timeToLive)
 {
     return {.key = directory, .wanted = Wanted::Directory, .timeToLive = timeToLive};

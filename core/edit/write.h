@@ -57,6 +57,8 @@ struct Write
     /// Changes only the time to live of a key or a directory. The journal does not keep a quiet renewal,
     /// because there is nothing to undo.
     [[nodiscard]] static Write setTimeToLive(const Entry &base, TimeToLive timeToLive, bool quiet = false);
+    /// Changes only the lease of a key.
+    [[nodiscard]] static Write setLease(const Entry &base, LeaseChoice lease);
     /// Creates an empty directory. Its name ends with a separator.
     [[nodiscard]] static Write makeDirectory(const QByteArray &directory,
                                              TimeToLive timeToLive = TimeToLive::none());

@@ -38,6 +38,7 @@ struct WriteOutcome
     std::optional<Error> error = {};
     bool settledByReading = false; ///< Done, but no answer came: the key was read to find that out
     quint64 run = 0;               ///< the id that KeyWriter::start() returned
+    qint64 written = 0;            ///< how many keys were certainly written
 };
 
 } // namespace etcdscope

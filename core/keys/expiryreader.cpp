@@ -3,7 +3,7 @@
 
 #include "core/keys/keyindex.h"
 
-#include <QDateTime>
+#include "core/base/steadytime.h"
 
 #include <algorithm>
 
@@ -16,11 +16,6 @@ constexpr qint64 together = 1'000; // what would be due a moment later is read a
 constexpr qint64 interval = 5'000;
 constexpr size_t mostAtOnce = 100;
 
-qint64 now()
-{
-    return QDateTime::currentMSecsSinceEpoch();
-}
-
 } // namespace
 
 ExpiryReader::ExpiryReader(KeyStore &store, KeyIndex &index, QObject *parent)
@@ -31,7 +26,7 @@ ExpiryReader::ExpiryReader(KeyStore &store, KeyIndex &index, QObject *parent)
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, [this] {
         m_due = 0;
-        m_waiting = m_index.overdue(now() - grace + together, mostAtOnce);
+        m_waiting = m_index.overdue(steadyNow() - grace + together, mostAtOnce);
         std::ranges::reverse(m_waiting);
         readNext();
     });
@@ -44,7 +39,7 @@ void ExpiryReader::start()
     if (m_reading.isActive())
         return;
     if (const auto next = m_index.nextExpiry())
-        schedule(std::max<qint64>(0, *next + grace - now()));
+        schedule(std::max<qint64>(0, *next + grace - steadyNow()));
 }
 
 void ExpiryReader::stop()
@@ -59,7 +54,7 @@ void ExpiryReader::stop()
 void ExpiryReader::schedule(qint64 delay)
 {
     delay = std::min(delay, qint64(60'000)); // clocks are set, computers sleep
-    const qint64 due = now() + delay;
+    const qint64 due = steadyNow() + delay;
     if (m_due != 0 && m_due <= due)
         return;
     m_due = due;
@@ -70,7 +65,7 @@ void ExpiryReader::readNext()
 {
     if (m_waiting.empty()) {
         if (const auto next = m_index.nextExpiry()) // who is overdue still was read a moment ago
-            schedule(std::max<qint64>(interval, *next + grace - now()));
+            schedule(std::max<qint64>(interval, *next + grace - steadyNow()));
         return;
     }
     const QByteArray key = m_waiting.back();
@@ -99,7 +94,7 @@ void ExpiryReader::answered(const QByteArray &key, const Result<ReadResult> &res
         item.modRevision = entry->modRevision;
         item.version = entry->version;
         item.lease = entry->lease;
-        item.expires = entry->timeToLive ? now() + *entry->timeToLive * 1'000 : 0;
+        item.expires = entry->timeToLive ? steadyNow() + *entry->timeToLive * 1'000 : 0;
         item.impliesDirectories = true;
     } else {
         item.isDelete = true;

@@ -203,6 +203,7 @@ size_t InsertWalk::insertNeighbours(std::span<const Change> changes, size_t i, R
             record.modRevision = change.item->modRevision;
             record.version = change.item->version;
             m_data.setTerm(record, change.key, *change.item);
+            m_data.tell({.key = change.key, .revision = record.modRevision, .lease = change.item->lease});
             record.isSeen = m_data.isComparing;
             if (next != i)
                 implyDirectories(change);
@@ -241,6 +242,7 @@ void InsertWalk::update(const Change &change)
     KeyRecord &record = m_tree.record(open.id, open.at);
     if (m_kind == Kind::Listed && m_data.isComparing && item.modRevision < record.modRevision)
         m_data.isContradicted = true;
+    const qint64 leaseBefore = record.isGoing || record.isTimed ? 0 : record.lease;
     if (record.isGoing) {
         if (item.modRevision <= record.modRevision)
             return;
@@ -255,6 +257,8 @@ void InsertWalk::update(const Change &change)
     }
     record.modRevision = item.modRevision;
     record.version = item.version;
+    m_data.tell(
+        {.key = change.key, .revision = item.modRevision, .leaseBefore = leaseBefore, .lease = item.lease});
     m_data.setTerm(record, change.key, item);
     noteChanged(open);
 }
@@ -379,6 +383,10 @@ void RemoveWalk::removeKey(const Change &change)
     }
     if (record.isTimed)
         m_data.dropTerm(record, change.key);
+    m_data.tell({.key = change.key,
+                 .revision = change.item->modRevision,
+                 .leaseBefore = record.lease,
+                 .isGone = true});
     --open.countChange;
     if (const UnlistedKeys *const keys = unlisted(); keys && change.item->modRevision <= keys->revision)
         addUnlisted(
@@ -400,6 +408,8 @@ void RemoveWalk::removeKey(const Change &change)
 /// A key that is not here is gone: one of the unlisted, if it was there when they were counted.
 void RemoveWalk::removeUnlisted(const Change &change)
 {
+    if (m_kind == Kind::Deleted && !change.isDirectory())
+        m_data.tell({.key = change.key, .revision = change.item->modRevision, .isGone = true});
     const UnlistedKeys *const keys = unlisted();
     if (m_kind == Kind::Deleted && keys && keys->count > 0 && !change.isDirectory() &&
         change.item->modRevision > keys->revision)

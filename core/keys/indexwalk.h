@@ -29,10 +29,16 @@ struct IndexData
     /// Sets the lease or time to live of `record` from `item`. `key` is the key of the record.
     void setTerm(KeyRecord &record, QByteArrayView key, const EntryBatch::Item &item);
     void dropTerm(KeyRecord &record, QByteArrayView key);
+    void tell(const KeyListener::Change &change) const
+    {
+        for (KeyListener *listener : listeners)
+            listener->keyChanged(change);
+    }
 
     KeyTree tree;
     char separator = '/';
     KeyIndexObserver *observer = nullptr;
+    std::vector<KeyListener *> listeners;
     bool isComparing = false;
     bool isContradicted = false; ///< see KeyIndex::isContradicted()
     int goingCount = 0;

@@ -85,6 +85,16 @@ void KeyIndex::setObserver(KeyIndexObserver *observer)
     d->observer = observer;
 }
 
+void KeyIndex::addListener(KeyListener &listener)
+{
+    d->listeners.push_back(&listener);
+}
+
+void KeyIndex::removeListener(KeyListener &listener)
+{
+    std::erase(d->listeners, &listener);
+}
+
 // --- reading ---
 
 qint64 KeyIndex::keyCount() const
@@ -428,6 +438,8 @@ void KeyIndex::clear()
     d->isComparing = false;
     d->isContradicted = false;
     d->newest = {};
+    for (KeyListener *listener : d->listeners)
+        listener->keysForgotten();
     if (d->observer)
         d->observer->reset();
 }

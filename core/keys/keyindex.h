@@ -70,6 +70,27 @@ public:
     virtual void reset() = 0;
 };
 
+/// Is notified of every key that enters a KeyIndex, changes or leaves it, by a listing or by a watch. This
+/// happens a million times in a load, so a listener has to be quick. It must not use the index during a
+/// notification.
+class KeyListener
+{
+public:
+    struct Change
+    {
+        QByteArrayView key;
+        qint64 revision = 0;
+        qint64 leaseBefore = 0; ///< 0 = the key had none, or was not in the index
+        qint64 lease = 0;
+        bool isGone = false; ///< also reported for a key that was never loaded
+    };
+
+    virtual ~KeyListener() = default;
+    virtual void keyChanged(const Change &change) = 0;
+    /// The index was emptied. That says nothing about the keys in the store.
+    virtual void keysForgotten() = 0;
+};
+
 /// Maximum size of a directory's full name, in bytes from the start of the key. Without this limit, a key of
 /// a million separators would make a million directories. An explicit directory (v2) with a longer name does
 /// not become a directory here.
@@ -124,6 +145,9 @@ public:
 
     /// The observer is borrowed; null = none.
     void setObserver(KeyIndexObserver *observer);
+    /// Listeners are borrowed. They do not hear of keys that the index has already.
+    void addListener(KeyListener &listener);
+    void removeListener(KeyListener &listener);
 
     // --- reading ---
     [[nodiscard]] qint64 keyCount() const; ///< with unlisted keys, without rows that are going
@@ -162,7 +186,7 @@ public:
     /// minimum values.
     [[nodiscard]] qint64 unreadCount() const;
 
-    /// When the next key expires, in milliseconds since 1970; std::nullopt when none does.
+    /// When the next key expires, as steadyNow(); std::nullopt when none does.
     [[nodiscard]] std::optional<qint64> nextExpiry() const;
     /// Returns keys and explicit directories (with the separator) that should have expired at `now` but are
     /// still in the index. The earliest come first; at most `limit`.

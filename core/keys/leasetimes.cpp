@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/leasetimes.h"
 
-#include <QDateTime>
+#include "core/base/steadytime.h"
 
 #include <algorithm>
 
@@ -12,11 +12,6 @@ namespace {
 constexpr qint64 shortestInterval = 2'000;
 constexpr qint64 longestInterval = 60'000;
 
-qint64 now()
-{
-    return QDateTime::currentMSecsSinceEpoch();
-}
-
 } // namespace
 
 LeaseTimes::LeaseTimes(Leases &leases, QObject *parent)
@@ -25,6 +20,8 @@ LeaseTimes::LeaseTimes(Leases &leases, QObject *parent)
 {
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &LeaseTimes::askNext);
+    connect(&leases, &Leases::observed, this, &LeaseTimes::take);
+    connect(&leases, &Leases::renewed, this, &LeaseTimes::take);
 }
 
 LeaseTimes::~LeaseTimes() = default;
@@ -51,8 +48,8 @@ void LeaseTimes::askNext()
         std::ranges::min_element(m_followed, {}, [](const auto &followed) { return followed.second.due; });
     if (next == m_followed.end())
         return;
-    if (const qint64 wait = next->second.due - now(); wait > 0) {
-        m_next.start(int(std::min(wait, longestInterval))); // the clock may be set meanwhile
+    if (const qint64 wait = next->second.due - steadyNow(); wait > 0) {
+        m_next.start(int(wait));
         return;
     }
     const qint64 id = next->first;
@@ -62,21 +59,25 @@ void LeaseTimes::askNext()
 
 void LeaseTimes::answered(qint64 id, const Result<LeaseState> &result)
 {
-    const auto followed = m_followed.find(id);
-    if (followed == m_followed.end()) {
-        askNext();
-        return;
-    }
-    const bool isAlive = result && result->left >= 0;
-    const qint64 granted = isAlive ? result->granted * 1'000 : 0;
-    followed->second.due = now() + std::clamp(granted / 4, shortestInterval, longestInterval);
-    if (!result) { // the end that was known still counts
-        askNext();
-        return;
-    }
-    followed->second.time = {.ends = isAlive ? now() + result->left * 1'000 : 0, .granted = granted};
+    if (result)
+        take(*result);
+    else if (const auto followed = m_followed.find(id); followed != m_followed.end())
+        followed->second.due = steadyNow() + shortestInterval; // the end that was known still counts
     askNext();
-    emit changed(id);
+}
+
+void LeaseTimes::take(const LeaseState &state)
+{
+    const auto followed = m_followed.find(state.id);
+    if (followed == m_followed.end())
+        return;
+    const qint64 granted = state.granted * 1'000;
+    const qint64 left = std::min(state.left * 1'000, granted);
+    followed->second.due =
+        steadyNow() + std::clamp(std::min(granted / 4, left), shortestInterval, longestInterval);
+    followed->second.time = {.ends = state.exists() ? steadyNow() + std::max<qint64>(left, 0) : 0,
+                             .granted = granted};
+    emit changed(state.id);
 }
 
 } // namespace etcdscope

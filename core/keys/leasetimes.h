@@ -21,7 +21,7 @@ class LeaseTimes final : public QObject
 public:
     struct Time
     {
-        qint64 ends = 0;    ///< milliseconds since 1970, by this computer's clock
+        qint64 ends = 0;    ///< as steadyNow()
         qint64 granted = 0; ///< the full time to live, in milliseconds
     };
 
@@ -42,11 +42,12 @@ private:
     struct Followed
     {
         Time time;
-        qint64 due = 0; ///< when to ask next, in milliseconds since 1970
+        qint64 due = 0; ///< when to ask next, as steadyNow()
     };
 
     void askNext();
     void answered(qint64 id, const Result<LeaseState> &result);
+    void take(const LeaseState &state);
 
     Leases &m_leases;
     std::map<qint64, Followed> m_followed;

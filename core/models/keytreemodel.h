@@ -50,7 +50,7 @@ public:
         ModRevisionRole,             ///< qlonglong
         VersionRole,                 ///< qlonglong
         LeaseRole,                   ///< qlonglong: 0 = none
-        ExpiresRole,                 ///< qlonglong: milliseconds since 1970; 0 = never, or not known yet
+        ExpiresRole,                 ///< qlonglong: as steadyNow(); 0 = never, or not known yet
         RecentRole,                  ///< bool: changed after recentSince()
         GoingRole,                   ///< bool: deleted, but still shown
         DraftRole,                   ///< bool: the key, or a key in the directory, has an unsaved draft

@@ -23,6 +23,8 @@ struct CallInfo
     int deadline = 0;         ///< milliseconds after which the reply ends with a timeout; 0 = none
     bool isAutomatic = false; ///< a renewal or a poll, not something the user just did
     std::shared_ptr<const CallPermit> permit = {}; ///< see CallPermit; usually null
+    qint64 lease = 0;                              ///< the lease that is renewed or revoked; 0 = none
+    bool onlyRemovesKey = false;                   ///< a Txn whose only step deletes `key`
 
     /// Stores this in a request, or reads it from one. A request without CallInfo counts as mutating and has
     /// no method.

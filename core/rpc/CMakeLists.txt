@@ -61,7 +61,6 @@ etcdscope_room(
   status.h
   unarycall.cpp
   unarycall.h
-  wire.h
   USES
   base
   net

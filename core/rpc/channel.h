@@ -16,6 +16,8 @@
 
 namespace etcdscope {
 
+class CallPermit;
+
 struct CallOptions
 {
     int deadline = 10'000; ///< for the whole call, in milliseconds; 0 = none; also sent as grpc-timeout
@@ -23,6 +25,11 @@ struct CallOptions
     qint64 maxMessageSize = 64 * 1024 * 1024; ///< in bytes; a longer answer ends the call with TooLarge
     QByteArray key;                           ///< raw bytes, for the log and the policy
     bool readOnly = false; ///< for a Txn that only reads; ignored for methods that never mutate
+    // These go to the policy and the log, see CallInfo.
+    bool isAutomatic = false;
+    std::shared_ptr<const CallPermit> permit = {};
+    qint64 lease = 0;
+    bool onlyRemovesKey = false;
 };
 
 /// In nanoseconds. A stream that has passed bytes to its sink for this long lets the event loop run before it
@@ -118,6 +125,9 @@ public:
         Q_UNUSED(endpoint)
         return nullptr;
     }
+
+    /// Calls CallPolicy::permit() of the policy that these calls are subject to.
+    [[nodiscard]] virtual std::shared_ptr<CallPermit> permit() const { return nullptr; }
 
     /// The largest useful number of keys in one Range on this transport (2,000 through the gateway).
     [[nodiscard]] virtual int pageLimit() const = 0;

@@ -150,4 +150,9 @@ Channel &ClusterChannel::channelTo(const QUrl &endpoint) const
     return *channel;
 }
 
+std::shared_ptr<CallPermit> ClusterChannel::permit() const
+{
+    return channelTo(endpoint()).permit();
+}
+
 } // namespace etcdscope

@@ -58,6 +58,7 @@ public:
                                                      const google::protobuf::Message &request,
                                                      MessageSink &sink, const CallOptions &options) override;
     [[nodiscard]] Channel *member(const QUrl &endpoint) override;
+    [[nodiscard]] std::shared_ptr<CallPermit> permit() const override;
     [[nodiscard]] int pageLimit() const override;
     [[nodiscard]] bool isIncremental() const override;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/rpc/wire.h"
+#include "core/base/wire.h"
 
 #include <QByteArray>
 #include <QByteArrayView>

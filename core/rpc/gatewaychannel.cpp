@@ -79,4 +79,9 @@ QNetworkRequest GatewayChannel::networkRequest(const Method &method, const CallO
     return request;
 }
 
+std::shared_ptr<CallPermit> GatewayChannel::permit() const
+{
+    return m_network.permit();
+}
+
 } // namespace etcdscope

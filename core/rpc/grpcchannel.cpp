@@ -68,4 +68,9 @@ QNetworkRequest GrpcChannel::networkRequest(const Method &method, const CallOpti
     return request;
 }
 
+std::shared_ptr<CallPermit> GrpcChannel::permit() const
+{
+    return m_network.permit();
+}
+
 } // namespace etcdscope

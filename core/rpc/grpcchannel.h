@@ -33,6 +33,7 @@ public:
     [[nodiscard]] std::unique_ptr<ServerStream> open(const Method &method,
                                                      const google::protobuf::Message &request,
                                                      MessageSink &sink, const CallOptions &options) override;
+    [[nodiscard]] std::shared_ptr<CallPermit> permit() const override;
     [[nodiscard]] int pageLimit() const override;
     [[nodiscard]] bool isIncremental() const override { return true; }
 

@@ -10,7 +10,11 @@ CallInfo callInfo(const Method &method, const CallOptions &options)
     return {.method = QByteArray(method.name),
             .mutates = method.mutates && !options.readOnly,
             .key = options.key,
-            .deadline = options.deadline};
+            .deadline = options.deadline,
+            .isAutomatic = options.isAutomatic,
+            .permit = options.permit,
+            .lease = options.lease,
+            .onlyRemovesKey = options.onlyRemovesKey};
 }
 
 QByteArray userAgent()

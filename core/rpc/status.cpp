@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rpc/status.h"
 
-#include "core/rpc/wire.h"
+#include "core/base/wire.h"
 
 #include <array>
 #include <optional>

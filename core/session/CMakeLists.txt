@@ -38,6 +38,7 @@ etcdscope_room(
   store
   keys
   edit
+  coordination
   cluster
   profiles
   LIBRARIES

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/link.h"
 
+#include "core/coordination/lockobserver.h"
 #include "core/session/clientendpoints.h"
 
 #include <QPointer>
@@ -21,6 +22,13 @@ Link::Link(Services services, const Scope &scope, QObject *parent)
                                                     : Call<AccessRights>();
     })
 {
+    m_keys.writer().useLeases(leases());
+    if (leases())
+        m_leaseBoard = std::make_unique<LeaseBoard>(*leases(), m_keys.index());
+    if (locks())
+        m_lockObserver = std::make_unique<LockObserver>(*locks());
+    else if (m_services.leaseLocks)
+        m_lockObserver = std::make_unique<LockObserver>(m_keys, *m_services.leaseLocks, *m_leaseBoard);
 }
 
 Link::~Link() = default;
@@ -65,8 +73,8 @@ qint64 Link::silence() const
 
 void Link::reconnect()
 {
-    if (locks())
-        locks()->reconnect();
+    if (m_lockObserver)
+        m_lockObserver->reconnect();
     m_keys.feed().reconnect(silence());
 }
 
@@ -77,8 +85,8 @@ void Link::followEndpoint()
     m_pulse.forgetMember();
     if (m_keys.feed().state() == LiveFeed::State::Live)
         reconnect();
-    else if (locks())
-        locks()->reconnect();
+    else if (m_lockObserver)
+        m_lockObserver->reconnect();
 }
 
 /// The status call has failed, so the watch may be useless although it is open: a proxy may have lost its

@@ -16,6 +16,8 @@
 namespace etcdscope {
 
 class EndpointSet;
+class LeaseBoard;
+class LockObserver;
 struct Login;
 
 /// One API of a cluster as a session uses it: the connection to the API and all of its services. V3Link and
@@ -47,6 +49,8 @@ public:
     [[nodiscard]] Members *members() const { return m_services.members.get(); }
     [[nodiscard]] Leases *leases() const { return m_services.leases.get(); }
     [[nodiscard]] Locks *locks() const { return m_services.locks.get(); }
+    [[nodiscard]] LeaseBoard *leaseBoard() const { return m_leaseBoard.get(); }
+    [[nodiscard]] LockObserver *lockObserver() const { return m_lockObserver.get(); }
 
     /// The endpoint in use; empty when the store is no server.
     [[nodiscard]] virtual QUrl endpoint() const { return {}; }
@@ -92,6 +96,8 @@ private:
     const Api m_api;
     StorePulse m_pulse;
     SessionRights m_rights;
+    std::unique_ptr<LeaseBoard> m_leaseBoard;
+    std::unique_ptr<LockObserver> m_lockObserver;
 };
 
 } // namespace etcdscope

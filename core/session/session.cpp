@@ -99,7 +99,7 @@ void Session::setReadOnly(bool readOnly)
         return;
     m_policy.setReadOnly(readOnly);
     if (readOnly)
-        m_network.endWritingStreams();
+        m_network.endWritingStreams(m_policy);
     emit readOnlyChanged();
 }
 

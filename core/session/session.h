@@ -70,7 +70,8 @@ public:
     void renewConnections();
     /// A read-only session sends only calls that are known to change nothing. It refuses all others with
     /// ErrorKind::ReadOnly. Writes that are under way are not stopped, but streams that go on writing are
-    /// ended. A lock that was acquired before is still renewed, and can still be released.
+    /// ended. A lock that was acquired before is still renewed, and can still be released. A lease that is
+    /// kept alive stays so.
     void setReadOnly(bool readOnly);
     [[nodiscard]] bool isReadOnly() const { return m_policy.isReadOnly(); }
 

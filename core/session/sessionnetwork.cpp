@@ -60,12 +60,13 @@ void SessionNetwork::dropConnections()
     m_polls.dropConnections();
 }
 
-void SessionNetwork::endWritingStreams()
+void SessionNetwork::endWritingStreams(const CallPolicy &policy)
 {
     QList<QPointer<QNetworkReply>> writing;
     const auto replies = m_calls.findChildren<QNetworkReply *>(QString(), Qt::FindDirectChildrenOnly);
     for (QNetworkReply *reply : replies) {
-        if (!reply->isFinished() && SessionPolicy::isWritingStream(CallInfo::of(reply->request())))
+        const CallInfo call = CallInfo::of(reply->request());
+        if (!reply->isFinished() && SessionPolicy::isWritingStream(call) && policy.refusal(call))
             writing.append(reply);
     }
     for (const QPointer<QNetworkReply> &reply : writing) {

@@ -38,7 +38,8 @@ public:
     /// Closes all connections. Calls under way end with an error, and the next calls make new connections.
     void dropConnections();
     /// Ends the streams that keep writing, as if the policy had refused them.
-    void endWritingStreams();
+    /// A stream that `policy` still lets pass goes on.
+    void endWritingStreams(const CallPolicy &policy);
 
 private:
     NetworkAccess m_calls;

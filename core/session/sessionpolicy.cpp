@@ -22,8 +22,8 @@ const std::array rules = std::to_array<Rule>({
     {"etcdserverpb.KV/RangeStream", Effect::Reads},
     {"etcdserverpb.Watch/Watch", Effect::Reads},
     {"etcdserverpb.Lease/LeaseGrant", Effect::Writes},
-    {"etcdserverpb.Lease/LeaseRevoke", Effect::Writes},
-    {"etcdserverpb.Lease/LeaseKeepAlive", Effect::Writes},
+    {"etcdserverpb.Lease/LeaseRevoke", Effect::LeaseGoesOn},
+    {"etcdserverpb.Lease/LeaseKeepAlive", Effect::LeaseGoesOn},
     {"etcdserverpb.Lease/LeaseTimeToLive", Effect::Reads},
     {"etcdserverpb.Lease/LeaseLeases", Effect::Reads},
     {"etcdserverpb.Cluster/MemberAdd", Effect::Writes},
@@ -130,8 +130,13 @@ bool SessionPolicy::isRead(const CallInfo &call)
 
 bool SessionPolicy::goesOn(const CallInfo &call) const
 {
-    return call.permit && call.permit->issuer() == this && !call.key.isEmpty() &&
-           call.permit->key() == call.key && effectOf(call) == Effect::GoesOn;
+    if (!call.permit || call.permit->issuer() != this)
+        return false;
+    const auto effect = effectOf(call);
+    if (effect == Effect::LeaseGoesOn)
+        return call.lease != 0 && call.permit->lease() == call.lease;
+    const bool isRemoval = call.onlyRemovesKey && call.method == "etcdserverpb.KV/Txn";
+    return (effect == Effect::GoesOn || isRemoval) && !call.key.isEmpty() && call.permit->key() == call.key;
 }
 
 std::shared_ptr<CallPermit> SessionPolicy::permit() const

@@ -14,10 +14,11 @@ class SessionPolicy final : public CallPolicy
 {
 public:
     enum class Effect {
-        Reads,      ///< never changes anything; logging in counts as reading
-        Writes,     ///< changes data, leases, members, users or a member's files
-        AsCallSays, ///< may read or write: reads if CallInfo::mutates is false
-        GoesOn,     ///< writes, but may pass with a permit of this policy for the same key
+        Reads,       ///< never changes anything; logging in counts as reading
+        Writes,      ///< changes data, leases, members, users or a member's files
+        AsCallSays,  ///< may read or write: reads if CallInfo::mutates is false
+        GoesOn,      ///< writes, but may pass with a permit of this policy for the same key
+        LeaseGoesOn, ///< writes, but may pass with a permit of this policy for the same lease
     };
 
     struct Rule

@@ -14,6 +14,8 @@ etcdscope_room(
   keyranges.h
   keystore.h
   leases.h
+  lockrecipe.cpp
+  lockrecipe.h
   locks.h
   maintenance.h
   members.h

@@ -75,6 +75,7 @@ struct ReadStep
     KeyRange range;
     bool keysOnly = false;
     qint64 limit = 0;
+    Position at = {}; ///< invalid = newest; otherwise it requires features().history
 };
 
 using Step = std::variant<PutStep, RemoveStep, ReadStep>;
@@ -86,6 +87,7 @@ struct Transaction
     std::vector<Condition> conditions;
     std::vector<Step> success;
     std::vector<Step> failure;
+    bool isAutomatic = false; ///< as CallInfo::isAutomatic
 
     [[nodiscard]] bool mutates() const;
 };

@@ -61,7 +61,7 @@ public:
         qint64 modRevision = 0;
         qint64 version = 0;
         qint64 lease = 0;
-        qint64 expires = 0; ///< milliseconds since 1970 by this computer's clock; 0 = never, or by its lease
+        qint64 expires = 0; ///< as steadyNow(); 0 = never, or by its lease
     };
 
     /// Appends copies of `key` and `value`, and fills in the offsets and sizes of `item`. A batch can hold

@@ -3,6 +3,7 @@
 
 #include "core/base/call.h"
 #include "core/store/entry.h"
+#include "core/store/lockrecipe.h"
 
 #include <QByteArray>
 #include <QObject>
@@ -21,6 +22,13 @@ struct Contender
     qint64 createRevision = 0;
     qint64 modRevision = 0;
     std::optional<qint64> timeToLive = {}; ///< seconds left at the time of reading; absent = until released
+    qint64 lease = 0; ///< if not 0, the key ends with this lease, and `timeToLive` is absent
+    /// The key is no client of this lock, but lies below its name. LockRecipe::Etcd waits for such a key too.
+    bool isForeign = false;
+    /// What a Kubernetes lease says, in milliseconds since 1970 by its holder's clock; 0 = not said. Its
+    /// `timeToLive` counts from `renewTime`.
+    qint64 acquireTime = 0;
+    qint64 renewTime = 0;
 };
 
 struct LockQueue
@@ -79,6 +87,12 @@ public:
     [[nodiscard]] virtual bool isReleasing() const = 0;
     virtual void renew() = 0;   ///< restores the full time to live now
     virtual void release() = 0; ///< releases the lock, or stops waiting for it
+    /// Changes the value of the claim's key while it is Held, as the leader of an election does. Conflict if
+    /// it is not held. Only LockRecipe::Etcd can do this.
+    [[nodiscard]] virtual Call<Position> proclaim(const QByteArray &)
+    {
+        return answered<Position>(Error{.kind = ErrorKind::Unsupported});
+    }
 
 signals:
     void changed(); ///< the result of any function above has changed
@@ -102,12 +116,13 @@ signals:
     void changed();
 };
 
-/// The locks of one key space. Their keys have a layout that other clients use too.
+/// The locks of one recipe in one key space.
 class Locks
 {
 public:
     virtual ~Locks() = default;
 
+    [[nodiscard]] virtual LockRecipe recipe() const = 0;
     /// Returns the queues of all locks that somebody holds or waits for, by name.
     [[nodiscard]] virtual Call<std::vector<LockQueue>> all() = 0;
     [[nodiscard]] virtual Call<LockQueue> queue(const QByteArray &name) = 0;
@@ -128,6 +143,24 @@ public:
     /// The queues of candidates in elections. They have the layout of locks, and the holder is the leader.
     /// Null when the key space has no elections. Owned by this object. See core/coordination/elections.h.
     [[nodiscard]] virtual Locks *candidacies() { return nullptr; }
+    /// Returns the locks of the same recipe below another prefix, such as "/my/locks". Null if the recipe has
+    /// no such choice.
+    [[nodiscard]] virtual std::unique_ptr<Locks> below(const QByteArray &) const { return nullptr; }
+};
+
+/// Takes locks that are made of keys with leases. They can lie anywhere, so the store cannot list them:
+/// IndexedLocks finds them among the loaded keys.
+class LeaseLocks
+{
+public:
+    virtual ~LeaseLocks() = default;
+
+    /// `recipe` is Etcd or SingleKey. The claim gets a lease of its own, so `options` need a time to live.
+    /// With Etcd, a token makes the claim a candidate in an election. The claim must not outlive this object.
+    [[nodiscard]] virtual std::unique_ptr<LockClaim> acquire(LockRecipe recipe, const QByteArray &name,
+                                                             const LockOptions &options) = 0;
+    /// As Locks::reconnect().
+    virtual void reconnect() = 0;
 };
 
 } // namespace etcdscope

@@ -22,6 +22,7 @@ struct Services
     std::unique_ptr<Access> access = {};
     std::unique_ptr<Leases> leases = {};
     std::unique_ptr<Locks> locks = {};
+    std::unique_ptr<LeaseLocks> leaseLocks = {};
 };
 
 } // namespace etcdscope

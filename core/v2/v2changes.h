@@ -10,7 +10,7 @@ namespace etcdscope {
 /// The deletion of a directory above the range counts as a deletion in the range. The server's own filter is
 /// not enough. From its history it also sends hidden keys, and events of all directories whose names begin
 /// like the watched one. `directory` is the directory that contains the range. Keys that a listing of it
-/// would hide are skipped. `now` is in milliseconds since 1970.
+/// would hide are skipped. `now` is as steadyNow().
 void appendV2Change(EntryBatch &batch, const v2::KeysAnswer &event, const WatchQuery &query,
                     const QByteArray &directory, qint64 now);
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/v2changestream.h"
 
+#include "core/base/steadytime.h"
 #include "core/v2/v2changes.h"
 #include "core/v2/v2entries.h"
 
-#include <QDateTime>
 #include <QPointer>
 
 #include <algorithm>
@@ -183,7 +183,7 @@ void V2ChangeStream::pollRefused(const Error &error)
 void V2ChangeStream::deliver()
 {
     const qsizetype before = m_pending.size();
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = steadyNow();
     for (bool found = true; found;) {
         found = false;
         for (const auto &poll : m_polls) {

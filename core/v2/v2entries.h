@@ -24,7 +24,7 @@ namespace etcdscope::v2entries {
 void setTimeLeft(v2::Node &node, const QByteArray &date);
 
 [[nodiscard]] Entry entry(const v2::Node &node);
-/// `now` is this computer's time when the answer came, in milliseconds since 1970.
+/// `now` is this computer's time when the answer came, as steadyNow().
 [[nodiscard]] EntryBatch::Item item(const v2::Node &node, qint64 now);
 
 /// Returns the innermost directory that contains the whole range, with '/' at the end. For the prefix() of a

@@ -2,9 +2,9 @@
 #include "core/v2/v2listing.h"
 
 #include "core/base/background.h"
+#include "core/base/steadytime.h"
 #include "core/v2/v2entries.h"
 
-#include <QDateTime>
 #include <QPointer>
 
 #include <memory>
@@ -56,7 +56,7 @@ void V2Listing::answered(const Result<v2::Response> &response)
         deliver();
         return;
     }
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = steadyNow();
     inBackground(
         this,
         [body = response->body, query = m_query, now]() mutable {

@@ -20,7 +20,7 @@ struct V2Listed
 /// Parses the body of a GET. No tree is built, and strings are decoded in place, so that a million keys need
 /// little more memory than the body. Directories are entries whose keys end with '/'; the root is left out.
 /// The order is the one that `query` asks for, usually the byte order of the keys; the server's order
-/// differs. `now` is when the answer came, in milliseconds since 1970. May be called on any thread.
+/// differs. `now` is when the answer came, as steadyNow(). May be called on any thread.
 [[nodiscard]] V2Listed readV2Listing(QByteArray body, const ListQuery &query, qint64 now);
 
 } // namespace etcdscope

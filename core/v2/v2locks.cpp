@@ -22,6 +22,20 @@ bool isWorthALook(const Error &error)
            error.kind == ErrorKind::Unavailable;
 }
 
+QByteArray withoutLeadingSlash(const QByteArray &name)
+{
+    return name.startsWith('/') ? name.sliced(1) : name;
+}
+
+/// Below a prefix that somebody has typed, there may be any other keys.
+bool isOfPythonEtcd(const LockQueue &queue)
+{
+    return std::ranges::all_of(queue.contenders, [](const Contender &one) {
+        return hasShapeOf(LockRecipe::InOrderLock, one.key, 0) && one.token.size() == 32 &&
+               QByteArray::fromHex(one.token).toHex() == one.token;
+    });
+}
+
 } // namespace
 
 V2Locks::V2Locks(v2::KeysApi keys, QByteArray prefix)
@@ -44,8 +58,12 @@ Call<std::vector<LockQueue>> V2Locks::all()
     return m_keys.get(m_prefix, {.recursive = true, .wantAbsence = true})
         .transform([prefix = m_prefix](const Result<v2::KeysAnswer> &answer) {
             using Queues = std::vector<LockQueue>;
-            return answer ? Result<Queues>(queuesOf(answer->node, prefix, positionOf(*answer)))
-                          : Result<Queues>(answer.error());
+            if (!answer)
+                return Result<Queues>(answer.error());
+            Queues queues = queuesOf(answer->node, prefix, positionOf(*answer));
+            if (prefix != defaultPrefix() && prefix != electionPrefix())
+                std::erase_if(queues, std::not_fn(isOfPythonEtcd));
+            return Result<Queues>(std::move(queues));
         });
 }
 
@@ -62,8 +80,8 @@ std::unique_ptr<LockClaim> V2Locks::acquire(const QByteArray &name, const LockOp
 {
     // What begins with '_' is hidden from those who watch a directory above.
     const bool isHidden = name.startsWith('_') || name.contains("/_");
-    return std::make_unique<V2LockClaim>(m_keys, feed(isHidden ? place(name) : m_prefix), place(name), name,
-                                         options);
+    return std::make_unique<V2LockClaim>(m_keys, feed(isHidden ? place(name) : m_prefix), place(name),
+                                         withoutLeadingSlash(name), options);
 }
 
 Call<Position> V2Locks::remove(const Contender &contender)
@@ -130,14 +148,27 @@ QString V2Locks::nameProblem(const QByteArray &name) const
 {
     if (name.isEmpty())
         return QStringLiteral("empty");
-    if (name.startsWith('/') || name.endsWith('/'))
-        return QStringLiteral("begins or ends with '/'");
+    if (name.endsWith('/'))
+        return QStringLiteral("ends with '/'");
     return v2::KeysApi::keyProblem(place(name));
 }
 
 QByteArray V2Locks::place(const QByteArray &name) const
 {
-    return name.isEmpty() ? m_prefix : m_prefix + '/' + name;
+    return name.isEmpty() ? m_prefix : m_prefix + '/' + withoutLeadingSlash(name);
+}
+
+LockRecipe V2Locks::recipe() const
+{
+    return m_prefix == electionPrefix() ? LockRecipe::InOrderElection : LockRecipe::InOrderLock;
+}
+
+std::unique_ptr<Locks> V2Locks::below(const QByteArray &prefix) const
+{
+    const QByteArray directory = '/' + withoutLeadingSlash(prefix.endsWith('/') ? prefix.chopped(1) : prefix);
+    return directory != "/" && v2::KeysApi::keyProblem(directory).isEmpty()
+               ? std::make_unique<V2Locks>(m_keys, directory)
+               : nullptr;
 }
 
 } // namespace etcdscope

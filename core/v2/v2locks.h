@@ -12,7 +12,8 @@ class V2LockFeed;
 
 /// Locks in the layout of python-etcd and python-aio-etcd. Each contender has an in-order key
 /// `<prefix>/<name>/<20-digit index>`, whose value is its token: 32 hexadecimal digits, unique to the
-/// contender. The lowest key holds the lock. All reads are linearizable.
+/// contender. The lowest key holds the lock. All reads are linearizable. The names "/a" and "a" mean the same
+/// lock.
 class V2Locks final : public Locks
 {
 public:
@@ -28,6 +29,8 @@ public:
                                                      const LockOptions &options) override;
     [[nodiscard]] Call<Position> remove(const Contender &contender) override;
     [[nodiscard]] std::unique_ptr<LockWatch> watch() override;
+    [[nodiscard]] LockRecipe recipe() const override;
+    [[nodiscard]] std::unique_ptr<Locks> below(const QByteArray &prefix) const override;
     void reconnect() override;
     [[nodiscard]] QString nameProblem(const QByteArray &name) const override;
     [[nodiscard]] QByteArray place(const QByteArray &name) const override;

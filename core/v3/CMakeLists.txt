@@ -5,8 +5,6 @@ etcdscope_room(
   auth.h
   kv.cpp
   kv.h
-  lease.cpp
-  lease.h
   maintenance.cpp
   maintenance.h
   range.cpp
@@ -15,10 +13,14 @@ etcdscope_room(
   rangestream.h
   v3access.cpp
   v3access.h
+  v3keepalive.cpp
+  v3keepalive.h
   v3keystore.cpp
   v3keystore.h
   v3leases.cpp
   v3leases.h
+  v3lockclaim.cpp
+  v3lockclaim.h
   v3maintenance.cpp
   v3maintenance.h
   v3members.cpp
@@ -32,6 +34,8 @@ etcdscope_room(
   watch.cpp
   watch.h
   USES
+  base
+  net
   rpc
   store
   LIBRARIES

@@ -205,7 +205,16 @@ Call<etcdserverpb::DeleteRangeResponse> Kv::deleteRange(const DeleteQuery &query
 
 Call<etcdserverpb::TxnResponse> Kv::txn(const Txn &txn, int deadline)
 {
-    CallOptions options = optionsFor(txn.firstKey(), deadline);
+    return this->txn(txn, optionsFor({}, deadline));
+}
+
+Call<etcdserverpb::TxnResponse> Kv::txn(const Txn &txn, CallOptions options)
+{
+    const auto &steps = txn.message().success();
+    options.key = txn.firstKey();
+    options.onlyRemovesKey = steps.size() == 1 && txn.message().failure().empty() &&
+                             steps[0].has_request_delete_range() &&
+                             steps[0].request_delete_range().range_end().empty();
     options.readOnly = txn.onlyReads();
     return m_channel.call<etcdserverpb::TxnResponse>(methods::txn, txn.message(), options);
 }

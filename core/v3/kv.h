@@ -109,6 +109,9 @@ public:
 
     /// If `txn` only reads, the call says so, and a read-only session lets it pass.
     [[nodiscard]] Call<etcdserverpb::TxnResponse> txn(const Txn &txn, int deadline = 10'000);
+    /// The same with further options. What the policy needs to know is taken from `txn`, whatever `options`
+    /// say.
+    [[nodiscard]] Call<etcdserverpb::TxnResponse> txn(const Txn &txn, CallOptions options);
 
     /// Discards the history before `revision`. With `physical`, the answer comes only when the space is free.
     [[nodiscard]] Call<etcdserverpb::CompactionResponse> compact(qint64 revision, bool physical = false,

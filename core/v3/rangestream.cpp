@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v3/rangestream.h"
 
+#include "core/base/wire.h"
 #include "core/rpc/methods.h"
-#include "core/rpc/wire.h"
 
 namespace etcdscope::v3 {
 

@@ -73,8 +73,10 @@ std::unique_ptr<ChangeStream> V3KeyStore::watch(const WatchQuery &query)
 
 Call<TransactionResult> V3KeyStore::commit(const Transaction &transaction)
 {
+    CallOptions options;
+    options.isAutomatic = transaction.isAutomatic;
     return v3::Kv(*m_channel)
-        .txn(v3messages::txn(transaction))
+        .txn(v3messages::txn(transaction), options)
         .transform([transaction](Result<etcdserverpb::TxnResponse> response) -> Result<TransactionResult> {
             if (!response)
                 return response.error();

@@ -43,6 +43,7 @@ v3::RangeQuery query(const ReadStep &step)
     v3::RangeQuery read;
     read.range = range(step.range);
     read.limit = step.limit;
+    read.revision = step.at.value;
     read.keysOnly = step.keysOnly;
     return read;
 }

@@ -4,6 +4,7 @@
 #include "core/v3/v3access.h"
 #include "core/v3/v3keystore.h"
 #include "core/v3/v3leases.h"
+#include "core/v3/v3lockclaim.h"
 #include "core/v3/v3maintenance.h"
 #include "core/v3/v3members.h"
 
@@ -18,12 +19,15 @@ Services v3Services(std::shared_ptr<Channel> channel)
         if (store)
             store->noteVersion(version);
     };
+    auto leases = std::make_unique<V3Leases>(channel);
+    auto locks = std::make_unique<V3LeaseLocks>(*leases);
     return {.keys = std::move(keys),
             .maintenance = std::make_unique<V3Maintenance>(channel, noteVersion),
             .members = std::make_unique<V3Members>(channel),
             .access = std::make_unique<V3Access>(channel),
-            .leases = std::make_unique<V3Leases>(channel),
-            .locks = nullptr};
+            .leases = std::move(leases),
+            .locks = nullptr,
+            .leaseLocks = std::move(locks)};
 }
 
 } // namespace etcdscope

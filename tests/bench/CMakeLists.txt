@@ -54,6 +54,7 @@ target_link_libraries(
           Qt6::Widgets)
 set_target_properties(etcdscope-measure PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
 etcdscope_quick_build(etcdscope-measure)
+etcdscope_compile_together(etcdscope-measure)
 add_dependencies(benches etcdscope-measure)
 
 # Takes --endpoint of an etcd with --enable-v2.
@@ -107,3 +108,6 @@ etcdscope_bench(
   etcdscope_edit
   etcdscope_session
   etcdscope_testsupport)
+
+# Workspaces on a session.
+etcdscope_bench(bench_coordination Qt6::Network Qt6::Widgets etcdscope_ui_leases etcdscope_ui_locks)

@@ -64,6 +64,8 @@ etcdscope_test_classes(
   v2locks
   v2session
   v3keystore
+  v3locks
+  leases
   LABELS
   integration
   TIMEOUT

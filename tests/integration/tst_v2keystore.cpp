@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/steadytime.h"
 #include "core/v2/authapi.h"
 #include "tests/integration/v2fixture.h"
 #include "tests/support/hostileserver.h"
@@ -612,7 +613,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(left() <= 57, 20'000);
         const auto watch = store().watch({.range = KeyRange::prefix("/left/"), .since = since});
         QTRY_COMPARE_WITH_TIMEOUT(watch->pending().size(), qsizetype(1), 20'000);
-        const qint64 told = watch->pending().at(0).expires - QDateTime::currentMSecsSinceEpoch();
+        const qint64 told = watch->pending().at(0).expires - steadyNow();
         QVERIFY2(told <= 58'000 && told > 30'000, QByteArray::number(told).constData());
     }
 

@@ -3,6 +3,7 @@
 #include "core/coordination/lockboard.h"
 #include "tests/integration/pythonlock.h"
 #include "tests/integration/v2lockfixture.h"
+#include "tests/support/otherclient.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -38,6 +39,7 @@ private slots:
     void hiddenNamesAreWatchedToo();
     void leavesNothingWhenGivenUpBeforeItIsWritten();
     void allListsEveryLock();
+    void anotherPrefixAndALeadingSlash();
     void theBoardFollowsOthers();
     void elections();
     void aCandidateTakesOverItsOwnPlace();
@@ -302,6 +304,36 @@ void TestV2Locks::allListsEveryLock()
     QCOMPARE(m_we->locks.place("list"), QByteArray("/_locks/list"));
 }
 
+void TestV2Locks::anotherPrefixAndALeadingSlash()
+{
+    NEEDS_PYTHON();
+    auto python = OtherClient::python(m_server, R"(
+import etcd
+client = etcd.Client(port=port, lock_prefix='/my/locks')
+client.write('/my/locks/queue', 'no lock', append=True)
+lock = etcd.Lock(client, 'customer1') # with the slash of its documentation, python-etcd loses its own key
+print('first', lock.acquire(), lock.uuid)
+input()
+lock.release()
+print('second', lock.acquire())
+)");
+    QVERIFY(python.says("first True"));
+    const auto locks = m_we->locks.below("/my/locks/");
+    const auto all = awaited(locks->all());
+    QCOMPARE(all->size(), size_t(1));
+    QVERIFY(python.says(all->front().contenders.front().token));
+    QCOMPARE(locks->nameProblem("/customer1"), QString());
+    const auto claim = locks->acquire("/customer1", lasting(60));
+    QCOMPARE(claim->name(), all->front().name);
+    ETCDSCOPE_SOON(claim->ahead() == 1);
+    python.pressEnter();
+    ETCDSCOPE_SOON(claim->state() == ClaimState::Held &&
+                   awaited(locks->queue("customer1"))->contenders.size() == 2);
+    QVERIFY(!python.output().contains("second"));
+    claim->release();
+    QVERIFY(python.says("second True"));
+}
+
 void TestV2Locks::theBoardFollowsOthers()
 {
     NEEDS_PYTHON();
@@ -384,7 +416,6 @@ void TestV2Locks::namesThatCannotBe_data()
 {
     QTest::addColumn<QByteArray>("name");
     QTest::newRow("empty") << QByteArray();
-    QTest::newRow("begins with a slash") << QByteArray("/a");
     QTest::newRow("ends with a slash") << QByteArray("a/");
     QTest::newRow("cleaned by the server") << QByteArray("a/../b");
     QTest::newRow("no UTF-8") << QByteArray("a\xff");
@@ -394,8 +425,8 @@ void TestV2Locks::namesThatCannotBe()
 {
     QFETCH(const QByteArray, name);
     QVERIFY(!m_we->locks.nameProblem(name).isEmpty());
-    if (name == "/a" || name == "a/")
-        return; // the server would take them for "a"
+    if (name == "a/")
+        return; // the server would take it for "a"
     const auto claim = m_we->locks.acquire(name, lasting(60));
     TRY_STATE(claim, ClaimState::Failed);
     QCOMPARE(claim->error()->kind, ErrorKind::Local);

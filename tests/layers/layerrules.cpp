@@ -41,7 +41,7 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/v2"), rooms("base net store")},
         {QStringLiteral("core/keys"), rooms("base store")},
         {QStringLiteral("core/edit"), rooms("base store keys")},
-        {QStringLiteral("core/coordination"), rooms("base store")},
+        {QStringLiteral("core/coordination"), rooms("base store keys edit")},
         {QStringLiteral("core/cluster"), rooms("base store")},
         {QStringLiteral("core/profiles"), rooms("base net keys")},
         // The session composes: the one place above the transports that knows them, beside the diagnosis.

@@ -20,6 +20,7 @@ etcdscope_room(
   hostname.h
   nginxfront.cpp
   nginxfront.h
+  otherclient.h
   scriptedhttp2server.cpp
   scriptedhttp2server.h
   scriptedhttpserver.cpp

@@ -15,6 +15,8 @@ etcdscope_room(
   key/deletekeysheet.h
   key/directorypage.cpp
   key/directorypage.h
+  key/expirypanel.cpp
+  key/expirypanel.h
   key/keycopier.cpp
   key/keycopier.h
   key/keyfooter.cpp
@@ -25,6 +27,10 @@ etcdscope_room(
   key/keymessages.h
   key/keypage.cpp
   key/keypage.h
+  key/leasepanel.cpp
+  key/leasepanel.h
+  key/locknote.cpp
+  key/locknote.h
   key/mergepanel.cpp
   key/mergepanel.h
   key/newkeypage.cpp
@@ -33,8 +39,6 @@ etcdscope_room(
   key/savesheet.h
   key/threesides.cpp
   key/threesides.h
-  key/timetolivefield.cpp
-  key/timetolivefield.h
   key/timetolivepanel.cpp
   key/timetolivepanel.h
   keyactions.cpp
@@ -110,10 +114,12 @@ etcdscope_room(
   values
   keys
   edit
+  coordination
   session
   models
   widgets
   ui_workspace
+  ui_leases
   ui_values
   LIBRARIES
   Qt6::Gui

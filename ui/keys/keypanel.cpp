@@ -4,6 +4,7 @@
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "core/session/link.h"
 #include "ui/keys/bulk/bulkrunview.h"
 #include "ui/keys/bulk/bulktext.h"
 #include "ui/keys/bulk/deletesheet.h"
@@ -24,15 +25,15 @@
 
 namespace etcdscope {
 
-KeyPanel::KeyPanel(KeySpace &keys, OpenKey &key, KeyActions &actions, WriteTarget &target, QWidget *parent)
+KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &target, QWidget *parent)
     : QWidget(parent)
-    , m_keys(keys)
+    , m_keys(link.keys())
     , m_key(key)
     , m_target(target)
     , m_stack(new PageStack(this))
     , m_empty(new EmptyView(this))
-    , m_page(new KeyPage(key, target, actions, keys.index().separator(), this))
-    , m_newKey(new NewKeyPage(keys.writer(), target, keys.store().features(), this))
+    , m_page(new KeyPage(key, target, actions, link, this))
+    , m_newKey(new NewKeyPage(m_keys.writer(), target, m_keys.store().features(), this))
     , m_kept(new MessageBar(this))
     , m_note(new MessageBar(this))
 {
@@ -41,8 +42,8 @@ KeyPanel::KeyPanel(KeySpace &keys, OpenKey &key, KeyActions &actions, WriteTarge
     m_stack->addWidget(m_empty);
     m_stack->addWidget(m_page);
     m_stack->addWidget(m_newKey);
-    if (keys.store().features().explicitDirectories) {
-        m_directoryPage = new DirectoryPage(keys, actions, target, this);
+    if (m_keys.store().features().explicitDirectories) {
+        m_directoryPage = new DirectoryPage(m_keys, actions, target, this);
         m_stack->addWidget(m_directoryPage);
         connect(m_directoryPage, &DirectoryPage::left, this, &KeyPanel::left);
     }
@@ -58,7 +59,7 @@ KeyPanel::KeyPanel(KeySpace &keys, OpenKey &key, KeyActions &actions, WriteTarge
     m_noteTime.setInterval(500);
     connect(&m_noteTime, &QTimer::timeout, this, &KeyPanel::updateNote);
     connect(m_note, &MessageBar::closed, this, [this] { m_keys.bulk().dismiss(); });
-    connect(&keys.bulk(), &BulkRunner::currentChanged, this, &KeyPanel::watchRun);
+    connect(&m_keys.bulk(), &BulkRunner::currentChanged, this, &KeyPanel::watchRun);
     watchRun();
 
     connect(m_page, &KeyPage::left, this, &KeyPanel::left);

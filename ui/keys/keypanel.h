@@ -24,6 +24,7 @@ class EmptyView;
 class KeyActions;
 class KeyPage;
 class KeySpace;
+class Link;
 class MessageBar;
 class OpenKey;
 class RenameSheet;
@@ -38,8 +39,7 @@ class KeyPanel final : public QWidget
 
 public:
     /// All are borrowed and outlive this panel.
-    KeyPanel(KeySpace &keys, OpenKey &key, KeyActions &actions, WriteTarget &target,
-             QWidget *parent = nullptr);
+    KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &target, QWidget *parent = nullptr);
 
     void showKey();
     void showDirectory(const KeyTarget &directory);

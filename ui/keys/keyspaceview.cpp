@@ -71,7 +71,7 @@ KeySpaceView::KeySpaceView(Session &session, Link &link, ActionRegistry &registr
     , m_parts(nullptr)
     , m_left(nullptr)
     , m_actions(new KeyActions(this, m_browser->lists(), m_keys.store(), registry))
-    , m_panel(new KeyPanel(m_keys, *m_openKey, *m_actions, *m_target, this))
+    , m_panel(new KeyPanel(link, *m_openKey, *m_actions, *m_target, this))
 {
     setObjectName(QStringLiteral("keySpaceView"));
     buildLayout(registry);

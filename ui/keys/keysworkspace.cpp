@@ -60,6 +60,16 @@ void KeysWorkspace::bringToFront(const QWidget &part)
         open(int(view - m_views.begin()), false);
 }
 
+void KeysWorkspace::showItem(const Destination &destination)
+{
+    for (Link *link : m_session.links()) {
+        if (link->api() == destination.api)
+            openKeySpace(link->keys());
+    }
+    goToKey(destination.item);
+    focusFirst();
+}
+
 Finder *KeysWorkspace::finder() const
 {
     return &openView().finder();

@@ -40,6 +40,7 @@ public:
     void focusFirst() override;
     [[nodiscard]] bool isInFront(const QWidget &part) const override;
     void bringToFront(const QWidget &part) override;
+    void showItem(const Destination &destination) override;
     [[nodiscard]] Finder *finder() const override;
     [[nodiscard]] int unsavedCount() const override;
     [[nodiscard]] int runCount() const override;

@@ -5,27 +5,23 @@ etcdscope_room(
   acquiresheet.h
   breaksheet.cpp
   breaksheet.h
-  locklistmodel.cpp
-  locklistmodel.h
   lockpage.cpp
   lockpage.h
-  lockpanel.cpp
-  lockpanel.h
-  lockqueuemodel.cpp
-  lockqueuemodel.h
   locksworkspace.cpp
   locksworkspace.h
   locktext.cpp
   locktext.h
-  mergedrowsmodel.cpp
-  mergedrowsmodel.h
+  prefixrow.cpp
+  prefixrow.h
   USES
   base
   store
+  keys
   coordination
   session
   widgets
   ui_workspace
+  ui_leases
   LIBRARIES
   Qt6::Gui
   Qt6::Network

@@ -34,21 +34,36 @@ QLineEdit *makeField(const QString &name, QWidget *parent)
 
 } // namespace
 
-AcquireSheet::AcquireSheet(const Locks &locks, LockKind kind, WriteTarget &target, QWidget *parent)
-    : Sheet(target, QStringLiteral("acquire"), Kind::Form, parent)
-    , m_locks(locks)
-    , m_kind(kind)
+AcquireSheet::AcquireSheet(WriteTarget &target, bool isElection, const std::vector<LockBoard *> &boards,
+                           const LockBoard *board, const QByteArray &name)
+    : Sheet(target, QStringLiteral("acquire"), Kind::Form)
+    , m_isElection(isElection)
+    , m_boards(boards.begin(), boards.end())
+    , m_presented(printable(name))
+    , m_recipe(new QComboBox(this))
     , m_name(makeField(QStringLiteral("acquireName"), this))
     , m_candidate(makeField(QStringLiteral("acquireCandidate"), this))
     , m_ends(new QComboBox(this))
     , m_seconds(new QSpinBox(this))
-    , m_renewing(new QCheckBox(tr("Keep &renewing it while this session is open"), this))
+    , m_renewing(new QCheckBox(tr("Keep &renewing it while this tab is open"), this))
     , m_forever(makeSentences(QStringLiteral("acquireForever"), this))
     , m_patience(new QComboBox(this))
     , m_patienceSeconds(new QSpinBox(this))
     , m_problem(makeSentences(QStringLiteral("acquireProblem"), this))
 {
     setObjectName(QStringLiteral("acquireSheet"));
+    m_recipe->setObjectName(QStringLiteral("acquireRecipe"));
+    m_recipe->setAccessibleName(tr("Recipe"));
+    for (const LockBoard *one : boards) {
+        const QString recipe = LockText::recipe(one->locks().recipe(), isElection);
+        const QByteArray prefix = one->locks().place({});
+        m_recipe->addItem(prefix.isEmpty() ? recipe : tr("%1, below %2").arg(recipe, shortName(prefix)));
+        if (one == board)
+            m_recipe->setCurrentIndex(m_recipe->count() - 1);
+    }
+    m_name->setText(m_presented);
+    m_name->selectAll();
+    setFocusProxy(m_name);
     buildFields();
     buildLayout();
     fieldsChanged();
@@ -60,7 +75,7 @@ void AcquireSheet::buildFields()
     m_ends->setObjectName(QStringLiteral("acquireEnds"));
     m_ends->addItems({tr("After its TTL"), tr("Only when released")});
     m_ends->setAccessibleName(tr("Ends"));
-    if (m_kind == LockKind::Election) {
+    if (m_isElection) {
         m_ends->setItemText(1, tr("Only when withdrawn"));
         m_ends->setCurrentIndex(1); // the TTL 0 of elections of old
     }
@@ -82,10 +97,10 @@ void AcquireSheet::buildFields()
     m_patienceSeconds->setSuffix(tr(" s"));
     for (QSpinBox *box : {m_seconds, m_patienceSeconds}) // where the keyboard really is
         box->findChild<QLineEdit *>()->setAccessibleName(box->accessibleName());
-    confirmButton().setText(lockWord(m_kind, LockWord::AcquireButton));
+    confirmButton().setText(m_isElection ? tr("Campaign") : tr("Acquire"));
     for (QLineEdit *field : {m_name, m_candidate})
         connect(field, &QLineEdit::textChanged, this, &AcquireSheet::fieldsChanged);
-    for (QComboBox *box : {m_ends, m_patience})
+    for (QComboBox *box : {m_recipe, m_ends, m_patience})
         connect(box, &QComboBox::currentIndexChanged, this, &AcquireSheet::fieldsChanged);
 }
 
@@ -93,7 +108,7 @@ void AcquireSheet::buildLayout()
 {
     target().showText(&title(), [this](const QString &text) {
         title().setText(
-            tr("%1 in %2", "what is done, cluster").arg(lockWord(m_kind, LockWord::AcquireTitle), text));
+            (m_isElection ? tr("Campaign in an election in %1") : tr("Take a lock in %1")).arg(text));
     });
     const auto addField = [this](const QString &text, QWidget *field, QWidget *beside = nullptr) {
         auto *const label = plainLabel(text, this);
@@ -112,10 +127,11 @@ void AcquireSheet::buildLayout()
         add(both);
         return label;
     };
-    addField(lockWord(m_kind, LockWord::NameLabel), m_name);
+    addField(tr("Rec&ipe"), m_recipe);
+    addField(m_isElection ? tr("&Name of the election") : tr("&Name of the lock"), m_name);
     QLabel *const candidate = addField(tr("&Candidate"), m_candidate);
-    candidate->setVisible(m_kind == LockKind::Election);
-    m_candidate->setVisible(m_kind == LockKind::Election);
+    candidate->setVisible(m_isElection);
+    m_candidate->setVisible(m_isElection);
     addField(tr("&Ends"), m_ends, m_seconds);
     add(m_renewing);
     add(m_forever);
@@ -124,18 +140,10 @@ void AcquireSheet::buildLayout()
     addSpace();
 }
 
-void AcquireSheet::present(const QByteArray &name)
+/// Null if the user has removed its prefix meanwhile.
+LockBoard *AcquireSheet::board() const
 {
-    m_presented = printable(name);
-    m_name->setText(m_presented);
-    m_name->selectAll();
-    focusFirst();
-    fieldsChanged();
-}
-
-void AcquireSheet::focusFirst()
-{
-    m_name->setFocus(Qt::OtherFocusReason);
+    return m_boards[m_recipe->currentIndex()];
 }
 
 QString AcquireSheet::typed() const
@@ -145,21 +153,27 @@ QString AcquireSheet::typed() const
 
 QString AcquireSheet::problem() const
 {
+    if (!board())
+        return tr("Choose another recipe.");
     const TypedKey name = readTypedKey(m_name->text());
     if (m_name->text().trimmed().isEmpty())
         return {}; // nothing typed yet
     if (!name.problem.isEmpty())
         return name.problem;
-    const QString unfit = m_locks.nameProblem(name.bytes);
+    const QString unfit = board()->locks().nameProblem(name.bytes);
     if (!unfit.isEmpty())
         return tr("This name is not valid (%1).").arg(unfit);
-    if (m_kind == LockKind::Election)
+    if (m_isElection)
         return readTypedKey(m_candidate->text()).problem;
     return {};
 }
 
 void AcquireSheet::fieldsChanged()
 {
+    const LockRecipe recipe = board() ? board()->locks().recipe() : LockRecipe::InOrderLock;
+    m_ends->setEnabled(recipe != LockRecipe::Etcd && recipe != LockRecipe::SingleKey); // these need a lease
+    if (!m_ends->isEnabled())
+        m_ends->setCurrentIndex(0);
     const bool ends = m_ends->currentIndex() == 0;
     m_seconds->setVisible(ends);
     m_renewing->setVisible(ends);
@@ -175,7 +189,7 @@ QString AcquireSheet::objection() const
 {
     if (m_name->text().trimmed().isEmpty())
         return tr("Enter a name.");
-    if (m_kind == LockKind::Election && m_candidate->text().trimmed().isEmpty())
+    if (m_isElection && m_candidate->text().trimmed().isEmpty())
         return tr("Enter a name for the candidate.");
     return problem();
 }
@@ -190,9 +204,9 @@ void AcquireSheet::confirm()
         options.patience = m_patienceSeconds->value() * 1'000;
     else if (m_patience->currentIndex() == DoNotWait)
         options.patience = 1;
-    if (m_kind == LockKind::Election)
+    if (m_isElection)
         options.token = readTypedKey(m_candidate->text()).bytes;
-    emit accepted(readTypedKey(m_name->text()).bytes, options);
+    emit accepted(*board(), readTypedKey(m_name->text()).bytes, options);
 }
 
 } // namespace etcdscope

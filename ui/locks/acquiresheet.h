@@ -5,6 +5,8 @@
 #include "ui/locks/locktext.h"
 #include "ui/workspace/sheet.h"
 
+#include <QPointer>
+
 class QCheckBox;
 class QComboBox;
 class QLabel;
@@ -20,16 +22,14 @@ class AcquireSheet final : public Sheet
     Q_DISABLE_COPY_MOVE(AcquireSheet)
 
 public:
-    /// Everything is borrowed and must outlive the sheet.
-    AcquireSheet(const Locks &locks, LockKind kind, WriteTarget &target, QWidget *parent = nullptr);
-
-    /// Shows the sheet with this name. The other fields keep their values.
-    void present(const QByteArray &name);
-    void focusFirst();
+    /// The user chooses the recipe among `boards`, which is not empty. `board` is chosen at first; null = the
+    /// first one.
+    AcquireSheet(WriteTarget &target, bool isElection, const std::vector<LockBoard *> &boards,
+                 const LockBoard *board, const QByteArray &name);
 
 signals:
     /// In an election, LockOptions::token is the candidate's name.
-    void accepted(const QByteArray &name, const etcdscope::LockOptions &options);
+    void accepted(etcdscope::LockBoard &board, const QByteArray &name, const etcdscope::LockOptions &options);
 
 protected:
     void confirm() override;
@@ -37,6 +37,7 @@ protected:
     [[nodiscard]] QString typed() const override;
 
 private:
+    [[nodiscard]] LockBoard *board() const;
     void buildFields();
     void buildLayout();
     void fieldsChanged();
@@ -44,9 +45,10 @@ private:
 
     enum Patience { AsLongAsItTakes, GiveUpAfter, DoNotWait };
 
-    const Locks &m_locks;
-    const LockKind m_kind;
-    QString m_presented; // the name that the sheet was shown with
+    const bool m_isElection;
+    QList<QPointer<LockBoard>> m_boards; // as in m_recipe
+    QString m_presented;                 // the name that the sheet was shown with
+    QComboBox *m_recipe;
     QLineEdit *m_name;
     QLineEdit *m_candidate;
     QComboBox *m_ends;

@@ -1,79 +1,61 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/locks/breaksheet.h"
 
-#include "core/base/printable.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/confirmationfield.h"
+#include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QLabel>
 #include <QPushButton>
+#include <QStringList>
 
 namespace etcdscope {
 
-BreakSheet::BreakSheet(LockKind kind, WriteTarget &target, QWidget *parent)
-    : Sheet(target, QStringLiteral("break"), Kind::Question, parent)
-    , m_kind(kind)
-    , m_facts(makeSentences(QStringLiteral("breakFacts"), this))
-    , m_confirmation(new ConfirmationField(target, QStringLiteral("break"), this))
+BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Contender &contender,
+                       const LeaseBoard *leases)
+    : Sheet(target, QStringLiteral("break"), Kind::Question)
 {
     setObjectName(QStringLiteral("breakSheet"));
-    setButtonRole(confirmButton(), ButtonRole::Danger);
-    add(m_facts);
-    add(m_confirmation);
-    addSpace();
-    connect(&target, &WriteTarget::textChanged, this, [this] {
-        if (!m_queue.contenders.empty())
-            title().setText(titleText());
-    });
-}
+    const LockText text(lock, leases);
+    const bool isHolder = lock.queue.front().contender.key == contender.key;
+    QString question = isHolder ? tr("Break the lock “%1” that %2 holds in %3?")
+                                : tr("Remove %2 from the queue for the lock “%1” in %3?");
+    if (lock.isElection)
+        question = isHolder ? tr("Remove the leader %2 of “%1” in %3?")
+                            : tr("Remove the candidate %2 from “%1” in %3?");
+    target.showText(this, [this, question, name = shortName(lock.name), who = text.who(contender).text](
+                              const QString &cluster) { title().setText(question.arg(name, who, cluster)); });
 
-QString BreakSheet::titleText() const
-{
-    const bool isHolder = m_queue.contenders.front().key == m_contender.key;
-    const QString name = printable(m_queue.name);
-    const QString who = tokenText(m_contender);
-    if (m_kind == LockKind::Lock)
-        return (isHolder ? tr("Break the lock “%1” that %2 holds in %3?")
-                         : tr("Remove %2 from the queue for the lock “%1” in %3?"))
-            .arg(name, who, target().text());
-    return (isHolder ? tr("Remove the leader %2 of “%1” in %3?")
-                     : tr("Remove the candidate %2 from “%1” in %3?"))
-        .arg(name, who, target().text());
-}
+    QStringList lines{
+        tr("This deletes the key %1 if it has not changed since.").arg(shortName(contender.key))};
+    lines += isHolder ? tr("The holder is not told and may continue as if it still had it.")
+                      : tr("The holder stays the same. The client is not told and may go on waiting.");
+    if (isHolder && lock.recipe() != LockRecipe::SingleKey)
+        lines += lock.queue.size() > 1 ? tr("Next is %1.").arg(text.who(lock.queue[1].contender).text)
+                                       : tr("Nobody is waiting.");
+    QLabel *const facts = makeSentences(QStringLiteral("breakFacts"), this);
+    facts->setText(lines.join(u'\n'));
+    add(facts);
 
-QString BreakSheet::factsText(const LockQueue &queue) const
-{
-    const bool isHolder = queue.contenders.front().key == m_contender.key;
-    QStringList facts{
-        tr("This deletes the key %1 if it has not changed since.").arg(printable(m_contender.key))};
-    if (isHolder) {
-        facts += tr("The holder is not told and may continue as if it still had it.");
-        facts += queue.contenders.size() > 1 ? tr("Next is %1.").arg(tokenText(queue.contenders[1]))
-                                             : tr("Nobody is waiting.");
-    } else {
-        facts += tr("The holder stays the same.");
+    if (contender.lease != 0) {
+        auto *const other = new NoteLine(Glyph::Information, QStringLiteral("breakRevoke"), this);
+        other->setText(tr("Revoking its lease tells a client that watches its session. That also deletes all "
+                          "other keys of the lease."),
+                       tr("Revoke the Lease…"));
+        connect(other, &NoteLine::linkClicked, this, &BreakSheet::revocationRequested);
+        add(other);
     }
-    return facts.join(QLatin1Char('\n'));
-}
-
-void BreakSheet::present(const LockQueue &queue, const Contender &contender)
-{
-    m_queue = queue;
-    m_contender = contender;
-    title().setText(titleText());
-    m_facts->setText(factsText(queue));
-    confirmButton().setText(m_kind == LockKind::Lock ? tr("Break") : tr("Remove"));
-    m_confirmation->clear();
-    m_confirmation->ask(1, {});
-    backButton().setFocus(Qt::OtherFocusReason);
+    auto *const confirmation = new ConfirmationField(target, QStringLiteral("break"), this);
+    add(confirmation);
+    addSpace();
+    confirmation->ask(1, {});
+    confirmButton().setText(isHolder && !lock.isElection ? tr("Break") : tr("Remove"));
+    setButtonRole(confirmButton(), ButtonRole::Danger);
+    setFocusProxy(&backButton());
     check();
-}
-
-void BreakSheet::confirm()
-{
-    emit confirmed(m_contender);
 }
 
 } // namespace etcdscope

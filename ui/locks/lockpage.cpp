@@ -1,129 +1,183 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/locks/lockpage.h"
 
-#include "core/base/printable.h"
-#include "core/coordination/lockboard.h"
-#include "ui/locks/lockqueuemodel.h"
+#include "core/base/steadytime.h"
 #include "ui/widgets/cutlabel.h"
+#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/groupedlist.h"
 #include "ui/widgets/keylabel.h"
-#include "ui/widgets/plaintext.h"
+#include "ui/widgets/noteline.h"
 
 #include <QAction>
-#include <QHBoxLayout>
-#include <QHeaderView>
-#include <QLabel>
-#include <QToolButton>
-#include <QTreeView>
+#include <QPushButton>
+#include <QStringList>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <optional>
+#include <vector>
 
 namespace etcdscope {
 
-LockPage::LockPage(const LockBoard &board, LockKind kind, const QList<QAction *> &actions, QWidget *parent)
-    : QWidget(parent)
-    , m_board(board)
-    , m_kind(kind)
-    , m_title(new CutLabel(this))
-    , m_place(new KeyLabel(this))
-    , m_state(makeSentences(QStringLiteral("lockState"), this))
-    , m_claims(makeSentences(QStringLiteral("lockClaims"), this))
-    , m_model(new LockQueueModel(board, kind, this))
-    , m_queue(new QTreeView(this))
+LockPage::LockPage(std::function<const ObservedLock *()> lock, const LeaseBoard *leases,
+                   const LockActions &actions)
+    : ItemPage(QStringLiteral("lock"), actions.showKey, actions.all())
+    , m_lock(std::move(lock))
+    , m_leases(leases)
+    , m_queue(
+          new GroupedList({{tr("No."), 6}, {tr("Queue")}, {tr("Time left"), 13}, {tr("Waited, held"), 20}},
+                          GroupedList::Lines::Two, std::bind_front(&LockPage::cell, this), this))
+    , m_claims(new NoteLine(Glyph::Locked, QStringLiteral("lockClaims"), this))
+    , m_details(new NoteLine(Glyph::Keys, QStringLiteral("lockDetails"), this))
+    , m_outlook(new NoteLine(Glyph::Clock, QStringLiteral("lockOutlook"), this))
+    , m_advice(new NoteLine(Glyph::Information, QStringLiteral("lockAdvice"), this))
+    , m_join(addButton(actions.join))
+    , m_renew(addButton(actions.renew))
+    , m_proclaim(addButton(actions.proclaim))
+    , m_release(addButton(actions.release))
+    , m_remove(addButton(actions.remove))
 {
-    setObjectName(QStringLiteral("lockPage"));
-    m_title->setObjectName(QStringLiteral("lockTitle"));
-    makeBold(m_title);
-    m_place->setObjectName(QStringLiteral("lockPlace"));
-    m_place->setAccessibleName(tr("Directory"));
-    buildQueue();
-    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
-    head->parts().addWidget(m_title, 1);
-    auto *const second = new FrameRow(FrameRow::Kind::Second, this);
-    second->parts().setContentsMargins(12, 0, 8, 1); // the label has a margin of its own
-    second->parts().addWidget(m_place, 1);
-    auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
-    buttons->parts().addStretch(1);
-    for (QAction *action : actions) {
-        auto *const button = new QToolButton(this);
-        button->setDefaultAction(action);
-        button->setObjectName(action->objectName() + QLatin1String("Button"));
-        button->setFocusPolicy(Qt::StrongFocus);
-        button->setToolButtonStyle(Qt::ToolButtonTextOnly);
-        buttons->parts().addWidget(button);
+    heading().setAccessibleName(tr("Name"));
+    m_queue->setObjectName(QStringLiteral("lockQueue"));
+    m_queue->setAccessibleName(tr("Queue"));
+    m_queue->setMenuActions(actions.all());
+    setFocusProxy(m_queue);
+    auto *const notes = new QVBoxLayout;
+    notes->setContentsMargins(16, 8, 12, 8);
+    notes->setSpacing(6);
+    for (NoteLine *note : {m_claims, m_details, m_outlook, m_advice})
+        notes->addWidget(note);
+    body().addWidget(m_queue, 1);
+    body().addWidget(newLine(this));
+    body().addLayout(notes);
+
+    connect(m_queue, &GroupedList::chosen, this, &LockPage::currentChanged);
+    connect(m_details, &NoteLine::linkClicked, actions.showLease, &QAction::trigger);
+    connect(m_advice, &NoteLine::linkClicked, actions.copyCompare, &QAction::trigger);
+}
+
+const LockTurn *LockPage::turnOf(const QByteArray &id) const
+{
+    const ObservedLock *const lock = m_lock();
+    if (!lock)
+        return nullptr;
+    for (const std::vector<LockTurn> *turns : {&lock->queue, &lock->former}) {
+        if (const auto found = std::ranges::find(*turns, id.toULongLong(), &LockTurn::number);
+            found != turns->end())
+            return &*found;
     }
-    auto *const state = new QVBoxLayout;
-    state->setContentsMargins(16, 8, 16, 8);
-    state->setSpacing(4);
-    state->addWidget(m_state);
-    state->addWidget(m_claims);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    layout->addWidget(second);
-    layout->addLayout(state);
-    layout->addWidget(m_queue, 1);
-    layout->addWidget(buttons);
-}
-
-void LockPage::buildQueue()
-{
-    m_queue->setObjectName(m_kind == LockKind::Lock ? QStringLiteral("lockQueue")
-                                                    : QStringLiteral("electionQueue"));
-    m_queue->setAccessibleName(lockWord(m_kind, LockWord::Queue));
-    m_queue->setModel(m_model);
-    m_queue->setRootIsDecorated(false);
-    m_queue->setUniformRowHeights(true);
-    m_queue->setAllColumnsShowFocus(true);
-    m_queue->setFrameShape(QFrame::NoFrame);
-    m_queue->setTextElideMode(Qt::ElideMiddle);
-    m_queue->setContextMenuPolicy(Qt::CustomContextMenu);
-    const int digit = fontMetrics().horizontalAdvance(QLatin1Char('0'));
-    m_queue->header()->resizeSection(LockQueueModel::Place, digit * 10);
-    m_queue->header()->setStretchLastSection(false);
-    m_queue->header()->setMinimumSectionSize(digit * 6);
-    m_queue->header()->setSectionResizeMode(LockQueueModel::Token, QHeaderView::Stretch);
-    m_queue->header()->resizeSection(LockQueueModel::Left, digit * 16);
-    m_queue->header()->resizeSection(LockQueueModel::Created, digit * 13);
-    connect(m_queue->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
-            &LockPage::currentChanged);
-    connect(m_queue, &QWidget::customContextMenuRequested, this,
-            [this](const QPoint &at) { emit menuRequested(m_queue->viewport()->mapToGlobal(at)); });
-}
-
-void LockPage::show(const QByteArray &name)
-{
-    m_name = name;
-    m_model->show(name);
-    if (!m_queue->currentIndex().isValid() && m_model->rowCount() > 0)
-        m_queue->setCurrentIndex(m_model->index(0, 0));
-    m_title->setText(printable(name));
-    m_place->setKey(m_board.locks().place(name));
-    const LockQueue *queue = m_board.queue(name);
-    m_state->setText(queueText(m_kind, queue ? *queue : LockQueue()));
-    QStringList claims;
-    for (const LockClaim *claim : m_board.claims()) {
-        if (claim->name() == name)
-            claims += claimText(m_kind, *claim);
-    }
-    claims.removeAll(QString());
-    m_claims->setText(claims.join(QLatin1Char('\n')));
-    m_claims->setVisible(!claims.isEmpty());
-}
-
-void LockPage::tick()
-{
-    m_model->tick();
+    return nullptr;
 }
 
 const Contender *LockPage::current() const
 {
-    const int row = m_queue->currentIndex().row();
-    return m_model->contenderAt(row < 0 ? 0 : row);
+    if (const LockTurn *turn = turnOf(m_queue->current()); turn && turn->leftAt == 0)
+        return &turn->contender;
+    const ObservedLock *const lock = m_lock();
+    return lock && !lock->queue.empty() && m_queue->current().isEmpty() ? &lock->queue.front().contender
+                                                                        : nullptr;
 }
 
-void LockPage::focusQueue()
+std::set<qint64> LockPage::leasesOnScreen() const
 {
-    m_queue->setFocus(Qt::OtherFocusReason);
+    std::set<qint64> leases;
+    for (const QByteArray &id : m_queue->onScreen()) {
+        if (const LockTurn *turn = turnOf(id); turn && turn->leftAt == 0)
+            leases.insert(turn->contender.lease);
+    }
+    return leases;
+}
+
+ListCell LockPage::cell(const QByteArray &id, int column) const
+{
+    const LockTurn *const turn = turnOf(id);
+    if (!turn)
+        return {};
+    const LockText text(*m_lock(), m_leases);
+    const bool isFormer = turn->leftAt != 0;
+    const std::optional<Tone> tone = isFormer ? std::optional(Tone::Muted) : std::nullopt;
+    if (column == 0)
+        return {.text = isFormer ? QString() : formatNumber(turn - m_lock()->queue.data() + 1),
+                .tone = Tone::Muted};
+    if (column == 1)
+        return {.text = text.who(turn->contender).text,
+                .second = text.standing(*turn),
+                .toolTip = text.details(turn->contender),
+                .tone = tone,
+                .isBold = !isFormer && turn->heldSince != 0};
+    if (column == 2)
+        return {.text = text.timeLeft(*turn)};
+    const auto share = [this, now = steadyNow()](qint64 moment) {
+        return double(moment - m_begin) / double(now - m_begin);
+    };
+    constexpr double never = 2;
+    return {.toolTip = tr("Dashes: it waited. Solid: it was first."),
+            .tone = tone,
+            .span =
+                ListCell::Span{share(turn->joinedAt), turn->heldSince != 0 ? share(turn->heldSince) : never,
+                               isFormer ? share(turn->leftAt) : 1}};
+}
+
+void LockPage::refresh()
+{
+    const ObservedLock &lock = *m_lock();
+    if (heading().key() != lock.place())
+        m_queue->setRows({}); // the numbers of turns repeat
+    heading().setKey(lock.place());
+    facts().setSentence(LockText(lock, m_leases).summary());
+
+    constexpr qint64 shortestSpan = 30'000;
+    m_begin = steadyNow() - shortestSpan;
+    const auto idsOf = [this](const std::vector<LockTurn> &turns) {
+        std::vector<QByteArray> ids;
+        for (const LockTurn &turn : turns) {
+            ids.push_back(QByteArray::number(turn.number));
+            m_begin = std::min(m_begin, turn.joinedAt);
+        }
+        return ids;
+    };
+    ListGroup former{.title = lock.isElection ? tr("Former leaders") : tr("Former holders"),
+                     .rows = idsOf(lock.former)};
+    std::ranges::reverse(former.rows);
+    m_queue->setGroups({{.rows = idsOf(lock.queue)}, former});
+
+    const LockClaim *const claim = lock.claim();
+    const bool isWritable = lock.recipe() != LockRecipe::Kubernetes;
+    m_join->setVisible(isWritable && !claim);
+    m_renew->setVisible(claim);
+    m_proclaim->setVisible(claim && lock.isElection && lock.recipe() == LockRecipe::Etcd);
+    m_release->setVisible(claim);
+    m_remove->setVisible(isWritable && current() && !lock.board->claimOf(*current()));
+    showNotes(lock);
+}
+
+void LockPage::showNotes(const ObservedLock &lock)
+{
+    const LockText text(lock, m_leases);
+    QStringList claims;
+    for (const LockClaim *claim : lock.board->claims()) {
+        if (claim->name() == lock.name)
+            claims += text.claim(*claim);
+    }
+    m_claims->setText(claims.join(u'\n'));
+    const Contender *const contender = current();
+    m_details->setText(contender ? text.details(*contender) : QString(),
+                       contender && contender->lease != 0 ? tr("Show Lease") : QString());
+    m_outlook->setText(text.outlook());
+
+    if (lock.recipe() == LockRecipe::Kubernetes)
+        m_advice->setText(tr("Kubernetes manages this object, so it is only shown here."));
+    else if (lock.recipe() == LockRecipe::InOrderElection)
+        m_advice->setText(
+            tr("Only programs that keep their candidates below /_elections take part. The old module "
+               "/mod/v2/leader no longer exists: client libraries raise NotImplementedError for it."));
+    else if (!lock.queue.empty() && lock.queue.front().contender.lease != 0)
+        m_advice->setText(tr("A lock is advisory: any client can still write the keys that it protects. To "
+                             "fence a write, compare the create revision of the holder's key."),
+                          tr("Copy as Compare"));
+    else
+        m_advice->setText(tr("A lock is advisory: any client can still write the keys that it protects."));
 }
 
 } // namespace etcdscope

@@ -1,111 +1,429 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/locks/locksworkspace.h"
 
+#include "core/base/chained.h"
+#include "core/coordination/lockobserver.h"
 #include "core/session/session.h"
-#include "ui/locks/lockpanel.h"
-#include "ui/widgets/glyphs.h"
+#include "ui/leases/revokesheet.h"
+#include "ui/locks/acquiresheet.h"
+#include "ui/locks/breaksheet.h"
+#include "ui/locks/prefixrow.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/fieldsheet.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/shellcommand.h"
 #include "ui/workspace/writetarget.h"
 
-#include <QTabBar>
-#include <QTabWidget>
-#include <QVBoxLayout>
+#include <QAction>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QKeySequence>
+#include <QPointer>
+#include <QPushButton>
+#include <QStringList>
 
 #include <algorithm>
-#include <iterator>
+#include <set>
 
 namespace etcdscope {
 
-QString LocksWorkspace::whyNot(Session &session)
-{
-    return std::ranges::any_of(session.links(), &Link::locks)
-               ? QString()
-               : tr("Only locks of the v2 API are supported, and this session has no v2 keys.");
-}
-
 LocksWorkspace::LocksWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
-    : Workspace(parent)
-    , m_registry(registry)
-    , m_target(new WriteTarget(session, this))
-    , m_tabs(new QTabWidget(this))
+    : ListWorkspace(
+          {.id = "locks",
+           .title = tr("Locks"),
+           .glyph = Glyph::Locked,
+           .filter = tr("Find a lock, an election or a holder"),
+           .unchosen = tr("No lock selected"),
+           .unchosenText = tr("Select a lock to see who holds it and who waits."),
+           .columns = {{tr("Name")}, {tr("Held by"), 21}, {tr("Held for"), 12, true}, {tr("Waiting"), 13}}},
+          session, registry, parent)
+    , m_leases(session.firstLink()->leaseBoard())
+    , m_prefixes(new PrefixRow(this))
 {
-    setObjectName(QStringLiteral("locksWorkspace"));
-    connect(m_target, &WriteTarget::unlockRequested, this, &LocksWorkspace::unlockRequested);
-    m_tabs->setObjectName(QStringLiteral("locksTabs"));
-    m_tabs->setAccessibleName(tr("Locks and elections"));
-    m_tabs->setDocumentMode(true);
-    m_tabs->tabBar()->setObjectName(QStringLiteral("locksTabBar"));
-    m_tabs->tabBar()->setAccessibleName(tr("Locks and elections"));
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_tabs);
-    const auto addLink = [this](const Link *link) {
-        if (link->locks())
-            addLocks(*link->locks());
+    addFooter(m_prefixes);
+    buildActions();
+    updateActions();
+    for (Link *link : session.links())
+        addLink(link);
+    connect(&session, &Session::linkAdded, this, &LocksWorkspace::addLink);
+    if (m_leases)
+        connect(m_leases, &LeaseBoard::changed, this, &LocksWorkspace::cellsChanged);
+}
+
+void LocksWorkspace::addLink(Link *link)
+{
+    LockObserver *const observer = link->lockObserver();
+    if (!observer)
+        return;
+    m_links.push_back(link);
+    connect(observer, &LockObserver::changed, this, &LocksWorkspace::rowsChanged);
+    connect(observer, &LockObserver::claimEnded, this, &LocksWorkspace::sayEnded);
+    const auto passPrefixes = [this, observer] { observer->setPrefixes(m_prefixes->prefixes()); };
+    connect(m_prefixes, &PrefixRow::changed, this, passPrefixes);
+    passPrefixes();
+}
+
+void LocksWorkspace::buildActions()
+{
+    using enum ActionRegistry::Effect;
+    m_acquire = addCommand("acquire", tr("&Take a Lock…"), Writes, [this] { askToAcquire(false, nullptr); },
+                           {QKeySequence::New});
+    QAction *const campaign = addCommand("campaign", tr("Campaign in an &Election…"), Writes,
+                                         [this] { askToAcquire(true, nullptr); });
+    const auto copyCompare = [this] {
+        const Contender &holder = current()->queue.front().contender;
+        QGuiApplication::clipboard()->setText(etcdctlCompare(holder.key, holder.createRevision));
+        emit messageRequested(tr("Copied a comparison for etcdctl txn"));
     };
-    std::ranges::for_each(session.links(), addLink);
-    connect(&session, &Session::linkAdded, this, addLink);
+    m_actions = {
+        .join = addCommand("join", tr("&Wait in Queue…"), Writes,
+                           [this] { askToAcquire(current()->isElection, current()); }),
+        .renew = addCommand("renew", tr("Renew &Now"), GoesOn, [this] { currentClaim()->renew(); }),
+        .proclaim = addCommand("proclaim", tr("&Proclaim…"), Writes, [this] { askToProclaim(); }),
+        .release = addCommand("release", tr("&Release"), GoesOn, [this] { currentClaim()->release(); }),
+        .remove = addCommand("break", tr("&Break Lock…"), Writes, [this] { askToBreak(); },
+                             {QKeySequence(Qt::Key_Delete)}),
+        .copyCompare = addCommand("copyCompare", tr("Copy as Co&mpare"), Local, copyCompare),
+        .showKey = addCommand(
+            "showKey", tr("Show &Key"), Reads,
+            [this] {
+                emit itemRequested({"keys", m_page->current()->key, linkOf(list().current())->api()});
+            }),
+        .showLease = addCommand("showLease", tr("Show &Lease"), Reads, [this] {
+            emit itemRequested({"leases", QByteArray::number(m_page->current()->lease)});
+        })};
+    m_actions.showKey->setIcon(glyphIcon(Glyph::Keys));
+
+    const auto onEach = [this](void (LockObserver::*act)()) {
+        return [this, act] { std::ranges::for_each(m_links, act, &Link::lockObserver); };
+    };
+    QAction *const prefixes =
+        addCommand("prefixes", tr("Look &Under Another Prefix…"), Reads, [this] { m_prefixes->edit(); });
+    QAction *const clear =
+        addCommand("clear", tr("&Clear Free Locks"), Local, onEach(&LockObserver::clearLetGo));
+    QAction *const refresh = addCommand("refresh", tr("Rel&oad Locks"), Reads, onEach(&LockObserver::refresh),
+                                        {QKeySequence(Qt::CTRL | Qt::Key_R)});
+    setHeadActions(m_acquire, {campaign, prefixes, clear, refresh});
+    list().setMenuActions(m_actions.all());
+    connect(&list(), &GroupedList::linkClicked, clear, &QAction::trigger);
 }
 
-void LocksWorkspace::addLocks(Locks &locks)
+QJsonObject LocksWorkspace::saveState() const
 {
-    add(new LockPanel(locks, LockKind::Lock, *m_target, m_registry, this),
-        lockWord(LockKind::Lock, LockWord::Tab));
-    if (Locks *candidacies = locks.candidacies())
-        add(new LockPanel(*candidacies, LockKind::Election, *m_target, m_registry, this),
-            lockWord(LockKind::Election, LockWord::Tab));
+    return m_prefixes->text().isEmpty() ? QJsonObject()
+                                        : QJsonObject{{QStringLiteral("prefixes"), m_prefixes->text()}};
 }
 
-void LocksWorkspace::add(LockPanel *panel, const QString &name)
+void LocksWorkspace::restoreState(const QJsonObject &state)
 {
-    m_panels.push_back(panel);
-    m_tabs->addTab(panel, name);
-    connect(&panel->board(), &LockBoard::claimChanged, this, &LocksWorkspace::claimsChanged);
-    connect(panel, &LockPanel::messageRequested, this, &LocksWorkspace::messageRequested);
+    m_prefixes->setText(state[u"prefixes"].toString());
 }
 
-QString LocksWorkspace::title() const
+// --- finding ---
+
+Link *LocksWorkspace::linkOf(const QByteArray &id) const
 {
-    return tr("Locks");
+    const auto found = std::ranges::find_if(
+        m_links, [&id](const Link *link) { return link->lockObserver()->locks().contains(id); });
+    return found == m_links.end() ? nullptr : *found;
 }
 
-QIcon LocksWorkspace::icon() const
+const ObservedLock *LocksWorkspace::find(const QByteArray &id) const
 {
-    return glyphIcon(Glyph::Locked);
+    const Link *const link = linkOf(id);
+    return link ? &link->lockObserver()->locks().at(id) : nullptr;
+}
+
+/// That of the selected contender, else the first one on the selected lock.
+LockClaim *LocksWorkspace::currentClaim() const
+{
+    LockClaim *const selected = m_page->current() ? current()->board->claimOf(*m_page->current()) : nullptr;
+    return selected ? selected : current()->claim();
 }
 
 std::vector<LockClaim *> LocksWorkspace::claims() const
 {
     std::vector<LockClaim *> all;
-    for (LockPanel *panel : m_panels)
-        std::ranges::copy_if(panel->board().claims(), std::back_inserter(all), [](const LockClaim *claim) {
-            return claim->state() == LockClaim::State::Waiting || claim->state() == LockClaim::State::Held;
-        });
+    for (const Link *link : m_links) {
+        for (const LockBoard *board : link->lockObserver()->boards())
+            std::ranges::copy(board->claims(), std::back_inserter(all));
+    }
     return all;
-}
-
-int LocksWorkspace::claimCount() const
-{
-    return int(claims().size());
 }
 
 void LocksWorkspace::releaseClaims()
 {
-    for (LockClaim *claim : claims())
-        claim->release();
+    std::ranges::for_each(claims(), &LockClaim::release);
 }
 
-void LocksWorkspace::bringToFront(const QWidget &part)
+// --- showing ---
+
+ListCell LocksWorkspace::cell(const QByteArray &id, int column) const
 {
-    const auto panel = std::ranges::find_if(
-        m_panels, [&part](const LockPanel *one) { return one == &part || one->isAncestorOf(&part); });
-    if (panel != m_panels.end())
-        m_tabs->setCurrentWidget(*panel);
+    static constexpr std::array columns{&LockText::name, &LockText::holder, &LockText::heldFor,
+                                        &LockText::waiting};
+    const ObservedLock *const lock = find(id);
+    return lock ? std::invoke(columns[size_t(column)], LockText(*lock, m_leases)) : ListCell();
 }
 
-void LocksWorkspace::focusFirst()
+bool LocksWorkspace::matches(const ObservedLock &lock, const QString &text) const
 {
-    if (auto *panel = qobject_cast<LockPanel *>(m_tabs->currentWidget()))
-        panel->focusFirst();
+    return text.isEmpty() || shortName(lock.place()).contains(text, Qt::CaseInsensitive) ||
+           std::ranges::any_of(lock.queue, [&](const LockTurn &turn) {
+               return LockText(lock, m_leases).who(turn.contender).text.contains(text, Qt::CaseInsensitive);
+           });
+}
+
+void LocksWorkspace::updateRows()
+{
+    ListGroup contended{.title = tr("Others wait"), .warns = true};
+    ListGroup held{.title = tr("Held")};
+    ListGroup letGo{.title = tr("Let go while you watched"), .link = tr("Clear")};
+    const QString text = filterText();
+    for (const Link *link : m_links) {
+        link->lockObserver()->start();
+        for (const auto &[id, lock] : link->lockObserver()->locks()) {
+            if (matches(lock, text))
+                (lock.queue.empty() && !lock.claim()         ? letGo
+                 : lock.queue.size() > 1 && !lock.isElection ? contended
+                                                             : held)
+                    .rows.push_back(id);
+        }
+    }
+    list().setGroups({contended, held, letGo});
+}
+
+QString LocksWorkspace::doubtAbout(Link &link) const
+{
+    const QString api = link.api() == Api::V3 ? tr("v3") : tr("v2");
+    const LiveFeed &feed = link.keys().feed();
+    if (const auto error = link.lockObserver()->error())
+        return tr("Not all %1 locks can be read. %2").arg(api, errorText(*error));
+    if (feed.state() == LiveFeed::State::Reconnecting || feed.isPolling())
+        return tr("The %1 locks may be out of date, because the keys are not live.").arg(api);
+    if (link.locks()) // they are listed apart from the keys
+        return {};
+    if (feed.state() == LiveFeed::State::Failed)
+        return tr("The v3 locks cannot be seen, because the keys cannot be read. %1")
+            .arg(errorText(feed.lastError().value_or(Error())));
+    if (feed.state() == LiveFeed::State::Idle || !feed.isComplete())
+        return tr("Not all v3 keys are loaded, so there may be more locks. You can name their prefix below.");
+    if (!feed.ranges().covers(KeyRange::all()))
+        return tr(
+            "This tab or its user sees only a part of the v3 keys. There may be locks among the others.");
+    return {};
+}
+
+void LocksWorkspace::explainList()
+{
+    QStringList doubts;
+    QStringList places;
+    bool isRead = true;
+    for (Link *link : m_links) {
+        doubts += doubtAbout(*link);
+        isRead &= link->lockObserver()->isRead();
+        QStringList prefixes;
+        for (const LockBoard *board : link->lockObserver()->boards())
+            prefixes += shortName(board->locks().place({}));
+        places +=
+            link->locks()
+                ? tr("v2: locks of python-etcd and elections appear here if they lie below %1.")
+                      .arg(prefixes.join(tr(", ")))
+                : tr("v3: etcdctl lock, etcdctl elect, python-etcd3 and Kubernetes leases appear here.");
+    }
+    doubts.removeAll(QString());
+    doubt().setText(doubts.join(u'\n'));
+    if (!filterText().isEmpty())
+        nothing().setContent(tr("No lock matches"), {});
+    else if (!isRead && doubts.isEmpty())
+        nothing().setContent(tr("Loading…"), {});
+    else
+        nothing().setContent(
+            doubts.isEmpty() ? tr("Nobody holds a lock of a known recipe") : tr("No lock can be seen"),
+            places.join(u'\n'), m_acquire->isEnabled() ? ActionRegistry::plainTextOf(m_acquire) : QString());
+}
+
+void LocksWorkspace::updateCells()
+{
+    if (current() && !m_page) {
+        m_page = new LockPage([this] { return current(); }, m_leases, m_actions);
+        connect(m_page, &LockPage::currentChanged, this, &LocksWorkspace::cellsChanged);
+    }
+    setPage(current() ? m_page : nullptr);
+    if (current())
+        m_page->refresh();
+    explainList();
+    updateActions();
+    if (!m_leases)
+        return;
+    std::set<qint64> leases = current() ? m_page->leasesOnScreen() : std::set<qint64>();
+    for (const QByteArray &id : list().onScreen()) {
+        if (const ObservedLock *lock = find(id); lock && !lock->queue.empty())
+            leases.insert(lock->queue.front().contender.lease);
+    }
+    m_leases->follow(*this, leases);
+}
+
+void LocksWorkspace::updateActions()
+{
+    const ObservedLock *const lock = current();
+    if (!lock) {
+        for (QAction *action : m_actions.all())
+            ActionRegistry::setUnavailable(action, tr("Select a lock first."));
+        return;
+    }
+    const LockClaim *const claim = currentClaim();
+    const Contender *const contender = m_page->current();
+    const bool isHeld = claim && claim->state() == LockClaim::State::Held;
+    const bool isHolder = !contender || contender == &lock->queue.front().contender;
+    m_actions.join->setText(lock->isElection      ? tr("C&ampaign…")
+                            : lock->queue.empty() ? tr("T&ake This Lock…")
+                                                  : tr("&Wait in Queue…"));
+    m_actions.release->setText(lock->isElection   ? tr("&Resign")
+                               : claim && !isHeld ? tr("&Stop Waiting")
+                                                  : tr("&Release"));
+    m_actions.remove->setText(lock->isElection ? tr("Remo&ve Candidate…")
+                              : isHolder       ? tr("&Break Lock…")
+                                               : tr("Remo&ve from Queue…"));
+
+    const auto unless = [](bool isPossible, const QString &reason) {
+        return isPossible ? QString() : reason;
+    };
+    const QString managed =
+        unless(lock->recipe() != LockRecipe::Kubernetes, tr("Kubernetes manages this object."));
+    const QString nobody = unless(contender, tr("Select an entry in the queue first."));
+    const QString notOurs = claim ? unless(!claim->isReleasing(), tr("It is already being released."))
+                                  : tr("This window neither holds nor waits for the selected lock.");
+    ActionRegistry::setUnavailable(m_actions.join, managed);
+    ActionRegistry::setUnavailable(m_actions.renew,
+                                   claim && !claim->timeToLive() ? tr("It has no TTL.") : notOurs);
+    ActionRegistry::setUnavailable(m_actions.release, notOurs);
+    ActionRegistry::setUnavailable(m_actions.proclaim,
+                                   unless(isHeld && lock->isElection && lock->recipe() == LockRecipe::Etcd,
+                                          tr("Only the leader of a v3 election can proclaim a value.")));
+    ActionRegistry::setUnavailable(m_actions.remove,
+                                   !contender ? nobody
+                                   : contender->isForeign
+                                       ? tr("This key is no client of the lock. Look at it with Show Key.")
+                                       : managed);
+    ActionRegistry::setUnavailable(m_actions.copyCompare,
+                                   unless(!lock->queue.empty() && lock->queue.front().contender.lease != 0,
+                                          tr("Only a held lock with a lease can fence a transaction.")));
+    ActionRegistry::setUnavailable(m_actions.showKey, nobody);
+    ActionRegistry::setUnavailable(
+        m_actions.showLease, contender ? unless(contender->lease != 0, tr("Its key has no lease.")) : nobody);
+}
+
+// --- changing ---
+
+void LocksWorkspace::askToAcquire(bool isElection, const ObservedLock *lock)
+{
+    std::vector<LockBoard *> boards;
+    for (const Link *link : m_links) {
+        std::ranges::copy_if(
+            link->lockObserver()->boards(), std::back_inserter(boards), [isElection](const LockBoard *board) {
+                const LockRecipe recipe = board->locks().recipe();
+                return recipe == LockRecipe::Etcd || (recipe != LockRecipe::Kubernetes &&
+                                                      isElection == (recipe == LockRecipe::InOrderElection));
+            });
+    }
+    auto *const sheet = new AcquireSheet(target(), isElection, boards, lock ? lock->board : nullptr,
+                                         lock ? lock->name : QByteArray());
+    connect(sheet, &AcquireSheet::accepted, this,
+            [this](LockBoard &board, const QByteArray &name, const LockOptions &options) {
+                sheets().closeSheet();
+                board.adopt(board.locks().acquire(name, options));
+                selectSoon(LockObserver::idOf(board.locks(), name));
+                emit claimsChanged();
+            });
+    sheets().present(sheet);
+}
+
+void LocksWorkspace::askToProclaim()
+{
+    const QPointer<LockClaim> claim = currentClaim();
+    auto *const sheet = new FieldSheet(
+        target(), QStringLiteral("proclaim"),
+        {.title = tr("Proclaim a value as the leader of “%1” in %2")
+                      .arg(shortName(claim->name()), target().text()),
+         .label = tr("V&alue"),
+         .consequence = tr("All who observe the election get the new value. This window stays the leader."),
+         .button = tr("Proclaim")},
+        claim->token());
+    connect(sheet, &FieldSheet::accepted, this, [this, claim](const QByteArray &value) {
+        sheets().closeSheet();
+        letFinish(claim ? claim->proclaim(value) : answered<Position>(Error{.kind = ErrorKind::Conflict}),
+                  this, [this](const Result<Position> &result) {
+                      if (result)
+                          return emit messageRequested(tr("Proclaimed the value."));
+                      const Error &error = result.error();
+                      const QString text = error.mayHaveHappened()
+                                               ? tr("The value may or may not have been proclaimed. %1")
+                                               : tr("Nothing was proclaimed. %1");
+                      sheets().message().showMessage(MessageBar::Severity::Error,
+                                                     text.arg(error.kind == ErrorKind::Conflict
+                                                                  ? tr("This window no longer leads.")
+                                                                  : errorText(error)));
+                  });
+    });
+    sheets().present(sheet);
+}
+
+void LocksWorkspace::askToBreak()
+{
+    const Contender contender = *m_page->current();
+    LockBoard *const board = current()->board;
+    auto *const sheet = new BreakSheet(target(), *current(), contender, m_leases);
+    connect(sheet, &BreakSheet::confirmed, board, [this, board, contender] {
+        sheets().closeSheet();
+        letFinish(board->remove(contender), this,
+                  [this, contender](const Result<Position> &result) { sayBroken(result, contender.key); });
+    });
+    connect(sheet, &BreakSheet::revocationRequested, this,
+            [this, link = linkOf(list().current()), contender] {
+                askToRevoke(*this, sheets(), target(), *link, contender.lease);
+            });
+    sheets().present(sheet);
+}
+
+void LocksWorkspace::sayBroken(const Result<Position> &result, const QByteArray &key)
+{
+    if (result || result.error().kind == ErrorKind::NotFound)
+        return emit messageRequested(
+            (result ? tr("Deleted %1.") : tr("%1 was already deleted.")).arg(shortName(key)));
+    const Error &error = result.error();
+    MessageBar &message = sheets().message();
+    if (error.kind == ErrorKind::Conflict) {
+        message.showMessage(MessageBar::Severity::Information,
+                            tr("Nothing was deleted: %1 was written in the meantime, so it is still in use.")
+                                .arg(shortName(key)),
+                            error.toString());
+        connect(message.addButton(m_actions.remove->text(), QStringLiteral("lockBreakAgain")),
+                &QPushButton::clicked, m_actions.remove, &QAction::trigger);
+    } else {
+        const QString text = error.mayHaveHappened()
+                                 ? tr("The cluster did not answer, so %1 may have been deleted. %2")
+                                 : tr("%1 could not be deleted. %2");
+        message.showMessage(MessageBar::Severity::Error, text.arg(shortName(key), errorText(error)),
+                            error.toString());
+    }
+}
+
+void LocksWorkspace::sayEnded(const ObservedLock &lock, const LockClaim &claim)
+{
+    using enum MessageBar::Severity;
+    const QString text = LockText(lock, m_leases).end(claim);
+    const LockClaim::State state = claim.state();
+    emit messageRequested(text); // seen from other workspaces too
+    if (state != LockClaim::State::Released || claim.error())
+        sheets().message().showMessage(state == LockClaim::State::Released ? Information
+                                       : state == LockClaim::State::Lost   ? Warning
+                                                                           : Error,
+                                       text, claim.error() ? claim.error()->toString() : QString());
+    emit claimsChanged();
 }
 
 WorkspaceSpec locksWorkspace()
@@ -116,7 +434,12 @@ WorkspaceSpec locksWorkspace()
             .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
                 return new LocksWorkspace(session, actions, parent);
             },
-            .whyNot = &LocksWorkspace::whyNot};
+            .whyNot =
+                [](Session &session) {
+                    return std::ranges::any_of(session.links(), &Link::lockObserver)
+                               ? QString()
+                               : LocksWorkspace::tr("This store has no locks.");
+                }};
 }
 
 } // namespace etcdscope

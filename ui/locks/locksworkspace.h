@@ -1,59 +1,71 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/workspace/workspace.h"
+#include "ui/locks/lockpage.h"
+#include "ui/workspace/listworkspace.h"
 #include "ui/workspace/workspacespec.h"
+
+#include <QJsonObject>
+#include <QWidget>
 
 #include <vector>
 
-class QTabWidget;
+class QAction;
 
 namespace etcdscope {
 
-class ActionRegistry;
-class LockClaim;
-class LockPanel;
-class Locks;
-class Session;
-class WriteTarget;
+class Link;
+class PrefixRow;
 
-/// The workspace for the locks and elections of all links of a session.
-class LocksWorkspace final : public Workspace
+/// The locks and elections of all links of a session, in one list. It reads nothing until it is shown. The id
+/// of a row is LockObserver::idOf().
+class LocksWorkspace final : public ListWorkspace
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(LocksWorkspace)
 
 public:
-    /// Returns why an open session does not have this workspace; empty when it has.
-    [[nodiscard]] static QString whyNot(Session &session);
-
-    /// Everything is borrowed and must outlive the workspace.
+    /// Everything is borrowed and must outlive the workspace. The session has a link.
     LocksWorkspace(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
 
-    /// Adds tabs for `locks`, which are borrowed. The workspace does this itself for each link of the
-    /// session.
-    void addLocks(Locks &locks);
-
-    [[nodiscard]] QString title() const override;
-    [[nodiscard]] QIcon icon() const override;
-    void focusFirst() override;
-    void bringToFront(const QWidget &part) override;
-    [[nodiscard]] int claimCount() const override;
+    [[nodiscard]] int claimCount() const override { return int(claims().size()); }
     void releaseClaims() override;
+    [[nodiscard]] QJsonObject saveState() const override;
+    void restoreState(const QJsonObject &state) override;
+
+protected:
+    [[nodiscard]] ListCell cell(const QByteArray &id, int column) const override;
+    void updateRows() override;
+    void updateCells() override;
 
 private:
-    void add(LockPanel *panel, const QString &name);
+    void buildActions();
+    void addLink(Link *link);
+    void updateActions();
+    void explainList();
+    [[nodiscard]] QString doubtAbout(Link &link) const;
+    [[nodiscard]] bool matches(const ObservedLock &lock, const QString &text) const;
 
-    /// The active claims of all panels.
+    [[nodiscard]] Link *linkOf(const QByteArray &id) const;
+    [[nodiscard]] const ObservedLock *find(const QByteArray &id) const;
+    [[nodiscard]] const ObservedLock *current() const { return find(list().current()); }
+    [[nodiscard]] LockClaim *currentClaim() const;
     [[nodiscard]] std::vector<LockClaim *> claims() const;
 
-    ActionRegistry &m_registry;
-    WriteTarget *m_target;
-    QTabWidget *m_tabs;
-    std::vector<LockPanel *> m_panels;
+    void askToAcquire(bool isElection, const ObservedLock *lock);
+    void askToProclaim();
+    void askToBreak();
+    void sayBroken(const Result<Position> &result, const QByteArray &key);
+    void sayEnded(const ObservedLock &lock, const LockClaim &claim);
+
+    std::vector<Link *> m_links; // those with locks
+    LeaseBoard *const m_leases;  // null without v3
+    PrefixRow *m_prefixes;
+    LockActions m_actions;
+    QAction *m_acquire = nullptr;
+    LockPage *m_page = nullptr; // made when it is needed
 };
 
-/// Describes the workspace for all sessions. Only clusters whose locks this program supports have it.
 [[nodiscard]] WorkspaceSpec locksWorkspace();
 
 } // namespace etcdscope

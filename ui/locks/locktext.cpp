@@ -2,228 +2,275 @@
 #include "ui/locks/locktext.h"
 
 #include "core/base/printable.h"
-#include "core/coordination/lockboard.h"
+#include "core/base/steadytime.h"
+#include "ui/leases/leasetext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
 
-#include <QCoreApplication>
+#include <QDateTime>
+#include <QStringList>
+#include <QUuid>
 
 namespace etcdscope {
 
 namespace {
 
-struct LockText
+/// Milliseconds since a time that a Kubernetes lease names.
+qint64 ageOf(qint64 time)
 {
-    Q_DECLARE_TR_FUNCTIONS(LockText)
+    return QDateTime::currentMSecsSinceEpoch() - time;
+}
 
-public:
-    static QString lock(LockWord word)
-    {
-        switch (word) {
-        case LockWord::Tab:
-        case LockWord::Group:
-        case LockWord::Names:
-            return tr("Locks");
-        case LockWord::Holder:
-            return tr("Holder");
-        case LockWord::Waiting:
-            return tr("Waiting");
-        case LockWord::Queue:
-            return tr("Holder and waiting clients");
-        case LockWord::NothingTitle:
-            return tr("No v2 locks below %1");
-        case LockWord::NothingText:
-            return tr("Locks from python-etcd and aio-etcd appear here. Locks of the v3 API (etcdctl lock) "
-                      "are not shown.");
-        case LockWord::ChooseTitle:
-            return tr("No lock selected");
-        case LockWord::ChooseText:
-            return tr("Select a lock to see who holds it and who waits.");
-        case LockWord::Acquire:
-            return tr("&Acquire…");
-        case LockWord::Renew:
-            return tr("Renew &Now");
-        case LockWord::Release:
-            return tr("Re&lease");
-        case LockWord::Break:
-            return tr("&Break…");
-        case LockWord::Refresh:
-            return tr("Reload Loc&ks");
-        case LockWord::AcquireTitle:
-            return tr("Acquire a lock");
-        case LockWord::AcquireButton:
-            return tr("Acquire");
-        case LockWord::NameLabel:
-            return tr("&Name of the lock");
-        case LockWord::Note:
-            return {};
-        }
-        return {};
-    }
-
-    static QString election(LockWord word)
-    {
-        switch (word) {
-        case LockWord::Tab:
-        case LockWord::Group:
-        case LockWord::Names:
-            return tr("Elections");
-        case LockWord::Holder:
-            return tr("Leader");
-        case LockWord::Waiting:
-            return tr("Candidates waiting");
-        case LockWord::Queue:
-            return tr("Leader and other candidates");
-        case LockWord::NothingTitle:
-            return tr("No v2 elections below %1");
-        case LockWord::NothingText:
-            return tr("There are no candidates. Elections of the v3 API (etcdctl elect) are not shown.");
-        case LockWord::ChooseTitle:
-            return tr("No election selected");
-        case LockWord::ChooseText:
-            return tr("Select an election to see the leader and the other candidates.");
-        case LockWord::Acquire:
-            return tr("&Stand for Election…");
-        case LockWord::Renew:
-            return tr("Renew &Now");
-        case LockWord::Release:
-            return tr("&Withdraw");
-        case LockWord::Break:
-            return tr("&Remove Candidate…");
-        case LockWord::Refresh:
-            return tr("Reload &Elections");
-        case LockWord::AcquireTitle:
-            return tr("Stand for election");
-        case LockWord::AcquireButton:
-            return tr("Stand");
-        case LockWord::NameLabel:
-            return tr("&Name of the election");
-        case LockWord::Note:
-            return tr("Only programs that keep their candidates below /_elections take part. The value of "
-                      "each key is the candidate's name. The old module /mod/v2/leader no longer exists: "
-                      "client libraries raise NotImplementedError for it.");
-        }
-        return {};
-    }
-
-    static QString queue(LockKind kind, const LockQueue &queue)
-    {
-        const bool isLock = kind == LockKind::Lock;
-        if (queue.contenders.empty())
-            return isLock ? tr("Not held.") : tr("No leader.");
-        const QString holder = tokenText(queue.contenders.front());
-        const int waiting = int(queue.contenders.size()) - 1;
-        const QString first = (isLock ? tr("Held by %1.") : tr("%1 leads.")).arg(holder);
-        const QString second = waiting == 0 ? (isLock ? tr("Nobody waits.") : tr("No other candidates."))
-                               : isLock     ? tr("%n waiting.", nullptr, waiting)
-                                            : tr("%n other candidate(s).", nullptr, waiting);
-        return first + QLatin1Char(' ') + second;
-    }
-
-    static QString claim(LockKind kind, const LockClaim &claim)
-    {
-        const bool isLock = kind == LockKind::Lock;
-        QString text;
-        if (claim.state() == LockClaim::State::Held)
-            text =
-                isLock ? tr("This session holds the lock.") : tr("This session's candidate is the leader.");
-        else if (claim.state() == LockClaim::State::Waiting && claim.key().isEmpty())
-            text = isLock ? tr("This session is requesting the lock…")
-                          : tr("This session's candidate is joining…");
-        else if (claim.state() == LockClaim::State::Waiting)
-            text = tr("This session is waiting, %n ahead.", nullptr, claim.ahead());
-        else
-            return {};
-        if (claim.isReleasing())
-            text = isLock ? tr("This session is releasing the lock…")
-                          : tr("This session's candidate is withdrawing…");
-        if (!claim.error())
-            return text;
-        const QString what = errorText(*claim.error());
-        const QString end = claim.timeToLive() && !claim.isReleasing()
-                                ? tr("It ends when its TTL runs out, unless renewing works again.")
-                                : tr("Retrying…");
-        return QStringLiteral("%1 %2 %3").arg(text, what, end);
-    }
-
-    static QString end(LockKind kind, const LockClaim &claim)
-    {
-        const bool isLock = kind == LockKind::Lock;
-        const QString name = printable(claim.name());
-        switch (claim.state()) {
-        case LockClaim::State::Lost:
-            if (claim.error())
-                return (isLock ? tr("The lock “%1” was lost because it could not be renewed in time. %2")
-                               : tr("The candidate in “%1” was lost because it could not be renewed in time. "
-                                    "%2"))
-                    .arg(name, errorText(*claim.error()));
-            return (isLock ? tr("The lock “%1” was lost. It expired, or somebody broke it.")
-                           : tr("The candidate in “%1” was lost. It expired, or somebody removed it."))
-                .arg(name);
-        case LockClaim::State::Failed: {
-            const Error error = claim.error().value_or(Error());
-            if (!error.mayHaveHappened())
-                return (isLock ? tr("The lock “%1” could not be acquired. %2")
-                               : tr("The candidate could not join “%1”. %2"))
-                    .arg(name, errorText(error));
-            return (isLock ? tr("The cluster did not answer, so the lock “%1” may have been requested. If it "
-                                "appears in the list, break it there. %2")
-                           : tr("The cluster did not answer, so the candidate may have joined “%1”. If it "
-                                "appears in the list, remove it there. %2"))
-                .arg(name, errorText(error));
-        }
-        case LockClaim::State::Released:
-            if (claim.error())
-                return tr("Gave up waiting for “%1”.").arg(name);
-            return (isLock ? tr("Released “%1”.") : tr("Withdrew from “%1”.")).arg(name);
-        case LockClaim::State::Waiting:
-        case LockClaim::State::Held:
-            break;
-        }
-        return {};
-    }
-
-    static QString left(const LockBoard &board, const Contender &contender)
-    {
-        const std::optional<qint64> left = board.timeLeft(contender);
-        if (!left)
-            return tr("until released");
-        // Whole seconds: it ticks once in one.
-        return *left == 0 ? tr("expired")
-                          : formatDuration(std::chrono::milliseconds((*left + 999) / 1'000 * 1'000));
-    }
-};
+bool isLapsed(const Contender &contender)
+{
+    return contender.renewTime != 0 && ageOf(contender.renewTime) > contender.timeToLive.value_or(0) * 1'000;
+}
 
 } // namespace
 
-QString lockWord(LockKind kind, LockWord word)
+QString LockText::recipe(LockRecipe recipe, bool isElection)
 {
-    return kind == LockKind::Lock ? LockText::lock(word) : LockText::election(word);
+    switch (recipe) {
+    case LockRecipe::Etcd:
+        return isElection ? tr("v3 · election of etcd's own clients") : tr("v3 · lock of etcd's own clients");
+    case LockRecipe::SingleKey:
+        return tr("v3 · lock of python-etcd3");
+    case LockRecipe::Kubernetes:
+        return tr("v3 · Kubernetes lease");
+    case LockRecipe::InOrderLock:
+        return tr("v2 · lock of python-etcd");
+    case LockRecipe::InOrderElection:
+        return tr("v2 · election by in-order keys");
+    }
+    return {};
 }
 
-QString timeLeftText(const LockBoard &board, const Contender &contender)
+const KnownLease *LockText::leaseOf(const Contender &contender) const
 {
-    return LockText::left(board, contender);
+    return m_leases ? m_leases->find(contender.lease) : nullptr;
 }
 
-QString tokenText(const Contender &contender)
+bool LockText::listsWaiting() const
 {
-    return printable(contender.token);
+    return m_lock.recipe() != LockRecipe::SingleKey && m_lock.recipe() != LockRecipe::Kubernetes;
 }
 
-QString queueText(LockKind kind, const LockQueue &queue)
+ListCell LockText::name() const
 {
-    return LockText::queue(kind, queue);
+    return {.text = shortName(m_lock.recipe() == LockRecipe::Kubernetes ? m_lock.name : m_lock.place()),
+            .second = recipe(m_lock.recipe(), m_lock.isElection),
+            .glyph = m_lock.isElection ? Glyph::Flag : Glyph::Locked,
+            .isFixed = true};
 }
 
-QString claimText(LockKind kind, const LockClaim &claim)
+ListCell LockText::who(const Contender &contender) const
 {
-    return LockText::claim(kind, claim);
+    if (contender.isForeign)
+        return {.text = shortName(contender.key), .second = tr("another key below its name")};
+    if (m_lock.board->claimOf(contender))
+        return {.text = m_lock.isElection ? tr("%1 (this window)").arg(shortName(contender.token))
+                                          : tr("this window"),
+                .isBold = true};
+    if (m_lock.recipe() == LockRecipe::SingleKey && contender.token.size() == 16)
+        return {.text = QUuid::fromRfc4122(contender.token).toString(QUuid::WithoutBraces)};
+    if (!contender.token.isEmpty() || contender.lease == 0)
+        return {.text = shortName(contender.token)};
+    const KnownLease *const lease = leaseOf(contender);
+    if (lease && !lease->otherKey.isEmpty())
+        return {.text = shortName(lease->otherKey.sliced(lease->otherKey.lastIndexOf('/', -2) + 1)),
+                .second = tr("named by its other keys"),
+                .toolTip = shortName(lease->otherKey)};
+    return {.text = leaseText(contender.lease), .second = tr("no name known")};
 }
 
-QString endText(LockKind kind, const LockClaim &claim)
+ListCell LockText::holder() const
 {
-    return LockText::end(kind, claim);
+    if (m_lock.queue.empty() && m_lock.former.empty())
+        return {.text = tr("asking…"), .tone = Tone::Muted};
+    if (m_lock.queue.empty()) {
+        const LockTurn &last = m_lock.former.back();
+        return {.text = tr("free since %1").arg(timeOfDayText(last.leftAt)),
+                .second =
+                    (last.hasExpired ? tr("expired: %1") : tr("last: %1")).arg(who(last.contender).text),
+                .tone = Tone::Muted};
+    }
+    const Contender &holder = m_lock.queue.front().contender;
+    ListCell cell = who(holder);
+    if (holder.renewTime != 0)
+        cell.second = (isLapsed(holder) ? tr("not renewed for %1") : tr("renewed %1 ago"))
+                          .arg(LeaseText::roughly(ageOf(holder.renewTime)));
+    if (isLapsed(holder))
+        cell.tone = Tone::Warning;
+    return cell;
+}
+
+ListCell LockText::heldFor() const
+{
+    if (m_lock.queue.empty())
+        return {};
+    const LockTurn &turn = m_lock.queue.front();
+    if (turn.contender.acquireTime != 0)
+        return {.text = LeaseText::roughly(ageOf(turn.contender.acquireTime))};
+    const QString time = LeaseText::roughly(steadyNow() - turn.heldSince);
+    return {.text = turn.wasThereBefore && turn.heldSince == turn.joinedAt ? tr("over %1").arg(time) : time};
+}
+
+ListCell LockText::waiting() const
+{
+    const int count = int(m_lock.queue.size()) - 1;
+    if (!listsWaiting())
+        return {.text = tr("not listed"),
+                .toolTip = tr("In this recipe, waiting clients leave no key."),
+                .tone = Tone::Muted};
+    if (count <= 0)
+        return {.text = tr("nobody"), .tone = Tone::Muted};
+    if (m_lock.isElection)
+        return {.text = tr("%Ln candidate(s)", nullptr, count)};
+    return {.text = tr("%1 waiting").arg(formatNumber(count)), .tone = Tone::Warning, .isBold = true};
+}
+
+QString LockText::standing(const LockTurn &turn) const
+{
+    if (turn.leftAt != 0)
+        return (turn.hasExpired     ? tr("expired at %1")
+                : m_lock.isElection ? tr("led until %1")
+                                    : tr("held it until %1"))
+            .arg(timeOfDayText(turn.leftAt));
+    const qint64 moment = std::max(turn.heldSince, turn.joinedAt);
+    QString since = timeOfDayText(
+        turn.contender.acquireTime != 0 ? steadyNow() - ageOf(turn.contender.acquireTime) : moment);
+    if (turn.wasThereBefore && moment == turn.joinedAt && turn.contender.acquireTime == 0)
+        since = tr("before %1", "since before 14:21").arg(since);
+    if (turn.contender.isForeign)
+        return tr("not of this lock, but blocks it");
+    return (turn.heldSince == 0 ? tr("waits since %1")
+            : m_lock.isElection ? tr("leads since %1")
+                                : tr("holds it since %1"))
+        .arg(since);
+}
+
+QString LockText::timeLeft(const LockTurn &turn) const
+{
+    const Contender &contender = turn.contender;
+    if (turn.leftAt != 0)
+        return {};
+    if (m_lock.recipe() == LockRecipe::Kubernetes)
+        return contender.renewTime == 0 ? tr("not known")
+               : isLapsed(contender)
+                   ? tr("expired")
+                   : timeLeftText(*contender.timeToLive * 1'000 - ageOf(contender.renewTime));
+    if (contender.lease != 0)
+        return leaseOf(contender) ? LeaseText::left(*leaseOf(contender), *m_leases) : tr("asking…");
+    return contender.timeToLive ? timeLeftText(turn.expires - steadyNow()) : tr("no TTL");
+}
+
+QString LockText::details(const Contender &contender) const
+{
+    QStringList lines{tr("Key: %1").arg(shortName(contender.key))};
+    if (!contender.token.isEmpty() && m_lock.recipe() != LockRecipe::Kubernetes)
+        lines += tr("Value: %1").arg(shortName(contender.token));
+    const QString created = formatNumber(contender.createRevision);
+    if (contender.lease != 0)
+        lines += tr("Created at revision %1, with the lease %2").arg(created, leaseText(contender.lease));
+    else if (m_lock.recipe() == LockRecipe::InOrderLock || m_lock.recipe() == LockRecipe::InOrderElection)
+        lines += tr("Created at index %1").arg(created);
+    if (contender.renewTime != 0)
+        lines += tr("Renewed at %1 by its holder's clock")
+                     .arg(formatExactTime(QDateTime::fromMSecsSinceEpoch(contender.renewTime)));
+    return lines.join(u'\n');
+}
+
+QString LockText::summary() const
+{
+    if (m_lock.queue.empty())
+        return m_lock.isElection ? tr("No leader.") : tr("Not held.");
+    const QString holder = who(m_lock.queue.front().contender).text;
+    const int others = int(m_lock.queue.size()) - 1;
+    if (isLapsed(m_lock.queue.front().contender))
+        return tr("%1 has stopped renewing it.").arg(holder);
+    if (m_lock.isElection)
+        return (others > 0 ? tr("Led by %1, before %Ln other candidate(s).", nullptr, others)
+                           : tr("Led by %1."))
+            .arg(holder);
+    return (others > 0 ? tr("Held by %1, which blocks %Ln other(s).", nullptr, others) : tr("Held by %1."))
+        .arg(holder);
+}
+
+QString LockText::outlook() const
+{
+    if (m_lock.queue.empty() || m_lock.recipe() == LockRecipe::Kubernetes)
+        return {};
+    const Contender &holder = m_lock.queue.front().contender;
+    const QString name = who(holder).text;
+    if (holder.lease == 0 && !holder.timeToLive)
+        return tr("The key of %1 does not expire. It stays until somebody deletes it.").arg(name);
+    if (m_lock.queue.size() > 1)
+        return tr("If %1 stops renewing, %2 is next when the time is up.")
+            .arg(name, who(m_lock.queue[1].contender).text);
+    return tr("If %1 stops renewing, its key is deleted when the time is up.").arg(name);
+}
+
+QString LockText::claim(const LockClaim &claim) const
+{
+    const bool isLock = !m_lock.isElection;
+    QString text;
+    if (claim.state() == LockClaim::State::Held)
+        text = isLock ? tr("This window holds the lock.") : tr("This window's candidate is the leader.");
+    else if (claim.state() == LockClaim::State::Waiting && claim.ahead() == 0)
+        text = isLock ? tr("This window is requesting the lock…") : tr("This window's candidate is joining…");
+    else if (claim.state() == LockClaim::State::Waiting)
+        text = tr("This window is waiting, %n ahead.", nullptr, claim.ahead());
+    else
+        return {};
+    if (claim.isReleasing())
+        text =
+            isLock ? tr("This window is releasing the lock…") : tr("This window's candidate is withdrawing…");
+    if (!claim.error())
+        return text;
+    const QString what = errorText(*claim.error());
+    const QString end = claim.timeToLive() && !claim.isReleasing()
+                            ? tr("It ends when its TTL runs out, unless renewing works again.")
+                            : tr("Retrying…");
+    return QStringLiteral("%1 %2 %3").arg(text, what, end);
+}
+
+QString LockText::end(const LockClaim &claim) const
+{
+    const bool isLock = !m_lock.isElection;
+    const QString name = printable(claim.name());
+    switch (claim.state()) {
+    case LockClaim::State::Lost:
+        if (claim.error())
+            return (isLock ? tr("The lock “%1” was lost because it could not be renewed in time. %2")
+                           : tr("The candidate in “%1” was lost because it could not be renewed in time. "
+                                "%2"))
+                .arg(name, errorText(*claim.error()));
+        return (isLock ? tr("The lock “%1” was lost. It expired, or somebody broke it.")
+                       : tr("The candidate in “%1” was lost. It expired, or somebody removed it."))
+            .arg(name);
+    case LockClaim::State::Failed: {
+        const Error error = claim.error().value_or(Error());
+        if (!error.mayHaveHappened())
+            return (isLock ? tr("The lock “%1” could not be acquired. %2")
+                           : tr("The candidate could not join “%1”. %2"))
+                .arg(name, errorText(error));
+        return (isLock ? tr("The cluster did not answer, so the lock “%1” may have been requested. If it "
+                            "appears in the list, break it there. %2")
+                       : tr("The cluster did not answer, so the candidate may have joined “%1”. If it "
+                            "appears in the list, remove it there. %2"))
+            .arg(name, errorText(error));
+    }
+    case LockClaim::State::Released:
+        if (claim.error())
+            return tr("Gave up waiting for “%1”.").arg(name);
+        return (isLock ? tr("Released “%1”.") : tr("Withdrew from “%1”.")).arg(name);
+    case LockClaim::State::Waiting:
+    case LockClaim::State::Held:
+        break;
+    }
+    return {};
 }
 
 } // namespace etcdscope

@@ -1,51 +1,59 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <QString>
+#include "core/coordination/leaseboard.h"
+#include "core/coordination/observedlock.h"
+#include "ui/widgets/listcell.h"
+
+#include <QCoreApplication>
 
 namespace etcdscope {
 
-class LockBoard;
-class LockClaim;
-struct Contender;
-struct LockQueue;
+/// The words for one lock or election. Make it where it is needed: it borrows the lock, which may change.
+class LockText final
+{
+    Q_DECLARE_TR_FUNCTIONS(LockText)
 
-/// Locks and elections are the same kind of queue, but they have different words.
-enum class LockKind { Lock, Election };
+public:
+    /// `leases` is null in a session without them.
+    LockText(const ObservedLock &lock, const LeaseBoard *leases)
+        : m_lock(lock)
+        , m_leases(leases)
+    {
+    }
 
-/// The texts of the panel that differ between locks and elections.
-enum class LockWord {
-    Tab,
-    Names, ///< header of the list, and its name for a screen reader
-    Holder,
-    Waiting,
-    Queue, ///< name of the queue for a screen reader
-    NothingTitle,
-    NothingText,
-    ChooseTitle,
-    ChooseText,
-    Acquire, ///< names of actions
-    Renew,
-    Release,
-    Break,
-    Refresh,
-    Group,
-    AcquireTitle, ///< texts of the AcquireSheet
-    AcquireButton,
-    NameLabel,
-    Note, ///< an explanation for users who look for their locks here; may be empty
+    /// "v3 · lock of etcd's own clients".
+    [[nodiscard]] static QString recipe(LockRecipe recipe, bool isElection);
+
+    // The cells of the list.
+    [[nodiscard]] ListCell name() const;
+    [[nodiscard]] ListCell holder() const;
+    [[nodiscard]] ListCell heldFor() const;
+    [[nodiscard]] ListCell waiting() const;
+
+    /// Names a contender by its value, else by another key on its lease, else by the lease. The second line
+    /// says which.
+    [[nodiscard]] ListCell who(const Contender &contender) const;
+    /// "holds it since 14:21:07".
+    [[nodiscard]] QString standing(const LockTurn &turn) const;
+    [[nodiscard]] QString timeLeft(const LockTurn &turn) const;
+    /// Its key, value, revision and lease, each on a line.
+    [[nodiscard]] QString details(const Contender &contender) const;
+    /// Who holds the lock, and how many wait.
+    [[nodiscard]] QString summary() const;
+    /// What happens if the holder dies; empty if there is no holder.
+    [[nodiscard]] QString outlook() const;
+
+    /// The state of an active claim, and the end of one, in sentences.
+    [[nodiscard]] QString claim(const LockClaim &claim) const;
+    [[nodiscard]] QString end(const LockClaim &claim) const;
+
+private:
+    [[nodiscard]] const KnownLease *leaseOf(const Contender &contender) const;
+    [[nodiscard]] bool listsWaiting() const;
+
+    const ObservedLock &m_lock;
+    const LeaseBoard *const m_leases;
 };
-[[nodiscard]] QString lockWord(LockKind kind, LockWord word);
-
-/// "41 s", "until released".
-[[nodiscard]] QString timeLeftText(const LockBoard &board, const Contender &contender);
-/// Returns the contender's token in a form that can be shown.
-[[nodiscard]] QString tokenText(const Contender &contender);
-/// Returns one or two sentences that say who holds the lock and how many wait.
-[[nodiscard]] QString queueText(LockKind kind, const LockQueue &queue);
-/// Returns what this program's own claim is doing; empty when the claim has ended.
-[[nodiscard]] QString claimText(LockKind kind, const LockClaim &claim);
-/// Returns a message that says how a claim has ended.
-[[nodiscard]] QString endText(LockKind kind, const LockClaim &claim);
 
 } // namespace etcdscope

@@ -29,6 +29,10 @@ etcdscope_room(
   framerow.h
   glyphs.cpp
   glyphs.h
+  groupedlist.cpp
+  groupedlist.h
+  groupedlistmodel.cpp
+  groupedlistmodel.h
   gutter.cpp
   gutter.h
   hexaccessible.cpp
@@ -51,8 +55,12 @@ etcdscope_room(
   linerow.h
   listandpage.cpp
   listandpage.h
+  listcell.cpp
+  listcell.h
   messagebar.cpp
   messagebar.h
+  noteline.cpp
+  noteline.h
   pagestack.h
   palette.cpp
   palette.h

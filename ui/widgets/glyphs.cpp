@@ -100,6 +100,21 @@ QPainterPath lockPath(bool isClosed)
     return path;
 }
 
+QPainterPath clockPath()
+{
+    QPainterPath path;
+    path.addEllipse(QPointF(8, 8), 6.3, 6.3);
+    path.addPolygon(QPolygonF({{8, 4.5}, {8, 8.3}, {10.6, 9.8}}));
+    return path;
+}
+
+QPainterPath flagPath()
+{
+    QPainterPath path;
+    path.addPolygon(QPolygonF({{3.5, 14.5}, {3.5, 2}, {13, 2}, {10.5, 5.5}, {13, 9}, {3.5, 9}}));
+    return path;
+}
+
 QPainterPath searchPath()
 {
     QPainterPath path;
@@ -212,6 +227,10 @@ QPainterPath pathOf(Glyph glyph)
         return goToPath();
     case Glyph::Copy:
         return copyPath();
+    case Glyph::Clock:
+        return clockPath();
+    case Glyph::Flag:
+        return flagPath();
     case Glyph::More:
         return dotsPath();
     case Glyph::Information:

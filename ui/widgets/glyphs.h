@@ -21,6 +21,8 @@ enum class Glyph {
     Folder,
     Locked,
     Unlocked,
+    Clock,
+    Flag,
     Search,
     GoTo,
     Copy,

@@ -24,9 +24,10 @@ struct UnsavedWords
 public:
     static QString title(const ClosingLoss &loss)
     {
-        return loss.unsaved > 0 ? tr("Unsaved edits")
-               : loss.runs > 0  ? tr("Operations still running")
-                                : tr("Locks still held");
+        return loss.unsaved > 0  ? tr("Unsaved edits")
+               : loss.runs > 0   ? tr("Operations still running")
+               : loss.claims > 0 ? tr("Locks still held")
+                                 : tr("Leases still kept alive");
     }
     static QString facts(const ClosingLoss &loss)
     {
@@ -39,6 +40,9 @@ public:
         if (loss.claims > 0)
             lines += tr("%n lock(s) or candidate(s) in %1", nullptr, loss.claims)
                          .arg(loss.claimsIn.join(tr(", ")));
+        if (loss.leases > 0)
+            lines +=
+                tr("%n lease(s) kept alive in %1", nullptr, loss.leases).arg(loss.leasesIn.join(tr(", ")));
         return lines.join(QLatin1Char('\n'));
     }
     static QString consequences(const ClosingLoss &loss)
@@ -51,11 +55,13 @@ public:
         if (loss.claims > 0)
             sentences += tr("Locks and candidates are released when you close. If that fails, they end with "
                             "their TTL. Without a TTL, somebody has to remove them.");
+        if (loss.leases > 0)
+            sentences += tr("A lease that nobody keeps alive expires, and its keys are deleted.");
         return sentences.join(QLatin1Char('\n'));
     }
     static QString goOn(const ClosingLoss &loss)
     {
-        if (loss.runs > 0)
+        if (loss.runs > 0 || loss.leases > 0)
             return loss.unsaved > 0 ? tr("&Discard and Close") : tr("&Close Anyway");
         if (loss.claims == 0)
             return tr("&Discard Edits");
@@ -95,11 +101,13 @@ ClosingLoss ClosingLoss::of(const QList<SessionView *> &views)
         int unsaved = 0;
         int claims = 0;
         int runs = 0;
+        int leases = 0;
         const auto workspaces = view->workspaces();
         for (const Workspace *workspace : workspaces) {
             unsaved += workspace->unsavedCount();
             claims += workspace->claimCount();
             runs += workspace->runCount();
+            leases += workspace->heldLeaseCount();
         }
         const Session &session = view->session();
         const auto add = [name = tabText(session.name(), session.settings().environment)](
@@ -111,6 +119,7 @@ ClosingLoss ClosingLoss::of(const QList<SessionView *> &views)
         add(unsaved, loss.unsaved, loss.unsavedIn);
         add(claims, loss.claims, loss.claimsIn);
         add(runs, loss.runs, loss.runsIn);
+        add(leases, loss.leases, loss.leasesIn);
     }
     return loss;
 }

@@ -21,10 +21,12 @@ struct ClosingLoss
     QStringList claimsIn = {};
     int runs = 0; ///< number of unfinished operations on many keys
     QStringList runsIn = {};
+    int leases = 0; ///< number of leases that are kept alive
+    QStringList leasesIn = {};
 
     /// Asks all workspaces of these sessions.
     [[nodiscard]] static ClosingLoss of(const QList<SessionView *> &views);
-    [[nodiscard]] bool isNothing() const { return unsaved == 0 && claims == 0 && runs == 0; }
+    [[nodiscard]] bool isNothing() const { return unsaved == 0 && claims == 0 && runs == 0 && leases == 0; }
 };
 
 /// Asks the user whether these sessions may be closed although something would be lost. The default answer is

@@ -363,6 +363,12 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
     connect(workspace, &Workspace::signInRequested, this, &SessionView::loginRequested);
     connect(workspace, &Workspace::messageRequested, m_status, &StatusLine::showNote);
     connect(workspace, &Workspace::frontChanged, this, &SessionView::actionsChanged);
+    connect(workspace, &Workspace::itemRequested, this, [this](const Destination &destination) {
+        if (Workspace *other = this->workspace(destination.workspace)) {
+            reveal(other);
+            other->showItem(destination);
+        }
+    });
     restoreState(entry);
     emit actionsChanged();
 }

@@ -11,22 +11,32 @@ etcdscope_room(
   environmentlook.h
   errortext.cpp
   errortext.h
+  fieldsheet.cpp
+  fieldsheet.h
   finder.cpp
   finder.h
   formkeys.cpp
   formkeys.h
+  itempage.cpp
+  itempage.h
   keytext.cpp
   keytext.h
+  listworkspace.cpp
+  listworkspace.h
   menusection.cpp
   menusection.h
   sheet.cpp
   sheet.h
+  sheetstack.cpp
+  sheetstack.h
   shellcommand.cpp
   shellcommand.h
   storetext.cpp
   storetext.h
   targetheader.cpp
   targetheader.h
+  timetolivefield.cpp
+  timetolivefield.h
   workspace.h
   workspacespec.h
   writetarget.cpp

@@ -33,6 +33,7 @@ public:
         Local,  ///< sends nothing
         Reads,  ///< sends only calls that change nothing
         Writes, ///< may change the cluster
+        GoesOn, ///< renews or gives back what the session holds; a read-only session may do that
     };
 
     struct Spec

@@ -85,6 +85,16 @@ void Sheet::add(ConfirmationField *confirmation)
     connect(confirmation, &ConfirmationField::changed, this, &Sheet::check);
 }
 
+void Sheet::addField(const QString &label, QWidget *field)
+{
+    constexpr int fieldWidth = 420;
+    QLabel *const name = plainLabel(label, this);
+    name->setBuddy(field);
+    field->setMaximumWidth(fieldWidth);
+    add(name);
+    add(field);
+}
+
 void Sheet::addWide(QWidget *part)
 {
     m_page->addWidget(part, 1);
@@ -113,6 +123,17 @@ void Sheet::cancel()
     emit cancelled();
 }
 
+void Sheet::putAside()
+{
+    m_loss->dismiss();
+    const QString kept = typed();
+    leave();
+    if (kept.isEmpty())
+        emit cancelled();
+    else
+        emit setAside(kept);
+}
+
 void Sheet::tryToConfirm()
 {
     m_loss->dismiss();
@@ -124,15 +145,9 @@ void Sheet::tryToConfirm()
 void Sheet::keyPressEvent(QKeyEvent *event)
 {
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
-    if (event->key() == Qt::Key_Escape) {
-        m_loss->dismiss();
-        const QString kept = typed();
-        leave();
-        if (kept.isEmpty())
-            emit cancelled();
-        else
-            emit setAside(kept);
-    } else if (isEnter && m_back->hasFocus())
+    if (event->key() == Qt::Key_Escape)
+        putAside();
+    else if (isEnter && m_back->hasFocus())
         m_back->click();
     else if (isEnter && m_confirmation && m_confirmation->hasKeyboard() && m_confirm->isEnabled())
         m_confirm->setFocus(Qt::OtherFocusReason);

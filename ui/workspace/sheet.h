@@ -39,6 +39,9 @@ public:
     /// must outlive the sheet.
     Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *parent = nullptr);
 
+    /// Leaves the sheet as Escape does.
+    void putAside();
+
 signals:
     /// The user cancelled, and nothing was changed.
     void cancelled();
@@ -52,6 +55,8 @@ protected:
     /// Adds a part that takes all the room that is left, from edge to edge.
     void addWide(QWidget *part);
     void add(QLayout *part);
+    /// Adds a field with its label above it. `label` has a mnemonic.
+    void addField(const QString &label, QWidget *field);
     /// Adds the confirmation field. Enter in this field moves to the button.
     void add(ConfirmationField *confirmation);
     /// Adds empty space, which takes all the room that is left.

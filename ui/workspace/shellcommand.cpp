@@ -199,4 +199,16 @@ QString etcdctlCommand(const char *words, const EtcdctlAccess &access)
     return CommandLine(access, words).text();
 }
 
+QString etcdctlCompare(QByteArrayView key, qint64 createRevision)
+{
+    QString text; // a string literal of Go
+    for (const char c : key) {
+        if (c >= ' ' && c < 0x7f && c != '"' && c != '\\')
+            text += QLatin1Char(c);
+        else
+            text += QStringLiteral("\\x%1").arg(uint(uchar(c)), 2, 16, QLatin1Char('0'));
+    }
+    return QStringLiteral("create(\"%1\") = \"%2\"").arg(text, QString::number(createRevision));
+}
+
 } // namespace etcdscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/storetext.h"
 
+#include "core/base/steadytime.h"
 #include "core/session/link.h"
 #include "core/values/textconversion.h"
 #include "ui/widgets/format.h"
@@ -145,6 +146,33 @@ std::optional<qint64> readDuration(const QString &text)
         at = match.capturedEnd();
     }
     return seconds > 0 ? std::optional(seconds) : std::nullopt;
+}
+
+std::optional<qint64> readDeadline(const QString &text, const QDateTime &now)
+{
+    static const QRegularExpression form(
+        QStringLiteral(R"(^(?:at )?(?:(\d{4}-\d\d-\d\d)[ T])?(\d\d?):(\d\d)(?::(\d\d))?$)"));
+    const QRegularExpressionMatch match = form.match(text.simplified());
+    const bool hasDate = match.capturedLength(1) > 0;
+    const QDate date = hasDate ? QDate::fromString(match.captured(1), Qt::ISODate) : now.date();
+    const QTime time(match.captured(2).toInt(), match.captured(3).toInt(), match.captured(4).toInt());
+    if (!match.hasMatch() || !date.isValid() || !time.isValid())
+        return std::nullopt;
+    const QDateTime end(date.addDays(!hasDate && time <= now.time() ? 1 : 0), time);
+    const qint64 seconds = (now.msecsTo(end) + 999) / 1'000;
+    return seconds > 0 && seconds <= longestTime ? std::optional(seconds) : std::nullopt;
+}
+
+QString timeOfDayText(qint64 moment)
+{
+    const QDateTime now = QDateTime::currentDateTime();
+    const QDateTime then = now.addMSecs(moment - steadyNow());
+    return then.date() == now.date() ? then.time().toString() : then.toString(u"yyyy-MM-dd HH:mm");
+}
+
+QString leaseText(qint64 lease)
+{
+    return QStringLiteral("%1").arg(lease, 16, 16, QLatin1Char('0'));
 }
 
 } // namespace etcdscope

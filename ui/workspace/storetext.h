@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QDateTime>
 #include <QString>
 
 #include <optional>
@@ -31,5 +32,15 @@ struct StoreFeatures;
 /// Parses a duration that the user typed: "90", "90 s", "1 min 30 s", "2h", "1 day". Returns seconds, from 1
 /// to 1,000,000,000; std::nullopt for anything else.
 [[nodiscard]] std::optional<qint64> readDuration(const QString &text);
+
+/// Parses a local time that the user typed: "14:30", "at 14:30:15", "2027-01-31 18:00". A time without a date
+/// is the next such time. Returns the seconds from `now` until then, in the range of readDuration().
+[[nodiscard]] std::optional<qint64> readDeadline(const QString &text, const QDateTime &now);
+
+/// Returns the local time of day of a moment of steadyNow(): "14:21:07".
+[[nodiscard]] QString timeOfDayText(qint64 moment);
+
+/// A lease as etcdctl prints it: 16 hexadecimal digits.
+[[nodiscard]] QString leaseText(qint64 lease);
 
 } // namespace etcdscope

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/store/api.h"
+
 #include <QIcon>
 #include <QJsonObject>
 #include <QWidget>
@@ -8,6 +10,14 @@
 namespace etcdscope {
 
 class Finder;
+
+/// Something that another workspace of the same session can show.
+struct Destination
+{
+    QByteArray workspace; ///< as WorkspaceSpec::id
+    QByteArray item;      ///< a key, a lease in decimal, or the id of a lock
+    Api api = Api::V3;
+};
 
 /// One entry of a session's rail, with its page. Usually a list on the left and the selected item on the
 /// right.
@@ -37,6 +47,17 @@ public:
     /// Finds things in the view that is in front, for the command palette; null if there is nothing to find.
     [[nodiscard]] virtual Finder *finder() const { return nullptr; }
 
+    /// Selects the item, as soon as it is known.
+    virtual void showItem(const Destination &) {}
+    /// Leads the user from the workspace that contains `part` to another one.
+    static void lead(QWidget *part, const Destination &destination)
+    {
+        for (; part; part = part->parentWidget()) {
+            if (auto *const workspace = qobject_cast<Workspace *>(part))
+                emit workspace->itemRequested(destination);
+        }
+    }
+
     // What would be lost if the workspace were closed.
 
     /// The number of keys with unsaved edits.
@@ -50,6 +71,8 @@ public:
     [[nodiscard]] virtual int claimCount() const { return 0; }
     /// Releases all claims. This takes a moment.
     virtual void releaseClaims() {}
+    /// The number of leases that are kept alive. They expire after closing.
+    [[nodiscard]] virtual int heldLeaseCount() const { return 0; }
 
     /// Returns what the workspace shows, to restore it at the next start. Contains no secrets and no values.
     [[nodiscard]] virtual QJsonObject saveState() const { return {}; }
@@ -58,6 +81,7 @@ public:
     virtual void restoreState(const QJsonObject &) {}
 
 signals:
+    void itemRequested(const etcdscope::Destination &destination);
     /// The result of isInFront() may have changed.
     void frontChanged();
     void claimsChanged(); ///< claimCount() may have changed

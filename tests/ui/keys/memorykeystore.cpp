@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/ui/keys/memorykeystore.h"
+#include "core/base/steadytime.h"
 
-#include <QDateTime>
 #include <QTimer>
 
 #include <algorithm>
@@ -428,7 +428,7 @@ void MemoryKeyStore::setTimeToLive(const QByteArray &key, std::optional<qint64> 
     m_expires.erase(key);
     if (!seconds)
         return;
-    const qint64 expires = QDateTime::currentMSecsSinceEpoch() + *seconds * 1'000;
+    const qint64 expires = steadyNow() + *seconds * 1'000;
     m_expires[key] = expires;
     QTimer::singleShot(std::chrono::milliseconds(*seconds * 1'000), this, [this, key, expires] {
         const auto held = m_expires.find(key);
@@ -529,7 +529,7 @@ std::optional<Entry> MemoryKeyStore::entry(const QByteArray &key) const
         return std::nullopt;
     Entry entry = it->second;
     if (const auto expires = m_expires.find(key); expires != m_expires.end())
-        entry.timeToLive = (expires->second - QDateTime::currentMSecsSinceEpoch() + 999) / 1'000;
+        entry.timeToLive = (expires->second - steadyNow() + 999) / 1'000;
     return entry;
 }
 

@@ -3,11 +3,11 @@
 #include "core/models/keytreemodel.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/keys/key/timetolivefield.h"
 #include "ui/keys/key/timetolivepanel.h"
 #include "ui/keys/tree/keytreedelegate.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/workspace/timetolivefield.h"
 
 #include <QAbstractButton>
 #include <QApplication>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Values, sizes and times that the tree shows beside the keys of a real etcd.
+#include "core/base/steadytime.h"
 #include "core/keys/rowdetails.h"
 #include "core/models/keytreemodel.h"
 #include "core/session/session.h"
@@ -43,7 +44,7 @@ private:
     [[nodiscard]] qint64 secondsLeft(const QByteArray &key) const
     {
         const qint64 ends = m_tree->keys().indexOf(key).data(KeyTreeModel::ExpiresRole).toLongLong();
-        return ends == 0 ? 0 : (ends - QDateTime::currentMSecsSinceEpoch()) / 1'000;
+        return ends == 0 ? 0 : (ends - steadyNow()) / 1'000;
     }
     [[nodiscard]] QByteArray grant(const QByteArray &seconds)
     {

@@ -14,6 +14,7 @@ etcdscope_tests(
   ui_workspace
   ui_keys
   ui_locks
+  testdoubles
   LIBRARIES
   Qt6::Network
   Qt6::Widgets)

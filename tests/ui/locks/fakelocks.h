@@ -80,7 +80,7 @@ public:
         for (const QByteArray &token : tokens)
             queue.contenders.push_back({.key = keyOf(name, token),
                                         .token = token,
-                                        .createRevision = 40 + qint64(queue.contenders.size()),
+                                        .createRevision = 40 + token.toInt(),
                                         .modRevision = 90,
                                         .timeToLive = seconds ? std::optional(seconds) : std::nullopt});
         std::ranges::sort(queue.contenders, {}, &Contender::key);
@@ -101,6 +101,10 @@ public:
         if (failure)
             return answered<std::vector<LockQueue>>(*failure);
         return answered<std::vector<LockQueue>>(queues);
+    }
+    [[nodiscard]] LockRecipe recipe() const override
+    {
+        return m_prefix == "/_locks" ? LockRecipe::InOrderLock : LockRecipe::InOrderElection;
     }
     void reconnect() override {}
     [[nodiscard]] Call<LockQueue> queue(const QByteArray &name) override

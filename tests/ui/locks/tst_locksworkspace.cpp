@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/session.h"
+#include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/locks/fakelocks.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/locks/locksworkspace.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/widgets/keylabel.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
 
@@ -18,7 +20,6 @@
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QStackedWidget>
-#include <QTabWidget>
 #include <QTest>
 #include <QTreeView>
 
@@ -50,32 +51,22 @@ private slots:
     void breakingSomethingRenewedBreaksNothing();
     void breakingOnProductionWantsItsName();
     void aReadOnlySessionChangesNothing();
-    void electionsAreInTheirOwnTab();
+    void electionsAreInTheSameList();
     void theKeyboardReachesEverything();
     void modelsHoldTheirContract();
 
 private:
     void open(Environment::Kind kind = Environment::Kind::Unspecified, bool readOnly = false);
-    /// Of the tab with the locks.
     template<class T> [[nodiscard]] T *part(const char *name) const
     {
-        return m_window->findChild<QWidget *>(QStringLiteral("lockPanel"))
-            ->findChild<T *>(QString::fromLatin1(name));
-    }
-    template<class T> [[nodiscard]] T *leaderPart(const char *name) const
-    {
-        return m_window->findChild<QWidget *>(QStringLiteral("electionPanel"))
-            ->findChild<T *>(QString::fromLatin1(name));
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete); // sheets that were left
+        return m_window->findChild<T *>(QString::fromLatin1(name));
     }
     [[nodiscard]] QAction *action(const char *id) const
     {
         return m_window->findChild<QAction *>(QString::fromLatin1(id));
     }
-    [[nodiscard]] QTabWidget *tabs() const
-    {
-        return m_window->findChild<QTabWidget *>(QStringLiteral("locksTabs"));
-    }
-    /// Rows with '|' between the columns.
+    /// Rows with '|' between the cells, without the time for which a lock is held.
     [[nodiscard]] static QStringList rows(const QTreeView *view);
     [[nodiscard]] bool choose(const char *name);
     [[nodiscard]] bool isShown(const char *name) const
@@ -86,7 +77,8 @@ private:
     /// Acquires a lock and makes it ours at the end of its queue.
     FakeClaim *hold(const char *name, State state = State::Held);
 
-    std::unique_ptr<FakeLocks> m_locks;
+    std::unique_ptr<FakeLocks> m_unopened; // until the session takes them
+    FakeLocks *m_locks = nullptr;
     FakeLocks *m_elections = nullptr;
     std::unique_ptr<ActionRegistry> m_actions;
     std::unique_ptr<Session> m_session;
@@ -95,7 +87,8 @@ private:
 
 void TestLocksWorkspace::init()
 {
-    m_locks = std::make_unique<FakeLocks>();
+    m_unopened = std::make_unique<FakeLocks>();
+    m_locks = m_unopened.get();
     m_elections = &m_locks->addElections();
     m_actions = std::make_unique<ActionRegistry>();
 }
@@ -113,9 +106,10 @@ void TestLocksWorkspace::open(Environment::Kind kind, bool readOnly)
     settings.endpoints = *EndpointSet::parse({QStringLiteral("127.0.0.1:1")});
     settings.environment.kind = kind;
     settings.readOnly = readOnly;
-    m_session = std::make_unique<Session>(std::move(settings));
+    m_session =
+        std::make_unique<Session>(std::move(settings), Services{.keys = std::make_unique<ScriptedKeyStore>(),
+                                                                .locks = std::move(m_unopened)});
     m_window = std::make_unique<LocksWorkspace>(*m_session, *m_actions);
-    m_window->addLocks(*m_locks);
     m_window->resize(1'100, 600);
     m_window->show();
     m_window->activateWindow();
@@ -129,8 +123,11 @@ QStringList TestLocksWorkspace::rows(const QTreeView *view)
     const QAbstractItemModel *model = view->model();
     for (int row = 0; row < model->rowCount(); ++row) {
         QStringList cells;
-        for (int column = 0; column < model->columnCount(); ++column)
-            cells += model->index(row, column).data().toString();
+        for (int column = 0; column < model->columnCount(); ++column) {
+            if (model->headerData(column, Qt::Horizontal).toString() != u"Held for")
+                cells += model->index(row, column).data().toString();
+        }
+        cells.removeAll(QString());
         lines += cells.join(u'|');
     }
     return lines;
@@ -138,13 +135,13 @@ QStringList TestLocksWorkspace::rows(const QTreeView *view)
 
 bool TestLocksWorkspace::choose(const char *name)
 {
-    auto *list = part<QTreeView>("lockList");
-    const QModelIndexList found =
-        list->model()->match(list->model()->index(0, 0), Qt::DisplayRole, QString::fromLatin1(name));
+    auto *list = part<QTreeView>("locksList");
+    const QModelIndexList found = list->model()->match(
+        list->model()->index(0, 0), Qt::DisplayRole, u'/' + QString::fromLatin1(name), 1, Qt::MatchEndsWith);
     if (found.isEmpty())
         return false;
     list->setCurrentIndex(found.first());
-    return part<QLabel>("lockTitle")->text() == QLatin1String(name) && isShown("lockPage");
+    return part<KeyLabel>("lockTitle")->text() == found.first().data().toString() && isShown("lockPage");
 }
 
 FakeClaim *TestLocksWorkspace::hold(const char *name, State state)
@@ -169,13 +166,13 @@ FakeClaim *TestLocksWorkspace::hold(const char *name, State state)
 void TestLocksWorkspace::nothingThereSaysSo()
 {
     open();
-    auto *nothing = part<EmptyView>("lockNothing");
+    auto *nothing = part<EmptyView>("locksNothing");
     QTRY_VERIFY(nothing->isVisible());
     // It says where it looked: somebody may hold a lock of another kind.
-    QCOMPARE(nothing->title(), QStringLiteral("No v2 locks below /_locks/"));
+    QTRY_COMPARE(nothing->title(), QStringLiteral("Nobody holds a lock of a known recipe"));
     QVERIFY(nothing->explanation().contains(QStringLiteral("python-etcd")));
-    QVERIFY(nothing->explanation().contains(QStringLiteral("etcdctl lock")));
-    QVERIFY(isShown("lockUnchosen"));
+    QVERIFY(nothing->explanation().contains(QStringLiteral("/_locks/")));
+    QVERIFY(isShown("locksUnchosen"));
     emit nothing->activated();
     QVERIFY(isShown("acquireSheet"));
     QVERIFY(part<QLineEdit>("acquireName")->hasFocus());
@@ -185,9 +182,9 @@ void TestLocksWorkspace::whatCannotBeReadSaysWhy()
 {
     m_locks->failure = Error{.kind = ErrorKind::PermissionDenied};
     open();
-    auto *nothing = part<EmptyView>("lockNothing");
-    QTRY_COMPARE(nothing->title(), QStringLiteral("Loading failed"));
-    QVERIFY(nothing->explanation().contains(QStringLiteral("not allowed")));
+    auto *nothing = part<EmptyView>("locksNothing");
+    QTRY_COMPARE(nothing->title(), QStringLiteral("No lock can be seen"));
+    QVERIFY(part<QLabel>("locksDoubt")->text().contains(QStringLiteral("not allowed")));
     m_locks->failure.reset();
     m_locks->set("a", {"1"});
     action("locks.refresh")->trigger();
@@ -199,19 +196,24 @@ void TestLocksWorkspace::theListFollowsTheStore()
     m_locks->set("b", {"1", "2", "3"});
     m_locks->set("a", {"9"}, 0);
     open();
-    const auto *list = part<QTreeView>("lockList");
+    const auto *list = part<QTreeView>("locksList");
     QTRY_COMPARE(rows(list),
-                 QStringList({QStringLiteral("a|9||until released"), QStringLiteral("b|1|2|1 min")}));
+                 QStringLiteral("Others wait;/_locks/b|1|2 waiting;Held;/_locks/a|9|nobody").split(u';'));
     QVERIFY(choose("b"));
     m_locks->set("aa", {"5"});
     m_locks->set("a", {});
     m_locks->set("b", {"2", "3"}, 0);
-    QTRY_COMPARE(rows(list),
-                 QStringList({QStringLiteral("aa|5||1 min"), QStringLiteral("b|2|1|until released")}));
+    QTRY_COMPARE(
+        rows(list).mid(0, 5),
+        QStringLiteral("Others wait;/_locks/b|2|1 waiting;Held;/_locks/aa|5|nobody;Let go while you watched")
+            .split(u';'));
     QCOMPARE(list->currentIndex().row(), 1); // the choice stays
-    QCOMPARE(part<QLabel>("lockTitle")->text(), QStringLiteral("b"));
+    QCOMPARE(part<KeyLabel>("lockTitle")->text(), QStringLiteral("/_locks/b"));
     m_locks->set("b", {});
-    QTRY_COMPARE(rows(list).size(), 1);
+    QTRY_COMPARE(list->currentIndex().row(), 4); // among those that were let go
+    action("locks.clear")->trigger();
+    QCOMPARE(rows(list).size(), 2);
+    QVERIFY(isShown("locksUnchosen"));
 }
 
 void TestLocksWorkspace::theQueueIsShownInOrder()
@@ -219,13 +221,11 @@ void TestLocksWorkspace::theQueueIsShownInOrder()
     m_locks->set("job", {"3", "1", "2", "4"});
     open();
     QTRY_VERIFY(choose("job"));
-    QCOMPARE(part<QLabel>("lockState")->text(), QStringLiteral("Held by 1. 3 waiting."));
+    QCOMPARE(part<QLabel>("lockFacts")->text(), QStringLiteral("Held by 1, which blocks 3 other(s)."));
     QCOMPARE(rows(part<QTreeView>("lockQueue")),
-             QStringList({QStringLiteral("Holder|1|1 min|41|/_locks/job/0001"),
-                          QStringLiteral("1|2|1 min|42|/_locks/job/0002"),
-                          QStringLiteral("2|3|1 min|40|/_locks/job/0003"),
-                          QStringLiteral("3|4|1 min|43|/_locks/job/0004")}));
-    QCOMPARE(part<QTreeView>("lockQueue")->currentIndex().row(), 0);
+             QStringLiteral("1|1|1 min;2|2|1 min;3|3|1 min;4|4|1 min").split(u';'));
+    QCOMPARE(part<QLabel>("lockDetails")->text(),
+             QStringLiteral("Key: /_locks/job/0001\nValue: 1\nCreated at index 41"));
     QVERIFY(!isShown("lockClaims"));
 }
 
@@ -236,10 +236,19 @@ void TestLocksWorkspace::timeLeftTicks()
     QTRY_VERIFY(choose("job"));
     const auto *queue = part<QTreeView>("lockQueue");
     const auto left = [queue] { return queue->model()->index(0, 2).data().toString(); };
-    QSignalSpy painted(queue->model(), &QAbstractItemModel::dataChanged);
+    struct Paints : QObject
+    {
+        bool eventFilter(QObject *, QEvent *event) override
+        {
+            count += event->type() == QEvent::Paint;
+            return false;
+        }
+        int count = 0;
+    } paints;
     const int readings = m_locks->readings;
     QTRY_VERIFY_WITH_TIMEOUT(left() != QStringLiteral("30 s"), 20'000);
-    QTRY_VERIFY_WITH_TIMEOUT(!painted.isEmpty(), 20'000);
+    queue->viewport()->installEventFilter(&paints);
+    QTRY_VERIFY_WITH_TIMEOUT(paints.count > 0, 20'000);
     QCOMPARE(m_locks->readings, readings); // without asking the store
 }
 
@@ -267,7 +276,7 @@ void TestLocksWorkspace::acquiringAsksForWhatWasTyped()
     QTRY_VERIFY(choose("jobs/nightly"));
     QVERIFY(part<QLabel>("lockClaims")->text().contains(QStringLiteral("is requesting")));
 
-    action("locks.acquire")->trigger();
+    action("locks.join")->trigger();
     part<QComboBox>("acquireEnds")->setCurrentIndex(1);
     QVERIFY(isShown("acquireForever"));
     QVERIFY(!isShown("acquireSeconds"));
@@ -297,10 +306,10 @@ void TestLocksWorkspace::escapeKeepsTheTypedName()
     QTest::keyClicks(part<QLineEdit>("acquireName"), QStringLiteral("nightly"));
     QTest::keyClick(part<QLineEdit>("acquireName"), Qt::Key_Escape);
     QVERIFY(!isShown("acquireSheet"));
-    QVERIFY(part<MessageBar>("lockMessage")->text().contains(QStringLiteral("nightly")));
-    part<QPushButton>("lockContinue")->click();
+    QVERIFY(part<MessageBar>("locksMessage")->text().contains(QStringLiteral("nightly")));
+    part<QPushButton>("sheetContinue")->click();
     QVERIFY(isShown("acquireSheet"));
-    QVERIFY(!isShown("lockMessage"));
+    QVERIFY(!isShown("locksMessage"));
     QCOMPARE(part<QLineEdit>("acquireName")->text(), QStringLiteral("nightly"));
     part<QPushButton>("acquireCancel")->click();
     QVERIFY(isShown("acquireSheet")); // asks first
@@ -317,14 +326,14 @@ void TestLocksWorkspace::ownClaimsAreMarked()
     QTRY_VERIFY(choose("job"));
     const auto *queue = part<QTreeView>("lockQueue");
     QTRY_COMPARE(queue->model()->rowCount(), 3);
-    QTRY_COMPARE(queue->model()->index(2, 1).data().toString(), QStringLiteral("zz-ours (this session)"));
-    QVERIFY(queue->model()->index(2, 1).data(Qt::FontRole).value<QFont>().bold());
-    QVERIFY(!queue->model()->index(0, 1).data(Qt::FontRole).value<QFont>().bold());
+    QTRY_COMPARE(queue->model()->index(2, 1).data().toString(), QStringLiteral("this window"));
+    QCOMPARE(queue->model()->index(0, 1).data().toString(), QStringLiteral("1"));
     QVERIFY(part<QLabel>("lockClaims")->text().contains(QStringLiteral("is waiting")));
     m_locks->set("job", {"zz-ours"});
     claim->become(State::Held);
-    QTRY_COMPARE(rows(part<QTreeView>("lockList")), QStringList(QStringLiteral("job|this session||1 min")));
-    QCOMPARE(part<QLabel>("lockClaims")->text(), QStringLiteral("This session holds the lock."));
+    QTRY_COMPARE(rows(part<QTreeView>("locksList")),
+                 QStringLiteral("Held;/_locks/job|this window|nobody").split(u';'));
+    QCOMPARE(part<QLabel>("lockClaims")->text(), QStringLiteral("This window holds the lock."));
     claim->become(State::Held, {}, 0, Error{.kind = ErrorKind::Network});
     const QString text = part<QLabel>("lockClaims")->text();
     QVERIFY2(text.contains(QStringLiteral("cannot be reached")), qPrintable(text));
@@ -352,8 +361,8 @@ void TestLocksWorkspace::renewAndReleaseActOnTheOwnClaim()
     m_locks->set("job", {});
     claim->become(State::Released);
     QCOMPARE(notes.size(), 1); // a success needs no click
-    QVERIFY(!isShown("lockMessage"));
-    QTRY_COMPARE(rows(part<QTreeView>("lockList")).size(), 1);
+    QVERIFY(!isShown("locksMessage"));
+    QTRY_COMPARE(rows(part<QTreeView>("locksList")).filter(QStringLiteral("this window")).size(), 0);
 }
 
 void TestLocksWorkspace::aLostLockSaysSo()
@@ -363,11 +372,11 @@ void TestLocksWorkspace::aLostLockSaysSo()
     QTRY_VERIFY(choose("job"));
     m_locks->set("job", {});
     claim->become(State::Lost);
-    const auto *message = part<MessageBar>("lockMessage");
+    const auto *message = part<MessageBar>("locksMessage");
     QVERIFY(message->isVisible());
     QCOMPARE(message->severity(), MessageBar::Severity::Warning);
     QVERIFY2(message->text().contains(QStringLiteral("“job” was lost")), qPrintable(message->text()));
-    QTRY_VERIFY(rows(part<QTreeView>("lockList")).isEmpty());
+    QTRY_VERIFY(!rows(part<QTreeView>("locksList")).contains(u"Held"));
     QVERIFY(message->isVisible()); // it does not go by itself
     QVERIFY(!action("locks.release")->isEnabled());
 }
@@ -380,7 +389,7 @@ void TestLocksWorkspace::anUnknownOutcomeIsCalledUnknown()
     part<QPushButton>("acquireConfirm")->click();
     m_locks->claim->become(State::Failed, {}, 0,
                            Error{.kind = ErrorKind::Network, .fate = RequestFate::MaybeSent});
-    const auto *message = part<MessageBar>("lockMessage");
+    const auto *message = part<MessageBar>("locksMessage");
     QCOMPARE(message->severity(), MessageBar::Severity::Error);
     QVERIFY2(message->text().contains(QStringLiteral("may have been requested")),
              qPrintable(message->text()));
@@ -392,7 +401,7 @@ void TestLocksWorkspace::givingUpSaysSo()
     open();
     FakeClaim *claim = hold("job", State::Waiting);
     claim->become(State::Released, {}, 0, Error{.kind = ErrorKind::Timeout});
-    const auto *message = part<MessageBar>("lockMessage");
+    const auto *message = part<MessageBar>("locksMessage");
     QVERIFY(message->isVisible());
     QVERIFY2(message->text().contains(QStringLiteral("Gave up waiting for “job”")),
              qPrintable(message->text()));
@@ -433,7 +442,7 @@ void TestLocksWorkspace::breakingSomethingRenewedBreaksNothing()
     QTRY_VERIFY(choose("job"));
     action("locks.break")->trigger();
     part<QPushButton>("breakConfirm")->click();
-    const auto *message = part<MessageBar>("lockMessage");
+    const auto *message = part<MessageBar>("locksMessage");
     QTRY_VERIFY(message->isVisible());
     QVERIFY2(message->text().contains(QStringLiteral("Nothing was deleted")), qPrintable(message->text()));
     m_locks->removeFailure = Error{.kind = ErrorKind::Network, .fate = RequestFate::MaybeSent};
@@ -461,9 +470,11 @@ void TestLocksWorkspace::breakingOnProductionWantsItsName()
 void TestLocksWorkspace::aReadOnlySessionChangesNothing()
 {
     // As tst_readonlysession has it for the rest of the window.
-    const QSet<QByteArray> writes{"locks.acquire",  "locks.renew",  "locks.release",  "locks.break",
-                                  "leader.acquire", "leader.renew", "leader.release", "leader.break"};
-    const QSet<QByteArray> reads{"locks.refresh", "leader.refresh"};
+    const QSet<QByteArray> writes{"locks.acquire", "locks.campaign", "locks.join", "locks.proclaim",
+                                  "locks.break"};
+    const QSet<QByteArray> reads{"locks.refresh",   "locks.renew",       "locks.release",
+                                 "locks.filter",    "locks.copyCompare", "locks.showKey",
+                                 "locks.showLease", "locks.prefixes",    "locks.clear"};
     m_locks->set("job", {"1"});
     open(Environment::Kind::Unspecified, true);
     QTRY_VERIFY(choose("job"));
@@ -475,7 +486,7 @@ void TestLocksWorkspace::aReadOnlySessionChangesNothing()
         seen.insert(id);
         QVERIFY2(writes.contains(id) || reads.contains(id), id.constData());
         QCOMPARE(ActionRegistry::effectOf(action) == ActionRegistry::Effect::Writes, writes.contains(id));
-        QCOMPARE(action->isEnabled(), reads.contains(id));
+        QVERIFY(!action->isEnabled() || reads.contains(id));
         action->trigger();
     }
     QCOMPARE(seen, writes + reads);
@@ -493,25 +504,24 @@ void TestLocksWorkspace::aReadOnlySessionChangesNothing()
     QVERIFY(part<QPushButton>("acquireConfirm")->isEnabled());
 }
 
-void TestLocksWorkspace::electionsAreInTheirOwnTab()
+void TestLocksWorkspace::electionsAreInTheSameList()
 {
     m_elections->set("primary", {"alpha", "beta"}, 0);
     open();
-    tabs()->setCurrentIndex(1);
-    auto *list = leaderPart<QTreeView>("electionList");
-    QTRY_COMPARE(rows(list), QStringList(QStringLiteral("primary|alpha|1|until released")));
+    auto *list = part<QTreeView>("locksList");
+    QTRY_COMPARE(rows(list), QStringLiteral("Held;/_elections/primary|alpha|1 candidate(s)").split(u';'));
+    QVERIFY(choose("primary"));
     // Whoever looks for the module of old is told.
-    const QString note = leaderPart<QLabel>("lockNote")->text();
+    const QString note = part<QLabel>("lockAdvice")->text();
     QVERIFY2(note.contains(QStringLiteral("/mod/v2/leader")), qPrintable(note));
     QVERIFY2(note.contains(QStringLiteral("NotImplementedError")), qPrintable(note));
-    QVERIFY(leaderPart<QLabel>("lockNote")->isVisible());
-    list->setCurrentIndex(list->model()->index(0, 0));
-    QCOMPARE(leaderPart<QLabel>("lockState")->text(), QStringLiteral("alpha leads. 1 other candidate(s)."));
-    action("leader.acquire")->trigger();
-    auto *candidate = leaderPart<QLineEdit>("acquireCandidate");
+    QVERIFY(part<QLabel>("lockAdvice")->isVisible());
+    QCOMPARE(part<QLabel>("lockFacts")->text(), QStringLiteral("Led by alpha, before 1 other candidate(s)."));
+    action("locks.join")->trigger();
+    auto *candidate = part<QLineEdit>("acquireCandidate");
     QVERIFY(candidate->isVisible());
     QCOMPARE(candidate->text(), QString::fromUtf8(Elections::thisComputer()));
-    leaderPart<QPushButton>("acquireConfirm")->click();
+    part<QPushButton>("acquireConfirm")->click();
     QVERIFY(m_elections->claim);
     QCOMPARE(m_elections->claim->name(), QByteArray("primary"));
     QCOMPARE(m_elections->claim->options.token, Elections::thisComputer());
@@ -527,10 +537,10 @@ void TestLocksWorkspace::theKeyboardReachesEverything()
     QTRY_VERIFY(choose("a"));
     QCOMPARE(namelessWidgets(*m_window), QString());
     m_window->focusFirst();
-    auto *list = part<QTreeView>("lockList");
+    auto *list = part<QTreeView>("locksList");
     QVERIFY(list->hasFocus());
     QTest::keyClick(list, Qt::Key_Down);
-    QCOMPARE(part<QLabel>("lockTitle")->text(), QStringLiteral("b"));
+    QCOMPARE(part<KeyLabel>("lockTitle")->text(), QStringLiteral("/_locks/b"));
     QTest::keyClick(list, Qt::Key_Return);
     QVERIFY(part<QTreeView>("lockQueue")->hasFocus());
     QTest::keyClick(part<QTreeView>("lockQueue"), Qt::Key_Escape);
@@ -545,31 +555,31 @@ void TestLocksWorkspace::theKeyboardReachesEverything()
     QCOMPARE(namelessWidgets(*m_window), QString());
     QTest::keyClick(part<QLineEdit>("acquireName"), Qt::Key_Escape);
     QVERIFY(list->hasFocus());
-    tabs()->setCurrentIndex(1);
-    QCOMPARE(namelessWidgets(*m_window), QString());
 }
 
 void TestLocksWorkspace::modelsHoldTheirContract()
 {
     open();
-    const auto *list = part<QTreeView>("lockList");
+    m_locks->set("b", {"1"});
+    QTRY_VERIFY(choose("b"));
+    const auto *list = part<QTreeView>("locksList");
     const auto *queue = part<QTreeView>("lockQueue");
     QAbstractItemModelTester listTester(list->model(),
                                         QAbstractItemModelTester::FailureReportingMode::QtTest);
     QAbstractItemModelTester queueTester(queue->model(),
                                          QAbstractItemModelTester::FailureReportingMode::QtTest);
-    m_locks->set("b", {"1"});
-    QTRY_VERIFY(choose("b"));
     for (const char *name : {"a", "c", "bb"})
         m_locks->set(name, {"2", "5"});
-    QTRY_COMPARE(list->model()->rowCount(), 4);
+    QTRY_COMPARE(list->model()->rowCount(), 6);
     m_locks->set("b", {"0", "1", "3"});
     QTRY_COMPARE(queue->model()->rowCount(), 3);
     m_locks->set("b", {"1", "2"});
     QTRY_COMPARE(queue->model()->index(1, 1).data().toString(), QStringLiteral("2"));
     m_locks->set("a", {});
     m_locks->set("b", {});
-    QTRY_COMPARE(list->model()->rowCount(), 2);
+    QTRY_VERIFY(rows(list).contains(u"Let go while you watched"));
+    action("locks.clear")->trigger();
+    QCOMPARE(list->model()->rowCount(), 3);
 }
 
 ETCDSCOPE_TEST_MAIN(TestLocksWorkspace, QApplication)

@@ -16,6 +16,7 @@ etcdscope_tests(
   ui_workspace
   ui_keys
   ui_log
+  ui_leases
   ui_locks
   ui_connections
   ui_window
@@ -52,6 +53,7 @@ etcdscope_test_classes(
   CLASSES
   endpointswindow
   hangingpeers
+  leaseswindow
   limiteduser
   livewindow
   lockswindow

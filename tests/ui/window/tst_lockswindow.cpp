@@ -32,7 +32,6 @@ private slots:
     void initTestCase();
     void init();
     void cleanup() { m_window.reset(); }
-    void withoutTheV2ApiTheEntryIsGrey();
     void aLockIsAcquiredAndReleased();
     void aReadOnlySessionTakesNoLock();
     void closingAsksForLocksAndGivesThemBack();
@@ -55,8 +54,7 @@ private:
     }
     template<class T> [[nodiscard]] T *part(const char *name) const
     {
-        return m_view->findChild<QWidget *>(QStringLiteral("lockPanel"))
-            ->findChild<T *>(QString::fromLatin1(name));
+        return m_view->workspace("locks")->findChild<T *>(QString::fromLatin1(name));
     }
     [[nodiscard]] QAction *action(const char *id) const
     {
@@ -104,7 +102,7 @@ SessionView *TestLocksWindow::openAndHold(const EtcdServer &server, const QStrin
     part<QLineEdit>("acquireName")->setText(lock);
     part<QPushButton>("acquireConfirm")->click();
     const auto isHeld = [this] {
-        return part<QLabel>("lockClaims")->text() == QLatin1String("This session holds the lock.");
+        return part<QLabel>("lockClaims")->text() == QLatin1String("This window holds the lock.");
     };
     return QTest::qWaitFor(isHeld, 30'000) ? m_view : nullptr;
 }
@@ -123,16 +121,6 @@ int TestLocksWindow::contendersOf(const QByteArray &lock) const
     return count;
 }
 
-void TestLocksWindow::withoutTheV2ApiTheEntryIsGrey()
-{
-    open(Profile::ApiChoice::V3);
-    QVERIFY(!m_view->workspace("locks"));
-    QVERIFY(!entry()->isEnabled());
-    QVERIFY2(entry()->toolTip().contains(QStringLiteral("v2 API")), qPrintable(entry()->toolTip()));
-    QVERIFY(!action("view.locks")->isEnabled());
-    QVERIFY(!ActionRegistry::reasonOf(action("view.locks")).isEmpty());
-}
-
 void TestLocksWindow::aLockIsAcquiredAndReleased()
 {
     open(Profile::ApiChoice::Auto); // both: the locks are those of the second key space
@@ -141,15 +129,17 @@ void TestLocksWindow::aLockIsAcquiredAndReleased()
     action("view.locks")->trigger();
     QVERIFY(m_view->workspace("locks")->isVisible());
     action("locks.acquire")->trigger();
+    part<QComboBox>("acquireRecipe")->setCurrentIndex(2);
     part<QLineEdit>("acquireName")->setText(QStringLiteral("nightly"));
     part<QPushButton>("acquireConfirm")->click();
     const auto *queue = part<QTreeView>("lockQueue");
     QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("lockClaims")->text(),
-                              QStringLiteral("This session holds the lock."), 30'000);
+                              QStringLiteral("This window holds the lock."), 30'000);
     QTRY_COMPARE_WITH_TIMEOUT(queue->model()->rowCount(), 1, 30'000);
-    QVERIFY(queue->model()->index(0, 1).data().toString().contains(QStringLiteral("this session")));
+    QVERIFY(queue->model()->index(0, 1).data().toString().contains(QStringLiteral("this window")));
+    QCOMPARE(contendersOf("nightly"), 1);
     action("locks.release")->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(part<QTreeView>("lockList")->model()->rowCount(), 0, 30'000);
+    QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("lockFacts")->text(), QStringLiteral("Not held."), 30'000);
 }
 
 void TestLocksWindow::closingAsksForLocksAndGivesThemBack()
@@ -164,7 +154,7 @@ void TestLocksWindow::closingAsksForLocksAndGivesThemBack()
     QCOMPARE(question()->defaultButton()->objectName(), QStringLiteral("unsaved.keep"));
     QTest::keyClick(question(), Qt::Key_Return);
     QTRY_VERIFY(!question());
-    QCOMPARE(part<QLabel>("lockClaims")->text(), QStringLiteral("This session holds the lock."));
+    QCOMPARE(part<QLabel>("lockClaims")->text(), QStringLiteral("This window holds the lock."));
 
     QCOMPARE(contendersOf("closing"), 1);
     m_window->findChild<QAction *>(QStringLiteral("file.closeTab"))->trigger();
@@ -191,7 +181,7 @@ void TestLocksWindow::aReadOnlySessionTakesNoLock()
     open(Profile::ApiChoice::V2, true);
     QTRY_VERIFY_WITH_TIMEOUT(m_view->workspace("locks"), 30'000);
     QVERIFY(!action("locks.acquire")->isEnabled());
-    QVERIFY(!action("leader.acquire")->isEnabled());
+    QVERIFY(!action("locks.campaign")->isEnabled());
     QVERIFY(action("locks.refresh")->isEnabled());
     // Past the buttons: the guard is the policy.
     Locks *locks = m_view->session().links().back()->locks();

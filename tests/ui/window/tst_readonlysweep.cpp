@@ -10,6 +10,7 @@
 #include "tests/ui/window/windowsupport.h"
 #include "ui/connections/connectionspage.h"
 #include "ui/keys/keysworkspace.h"
+#include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
@@ -97,11 +98,15 @@ const QSet<QByteArray> actionsOfTheStartPage{
     "connections.open",   "connections.edit",   "connections.test",   "connections.rename",
     "connections.clone",  "connections.delete", "connections.create", "connections.newFolder",
     "connections.import", "connections.export"};
-/// There where the cluster has the v2 API.
-const QSet<QByteArray> lockActionsThatWrite{"locks.acquire",  "locks.renew",    "locks.release",
-                                            "locks.break",    "leader.acquire", "leader.renew",
-                                            "leader.release", "leader.break"};
-const QSet<QByteArray> lockActionsThatDoNot{"locks.refresh", "leader.refresh"};
+const QSet<QByteArray> coordinationThatWrites{
+    "locks.acquire", "locks.campaign", "locks.join",    "locks.proclaim", "locks.break",   "leases.grant",
+    "leases.renew",  "leases.hold",    "leases.attach", "leases.detach",  "leases.revoke", "leases.putBack"};
+/// Renewing and releasing work on what the session holds already.
+const QSet<QByteArray> coordinationThatDoesNot{
+    "view.leases",    "locks.refresh",     "locks.renew",   "locks.release",
+    "locks.filter",   "locks.copyCompare", "locks.showKey", "locks.showLease",
+    "locks.prefixes", "locks.clear",       "leases.filter", "leases.letGo",
+    "leases.showKey", "leases.copy",       "leases.clear",  "leases.refresh"};
 /// These end what is being swept, or its being read-only; they have tests of their own.
 const QSet<QByteArray> actionsThatEndIt{"file.closeTab", "file.quit", "session.readOnly"};
 
@@ -184,7 +189,8 @@ void TestReadOnlySweep::init()
 {
     m_connections = std::make_unique<ConnectionsFixture>();
     m_connections->add(QStringLiteral("payments"), QString::fromLatin1(m_server.endpoint()));
-    m_window = std::make_unique<MainWindow>(*m_settings, std::vector{keysWorkspace(), locksWorkspace()});
+    m_window = std::make_unique<MainWindow>(
+        *m_settings, std::vector{keysWorkspace(), leasesWorkspace(), locksWorkspace()});
     connect(m_window.get(), &MainWindow::startPageMade, this, &TestReadOnlySweep::addConnections);
     m_window->show();
     m_window->activateWindow();
@@ -266,9 +272,8 @@ void TestReadOnlySweep::noActionWrites()
         QTRY_VERIFY(m_view->workspace("locks"));
     const Positions before = positions();
     QVERIFY(before.first > 0 && (!m_hasV2 || before.second > 0));
-    const QSet<QByteArray> writing = m_hasV2 ? actionsThatWrite + lockActionsThatWrite : actionsThatWrite;
-    const QSet<QByteArray> harmless =
-        actionsThatDoNot + actionsOfTheStartPage + (m_hasV2 ? lockActionsThatDoNot : QSet<QByteArray>());
+    const QSet<QByteArray> writing = actionsThatWrite + coordinationThatWrites;
+    const QSet<QByteArray> harmless = actionsThatDoNot + actionsOfTheStartPage + coordinationThatDoesNot;
     QSet<QByteArray> seen;
     const auto actions = m_window->actions().actions();
     for (const QPointer<QAction> action : actions) {
@@ -305,8 +310,6 @@ void TestReadOnlySweep::noActionWrites()
     for (Link *link : m_view->session().links())
         QTRY_COMPARE(link->keys().writer().writesUnderWay(), 0);
     QCOMPARE(positions(), before);
-    if (!m_hasV2)
-        QSKIP("locks and elections were not swept: no etcd with --enable-v2 on PATH");
 }
 
 void TestReadOnlySweep::noMethodWrites_data()

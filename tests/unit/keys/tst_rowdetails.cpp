@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/steadytime.h"
 #include "core/keys/rowdetails.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/keys/keyindextesting.h"
 
-#include <QDateTime>
 #include <QElapsedTimer>
 #include <QSignalSpy>
 #include <QTest>
@@ -17,7 +17,11 @@ namespace {
 class ScriptedLeases final : public Leases
 {
 public:
-    Call<LeaseState> grant(qint64) override { return questions.emplace_back().call(); }
+    Call<std::vector<qint64>> list() override { return {}; }
+    Call<LeaseState> renew(qint64) override { return {}; }
+    std::unique_ptr<LeaseKeepAlive> keepAlive(qint64) override { return nullptr; }
+    bool isKeptAlive(qint64) const override { return false; }
+    Call<LeaseState> grant(qint64, qint64) override { return questions.emplace_back().call(); }
     Call<qint64> revoke(qint64) override { return Promise<qint64>().call(); }
     Call<LeaseState> state(qint64 id, bool) override
     {
@@ -122,7 +126,7 @@ private slots:
         QSignalSpy changed(details.get(), &RowDetails::leaseChanged);
         leases->questions.back().finish(LeaseState{.id = 70, .granted = 8, .left = 5});
         QCOMPARE(changed.size(), 1);
-        const qint64 left = details->leaseTime(70)->ends - QDateTime::currentMSecsSinceEpoch();
+        const qint64 left = details->leaseTime(70)->ends - steadyNow();
         QVERIFY2(left > 3'000 && left <= 5'000, QByteArray::number(left).constData());
         QCOMPARE(details->leaseTime(70)->granted, 8'000);
         QTRY_COMPARE(leases->asked.size(), size_t(2)); // somebody may have renewed it

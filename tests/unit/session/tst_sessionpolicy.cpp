@@ -34,6 +34,7 @@ private slots:
     void anUnlockedSessionLetsEverythingOut();
     void sessionIsReadOnlyFromTheBeginning();
     void streamsThatWriteAreEnded();
+    void aPermitNamesALease();
     void whatWasBegunGoesOn();
 };
 
@@ -215,6 +216,31 @@ void TestSessionPolicy::streamsThatWriteAreEnded()
     // What reads goes on, and a write that left gets its answer.
     QVERIFY(!watch->isFinished());
     QVERIFY(!put->isFinished());
+}
+
+void TestSessionPolicy::aPermitNamesALease()
+{
+    SessionPolicy policy;
+    const auto permit = policy.permit();
+    permit->setLease(7);
+    permit->setLease(8); // once is for good
+    permit->setKey("/job/7");
+    policy.setReadOnly(true);
+    const auto passing = [&](qint64 lease, const QByteArray &key, bool onlyRemovesKey) {
+        QByteArrayList names;
+        for (const Method *method : methods::all) {
+            if (!policy.refusal({.method = method->name,
+                                 .key = key,
+                                 .permit = permit,
+                                 .lease = lease,
+                                 .onlyRemovesKey = onlyRemovesKey}))
+                names += QByteArray(method->name).split('/').last();
+        }
+        return names.join(' ');
+    };
+    QCOMPARE(passing(7, "/job/7", false), "LeaseRevoke LeaseKeepAlive");
+    QCOMPARE(passing(0, "/job/7", true), "Txn");
+    QCOMPARE(passing(8, "/job/8", true), "");
 }
 
 void TestSessionPolicy::whatWasBegunGoesOn()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What a real etcd does only rarely: an event that is cut, a history that is over.
+#include "core/base/steadytime.h"
 #include "core/net/networkaccess.h"
 #include "core/v2/v2keystore.h"
 #include "tests/support/scriptedhttpserver.h"
@@ -125,7 +126,7 @@ void V2ChangeStreamTest::timeLeftOfWhatIsHistory()
         QCOMPARE(expires, 0);
         return;
     }
-    const qint64 left = expires - QDateTime::currentMSecsSinceEpoch();
+    const qint64 left = expires - steadyNow();
     QVERIFY2(left <= seconds * 1'000 && left > (seconds - 5) * 1'000, QByteArray::number(left).constData());
 }
 

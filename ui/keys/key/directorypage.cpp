@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/directorypage.h"
 
+#include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
 #include "ui/keys/key/keyheader.h"
 #include "ui/keys/key/timetolivepanel.h"
@@ -15,7 +16,6 @@
 #include "ui/workspace/keytext.h"
 
 #include <QAction>
-#include <QDateTime>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
@@ -145,7 +145,7 @@ void DirectoryPage::received(const Result<ReadResult> &result)
     }
     m_message->dismiss();
     m_entry = result->entry;
-    m_timeToLive->setEntry(m_directory, m_entry, QDateTime::currentMSecsSinceEpoch());
+    m_timeToLive->setEntry(m_directory, m_entry, steadyNow());
     if (!m_entry)
         m_message->showMessage(MessageBar::Severity::Information,
                                tr("This directory expired or was deleted."));

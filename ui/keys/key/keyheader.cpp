@@ -15,11 +15,6 @@
 
 namespace etcdscope {
 
-QString leaseText(qint64 lease)
-{
-    return QString::number(quint64(lease), 16);
-}
-
 KeyHeader::KeyHeader(char separator, QWidget *parent)
     : QWidget(parent)
     , m_key(new KeyLabel(this))
@@ -128,6 +123,11 @@ void KeyHeader::setFacts(const std::optional<Entry> &entry, const QString &words
 QString KeyHeader::facts() const
 {
     return m_facts->text();
+}
+
+void KeyHeader::addBesideFacts(QWidget *link)
+{
+    m_facts->parentWidget()->layout()->addWidget(link);
 }
 
 } // namespace etcdscope

@@ -32,6 +32,8 @@ public:
     void setFeatures(const StoreFeatures &features) { m_features = features; }
 
     [[nodiscard]] QString facts() const;
+    /// Takes a link for the end of the second row.
+    void addBesideFacts(QWidget *link);
 
 signals:
     /// The user wants to see what else can be done with the key.
@@ -46,8 +48,5 @@ private:
     FactsLabel *m_facts;
     StoreFeatures m_features;
 };
-
-/// A lease as etcdctl prints it: hexadecimal without a prefix.
-[[nodiscard]] QString leaseText(qint64 lease);
 
 } // namespace etcdscope

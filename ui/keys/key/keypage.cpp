@@ -2,11 +2,14 @@
 #include "ui/keys/key/keypage.h"
 
 #include "core/edit/openkey.h"
+#include "core/session/link.h"
 #include "core/values/safefilename.h"
 #include "ui/keys/key/conflictsheet.h"
 #include "ui/keys/key/keyfooter.h"
 #include "ui/keys/key/keyheader.h"
 #include "ui/keys/key/keymessages.h"
+#include "ui/keys/key/leasepanel.h"
+#include "ui/keys/key/locknote.h"
 #include "ui/keys/key/mergepanel.h"
 #include "ui/keys/key/savesheet.h"
 #include "ui/keys/key/timetolivepanel.h"
@@ -31,12 +34,12 @@
 
 namespace etcdscope {
 
-KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, char separator, QWidget *parent)
+KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &link, QWidget *parent)
     : QWidget(parent)
     , m_key(key)
     , m_target(target)
     , m_actions(actions)
-    , m_header(new KeyHeader(separator, this))
+    , m_header(new KeyHeader(key.keys().index().separator(), this))
     , m_message(new MessageBar(this))
     , m_messages(new KeyMessages(key, *m_message, this))
     , m_body(new PageStack(this))
@@ -72,6 +75,14 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, char se
         layout->addWidget(m_timeToLive);
         connect(m_timeToLive, &TimeToLivePanel::written, &key, &OpenKey::reload);
     }
+    if (link.leaseBoard()) {
+        m_lease = new LeasePanel(link, target, this);
+        m_header->addBesideFacts(m_lease->opener());
+        layout->addWidget(m_lease);
+        connect(m_lease, &LeasePanel::written, &key, &OpenKey::reload);
+    }
+    m_lock = new LockNote(link.lockObserver(), this);
+    layout->addWidget(m_lock);
     layout->addWidget(m_message);
     layout->addWidget(m_fileMessage);
     layout->addWidget(m_body, 1);
@@ -112,7 +123,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, char se
     connect(&key, &OpenKey::factsChanged, this, &KeyPage::showFacts);
     connect(&key, &OpenKey::followed, this, &KeyPage::followed);
     connect(&key, &OpenKey::written, this, &KeyPage::written);
-    connectFiles(separator);
+    connectFiles(key.keys().index().separator());
     showKey();
 }
 
@@ -240,6 +251,9 @@ void KeyPage::showFacts()
         showNotice(); // the rights of the user may be known by now
     if (m_timeToLive)
         m_timeToLive->setEntry(m_key.key(), m_key.current(), m_key.readTime());
+    if (m_lease)
+        m_lease->setEntry(m_key.key(), m_key.current());
+    m_lock->setEntry(m_key.current());
     if (m_key.current())
         m_editor->setSaved(m_key.current()->value);
     else if (const Draft *draft = m_key.draft(); draft && !draft->isNew)

@@ -17,6 +17,9 @@ class KeyActions;
 class KeyFooter;
 class KeyHeader;
 class KeyMessages;
+class LeasePanel;
+class Link;
+class LockNote;
 class MergePanel;
 class MessageBar;
 class OpenKey;
@@ -34,9 +37,8 @@ class KeyPage final : public QWidget
     Q_DISABLE_COPY_MOVE(KeyPage)
 
 public:
-    /// `separator` separates the levels of a key. Key, target and actions are borrowed.
-    KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, char separator,
-            QWidget *parent = nullptr);
+    /// All are borrowed. The key is of this link.
+    KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &link, QWidget *parent = nullptr);
 
     /// Shows the change and asks the person to confirm the save.
     void startSave();
@@ -84,6 +86,8 @@ private:
 
     KeyHeader *m_header;
     TimeToLivePanel *m_timeToLive = nullptr; // where keys have one
+    LeasePanel *m_lease = nullptr;           // where keys have leases
+    LockNote *m_lock = nullptr;
     MessageBar *m_message;
     KeyMessages *m_messages;
     QStackedWidget *m_body;

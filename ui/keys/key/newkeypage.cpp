@@ -2,7 +2,6 @@
 #include "ui/keys/key/newkeypage.h"
 
 #include "core/base/printable.h"
-#include "ui/keys/key/timetolivefield.h"
 #include "ui/values/valueeditor.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/flatstyle.h"
@@ -16,6 +15,7 @@
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/targetheader.h"
+#include "ui/workspace/timetolivefield.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
@@ -39,8 +39,8 @@ NewKeyPage::NewKeyPage(KeyWriter &writer, WriteTarget &target, const StoreFeatur
     , m_message(new MessageBar(this))
     , m_key(new QLineEdit(this))
     , m_keyProblem(new QLabel(this))
-    , m_lease(new QLineEdit(this))
     , m_timeToLive(new TimeToLiveField(true, this))
+    , m_lease(new QLineEdit(this))
     , m_make(new QComboBox(this))
     , m_title(new QLabel(this))
     , m_keyLabel(new QLabel(this))
@@ -79,7 +79,7 @@ NewKeyPage::NewKeyPage(KeyWriter &writer, WriteTarget &target, const StoreFeatur
     m_lease->setObjectName(QStringLiteral("newKeyLease"));
     m_lease->setAccessibleName(tr("Lease"));
     m_lease->setFont(monospaceFont());
-    m_lease->setPlaceholderText(tr("none"));
+    m_lease->setPlaceholderText(tr("instead of a TTL: the ID of an existing lease"));
     m_lease->setToolTip(
         tr("Lease ID as shown by etcdctl (hexadecimal). The key is deleted when the lease expires."));
     m_files->setObjectName(QStringLiteral("newKeyFiles"));
@@ -103,13 +103,11 @@ NewKeyPage::NewKeyPage(KeyWriter &writer, WriteTarget &target, const StoreFeatur
         form->addRow(tr("T&ype:"), m_make);
     form->addRow(m_keyLabel, m_key);
     form->addRow(QString(), m_keyProblem);
+    form->addRow(tr("&TTL:"), m_timeToLive);
     if (features.leases)
         form->addRow(tr("&Lease:"), m_lease);
-    if (features.timeToLive)
-        form->addRow(tr("&TTL:"), m_timeToLive);
     m_make->setVisible(m_make->count() > 1);
     m_lease->setVisible(features.leases);
-    m_timeToLive->setVisible(features.timeToLive);
     setButtonRole(*m_create, ButtonRole::Main);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     head->parts().addWidget(m_title, 1);
@@ -224,7 +222,7 @@ std::optional<LeaseChoice> NewKeyPage::lease() const
 TimeToLive NewKeyPage::timeToLive() const
 {
     const auto seconds = m_timeToLive->seconds();
-    return m_features.timeToLive && seconds ? TimeToLive::of(*seconds) : TimeToLive::none();
+    return seconds ? TimeToLive::of(*seconds) : TimeToLive::none();
 }
 
 /// A directory may be typed with the separator at its end or without.
@@ -244,12 +242,14 @@ QString NewKeyPage::problem() const
         return typed.problem;
     if (const QString wrong = nameProblem(typed.bytes); !wrong.isEmpty())
         return wrong;
-    if (const QString wrong = m_timeToLive->problem(); m_features.timeToLive && !wrong.isEmpty())
+    if (const QString wrong = m_timeToLive->problem(); !wrong.isEmpty())
         return wrong;
     if (make() != Make::Directory) {
         if (const QString wrong = valueProblem(m_features, m_value->value()); !wrong.isEmpty())
             return wrong;
     }
+    if (m_timeToLive->seconds() && !m_lease->text().trimmed().isEmpty())
+        return tr("Enter a TTL or a lease, not both. A TTL makes a new lease.");
     if (!lease())
         return tr("“%1” is not a lease ID. Enter a hexadecimal number.").arg(m_lease->text().trimmed());
     return {};
@@ -347,6 +347,11 @@ void NewKeyPage::finished(const WriteOutcome &outcome)
 
 void NewKeyPage::failed(const Error &error)
 {
+    if (error.kind == ErrorKind::NotFound && !m_lease->text().trimmed().isEmpty())
+        return m_message->showMessage(MessageBar::Severity::Error,
+                                      tr("Nothing was written. The lease %1 does not exist. For a key that "
+                                         "expires, enter a TTL instead.")
+                                          .arg(m_lease->text().trimmed()));
     const bool mayBeUnread = error.kind == ErrorKind::PermissionDenied && make() == Make::Key && !m_isUnread;
     if (!mayBeUnread) {
         m_message->showMessage(MessageBar::Severity::Error,

@@ -80,8 +80,8 @@ private:
     MessageBar *m_message;
     QLineEdit *m_key;
     QLabel *m_keyProblem;
-    QLineEdit *m_lease;
-    TimeToLiveField *m_timeToLive; // instead of the lease
+    TimeToLiveField *m_timeToLive;
+    QLineEdit *m_lease; // instead of a time to live
     QComboBox *m_make;
     QLabel *m_title;
     QLabel *m_keyLabel;

@@ -2,6 +2,7 @@
 #include "ui/keys/tree/hiddenkeys.h"
 
 #include "core/base/printable.h"
+#include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/palette.h"
@@ -9,7 +10,6 @@
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 
-#include <QDateTime>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
@@ -99,7 +99,7 @@ void HiddenKeys::ended(const std::optional<Error> &error)
     }
     const EntryBatch &found = listing->pending();
     qint64 keys = 0;
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = steadyNow();
     for (qsizetype i = 0; !error && i < found.size(); ++i) {
         if (found.at(i).kind == Entry::Kind::Directory || ++keys > mostShown)
             continue;

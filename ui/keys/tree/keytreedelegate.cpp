@@ -2,10 +2,11 @@
 #include "ui/keys/tree/keytreedelegate.h"
 
 #include "core/base/printable.h"
+#include "core/base/steadytime.h"
 #include "core/models/keytreemodel.h"
+#include "core/store/lockrecipe.h"
 #include "core/values/textconversion.h"
 #include "core/values/valuedetector.h"
-#include "ui/keys/key/keyheader.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
@@ -32,7 +33,7 @@ constexpr int clockSize = 11;
 std::optional<qint64> timeLeft(const QModelIndex &index)
 {
     const qint64 expires = index.data(KeyTreeModel::ExpiresRole).toLongLong();
-    return expires != 0 ? std::optional(expires - QDateTime::currentMSecsSinceEpoch()) : std::nullopt;
+    return expires != 0 ? std::optional(expires - steadyNow()) : std::nullopt;
 }
 
 /// Whether a time to live is nearly over: below a fifth of the whole, where that is known.
@@ -64,6 +65,30 @@ QString valueText(QByteArray begin, qint64 size)
         return size == 1 ? KeyTreeDelegate::tr("binary, 1 byte")
                          : KeyTreeDelegate::tr("binary, %1 bytes").arg(formatNumber(size));
     return printable(QString::fromUtf8(begin).simplified().toUtf8());
+}
+
+/// The word behind the name of a key that belongs to a lock; empty for other keys.
+QString lockMark(const QModelIndex &index)
+{
+    if (index.column() != KeyTreeModel::NameColumn || index.data(KeyTreeModel::IsDirectoryRole).toBool())
+        return {};
+    const QByteArray key = index.data(KeyTreeModel::KeyBytesRole).toByteArray();
+    if (index.data(KeyTreeModel::VersionRole).toLongLong() == 0) { // v2 has no versions
+        const auto fits = [&key](LockRecipe recipe) {
+            return key.startsWith(usualPrefix(recipe)) && hasShapeOf(recipe, key, 0);
+        };
+        return fits(LockRecipe::InOrderLock)       ? KeyTreeDelegate::tr("lock")
+               : fits(LockRecipe::InOrderElection) ? KeyTreeDelegate::tr("election")
+                                                   : QString();
+    }
+    const QByteArray value = index.data(KeyTreeModel::ValueRole).toByteArray();
+    const auto recipe = recipeOf(key, index.data(KeyTreeModel::LeaseRole).toLongLong(), value);
+    if (!recipe)
+        return {};
+    if (recipe == LockRecipe::Kubernetes)
+        return KeyTreeDelegate::tr("lease");
+    return recipe == LockRecipe::Etcd && !value.isEmpty() ? KeyTreeDelegate::tr("election")
+                                                          : KeyTreeDelegate::tr("lock");
 }
 
 QColor behindName(const QStyleOptionViewItem &item)
@@ -160,12 +185,12 @@ void KeyTreeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
     const bool isOpen = option.state & QStyle::State_Open; // the key itself is to be seen then
     const bool hasDraft = item.features & QStyleOptionViewItem::HasDecoration && !isOpen;
     item.features.setFlag(QStyleOptionViewItem::HasDecoration, false);
-    if (!count.isValid() && !hasDraft && before.isEmpty())
+    const QString behind = count.isValid() ? formatNumber(count.toLongLong()) : lockMark(index);
+    if (behind.isEmpty() && !hasDraft && before.isEmpty())
         (item.widget ? item.widget->style() : QApplication::style())
             ->drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
     else
-        paintName(*painter, item, before, count.isValid() ? formatNumber(count.toLongLong()) : QString(),
-                  hasDraft);
+        paintName(*painter, item, before, behind, hasDraft);
     if (index.column() == KeyTreeModel::ExpiresColumn && !item.text.isEmpty())
         paintClock(*painter, item);
 }
@@ -293,6 +318,8 @@ QString KeyTreeDelegate::stateText(const QModelIndex &index)
         parts += tr("expired");
     if (const qint64 lease = index.data(KeyTreeModel::LeaseRole).toLongLong())
         parts += tr("on lease %1").arg(leaseText(lease));
+    if (const QString mark = lockMark(index); !mark.isEmpty())
+        parts += mark;
     return parts.join(QStringLiteral(", "));
 }
 

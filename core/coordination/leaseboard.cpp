@@ -1,0 +1,359 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/coordination/leaseboard.h"
+
+#include "core/base/steadytime.h"
+#include "core/store/lockrecipe.h"
+
+#include <QByteArrayView>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+// All in milliseconds.
+constexpr int listInterval = 2'000;
+constexpr int questionInterval = 50;
+constexpr int burstSpan = 40 * questionInterval;
+constexpr int turnInterval = 200; // between two questions for leases that are not on screen
+
+constexpr size_t mostOpenQuestions = 24;
+constexpr qint64 mostKeysAskedAgain = 2'000;
+
+/// Returns whether the key is the lease's first key now.
+bool noteKey(KnownLease &lease, QByteArrayView key)
+{
+    const auto keepLeast = [key](QByteArray &least) {
+        const bool isLess = least.isEmpty() || key < QByteArrayView(least);
+        if (isLess)
+            least = key.toByteArray();
+        return isLess;
+    };
+    keepLeast(hasShapeOf(LockRecipe::Etcd, key, lease.id) ? lease.lockKey : lease.otherKey);
+    return keepLeast(lease.firstKey);
+}
+
+} // namespace
+
+LeaseBoard::LeaseBoard(Leases &leases, KeyIndex &index)
+    : m_leases(leases)
+    , m_index(index)
+{
+    index.addListener(*this);
+    m_listTimer.setInterval(listInterval);
+    connect(&m_listTimer, &QTimer::timeout, this, &LeaseBoard::list);
+    m_askTimer.setInterval(questionInterval);
+    connect(&m_askTimer, &QTimer::timeout, this, &LeaseBoard::askSome);
+    m_announcement.setSingleShot(true);
+    connect(&m_announcement, &QTimer::timeout, this,
+            [this] { emit changed(std::exchange(m_isReordered, false)); });
+    connect(&leases, &Leases::renewed, this, [this](const LeaseState &state) {
+        LeaseClock &clock = alive(state.id).clock;
+        announce(clock.isRunningOut());
+        clock.renew(state, steadyNow());
+    });
+}
+
+LeaseBoard::~LeaseBoard()
+{
+    m_index.removeListener(*this);
+}
+
+const KnownLease *LeaseBoard::find(qint64 id) const
+{
+    const auto found = m_known.find(id);
+    return found == m_known.end() ? nullptr : &found->second;
+}
+
+void LeaseBoard::announce(bool isReordered)
+{
+    m_isReordered |= isReordered;
+    if (!m_announcement.isActive())
+        m_announcement.start(100);
+}
+
+// --- which leases there are ---
+
+/// Returns the record of a lease that exists. The id of an ended lease can be granted again.
+KnownLease &LeaseBoard::alive(qint64 id)
+{
+    KnownLease &lease = m_known[id];
+    if (lease.id == 0 || lease.hasEnded()) {
+        lease = {};
+        lease.id = id;
+        lease.knownSince = steadyNow();
+        announce(true);
+    }
+    return lease;
+}
+
+void LeaseBoard::keyChanged(const Change &change)
+{
+    if (change.lease == change.leaseBefore)
+        return;
+    if (const auto former = m_known.find(change.leaseBefore); former != m_known.end())
+        removeKey(former->second, change);
+    if (change.lease == 0)
+        return;
+    KnownLease &lease = alive(change.lease);
+    lease.keyCount += change.revision > lease.countedAt.value;
+    lease.askAt = 0;
+    announce(noteKey(lease, change.key));
+}
+
+void LeaseBoard::removeKey(KnownLease &lease, const Change &change)
+{
+    if (lease.end == KnownLease::End::RevokedHere) // all its keys are known
+        return;
+    if (change.isGone) {
+        const Position before{change.revision - 1};
+        if (std::exchange(lease.lastKeysAt, before) != before)
+            lease.lastKeys.clear();
+        if (lease.lastKeys.size() < mostLastKeys)
+            lease.lastKeys.push_back(change.key.toByteArray());
+        lease.endedAt = steadyNow(); // if it turns out to have ended
+    }
+    lease.askAt = 0;
+    announce(false);
+    if (change.revision > lease.countedAt.value && lease.keyCount > 0 && --lease.keyCount == 0)
+        retire(lease.id);
+}
+
+void LeaseBoard::keysForgotten()
+{
+    m_known.clear();
+    m_retired.clear();
+    m_asking.clear();
+    announce(true);
+}
+
+void LeaseBoard::end(KnownLease &lease)
+{
+    if (lease.hasEnded())
+        return;
+    if (lease.lastKeys.empty())
+        lease.endedAt = steadyNow();
+    lease.end =
+        lease.clock.wasAtItsEnd(lease.endedAt) ? KnownLease::End::Expired : KnownLease::End::ExpiredOrRevoked;
+    announce(true);
+    retire(lease.id);
+}
+
+/// Limits the memory for leases that are gone, also while nobody looks. May forget another lease.
+void LeaseBoard::retire(qint64 id)
+{
+    if (std::ranges::find(m_retired, id) == m_retired.end())
+        m_retired.push_back(id);
+    if (m_retired.size() <= mostEnded)
+        return;
+    const KnownLease *const oldest = find(m_retired.front());
+    if (oldest && (oldest->hasEnded() || oldest->keyCount == 0))
+        m_known.erase(m_retired.front());
+    m_retired.pop_front();
+    announce(true);
+}
+
+void LeaseBoard::noteGranted(qint64 id)
+{
+    alive(id);
+}
+
+void LeaseBoard::noteRevoked(qint64 id, std::vector<QByteArray> keys, Position keysAt)
+{
+    setHeld(id, false);
+    KnownLease &lease = m_known.contains(id) ? m_known[id] : alive(id);
+    end(lease);
+    lease.end = KnownLease::End::RevokedHere;
+    lease.endedAt = steadyNow();
+    lease.lastKeys = std::move(keys);
+    lease.lastKeysAt = keysAt;
+}
+
+void LeaseBoard::clearEnded()
+{
+    std::erase_if(m_known, [](const auto &one) { return one.second.hasEnded(); });
+    announce(true);
+}
+
+void LeaseBoard::setListing(bool listing)
+{
+    if (!listing)
+        return m_listTimer.stop();
+    m_listTimer.start();
+    m_askTimer.start();
+    list();
+}
+
+void LeaseBoard::refresh()
+{
+    for (auto &[id, lease] : m_known) {
+        lease.askAt = 0;
+        lease.keysAreHidden = false;
+    }
+    list();
+}
+
+void LeaseBoard::list()
+{
+    if (m_listing.isActive())
+        return;
+    m_listing = m_leases.list();
+    m_listing.then(this, [this, sent = steadyNow()](Result<std::vector<qint64>> ids) {
+        announce(!m_isListed || m_listError || !ids);
+        m_listError = ids ? std::nullopt : std::optional(ids.error());
+        if (ids)
+            listed(std::move(*ids), sent);
+    });
+}
+
+/// What the board has learnt after `sent` may be newer than the list.
+void LeaseBoard::listed(std::vector<qint64> ids, qint64 sent)
+{
+    m_isListed = true;
+    std::ranges::sort(ids);
+    for (const qint64 id : ids) {
+        if (const KnownLease *known = find(id); !known || known->endedAt < sent)
+            alive(id).lastKeys.clear(); // they were deleted without the lease
+    }
+    std::vector<qint64> gone;
+    for (const auto &[id, lease] : m_known) {
+        if (!lease.hasEnded() && lease.knownSince < sent && !std::ranges::binary_search(ids, id))
+            gone.push_back(id);
+    }
+    for (const qint64 id : gone) {
+        if (const auto found = m_known.find(id); found != m_known.end())
+            end(found->second);
+    }
+}
+
+// --- how much time they have ---
+
+void LeaseBoard::follow(const QObject &viewer, const std::set<qint64> &ids)
+{
+    if (!m_followed.contains(&viewer))
+        connect(&viewer, &QObject::destroyed, this, [this](const QObject *gone) { m_followed.erase(gone); });
+    std::set<qint64> &followed = m_followed[&viewer];
+    for (const qint64 id : ids) {
+        if (id != 0 && !followed.contains(id) && !m_known.contains(id))
+            alive(id);
+    }
+    followed = ids;
+    if (!ids.empty() && !m_askTimer.isActive())
+        m_askTimer.start();
+}
+
+void LeaseBoard::askSome()
+{
+    if (!m_listTimer.isActive() &&
+        std::ranges::all_of(m_followed, [](const auto &one) { return one.second.empty(); }))
+        return m_askTimer.stop();
+    const qint64 now = steadyNow();
+    m_spentUntil = std::max(m_spentUntil, now - burstSpan);
+    while (m_spentUntil < now && m_asking.size() < mostOpenQuestions) {
+        KnownLease *lease = nextInTurn();
+        if (!lease)
+            lease = mostUrgent();
+        if (!lease)
+            return;
+        m_spentUntil += questionInterval;
+        ask(*lease);
+    }
+}
+
+KnownLease *LeaseBoard::mostUrgent()
+{
+    KnownLease *urgent = nullptr;
+    for (const auto &[viewer, ids] : m_followed) {
+        for (const qint64 id : ids) {
+            const auto found = m_known.find(id);
+            if (found != m_known.end() && !found->second.hasEnded() && !m_asking.contains(id) &&
+                found->second.askAt < (urgent ? urgent->askAt : steadyNow()))
+                urgent = &found->second;
+        }
+    }
+    return urgent;
+}
+
+KnownLease *LeaseBoard::nextInTurn()
+{
+    if (!m_listTimer.isActive() || steadyNow() < m_turnAt + turnInterval)
+        return nullptr;
+    m_turnAt = steadyNow();
+    auto next = m_known.upper_bound(m_turn);
+    for (size_t tried = 0; tried < m_known.size(); ++tried, ++next) {
+        if (next == m_known.end())
+            next = m_known.begin();
+        if (!next->second.hasEnded() && next->second.askAt < m_turnAt && !m_asking.contains(next->first)) {
+            m_turn = next->first;
+            return &next->second;
+        }
+    }
+    return nullptr;
+}
+
+void LeaseBoard::ask(KnownLease &lease)
+{
+    const bool withKeys = !lease.keysAreHidden && lease.keyCount <= mostKeysAskedAgain;
+    m_asking[lease.id] =
+        m_leases.state(lease.id, withKeys)
+            .then(this, [this, id = lease.id, withKeys, sent = steadyNow()](const Result<LeaseState> &state) {
+                m_asking.erase(id);
+                announce(false);
+                const auto found = m_known.find(id);
+                if (found == m_known.end() || found->second.hasEnded())
+                    return;
+                if (state) {
+                    m_timeError.reset();
+                    take(found->second, *state, withKeys, sent);
+                } else if (withKeys && state.error().kind == ErrorKind::PermissionDenied) {
+                    found->second.keysAreHidden = true;
+                } else {
+                    m_timeError = state.error();
+                    found->second.askAt = steadyNow() + listInterval;
+                }
+            });
+}
+
+void LeaseBoard::take(KnownLease &lease, const LeaseState &state, bool hasKeys, qint64 sent)
+{
+    if (!state.exists())
+        return end(lease);
+    const qint64 now = steadyNow();
+    const bool wasRunningOut = lease.clock.isRunningOut();
+    const QByteArray firstKey = lease.firstKey;
+    lease.clock.observe(state, sent, now);
+    // One question falls into the last second. That tells an expiry from a revocation.
+    lease.askAt = now + std::clamp<qint64>(std::min(lease.clock.granted() / 6, lease.clock.left(now) - 500),
+                                           600, 3'000);
+    if (lease.endedAt < sent)
+        lease.lastKeys.clear();
+    if (hasKeys) {
+        lease.keyCount = qint64(state.keys.size());
+        lease.countedAt = state.position;
+        lease.firstKey = lease.lockKey = lease.otherKey = {};
+        for (const QByteArray &key : state.keys)
+            noteKey(lease, key);
+    }
+    announce(wasRunningOut != lease.clock.isRunningOut() || firstKey != lease.firstKey);
+}
+
+// --- keeping them alive ---
+
+void LeaseBoard::setHeld(qint64 id, bool held)
+{
+    announce(false);
+    if (!held)
+        m_held.erase(id);
+    if (!held || isHeld(id))
+        return;
+    m_held[id] = m_leases.keepAlive(id);
+    connect(m_held[id].get(), &LeaseKeepAlive::ended, this, [this, id](const Error &error) {
+        m_held[id].release()->deleteLater();
+        setHeld(id, false);
+        emit holdEnded(id, error);
+    });
+}
+
+} // namespace etcdscope

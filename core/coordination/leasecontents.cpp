@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/coordination/leasecontents.h"
+
+#include "core/base/chained.h"
+#include "core/coordination/readsteps.h"
+#include "core/store/lockrecipe.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+Call<LeaseContents> withValues(LeaseContents contents, KeyStore &store, size_t most, Position at)
+{
+    std::ranges::sort(contents.keys);
+    const auto first = contents.keys.begin();
+    return readKeys(store, {first, first + qsizetype(std::min(most, contents.keys.size()))}, at)
+        .transform([contents](Result<std::vector<Entry>> entries) mutable -> Result<LeaseContents> {
+            if (entries)
+                contents.entries = std::move(*entries);
+            else
+                contents.valueError = entries.error();
+            // A key may have got another lease meanwhile.
+            std::erase_if(contents.entries,
+                          [&contents](const Entry &entry) { return entry.lease != contents.id; });
+            return std::move(contents);
+        });
+}
+
+} // namespace
+
+const Entry *LeaseContents::entryOf(const QByteArray &key) const
+{
+    const auto found = std::ranges::lower_bound(entries, key, {}, &Entry::key);
+    return found != entries.end() && found->key == key ? &*found : nullptr;
+}
+
+Call<LeaseContents> readContents(Leases &leases, KeyStore &store, qint64 id, size_t mostValues)
+{
+    return chained<LeaseContents>(
+        leases.state(id, true), &store, [&store, mostValues](Result<LeaseState> state) {
+            if (!state)
+                return answered<LeaseContents>(state.error());
+            if (!state->exists())
+                return answered<LeaseContents>(
+                    Error{.kind = ErrorKind::NotFound, .fate = RequestFate::Answered});
+            return withValues({.id = state->id, .keys = std::move(state->keys), .position = state->position},
+                              store, mostValues, {});
+        });
+}
+
+Call<LeaseContents> readLastContents(const KnownLease &lease, KeyStore &store)
+{
+    return withValues({.id = lease.id, .keys = lease.lastKeys, .position = lease.lastKeysAt}, store,
+                      lease.lastKeys.size(), lease.lastKeysAt);
+}
+
+LeaseContents restorable(const LeaseContents &contents)
+{
+    LeaseContents rest{.id = contents.id};
+    for (const Entry &entry : contents.entries) {
+        if (recipeOf(entry.key, entry.lease, entry.value))
+            continue;
+        rest.keys.push_back(entry.key);
+        rest.entries.push_back(entry);
+    }
+    return rest;
+}
+
+Call<qint64> revokeAsSeen(LeaseBoard &board, KeySpace &keys, const LeaseContents &seen)
+{
+    auto reading = readContents(board.leases(), keys.store(), seen.id, LeaseBoard::mostLastKeys);
+    return chained<qint64>(
+        std::move(reading), &board, [&board, &keys, seenKeys = seen.keys](const Result<LeaseContents> &now) {
+            if (!now) {
+                Error error = now.error();
+                error.fate = RequestFate::NotSent; // the revocation was not
+                return answered<qint64>(error);
+            }
+            if (!std::ranges::includes(seenKeys, now->keys))
+                return answered<qint64>(Error{.kind = ErrorKind::Conflict,
+                                              .detail = QStringLiteral("the lease has further keys")});
+            return chained<qint64>(
+                board.leases().revoke(now->id), &board,
+                [&board, &keys, contents = *now](const Result<qint64> &position) {
+                    std::vector<Write> removals;
+                    std::ranges::transform(contents.entries, std::back_inserter(removals), &Write::remove);
+                    Journal &journal = keys.journal();
+                    if (!position) {
+                        if (position.error().mayHaveHappened())
+                            journal.add(removals, journal.newGroup(), {}, JournalEntry::Outcome::Unknown);
+                        return answered<qint64>(position.error());
+                    }
+                    journal.add(removals, journal.newGroup(), {*position});
+                    board.noteRevoked(contents.id, contents.keys, contents.position);
+                    return answered<qint64>(qint64(contents.keys.size()));
+                });
+        });
+}
+
+} // namespace etcdscope

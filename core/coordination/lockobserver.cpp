@@ -1,0 +1,295 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/coordination/lockobserver.h"
+
+#include "core/base/steadytime.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+LockObserver::LockObserver(Locks &locks)
+{
+    add(locks);
+    if (Locks *candidacies = locks.candidacies())
+        add(*candidacies);
+}
+
+LockObserver::LockObserver(KeySpace &keys, LeaseLocks &claims, const LeaseBoard &leases)
+    : m_keys(&keys)
+    , m_claims(&claims)
+    , m_leases(&leases)
+{
+    for (const LockRecipe recipe : {LockRecipe::Etcd, LockRecipe::SingleKey, LockRecipe::Kubernetes}) {
+        IndexedLocks &locks =
+            *m_indexed.emplace_back(std::make_unique<IndexedLocks>(recipe, keys.store(), claims));
+        keys.index().addListener(locks);
+        m_furtherIndex.addListener(locks);
+        add(locks);
+    }
+    connect(&keys.feed(), &LiveFeed::stateChanged, this, [this] {
+        if (!m_isStarted)
+            return;
+        if (!m_since.isValid())
+            m_since = m_keys->feed().position();
+        if (m_keys->feed().state() == LiveFeed::State::Live) {
+            loadPrefixes();
+            refresh();
+        }
+        emit changed();
+    });
+}
+
+LockObserver::~LockObserver()
+{
+    for (const auto &locks : m_indexed)
+        m_keys->index().removeListener(*locks);
+}
+
+LockObserver::Source &LockObserver::add(Locks &locks)
+{
+    Source &source = m_sources.emplace_back();
+    source.board = std::make_unique<LockBoard>(locks);
+    connect(source.board.get(), &LockBoard::changed, this, [this, &source] { merge(source); });
+    connect(source.board.get(), &LockBoard::claimChanged, this,
+            [this, &source](LockClaim *claim) { claimChanged(*source.board, *claim); });
+    if (m_isStarted)
+        source.board->start();
+    return source;
+}
+
+void LockObserver::start()
+{
+    if (std::exchange(m_isStarted, true))
+        return;
+    if (m_keys) {
+        m_since = m_keys->feed().position();
+        loadPrefixes();
+    }
+    std::ranges::for_each(boards(), &LockBoard::start);
+}
+
+void LockObserver::refresh()
+{
+    if (!m_isStarted)
+        return;
+    std::ranges::for_each(boards(), &LockBoard::refresh);
+    if (m_furtherFeed && m_furtherFeed->state() == LiveFeed::State::Failed)
+        m_furtherFeed->refresh();
+}
+
+void LockObserver::reconnect()
+{
+    for (const Source &source : m_sources)
+        source.board->locks().reconnect();
+    if (m_claims)
+        m_claims->reconnect();
+    if (m_furtherFeed)
+        m_furtherFeed->reconnect();
+}
+
+std::vector<LockBoard *> LockObserver::boards() const
+{
+    std::vector<LockBoard *> boards;
+    for (const Source &source : m_sources)
+        boards.push_back(source.board.get());
+    return boards;
+}
+
+std::optional<Error> LockObserver::error() const
+{
+    for (const Source &source : m_sources) {
+        if (source.board->error())
+            return source.board->error();
+    }
+    if (!m_furtherFeed)
+        return std::nullopt;
+    if (!m_furtherFeed->refused().isEmpty())
+        return Error{.kind = ErrorKind::PermissionDenied, .fate = RequestFate::Answered};
+    return m_furtherFeed->state() == LiveFeed::State::Live ? std::nullopt : m_furtherFeed->lastError();
+}
+
+bool LockObserver::isRead() const
+{
+    return std::ranges::all_of(m_sources, &Source::wasRead) &&
+           (!m_furtherFeed || m_furtherFeed->isComplete());
+}
+
+// --- prefixes ---
+
+void LockObserver::setPrefixes(const QByteArrayList &prefixes)
+{
+    m_prefixes = prefixes;
+    if (!m_keys)
+        addBoardsForPrefixes();
+    else if (m_isStarted)
+        loadPrefixes();
+    emit changed();
+}
+
+void LockObserver::addBoardsForPrefixes()
+{
+    std::map<QByteArray, std::unique_ptr<Locks>> wanted; // a prefix comes before the prefixes below it
+    for (const QByteArray &prefix : std::as_const(m_prefixes)) {
+        if (auto locks = m_sources.front().board->locks().below(prefix))
+            wanted.try_emplace(locks->place({}), std::move(locks));
+    }
+    m_sources.remove_if([&](const Source &source) {
+        if (!source.locks || wanted.contains(source.locks->place({})) || !source.board->claims().empty())
+            return false;
+        std::erase_if(m_locks, [&source](const auto &one) { return one.second.board == source.board.get(); });
+        return true;
+    });
+    for (auto &one : wanted) {
+        const auto covers = [&one](const Source &source) {
+            return (one.first + '/').startsWith(source.board->locks().place({}) + '/');
+        };
+        if (std::ranges::any_of(m_sources, covers))
+            continue;
+        Source &source = add(*one.second);
+        source.locks = std::move(one.second);
+    }
+}
+
+/// The locks of this session are followed too, wherever they lie.
+void LockObserver::loadPrefixes()
+{
+    const LiveFeed &feed = m_keys->feed();
+    std::vector<KeyRange> wanted;
+    for (const QByteArray &prefix : std::as_const(m_prefixes)) {
+        if (feed.mode() == LoadMode::OnDemand || !feed.ranges().covers(KeyRange::prefix(prefix)))
+            wanted.push_back(KeyRange::prefix(prefix));
+    }
+    for (const LockBoard *board : boards()) {
+        for (const LockClaim *claim : board->claims()) {
+            const QByteArray place = board->locks().place(claim->name());
+            const KeyRange range = board->locks().recipe() == LockRecipe::Etcd ? KeyRange::prefix(place + '/')
+                                                                               : KeyRange::single(place);
+            if (!feed.ranges().covers(range))
+                wanted.push_back(range);
+        }
+    }
+    const KeyRanges ranges(std::move(wanted));
+    if (ranges == (m_furtherFeed ? m_furtherFeed->ranges().with(m_furtherFeed->refused()) : KeyRanges()))
+        return;
+
+    m_furtherFeed.reset();
+    m_furtherIndex.clear();
+    const KeyRanges seen = ranges.with(feed.ranges());
+    for (const auto &locks : m_indexed)
+        locks->keepWithin(seen);
+    // A lock that is out of sight was not let go.
+    std::erase_if(m_locks, [&seen](const auto &one) {
+        return !one.second.queue.empty() && !seen.contains(one.second.queue.back().contender.key);
+    });
+    if (ranges.isEmpty())
+        return;
+    m_furtherFeed = std::make_unique<LiveFeed>(m_keys->store(), m_furtherIndex);
+    connect(m_furtherFeed.get(), &LiveFeed::stateChanged, this, &LockObserver::changed, Qt::QueuedConnection);
+    m_furtherFeed->start(ranges);
+}
+
+// --- locks ---
+
+QByteArray LockObserver::idOf(const Locks &locks, const QByteArray &name)
+{
+    return locks.place(name).append('\0').append(char(locks.recipe()));
+}
+
+QByteArray LockObserver::lockOf(const Entry &entry) const
+{
+    const QByteArray directory = entry.key.left(entry.key.lastIndexOf('/'));
+    for (const LockBoard *board : boards()) {
+        const Locks &locks = board->locks();
+        const QByteArray prefix = locks.place({});
+        if (m_keys && recipeOf(entry.key, entry.lease, entry.value) == locks.recipe())
+            return idOf(locks,
+                        locks.recipe() == LockRecipe::Etcd ? directory : entry.key.sliced(prefix.size()));
+        if (!m_keys && directory.startsWith(prefix + '/') && hasShapeOf(locks.recipe(), entry.key, 0))
+            return idOf(locks, directory.sliced(prefix.size() + 1));
+    }
+    return {};
+}
+
+ObservedLock &LockObserver::lockAt(LockBoard &board, const QByteArray &name)
+{
+    ObservedLock &lock = m_locks[idOf(board.locks(), name)];
+    if (!lock.board) {
+        lock.board = &board;
+        lock.name = name;
+    }
+    return lock;
+}
+
+void LockObserver::merge(Source &source)
+{
+    LockBoard &board = *source.board;
+    if (!board.error()) {
+        for (const LockQueue &queue : board.queues())
+            update(lockAt(board, queue.name), queue.contenders, source.wasRead);
+        for (auto &[id, lock] : m_locks) {
+            if (lock.board == &board && !lock.queue.empty() &&
+                !std::ranges::binary_search(board.queues(), lock.name, {}, &LockQueue::name))
+                update(lock, {}, true);
+        }
+        source.wasRead = true;
+        forgetOldest();
+    }
+    emit changed();
+}
+
+void LockObserver::update(ObservedLock &lock, const std::vector<Contender> &contenders, bool wasRead)
+{
+    const qint64 now = steadyNow();
+    lock.update(contenders, now, [this, wasRead](const Contender &contender) {
+        return m_keys ? !m_since.isValid() || contender.modRevision <= m_since.value : !wasRead;
+    });
+    if (lock.former.empty() || lock.former.back().leftAt != now)
+        return;
+    // An expiry looks like any other deletion, except that the time was up.
+    LockTurn &last = lock.former.back();
+    if (!m_leases)
+        last.hasExpired = last.expires != 0 && last.expires - 1'000 <= now;
+    else if (const KnownLease *lease = m_leases->find(last.contender.lease))
+        last.hasExpired = lease->clock.wasAtItsEnd(now);
+}
+
+void LockObserver::claimChanged(LockBoard &board, LockClaim &claim)
+{
+    ObservedLock &lock = lockAt(board, claim.name());
+    if (lock.queue.empty())
+        lock.isElection = lock.recipe() == LockRecipe::InOrderElection ||
+                          (lock.recipe() == LockRecipe::Etcd && !claim.token().isEmpty());
+    if (claim.state() != LockClaim::State::Waiting && claim.state() != LockClaim::State::Held) {
+        board.dismiss(&claim);
+        emit claimEnded(lock, claim);
+        forgetOldest();
+    }
+    if (m_keys)
+        loadPrefixes();
+    emit changed();
+}
+
+void LockObserver::forgetOldest()
+{
+    std::vector<qint64> ends;
+    for (const auto &[id, lock] : m_locks) {
+        if (lock.queue.empty() && !lock.former.empty())
+            ends.push_back(lock.former.back().leftAt);
+    }
+    std::ranges::sort(ends, std::greater());
+    const qint64 oldest = ends.size() > mostLetGo ? ends[mostLetGo - 1] : 0;
+    std::erase_if(m_locks, [oldest](const auto &one) {
+        const ObservedLock &lock = one.second;
+        return lock.queue.empty() && (lock.former.empty() || lock.former.back().leftAt < oldest) &&
+               !lock.claim();
+    });
+}
+
+void LockObserver::clearLetGo()
+{
+    std::erase_if(m_locks, [](const auto &one) { return one.second.queue.empty() && !one.second.claim(); });
+    emit changed();
+}
+
+} // namespace etcdscope

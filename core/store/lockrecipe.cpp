@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/store/lockrecipe.h"
+
+#include <QUuid>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+
+namespace etcdscope {
+
+namespace {
+
+QByteArrayView lastPart(QByteArrayView key)
+{
+    qsizetype begin = key.size();
+    while (begin > 0 && key[begin - 1] != '/')
+        --begin;
+    return key.sliced(begin);
+}
+
+/// This runs for every leased key of a load, so it allocates nothing.
+bool endsWithLease(QByteArrayView key, qint64 lease)
+{
+    std::array<char, 20> text{'/'};
+    const char *const end = std::to_chars(text.data() + 1, text.data() + text.size(), lease, 16).ptr;
+    return key.endsWith(QByteArrayView(text.data(), end - text.data()));
+}
+
+} // namespace
+
+QByteArrayView usualPrefix(LockRecipe recipe)
+{
+    switch (recipe) {
+    case LockRecipe::Etcd:
+        break;
+    case LockRecipe::SingleKey:
+        return "/locks/";
+    case LockRecipe::Kubernetes:
+        return "/registry/leases/";
+    case LockRecipe::InOrderLock:
+        return "/_locks/";
+    case LockRecipe::InOrderElection:
+        return "/_elections/";
+    }
+    return {};
+}
+
+QByteArray etcdLockKey(const QByteArray &name, qint64 lease)
+{
+    return name + '/' + QByteArray::number(lease, 16);
+}
+
+bool hasShapeOf(LockRecipe recipe, QByteArrayView key, qint64 lease)
+{
+    switch (recipe) {
+    case LockRecipe::Etcd:
+        return lease != 0 && endsWithLease(key, lease);
+    case LockRecipe::SingleKey:
+        return lease != 0 && key.startsWith(usualPrefix(recipe)) && !endsWithLease(key, lease);
+    case LockRecipe::Kubernetes:
+        return key.startsWith(usualPrefix(recipe));
+    case LockRecipe::InOrderLock:
+    case LockRecipe::InOrderElection:
+        break;
+    }
+    const QByteArrayView name = lastPart(key);
+    return !name.isEmpty() && std::ranges::all_of(name, [](char c) { return c >= '0' && c <= '9'; });
+}
+
+bool isUuid(QByteArrayView value)
+{
+    if (value.size() == 16)
+        return QUuid::fromRfc4122(value).variant() == QUuid::DCE;
+    return value.size() == 36 && !QUuid::fromString(QLatin1String(value.data(), value.size())).isNull();
+}
+
+std::optional<LockRecipe> recipeOf(QByteArrayView key, qint64 lease, QByteArrayView value)
+{
+    if (hasShapeOf(LockRecipe::Etcd, key, lease))
+        return LockRecipe::Etcd;
+    if (hasShapeOf(LockRecipe::SingleKey, key, lease) && isUuid(value))
+        return LockRecipe::SingleKey;
+    if (hasShapeOf(LockRecipe::Kubernetes, key, lease) && value.contains("Lease"))
+        return LockRecipe::Kubernetes;
+    return std::nullopt;
+}
+
+} // namespace etcdscope

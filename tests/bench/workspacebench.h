@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/heartbeat.h"
+#include "core/session/session.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/workspace/actionregistry.h"
+
+#include <QApplication>
+#include <QCoreApplication>
+#include <QDeadlineTimer>
+#include <QElapsedTimer>
+#include <QEvent>
+#include <QEventLoop>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLabel>
+#include <QStringList>
+
+#include <functional>
+
+namespace etcdscope {
+
+/// A live session for a benchmark of one workspace.
+class WorkspaceBench final
+{
+public:
+    explicit WorkspaceBench(const QStringList &endpoints)
+        : session(settingsOf(endpoints))
+    {
+        QApplication::setStyle(new FlatStyle);
+        session.open();
+        waitFor(
+            [this] { return session.firstLink() && link().keys().feed().state() == LiveFeed::State::Live; });
+        // In the program, the Keys workspace has loaded the fonts by now.
+        QLabel(QStringLiteral("a <b>b <tt>c</tt></b> <tt>d</tt>")).grab();
+    }
+
+    [[nodiscard]] Link &link() const { return *session.firstLink(); }
+
+    /// Starts the clock and the heartbeat anew.
+    void begin()
+    {
+        m_clock.start();
+        m_heartbeat.start();
+    }
+    /// Returns the milliseconds since begin(). Ends the program after five minutes.
+    double waitFor(const std::function<bool()> &condition)
+    {
+        const QDeadlineTimer patience(300'000);
+        while (!condition()) {
+            if (patience.hasExpired())
+                qFatal("the benchmark has waited in vain");
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        }
+        QCoreApplication::processEvents(); // painting
+        return m_clock.isValid() ? double(m_clock.nsecsElapsed()) / 1e6 : 0;
+    }
+    void live(int milliseconds)
+    {
+        waitFor([end = QDeadlineTimer(milliseconds)] { return end.hasExpired(); });
+    }
+    [[nodiscard]] double longestGap() const
+    {
+        return double(m_heartbeat.longestGap()) / 1'000;
+    } ///< milliseconds
+
+    static void report(const QJsonObject &figures)
+    {
+        std::puts(QJsonDocument(figures).toJson(QJsonDocument::Compact).constData());
+    }
+
+    Session session;
+    ActionRegistry actions;
+
+private:
+    static SessionSettings settingsOf(const QStringList &endpoints)
+    {
+        SessionSettings settings;
+        settings.endpoints = *EndpointSet::parse(endpoints);
+        return settings;
+    }
+
+    QElapsedTimer m_clock;
+    Heartbeat m_heartbeat;
+};
+
+} // namespace etcdscope

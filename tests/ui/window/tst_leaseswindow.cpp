@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/support/otherclient.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/drivenwindow.h"
+#include "ui/keys/keysworkspace.h"
+#include "ui/leases/leasesworkspace.h"
+#include "ui/locks/locksworkspace.h"
+#include "ui/workspace/storetext.h"
+
+#include <QAction>
+#include <QApplication>
+#include <QByteArrayList>
+#include <QClipboard>
+#include <QComboBox>
+#include <QDate>
+#include <QDateTime>
+#include <QGuiApplication>
+#include <QTest>
+#include <QTime>
+
+#include <memory>
+#include <vector>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Times to live, leases and the locks of v3 in the window of a real cluster. etcdctl says what has happened.
+class TestLeasesWindow : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void initTestCase() { QVERIFY(m_server.start()); }
+    void init()
+    {
+        m_server.etcdctl({"del", "--prefix", ""});
+        open({});
+    }
+    void cleanup() { w.reset(); }
+
+    void aTimeOfDayIsATimeToLive()
+    {
+        const QDateTime now(QDate(2030, 1, 15), QTime(14, 0));
+        QCOMPARE(readDeadline(u"at 14:30"_s, now), 1'800);
+        QCOMPARE(readDeadline(u"13:59:59"_s, now), 86'399);
+        QCOMPARE(readDeadline(u"2030-01-16 15:00"_s, now), 90'000);
+        for (const QString &wrong : {u"2030-01-15 13:00"_s, u"25:00"_s, u"2030-02-30 10:00"_s, u"soon"_s})
+            QVERIFY(!readDeadline(wrong, now));
+    }
+
+    void aNewKeyExpires()
+    {
+        QVERIFY(w->trigger("keys.new") && w->type("newKeyName", "/new") &&
+                w->type("newKeyTimeToLive", "10 min") && w->click("newKeyCreate"));
+        ETCDSCOPE_SOON(w->says("timeToLiveLeft", "Expires in 9 min"));
+        QVERIFY(leaseReport(m_server, leaseOf("/new")).contains("TTL(600s)"));
+        QVERIFY(w->click("timeToLiveRefresh"));
+        ETCDSCOPE_SOON(w->says("timeToLiveNote", "Refreshed to 10 min"));
+        QVERIFY(w->click("timeToLiveKeep"));
+        const Leases &leases = *w->view->session().firstLink()->leases();
+        QVERIFY(leases.isKeptAlive(leaseOf("/new")));
+
+        m_server.etcdctl({"put", "/plain", "1"});
+        goTo("/plain");
+        ETCDSCOPE_SOON(!leases.isKeptAlive(leaseOf("/new")));
+        QVERIFY(w->click("timeToLiveOpen") && w->type("timeToLiveField", "90") && w->click("timeToLiveSet"));
+        ETCDSCOPE_SOON(leaseOf("/plain") > 0);
+        QVERIFY(w->click("timeToLiveRemove"));
+        ETCDSCOPE_SOON(w->says("timeToLiveLeft", "Does not expire"));
+        QCOMPARE(leaseOf("/plain"), 0);
+        QCOMPARE(m_server.etcdctl({"get", "/plain"}), "/plain\n1\n");
+    }
+
+    void oneKeyOfALeaseChangesOrAllDo()
+    {
+        const qint64 shared = leaseWithKeys(m_server, 600, {"/a", "/b", "/c"});
+        goTo("/a");
+        ETCDSCOPE_SOON(w->says("leaseOthers", "2 other key"));
+        QVERIFY(w->type("timeToLiveField", "1 h") && w->click("timeToLiveSet"));
+        ETCDSCOPE_SOON(w->says("leaseOthers", "of its own"));
+        QVERIFY(leaseReport(m_server, leaseOf("/a")).contains("TTL(3600s)"));
+        QCOMPARE(leaseOf("/b"), shared);
+
+        goTo("/b");
+        ETCDSCOPE_SOON(w->says("leaseOthers", "1 other key"));
+        w->part<QComboBox>("leaseScope")->setCurrentIndex(1);
+        QVERIFY(w->type("timeToLiveField", "2 h") && w->click("timeToLiveSet"));
+        ETCDSCOPE_SOON(w->says("timeToLiveNote", "2 key"));
+        QCOMPARE(leaseOf("/b"), leaseOf("/c"));
+        QVERIFY(leaseReport(m_server, leaseOf("/c")).contains("TTL(7200s)"));
+    }
+
+    void aLeaseIsGrantedFilledAndHeld()
+    {
+        m_server.etcdctl({"put", "/key", "1"});
+        QVERIFY(w->trigger("view.leases") && w->trigger("leases.grant") && w->type("grantId", "abc") &&
+                w->click("grantKeep") && w->click("grantConfirm"));
+        ETCDSCOPE_SOON(w->row("leasesList", "0000000000000abc").contains("this window"));
+        QVERIFY(w->trigger("leases.attach") && w->type("attachField", "/typo") && w->click("attachConfirm"));
+        ETCDSCOPE_SOON(w->says("leasesMessage", "does not exist"));
+        QVERIFY(w->type("attachField", "/key") && w->click("attachConfirm") &&
+                w->select("leaseKeys", "/key"));
+        QCOMPARE(leaseOf("/key"), 0xabc);
+        QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
+        QVERIFY(w->trigger("leases.detach"));
+        ETCDSCOPE_SOON(leaseOf("/key") == 0);
+
+        w->window.close();
+        QVERIFY(w->says("unsaved", "1 lease") && w->click("unsaved.keep") && w->trigger("leases.letGo"));
+        QVERIFY(w->window.close());
+    }
+
+    void revokingShowsAllKeysAndTheyCanComeBack()
+    {
+        const qint64 id = leaseWithKeys(m_server, 600, {"/app/a", "/app/needle", "/far/b"});
+        leaseWithKeys(m_server, 600, {"/app/other"});
+        open({"/app/"});
+        QVERIFY(w->trigger("view.leases") && w->type("leasesFilter", "NEEDLE") &&
+                w->select("leasesList", "/app/a"));
+        QCOMPARE(w->row("leasesList", "/app/other"), "");
+        QVERIFY(w->trigger("leases.revoke"));
+        ETCDSCOPE_SOON(w->says("revokeFacts", "includes 1 key"));
+        QVERIFY(w->row("revokeKeys", "/far/b").contains("of /far/b"));
+        m_server.etcdctl({"put", "--lease=" + QByteArray::number(id, 16), "/late", "x"});
+        QVERIFY(w->click("revokeConfirm"));
+        ETCDSCOPE_SOON(w->says("leasesMessage", "further keys") && w->says("revokeFacts", "4 key"));
+        QVERIFY(w->click("revokeConfirm"));
+        ETCDSCOPE_SOON(w->row("leasesList", "revoked").contains("4 key"));
+        QCOMPARE(leaseOf("/far/b"), -1);
+
+        QVERIFY(w->trigger("leases.putBack") && w->click("putBackConfirm"));
+        ETCDSCOPE_SOON(leaseOf("/far/b") > 0);
+        QCOMPARE(m_server.etcdctl({"get", "/far/b", "--print-value-only"}), "of /far/b\n");
+    }
+
+    void aLockLeadsToItsKeyAndCanFence()
+    {
+        OtherClient holder(m_server, "lock /jöb\"");
+        QVERIFY(holder.says("\n"));
+        const QByteArray key = holder.output().trimmed();
+        m_server.etcdctl({"put", "--lease=" + key.split('/').last(), "/agents/agent-3", "x"});
+        goTo(key);
+        QVERIFY(w->click("keyLockLink"));
+        ETCDSCOPE_SOON(w->says("lockFacts", "Held by agent-3"));
+        QVERIFY(w->row("locksList", "agent-3").contains("lock of etcd's own clients"));
+        QVERIFY(w->trigger("locks.copyCompare"));
+        const QByteArray fenced = QGuiApplication::clipboard()->text().toUtf8() + "\n\nput /guarded 1\n\n\n";
+        QVERIFY(m_server.etcdctl({"txn"}, fenced).startsWith("SUCCESS"));
+
+        QVERIFY(w->trigger("locks.join") && w->click("acquireConfirm") &&
+                w->select("locksList", "1 waiting") && w->trigger("locks.break"));
+        QVERIFY(w->says("breakFacts", "not told") && w->says("breakFacts", "Next is this window"));
+        QVERIFY(w->click("breakRevokeLink") && w->select("revokeKeys", "/agents/agent-3") &&
+                w->click("revokeConfirm"));
+        ETCDSCOPE_SOON(w->says("lockClaims", "holds the lock"));
+        QVERIFY(m_server.etcdctl({"txn"}, fenced).startsWith("FAILURE"));
+
+        w->view->session().setReadOnly(true);
+        QVERIFY(w->click("locks.releaseButton"));
+        ETCDSCOPE_SOON(w->says("lockFacts", "Not held"));
+    }
+
+    void aKubernetesLeaseIsOnlyShown()
+    {
+        const QByteArray object = "{'kind':'Lease','apiVersion':'coordination.k8s.io/"
+                                  "v1','spec':{'holderIdentity':'master-2','leaseDurationSeconds':15,'"
+                                  "renewTime':'2020-01-01T00:00:00Z'}}";
+        m_server.etcdctl(
+            {"put", "/registry/leases/kube-system/scheduler", QByteArray(object).replace('\'', '"')});
+        QVERIFY(w->trigger("view.locks") && w->select("locksList", "master-2, not renewed for"));
+        for (const QString &id : {u"locks.break"_s, u"locks.join"_s})
+            QVERIFY(!w->view->findChild<QAction *>(id)->isEnabled());
+    }
+
+    void locksOutOfSightAreNotCalledNobody()
+    {
+        OtherClient holder(m_server, "lock /far/job");
+        QVERIFY(holder.says("\n"));
+        open({"/app/"});
+        QVERIFY(w->trigger("view.locks"));
+        ETCDSCOPE_SOON(w->says("locksNothing", "No lock can be seen") &&
+                       w->says("locksDoubt", "only a part"));
+        QVERIFY(w->click("locksPrefixLink") && w->type("locksPrefixes", "/far/\r") &&
+                w->select("locksList", "/far/job"));
+    }
+
+private:
+    void open(const QByteArrayList &prefixes)
+    {
+        SessionSettings settings = sessionOn(QString::fromLatin1(m_server.endpoint()))->settings();
+        settings.prefixes = prefixes;
+        w.reset();
+        w = std::make_unique<DrivenWindow>(std::vector{keysWorkspace(), leasesWorkspace(), locksWorkspace()},
+                                           settings);
+    }
+    void goTo(const QByteArray &key) { w->view->findChild<KeysWorkspace *>()->goToKey(key); }
+    [[nodiscard]] qint64 leaseOf(const QByteArray &key) const { return fieldOfKey(m_server, key, "Lease"); }
+
+    EtcdServer m_server;
+    std::unique_ptr<DrivenWindow> w;
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestLeasesWindow, QApplication)
+#include "tst_leaseswindow.moc"

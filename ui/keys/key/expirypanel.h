@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QTimer>
+#include <QWidget>
+
+#include <optional>
+
+class QCheckBox;
+class QHideEvent;
+class QLabel;
+class QLayout;
+class QPushButton;
+class QShowEvent;
+
+namespace etcdscope {
+
+class MessageBar;
+class TimeToLiveField;
+class WriteTarget;
+
+/// The time left of the open key, and the controls to set, change, remove and refresh it. They are the same
+/// for both APIs. TimeToLivePanel and LeasePanel carry them out. The owner reads the key; the panel only
+/// writes.
+class ExpiryPanel : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ExpiryPanel)
+
+signals:
+    /// Something was written, or may have been: the key is to be read again.
+    void written();
+
+protected:
+    enum class Act { Set, Remove, Refresh };
+    struct Situation
+    {
+        bool exists = false;
+        bool expires = false;
+        bool canRefresh = false;
+        bool isRefreshing = false;
+        bool isWriting = false;
+    };
+
+    /// `target` is borrowed.
+    ExpiryPanel(WriteTarget &target, QWidget *parent);
+
+    virtual void write(Act act) = 0;
+    virtual void toggleRenewal(bool on) = 0;
+    [[nodiscard]] virtual Situation situation() const = 0;
+    /// Calls showLeft(). Called every second while the panel is visible.
+    virtual void tick() = 0;
+
+    /// Enables the controls that fit situation().
+    void check();
+    /// `left` is in milliseconds; empty = there is no countdown.
+    void showLeft(const QString &text, std::optional<qint64> left = {}, bool warns = false);
+    void say(const QString &text);
+    /// Adds a row between the time and the controls.
+    void addRow(QLayout *row);
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+
+    [[nodiscard]] TimeToLiveField &field() const { return *m_field; }
+    [[nodiscard]] MessageBar &message() const { return *m_message; }
+
+private:
+    void buildLayout();
+
+    WriteTarget &m_target;
+    QTimer m_tick;
+    QLabel *m_left;
+    QLabel *m_note;
+    TimeToLiveField *m_field;
+    QPushButton *m_set;
+    QPushButton *m_remove;
+    QPushButton *m_refresh;
+    QCheckBox *m_keep;
+    MessageBar *m_message;
+};
+
+} // namespace etcdscope

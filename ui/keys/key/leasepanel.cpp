@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/key/leasepanel.h"
+
+#include "core/base/steadytime.h"
+#include "core/session/link.h"
+#include "ui/leases/leasetext.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+#include "ui/workspace/timetolivefield.h"
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QComboBox>
+#include <QHBoxLayout>
+#include <QHideEvent>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QStringList>
+
+#include <utility>
+
+namespace etcdscope {
+
+LeasePanel::LeasePanel(Link &link, WriteTarget &target, QWidget *parent)
+    : ExpiryPanel(target, parent)
+    , m_keys(link.keys())
+    , m_board(*link.leaseBoard())
+    , m_target(target)
+    , m_opener(new QPushButton(tr("Set TTL…"), this))
+    , m_others(makeSentences(QStringLiteral("leaseOthers"), this))
+    , m_scope(new QComboBox(this))
+    , m_show(new QPushButton(tr("Show Lease"), this))
+{
+    m_opener->setObjectName(QStringLiteral("timeToLiveOpen"));
+    m_show->setObjectName(QStringLiteral("leaseShow"));
+    setButtonRole(*m_opener, ButtonRole::Link);
+    setButtonRole(*m_show, ButtonRole::Link);
+    m_scope->setObjectName(QStringLiteral("leaseScope"));
+    m_scope->setAccessibleName(tr("Keys to change"));
+    m_scope->addItems({tr("Change this key alone"), tr("Change all its keys")});
+    auto *const row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(m_others, 1);
+    row->addWidget(m_scope);
+    row->addWidget(m_show);
+    addRow(row);
+
+    connect(m_opener, &QPushButton::clicked, this, [this] {
+        m_isOpened = true;
+        arrange();
+        field().setFocus(Qt::OtherFocusReason);
+        field().lineEdit()->selectAll();
+    });
+    connect(m_show, &QPushButton::clicked, this, [this] {
+        Workspace::lead(this, {"leases", QByteArray::number(lease())});
+    });
+    connect(&m_board, &LeaseBoard::changed, this, &LeasePanel::tick);
+    connect(&target, &WriteTarget::changed, this, &LeasePanel::arrange);
+    arrange();
+}
+
+QWidget *LeasePanel::opener() const
+{
+    return m_opener;
+}
+
+void LeasePanel::setEntry(const QByteArray &key, const std::optional<Entry> &entry)
+{
+    const bool isOtherKey = std::exchange(m_key, key) != key;
+    const qint64 before = lease();
+    m_entry = entry;
+    if (isOtherKey) {
+        m_reading.cancel();
+        m_renewing.cancel();
+        m_writing.cancel(); // what was written is written
+        m_isOpened = false;
+        message().dismiss();
+        say({});
+        field().setSeconds(60);
+    }
+    if (isOtherKey || lease() != before) {
+        if (m_keepAlive && !isOtherKey)
+            say(tr("Refreshing stopped: the key has left its lease"));
+        m_keepAlive.reset();
+        m_scope->setCurrentIndex(0);
+        m_isFieldFilled = false;
+    }
+    arrange();
+}
+
+void LeasePanel::arrange()
+{
+    setVisible(m_entry && (lease() != 0 || m_isOpened));
+    m_opener->setVisible(m_entry && isHidden() && m_target.refusal().isEmpty());
+    tick();
+    check();
+}
+
+void LeasePanel::hideEvent(QHideEvent *event)
+{
+    ExpiryPanel::hideEvent(event);
+    m_board.follow(*this, {});
+}
+
+void LeasePanel::tick()
+{
+    if (!isVisible())
+        return;
+    m_board.follow(*this, {lease()});
+    const KnownLease *const known = m_board.find(lease());
+    m_others->setVisible(known);
+    m_show->setVisible(known);
+    m_scope->setVisible(known && known->keyCount > 1);
+    if (!known)
+        return showLeft(lease() == 0 ? tr("Does not expire") : QString());
+
+    const LeaseClock &clock = known->clock;
+    const qint64 left = clock.left(steadyNow());
+    const QString words = LeaseText::left(*known, m_board);
+    if (!known->hasEnded() && clock.phase(steadyNow()) == LeaseClock::Phase::Counting && left > 0)
+        showLeft(tr("Expires in %1").arg(words), left, clock.isRunningOut());
+    else
+        showLeft(tr("Lease: %1").arg(words));
+    if (clock.granted() > 0 && !std::exchange(m_isFieldFilled, true) && !field().hasFocus())
+        field().setSeconds(clock.granted() / 1'000);
+
+    QStringList sentences;
+    if (known->keyCount > 1)
+        sentences += tr("Its lease holds %Ln other key(s). A refresh is for all keys.", nullptr,
+                        int(known->keyCount - 1));
+    else if (known->keysAreHidden)
+        sentences += tr("Its lease also holds keys that this user may not read.");
+    else if (known->countedAt.isValid())
+        sentences += tr("It has a lease of its own.");
+    if (clock.renewer() == LeaseClock::Renewer::AnotherClient)
+        sentences += tr("Another client renews this lease, and would not renew a changed TTL.");
+    m_others->setText(sentences.join(u' '));
+}
+
+ExpiryPanel::Situation LeasePanel::situation() const
+{
+    return {.exists = m_entry.has_value(),
+            .expires = lease() != 0,
+            .canRefresh = true,
+            .isRefreshing = bool(m_keepAlive),
+            .isWriting = m_reading.isActive() || m_writing.isActive()};
+}
+
+void LeasePanel::write(Act act)
+{
+    const std::optional<qint64> seconds = field().seconds();
+    if (!m_entry || situation().isWriting || (act == Act::Set && !seconds))
+        return;
+    m_isOpened = true;
+    message().dismiss();
+    say({});
+    if (act == Act::Refresh)
+        return refresh();
+    const TimeToLive timeToLive = act == Act::Set ? TimeToLive::of(*seconds) : TimeToLive::none();
+    if (m_scope->isHidden() || m_scope->currentIndex() == 0)
+        return setTimeToLive({*m_entry}, timeToLive);
+
+    m_reading = readContents(m_board.leases(), m_keys.store(), lease());
+    m_reading.then(this, [this, timeToLive](const Result<LeaseContents> &all) {
+        const std::optional<Error> error = all ? all->valueError : all.error();
+        if (!error && !all->keys.empty() && restorable(*all).keys == all->keys)
+            return setTimeToLive(all->entries, timeToLive);
+        message().showMessage(
+            MessageBar::Severity::Error,
+            tr("Nothing was written. %1")
+                .arg(error ? LeaseText::error(*error)
+                           : tr("One of the keys belongs to a lock, has just changed, or cannot be read.")));
+        check();
+    });
+    check();
+}
+
+void LeasePanel::setTimeToLive(const std::vector<Entry> &entries, TimeToLive timeToLive)
+{
+    std::vector<Write> writes;
+    for (const Entry &entry : entries)
+        writes.push_back(Write::setTimeToLive(entry, timeToLive));
+    m_writing = m_keys.writer().outcomeOf(m_keys.writer().startAll(std::move(writes)));
+    m_writing.then(
+        this, [this, timeToLive, total = qint64(entries.size())](const Result<WriteOutcome> &outcome) {
+            if (outcome->kind == WriteOutcome::Kind::Done)
+                say((timeToLive.kind == TimeToLive::Kind::None ? tr("Removed for %1") : tr("Set for %1"))
+                        .arg(keysText(total)));
+            else
+                message().showMessage(MessageBar::Severity::Warning, LeaseText::shortfall(*outcome, total));
+            check();
+            emit written();
+        });
+    check();
+}
+
+void LeasePanel::refresh()
+{
+    m_renewing = m_board.leases().renew(lease());
+    m_renewing.then(this, [this](const Result<LeaseState> &state) {
+        if (state)
+            say(tr("Refreshed to %1").arg(timeLeftText(state->granted * 1'000)));
+        else
+            message().showMessage(
+                MessageBar::Severity::Error,
+                tr("The refresh was not confirmed. %1").arg(LeaseText::error(state.error())));
+    });
+}
+
+void LeasePanel::toggleRenewal(bool on)
+{
+    m_keepAlive = on && lease() != 0 ? m_board.leases().keepAlive(lease()) : nullptr;
+    say(m_keepAlive ? QString() : tr("Refreshing stopped"));
+    check();
+    if (!m_keepAlive)
+        return;
+    connect(m_keepAlive.get(), &LeaseKeepAlive::renewed, this, [this](const LeaseState &state) {
+        say(tr("Refreshing, TTL %1").arg(timeLeftText(state.granted * 1'000)));
+    });
+    connect(m_keepAlive.get(), &LeaseKeepAlive::troubled, this,
+            [this] { say(tr("No answer, trying again")); });
+    connect(m_keepAlive.get(), &LeaseKeepAlive::ended, this, [this](const Error &error) {
+        m_keepAlive.release()->deleteLater();
+        say({});
+        message().showMessage(MessageBar::Severity::Warning,
+                              tr("Refreshing stopped. %1").arg(LeaseText::error(error)));
+        check();
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/leases/grantsheet.h"
+
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/timetolivefield.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+
+namespace etcdscope {
+
+GrantSheet::GrantSheet(WriteTarget &target)
+    : Sheet(target, QStringLiteral("grant"), Kind::Form)
+    , m_timeToLive(new TimeToLiveField(false, this))
+    , m_id(new QLineEdit(this))
+    , m_keep(new QCheckBox(tr("Keep it &alive while this tab is open"), this))
+{
+    title().setText(tr("New lease in %1").arg(target.text()));
+    confirmButton().setText(tr("Grant"));
+    m_timeToLive->setObjectName(QStringLiteral("grantTimeToLive"));
+    m_timeToLive->lineEdit()->selectAll();
+    m_id->setObjectName(QStringLiteral("grantId"));
+    m_id->setFont(monospaceFont());
+    m_id->setPlaceholderText(tr("any"));
+    m_keep->setObjectName(QStringLiteral("grantKeep"));
+    QLabel *const problem = makeSentences(QStringLiteral("grantProblem"), this);
+    addField(tr("&TTL"), m_timeToLive);
+    addField(tr("&ID, hexadecimal"), m_id);
+    add(m_keep);
+    add(problem);
+    addSpace();
+    setFocusProxy(m_timeToLive);
+
+    const auto changed = [this, problem] {
+        problem->setText(objection());
+        check();
+    };
+    connect(m_timeToLive, &QComboBox::editTextChanged, this, changed);
+    connect(m_id, &QLineEdit::textChanged, this, changed);
+    changed();
+}
+
+qint64 GrantSheet::id() const
+{
+    return m_id->text().trimmed().toLongLong(nullptr, 16);
+}
+
+QString GrantSheet::objection() const
+{
+    if (!m_id->text().trimmed().isEmpty() && id() <= 0)
+        return tr("An ID is a hexadecimal number from 1 to 7fffffffffffffff.");
+    return m_timeToLive->problem();
+}
+
+void GrantSheet::confirm()
+{
+    emit accepted(m_timeToLive->seconds().value_or(1), id(), m_keep->isChecked());
+}
+
+} // namespace etcdscope

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/coordination/leasecontents.h"
+
+#include <QWidget>
+
+namespace etcdscope {
+
+class GroupedList;
+
+/// The keys of a lease, with the beginnings of their values.
+class LeaseKeyTable final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(LeaseKeyTable)
+
+public:
+    static constexpr size_t mostValues = 500; ///< worth reading for a look
+
+    /// `name` is the object name of the list.
+    LeaseKeyTable(const QString &name, QWidget *parent);
+
+    void setContents(LeaseContents contents);
+    [[nodiscard]] const LeaseContents &contents() const { return m_contents; }
+    /// The ids of its rows are the keys.
+    [[nodiscard]] GroupedList &list() const { return *m_list; }
+
+private:
+    LeaseContents m_contents;
+    GroupedList *m_list;
+};
+
+} // namespace etcdscope

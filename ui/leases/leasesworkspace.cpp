@@ -1,0 +1,351 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/leases/leasesworkspace.h"
+
+#include "core/base/chained.h"
+#include "core/base/printable.h"
+#include "core/session/session.h"
+#include "core/store/lockrecipe.h"
+#include "ui/leases/grantsheet.h"
+#include "ui/leases/leasetext.h"
+#include "ui/leases/putbacksheet.h"
+#include "ui/leases/revokesheet.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/fieldsheet.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAction>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QHideEvent>
+#include <QKeySequence>
+#include <QShowEvent>
+
+#include <algorithm>
+#include <optional>
+#include <set>
+
+namespace etcdscope {
+
+LeasesWorkspace::LeasesWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
+    : ListWorkspace({.id = "leases",
+                     .title = tr("Leases"),
+                     .glyph = Glyph::Clock,
+                     .filter = tr("Find a lease by its key or ID"),
+                     .unchosen = tr("No lease selected"),
+                     .unchosenText = tr("Select a lease to see its keys and its time."),
+                     .columns = {{tr("Keys on it")}, {tr("Remaining"), 21}, {tr("Kept alive by"), 21, true}}},
+                    session, registry, parent)
+    , m_link(*session.firstLink())
+    , m_board(*m_link.leaseBoard())
+    , m_search(m_link.keys().index())
+{
+    buildActions();
+    updateActions();
+    connect(&m_board, &LeaseBoard::changed, this,
+            [this](bool isReordered) { isReordered ? rowsChanged() : cellsChanged(); });
+    connect(&m_search, &LeaseSearch::finished, this, &LeasesWorkspace::rowsChanged);
+    connect(&m_board, &LeaseBoard::holdEnded, this, [this](qint64 id, const Error &error) {
+        const QString text = tr("The lease %1 is no longer kept alive.").arg(leaseText(id));
+        sayFailed(text, error);
+        emit messageRequested(text); // seen from other workspaces too
+    });
+}
+
+void LeasesWorkspace::buildActions()
+{
+    using enum ActionRegistry::Effect;
+    m_grant = addCommand("grant", tr("&New Lease…"), Writes, [this] { askToGrant(); }, {QKeySequence::New});
+    m_actions = {
+        .renew = addCommand("renew", tr("Renew &Once"), Writes, [this] { renew(); }),
+        .hold = addCommand("hold", tr("&Keep Alive"), Writes, [this] { m_board.setHeld(currentId(), true); }),
+        .letGo = addCommand("letGo", tr("&Stop Keeping Alive"), Local,
+                            [this] { m_board.setHeld(currentId(), false); }),
+        .attach = addCommand("attach", tr("&Attach Key…"), Writes, [this] { askToAttach(); }),
+        .detach = addCommand("detach", tr("&Detach Key"), Writes,
+                             [this] { setLease(m_page->currentKey(), LeaseChoice::detach()); }),
+        .showKey = addCommand("showKey", tr("S&how Key"), Reads,
+                              [this] {
+                                  emit itemRequested({"keys", m_page->currentKey()});
+                              }),
+        .copy = addCommand("copy", tr("Copy &ID"), Local,
+                           [this] {
+                               QGuiApplication::clipboard()->setText(leaseText(currentId()));
+                               emit messageRequested(tr("Copied the ID of the lease"));
+                           }),
+        .revoke = addCommand("revoke", tr("&Revoke…"), Writes,
+                             [this] { askToRevoke(*this, sheets(), target(), m_link, currentId()); },
+                             {QKeySequence(Qt::Key_Delete)}),
+        .putBack = addCommand("putBack", tr("Create A&gain…"), Writes, [this] { askToPutBack(); })};
+    m_actions.copy->setIcon(glyphIcon(Glyph::Copy));
+    QAction *const clear =
+        addCommand("clear", tr("&Clear Ended Leases"), Local, [this] { m_board.clearEnded(); });
+    QAction *const refresh = addCommand("refresh", tr("Re&load Leases"), Reads, [this] { m_board.refresh(); },
+                                        {QKeySequence(Qt::CTRL | Qt::Key_R)});
+    setHeadActions(m_grant, {clear, refresh});
+    list().setMenuActions(m_actions.all());
+    connect(&list(), &GroupedList::linkClicked, clear, &QAction::trigger);
+}
+
+void LeasesWorkspace::showEvent(QShowEvent *event)
+{
+    m_board.setListing(true);
+    ListWorkspace::showEvent(event);
+}
+
+void LeasesWorkspace::hideEvent(QHideEvent *event)
+{
+    m_board.setListing(false);
+    ListWorkspace::hideEvent(event);
+}
+
+// --- showing ---
+
+ListCell LeasesWorkspace::cell(const QByteArray &id, int column) const
+{
+    const KnownLease *const lease = m_board.find(id.toLongLong());
+    if (!lease)
+        return {};
+    return column == 0   ? LeaseText::keys(*lease)
+           : column == 1 ? LeaseText::remaining(*lease, m_board)
+                         : LeaseText::keeper(*lease, m_board);
+}
+
+void LeasesWorkspace::updateRows()
+{
+    const QByteArray text = fromPrintable(filterText());
+    m_search.setText(text);
+    const auto matches = [this](const QByteArray &key) { return m_search.matches(key); };
+    std::vector<const KnownLease *> leases;
+    for (const auto &[id, lease] : m_board.all()) {
+        if (matches(lease.firstKey) || m_search.hasFound(id) ||
+            std::ranges::any_of(lease.lastKeys, matches) ||
+            matches(QByteArray::number(id, 16).rightJustified(16, '0')) || id == text.toLongLong())
+            leases.push_back(&lease);
+    }
+    std::ranges::stable_sort(leases, [](const KnownLease *one, const KnownLease *other) {
+        return !one->firstKey.isEmpty() && (other->firstKey.isEmpty() || one->firstKey < other->firstKey);
+    });
+
+    std::vector<ListGroup> groups{{.title = tr("Running out"), .warns = true},
+                                  {.title = tr("Ended while you watched"), .link = tr("Clear")},
+                                  {.title = tr("Alive")}};
+    for (const KnownLease *lease : leases)
+        groups[lease->hasEnded()             ? Ended
+               : lease->clock.isRunningOut() ? RunningOut
+                                             : Alive]
+            .rows.push_back(QByteArray::number(lease->id));
+    list().setGroups(std::move(groups));
+}
+
+void LeasesWorkspace::explainList()
+{
+    const std::optional<Error> &error = m_board.listError();
+    if (error && !error->mayPass())
+        doubt().setText(
+            tr("Only the leases of loaded keys are shown, because the cluster does not list the others. %1")
+                .arg(errorSentence(*error)));
+    else if (const auto &any = error ? error : m_board.timeError())
+        doubt().setText(tr("The leases and their times may be out of date. %1").arg(errorSentence(*any)));
+    else
+        doubt().setText({});
+
+    if (!filterText().isEmpty())
+        nothing().setContent(m_search.isActive() ? tr("Searching…") : tr("No lease matches"), {});
+    else if (error)
+        nothing().setContent(tr("The leases cannot be listed"), errorText(*error));
+    else if (!m_board.isListed())
+        nothing().setContent(tr("Loading…"), {});
+    else
+        nothing().setContent(tr("No leases"), tr("Keys that should vanish by themselves need one."),
+                             m_grant->isEnabled() ? ActionRegistry::plainTextOf(m_grant) : QString());
+
+    qint64 alive = 0;
+    qint64 asked = 0;
+    for (const auto &[id, lease] : m_board.all()) {
+        alive += !lease.hasEnded();
+        asked += !lease.hasEnded() && lease.clock.granted() > 0;
+    }
+    if (!list().isEmpty())
+        list().setNote(
+            Alive, asked < alive ? tr("time asked for %1 of %2").arg(formatNumber(asked), formatNumber(alive))
+                                 : QString());
+}
+
+void LeasesWorkspace::updateCells()
+{
+    std::set<qint64> followed;
+    for (const QByteArray &id : list().onScreen())
+        followed.insert(id.toLongLong());
+    const KnownLease *const lease = m_board.find(currentId());
+    if (lease && !m_page) {
+        m_page = new LeasePage(m_link, m_actions);
+        connect(m_page, &LeasePage::changed, this, &LeasesWorkspace::cellsChanged);
+    }
+    setPage(lease ? m_page : nullptr);
+    if (lease && isVisible()) {
+        followed.insert(lease->id);
+        m_page->showLease(*lease);
+    }
+    m_board.follow(*this, followed);
+    explainList();
+    updateActions();
+}
+
+void LeasesWorkspace::updateActions()
+{
+    const KnownLease *const lease = m_board.find(currentId());
+    if (!lease) {
+        for (QAction *action : m_actions.all())
+            ActionRegistry::setUnavailable(action, tr("Select a lease first."));
+        return;
+    }
+    const QString ended = lease->hasEnded() ? tr("The lease has ended.") : QString();
+    const QString noKey = m_page->currentKey().isEmpty() ? tr("Select one of its keys first.") : ended;
+    const bool isLockKey = hasShapeOf(LockRecipe::Etcd, m_page->currentKey(), lease->id);
+    for (QAction *action : {m_actions.renew, m_actions.attach, m_actions.revoke})
+        ActionRegistry::setUnavailable(action, ended);
+    ActionRegistry::setUnavailable(m_actions.copy, {});
+    ActionRegistry::setUnavailable(m_actions.showKey, noKey);
+    ActionRegistry::setUnavailable(
+        m_actions.detach,
+        isLockKey ? tr("Without its lease, this key would block its lock for ever.") : noKey);
+    ActionRegistry::setUnavailable(m_actions.hold, m_board.leases().isKeptAlive(lease->id)
+                                                       ? tr("This window keeps it alive already.")
+                                                       : ended);
+    ActionRegistry::setUnavailable(
+        m_actions.letGo,
+        m_board.isHeld(lease->id) ? QString() : tr("Keep Alive is not switched on for this lease."));
+    ActionRegistry::setUnavailable(m_actions.putBack,
+                                   !lease->hasEnded() ? tr("The lease has not ended.")
+                                   : restorable(m_page->contents()).entries.empty()
+                                       ? tr("No value is known, or the keys belong to locks.")
+                                       : QString());
+}
+
+// --- changing ---
+
+void LeasesWorkspace::sayFailed(const QString &text, const Error &error)
+{
+    sheets().message().showMessage(MessageBar::Severity::Error,
+                                   tr("%1 %2", "two sentences").arg(text, LeaseText::error(error)),
+                                   error.toString());
+}
+
+void LeasesWorkspace::askToGrant()
+{
+    auto *const sheet = new GrantSheet(target());
+    connect(sheet, &GrantSheet::accepted, this, [this](qint64 seconds, qint64 id, bool keepsAlive) {
+        sheets().closeSheet();
+        letFinish(
+            m_board.leases().grant(seconds, id), this, [this, keepsAlive](const Result<LeaseState> &lease) {
+                if (!lease)
+                    return sayFailed(lease.error().mayHaveHappened()
+                                         ? tr("The lease may or may not have been granted.")
+                                         : tr("No lease was granted."),
+                                     lease.error());
+                m_board.noteGranted(lease->id);
+                m_board.setHeld(lease->id, keepsAlive);
+                selectSoon(QByteArray::number(lease->id));
+                emit messageRequested(tr("Granted the lease %1 for %2.")
+                                          .arg(leaseText(lease->id), timeLeftText(lease->granted * 1'000)));
+            });
+    });
+    sheets().present(sheet);
+}
+
+void LeasesWorkspace::renew()
+{
+    sheets().message().dismiss();
+    letFinish(m_board.leases().renew(currentId()), this, [this](const Result<LeaseState> &lease) {
+        if (lease)
+            emit messageRequested(tr("Renewed the lease %1.").arg(leaseText(lease->id)));
+        else
+            sayFailed(tr("The renewal was not confirmed."), lease.error());
+    });
+}
+
+void LeasesWorkspace::askToAttach()
+{
+    auto *const sheet = new FieldSheet(
+        target(), QStringLiteral("attach"),
+        {.title = tr("Attach a key to the lease %1 in %2").arg(leaseText(currentId()), target().text()),
+         .label = tr("Ke&y"),
+         .consequence =
+             tr("The key keeps its value, and leaves any other lease. It is deleted when this lease ends."),
+         .button = tr("Attach")});
+    connect(sheet, &FieldSheet::accepted, this,
+            [this, id = currentId()](const QByteArray &key) { setLease(key, LeaseChoice::attach(id)); });
+    sheets().present(sheet);
+}
+
+/// An open sheet stays until the key is found, so that a typing error can be mended.
+void LeasesWorkspace::setLease(const QByteArray &key, LeaseChoice choice)
+{
+    sheets().message().dismiss();
+    Sheet *const sheet = sheets().sheet();
+    m_readingKey = m_link.keys().store().get(key);
+    m_readingKey.then(sheet ? static_cast<QWidget *>(sheet) : this, [this, key, choice, sheet,
+                                                                     shown = currentId()](
+                                                                        const Result<ReadResult> &read) {
+        const bool detaches = choice.kind == LeaseChoice::Kind::Detach;
+        if (!read)
+            return sayFailed(tr("Nothing was written."), read.error());
+        if (!read->entry || (detaches && read->entry->lease != shown))
+            return sheets().message().showMessage(
+                MessageBar::Severity::Warning,
+                (read->entry ? tr("%1 is no longer on this lease.") : tr("The key %1 does not exist."))
+                    .arg(shortName(key)));
+        if (sheet)
+            sheets().closeSheet();
+        write({Write::setLease(*read->entry, choice)},
+              (detaches ? tr("Detached %1. It no longer expires.") : tr("Attached %1.")).arg(shortName(key)));
+    });
+}
+
+void LeasesWorkspace::askToPutBack()
+{
+    auto *const sheet = new PutBackSheet(target(), restorable(m_page->contents()),
+                                         m_board.find(currentId())->clock.granted() / 1'000);
+    connect(sheet, &PutBackSheet::accepted, this, [this](const std::vector<Write> &writes) {
+        sheets().closeSheet();
+        write(writes, tr("Created %1 again.").arg(keysText(qint64(writes.size()))));
+    });
+    sheets().present(sheet);
+}
+
+void LeasesWorkspace::write(std::vector<Write> writes, const QString &done)
+{
+    KeyWriter &writer = m_link.keys().writer();
+    const auto total = qint64(writes.size());
+    letFinish(writer.outcomeOf(writer.startAll(std::move(writes))), this,
+              [this, done, total](const Result<WriteOutcome> &outcome) {
+                  if (outcome->kind == WriteOutcome::Kind::Done)
+                      emit messageRequested(done);
+                  else
+                      sheets().message().showMessage(MessageBar::Severity::Warning,
+                                                     LeaseText::shortfall(*outcome, total));
+              });
+}
+
+WorkspaceSpec leasesWorkspace()
+{
+    return {.id = "leases",
+            .title = LeasesWorkspace::tr("Leases"),
+            .icon = glyphIcon(Glyph::Clock),
+            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
+                return new LeasesWorkspace(session, actions, parent);
+            },
+            .whyNot =
+                [](Session &session) {
+                    return session.firstLink()->leases() ? QString()
+                                                         : LeasesWorkspace::tr("Only the v3 API has leases.");
+                }};
+}
+
+} // namespace etcdscope

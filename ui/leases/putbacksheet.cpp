@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/leases/putbacksheet.h"
+
+#include "ui/leases/leasekeytable.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/timetolivefield.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+
+#include <optional>
+
+namespace etcdscope {
+
+PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &contents, qint64 seconds)
+    : Sheet(target, QStringLiteral("putBack"), Kind::Form)
+    , m_keys(new LeaseKeyTable(QStringLiteral("putBackKeys"), this))
+    , m_timeToLive(new TimeToLiveField(true, this))
+{
+    title().setText(
+        tr("Create %1 again in %2?").arg(keysText(qint64(contents.entries.size())), target.text()));
+    confirmButton().setText(tr("Create Again"));
+    m_keys->setContents(contents);
+    m_timeToLive->setObjectName(QStringLiteral("putBackTimeToLive"));
+    m_timeToLive->setSeconds(seconds > 0 ? std::optional(seconds) : std::nullopt);
+    m_timeToLive->lineEdit()->selectAll();
+    QLabel *const facts = makeSentences(QStringLiteral("putBackFacts"), this);
+    addField(tr("&TTL"), m_timeToLive);
+    add(facts);
+    addWide(m_keys);
+    setFocusProxy(m_timeToLive);
+
+    const auto changed = [this, facts] {
+        facts->setText(
+            !objection().isEmpty() ? objection()
+            : m_timeToLive->seconds()
+                ? tr("The keys get a new lease, which nobody keeps alive. A key that exists is left alone.")
+                : tr("The keys will not expire. A key that exists is left alone."));
+        check();
+    };
+    connect(m_timeToLive, &QComboBox::editTextChanged, this, changed);
+    changed();
+}
+
+QString PutBackSheet::objection() const
+{
+    return m_timeToLive->problem();
+}
+
+void PutBackSheet::confirm()
+{
+    const std::optional<qint64> seconds = m_timeToLive->seconds();
+    std::vector<Write> writes;
+    for (const Entry &entry : m_keys->contents().entries)
+        writes.push_back(Write::create(entry.key, entry.value, LeaseChoice::detach(),
+                                       seconds ? TimeToLive::of(*seconds) : TimeToLive::none()));
+    emit accepted(writes);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/coordination/leasecontents.h"
+#include "ui/workspace/sheet.h"
+
+#include <vector>
+
+namespace etcdscope {
+
+class LeaseKeyTable;
+class TimeToLiveField;
+
+/// Asks whether to create the keys of an ended lease again, and for how long.
+class PutBackSheet final : public Sheet
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(PutBackSheet)
+
+public:
+    /// `contents` has at least one entry. `seconds` is the suggested time to live; 0 = none.
+    PutBackSheet(WriteTarget &target, const LeaseContents &contents, qint64 seconds);
+
+signals:
+    void accepted(const std::vector<etcdscope::Write> &writes);
+
+protected:
+    void confirm() override;
+    [[nodiscard]] QString objection() const override;
+
+private:
+    LeaseKeyTable *m_keys;
+    TimeToLiveField *m_timeToLive;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/leases/revokesheet.h"
+
+#include "core/base/chained.h"
+#include "core/session/link.h"
+#include "ui/leases/leasekeytable.h"
+#include "ui/leases/leasetext.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/confirmationfield.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/sheetstack.h"
+#include "ui/workspace/storetext.h"
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QLabel>
+#include <QPushButton>
+#include <QStringList>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+RevokeSheet::RevokeSheet(WriteTarget &target, Link &link, qint64 lease)
+    : Sheet(target, QStringLiteral("revoke"), Kind::Question)
+    , m_link(link)
+    , m_facts(makeSentences(QStringLiteral("revokeFacts"), this))
+    , m_keys(new LeaseKeyTable(QStringLiteral("revokeKeys"), this))
+    , m_owner(new NoteLine(Glyph::Warning, QStringLiteral("revokeOwner"), this))
+    , m_confirmation(new ConfirmationField(target, QStringLiteral("revoke"), this))
+{
+    title().setText(tr("Revoke the lease %1 in %2?").arg(leaseText(lease), target.text()));
+    m_facts->setText(tr("Reading its keys…"));
+    confirmButton().setText(tr("Revoke"));
+    setButtonRole(confirmButton(), ButtonRole::Danger);
+    add(m_facts);
+    addWide(m_keys);
+    add(m_owner);
+    add(m_confirmation);
+    m_confirmation->clear();
+    setFocusProxy(&backButton());
+    check();
+
+    m_reading = readContents(*link.leases(), link.keys().store(), lease, LeaseKeyTable::mostValues);
+    m_reading.then(this, [this](const Result<LeaseContents> &contents) {
+        if (contents)
+            showKeys(*contents);
+        else
+            m_facts->setText(tr("Its keys could not be read. %1").arg(LeaseText::error(contents.error())));
+        check();
+    });
+}
+
+void RevokeSheet::showKeys(const LeaseContents &contents)
+{
+    const int count = int(contents.keys.size());
+    const KeyRanges &shown = m_link.keys().feed().ranges();
+    const auto outside = std::ranges::count_if(
+        contents.keys, [&shown](const QByteArray &key) { return !shown.contains(key); });
+    QStringList facts{count == 0 ? tr("It has no keys.")
+                                 : tr("This deletes %1, at once and for every client.").arg(keysText(count))};
+    if (outside > 0)
+        facts += tr("That includes %1 outside of what this tab shows.").arg(keysText(outside));
+    m_facts->setText(facts.join(u' '));
+    m_keys->setContents(contents);
+    m_confirmation->ask(std::max(count, 1), {});
+    if (count > 0)
+        confirmButton().setText(tr("Revoke and Delete %Ln Key(s)", nullptr, count));
+
+    const KnownLease *const lease = m_link.leaseBoard()->find(contents.id);
+    if (lease && !lease->lockKey.isEmpty())
+        m_owner->setText(tr("Its owner loses its place in a lock or an election. It is told only if it "
+                            "watches its session."));
+    else if (lease && lease->clock.renewer() == LeaseClock::Renewer::AnotherClient &&
+             !lease->clock.isRunningOut())
+        m_owner->setText(tr("Its owner is alive and may write the keys again. To take a server out of "
+                            "service, stop its program."));
+}
+
+QString RevokeSheet::objection() const
+{
+    return m_keys->contents().id == 0 ? m_facts->text() : QString();
+}
+
+void RevokeSheet::confirm()
+{
+    emit accepted(m_keys->contents());
+}
+
+void askToRevoke(Workspace &workspace, SheetStack &sheets, WriteTarget &target, Link &link, qint64 lease)
+{
+    const auto report = [&, lease](const Result<qint64> &keys) {
+        if (keys) {
+            emit workspace.messageRequested(
+                RevokeSheet::tr("Revoked the lease %1 with %2.").arg(leaseText(lease), keysText(*keys)));
+        } else if (keys.error().kind == ErrorKind::Conflict) {
+            askToRevoke(workspace, sheets, target, link, lease);
+            sheets.message().showMessage(
+                MessageBar::Severity::Warning,
+                RevokeSheet::tr(
+                    "Nothing was deleted: the lease has got further keys. Please look at them first."));
+        } else {
+            const QString text =
+                keys.error().mayHaveHappened()
+                    ? RevokeSheet::tr(
+                          "The cluster did not answer, so the lease %1 may or may not be revoked. %2")
+                    : RevokeSheet::tr("The lease %1 was not revoked. %2");
+            sheets.message().showMessage(MessageBar::Severity::Error,
+                                         text.arg(leaseText(lease), LeaseText::error(keys.error())),
+                                         keys.error().toString());
+        }
+    };
+    auto *const sheet = new RevokeSheet(target, link, lease);
+    QObject::connect(sheet, &RevokeSheet::accepted, &sheets,
+                     [&sheets, &link, report](const LeaseContents &seen) {
+                         letFinish(revokeAsSeen(*link.leaseBoard(), link.keys(), seen), &sheets, report);
+                         sheets.closeSheet();
+                     });
+    sheets.present(sheet);
+}
+
+} // namespace etcdscope

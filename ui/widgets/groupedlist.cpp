@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/widgets/groupedlist.h"
+
+#include "ui/widgets/framerow.h"
+
+#include <QAction>
+#include <QColor>
+#include <QContextMenuEvent>
+#include <QFont>
+#include <QFontMetrics>
+#include <QFrame>
+#include <QHeaderView>
+#include <QItemSelectionModel>
+#include <QMenu>
+#include <QMouseEvent>
+#include <QPainter>
+#include <QPalette>
+#include <QRect>
+#include <QResizeEvent>
+#include <QScrollBar>
+#include <QSize>
+#include <QStringList>
+#include <QStyle>
+#include <QStyledItemDelegate>
+
+namespace etcdscope {
+
+namespace {
+
+class ListCellDelegate final : public QStyledItemDelegate
+{
+public:
+    ListCellDelegate(GroupedListModel &model, GroupedList::Lines lines)
+        : QStyledItemDelegate(&model)
+        , m_model(model)
+        , m_lines(lines)
+    {
+    }
+
+    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        const QFontMetrics &font = option.fontMetrics;
+        if (m_model.headAt(index.row()))
+            return {0, FrameRow::heightOf(FrameRow::Kind::Section, font)};
+        return {0, listRowHeight(font) + (m_lines == GroupedList::Lines::Two ? font.height() : 0)};
+    }
+
+    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
+        paintListCell(*painter, option, m_model.cell(index));
+    }
+
+private:
+    const GroupedListModel &m_model;
+    const GroupedList::Lines m_lines;
+};
+
+} // namespace
+
+GroupedList::GroupedList(const QList<Column> &columns, Lines lines, GroupedListModel::Cells cells,
+                         QWidget *parent)
+    : QTreeView(parent)
+    , m_columns(columns)
+    , m_lines(lines)
+    , m_cells(std::move(cells))
+{
+    QStringList titles;
+    for (const Column &column : columns)
+        titles += column.title;
+    m_model = new GroupedListModel(titles, std::bind_front(&GroupedList::cellOf, this), this);
+    setModel(m_model);
+    setItemDelegate(new ListCellDelegate(*m_model, lines));
+    setRootIsDecorated(false);
+    setAllColumnsShowFocus(true);
+    setFrameShape(QFrame::NoFrame);
+    setVerticalScrollMode(ScrollPerItem); // scrolling by pixels would measure every row
+    header()->setStretchLastSection(false);
+    header()->setSectionsMovable(false);
+    for (int i = 0; i < columns.size(); ++i) {
+        if (columns[i].digits == 0)
+            header()->setSectionResizeMode(i, QHeaderView::Stretch);
+        else
+            header()->resizeSection(i, widthOf(columns[i].digits));
+    }
+}
+
+int GroupedList::widthOf(int digits) const
+{
+    return digits * fontMetrics().horizontalAdvance(u'0');
+}
+
+ListCell GroupedList::cellOf(const QByteArray &id, int column) const
+{
+    ListCell cell = m_cells(id, column);
+    for (int other = 1; column == 0 && other < m_columns.size(); ++other) {
+        const QString folded = isColumnHidden(other) ? m_cells(id, other).text : QString();
+        if (!folded.isEmpty())
+            cell.second = tr("%1 · %2").arg(cell.second, folded);
+    }
+    return cell;
+}
+
+void GroupedList::setGroups(std::vector<ListGroup> groups)
+{
+    const int top = verticalScrollBar()->value();
+    const QByteArray first = top > 0 ? m_model->idAt(top) : QByteArray();
+    m_model->setGroups(std::move(groups));
+    if (const int row = m_model->rowOf(first);
+        row >= 0 && std::abs(row - top) <= verticalScrollBar()->pageStep())
+        verticalScrollBar()->setValue(row); // a row that has moved further has left its neighbours
+    refresh();
+}
+
+void GroupedList::setNote(size_t group, const QString &note)
+{
+    m_model->setNote(group, note);
+    refresh();
+}
+
+void GroupedList::refresh()
+{
+    viewport()->update();
+}
+
+QByteArray GroupedList::current() const
+{
+    return m_model->idAt(currentIndex().row());
+}
+
+bool GroupedList::select(const QByteArray &id)
+{
+    const int row = m_model->rowOf(id);
+    if (row >= 0)
+        setCurrentIndex(m_model->index(row, 0));
+    return row >= 0;
+}
+
+std::vector<QByteArray> GroupedList::onScreen() const
+{
+    std::vector<QByteArray> ids;
+    if (!isVisible())
+        return ids;
+    const int last = indexAt({0, viewport()->height() - 1}).row();
+    for (int row = verticalScrollBar()->value(); row <= (last < 0 ? m_model->rowCount() - 1 : last); ++row) {
+        if (!m_model->headAt(row))
+            ids.push_back(m_model->idAt(row));
+    }
+    return ids;
+}
+
+void GroupedList::currentChanged(const QModelIndex &current, const QModelIndex &previous)
+{
+    QTreeView::currentChanged(current, previous);
+    const QByteArray id = m_model->idAt(current.row());
+    if (id.isEmpty() || current.row() == previous.row())
+        return;
+    // When the list gets the focus, Qt makes its first row the current one without selecting it.
+    selectionModel()->select(current, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    emit chosen(id);
+}
+
+void GroupedList::drawRow(QPainter *painter, const QStyleOptionViewItem &option,
+                          const QModelIndex &index) const
+{
+    const QRect row(0, option.rect.top(), viewport()->width(), option.rect.height());
+    if (const ListGroup *head = m_model->headAt(index.row())) {
+        painter->save();
+        painter->fillRect(row, palette().window());
+        QRect rest = row.adjusted(12, 0, -12, -1);
+        const auto placed = [&](const QRect &rect) {
+            return QStyle::visualRect(layoutDirection(), row, rect);
+        };
+        const auto write = [&](const QString &text, const QColor &colour, bool isBold, Qt::Alignment side) {
+            QFont look = font();
+            look.setBold(isBold);
+            painter->setFont(look);
+            painter->setPen(colour);
+            painter->drawText(placed(rest), int(side | Qt::AlignVCenter), text);
+            rest.setLeft(rest.left() + QFontMetrics(look).horizontalAdvance(text) + 8);
+        };
+        if (head->warns) {
+            paintGlyph(*painter, placed({rest.left(), rest.top(), 14, rest.height()}), Glyph::Warning,
+                       toneText(palette(), Tone::Warning, QPalette::Window));
+            rest.setLeft(rest.left() + 22);
+        }
+        write(head->title, palette().color(QPalette::WindowText), true, Qt::AlignLeft);
+        write(m_model->cell(index).second, toneText(palette(), Tone::Muted, QPalette::Window), false,
+              Qt::AlignLeft);
+        write(head->link, palette().color(QPalette::Link), false, Qt::AlignRight);
+        painter->restore();
+    } else {
+        QTreeView::drawRow(painter, option, index);
+    }
+    if (m_lines == Lines::Two)
+        painter->fillRect(row.left(), row.bottom(), row.width(), 1, palette().midlight());
+}
+
+void GroupedList::mousePressEvent(QMouseEvent *event)
+{
+    const ListGroup *const head = m_model->headAt(indexAt(event->pos()).row());
+    const int toEnd = isRightToLeft() ? event->pos().x() : viewport()->width() - event->pos().x();
+    if (!head)
+        QTreeView::mousePressEvent(event);
+    else if (!head->link.isEmpty() && event->button() == Qt::LeftButton &&
+             toEnd < fontMetrics().horizontalAdvance(head->link) + 24)
+        emit linkClicked();
+}
+
+void GroupedList::contextMenuEvent(QContextMenuEvent *event)
+{
+    if (m_menuActions.isEmpty() || current().isEmpty())
+        return;
+    auto *const menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->addActions(m_menuActions);
+    menu->popup(event->globalPos());
+}
+
+void GroupedList::resizeEvent(QResizeEvent *event)
+{
+    constexpr int leastStretched = 26; // digits
+    int digits = 0;
+    for (const Column &column : m_columns)
+        digits += column.digits == 0 ? leastStretched : column.digits;
+    for (int i = 0; i < m_columns.size(); ++i)
+        setColumnHidden(i, m_columns[i].mayFold && width() < widthOf(digits));
+    QTreeView::resizeEvent(event);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/widgets/groupedlistmodel.h"
+
+#include <QList>
+#include <QModelIndex>
+#include <QStyleOptionViewItem>
+#include <QTreeView>
+#include <QWidget>
+
+#include <vector>
+
+class QAction;
+class QContextMenuEvent;
+class QMouseEvent;
+class QPainter;
+class QResizeEvent;
+
+namespace etcdscope {
+
+/// A table for things that come and go by themselves, such as leases. The owner says which rows there are, by
+/// ids, and is asked for the cells on screen. Selection and scroll position stay with their rows.
+class GroupedList final : public QTreeView
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(GroupedList)
+
+public:
+    struct Column
+    {
+        QString title;
+        int digits = 0;       ///< its width; 0 = it shares the room that is left
+        bool mayFold = false; ///< in a narrow list, its text moves into the second line of the first column
+    };
+    enum class Lines { One, Two };
+
+    GroupedList(const QList<Column> &columns, Lines lines, GroupedListModel::Cells cells, QWidget *parent);
+
+    void setGroups(std::vector<ListGroup> groups);
+    void setRows(std::vector<QByteArray> ids) { setGroups({{.rows = std::move(ids)}}); }
+    /// Changes the note of one of the groups that were given last.
+    void setNote(size_t group, const QString &note);
+    /// Shows the cells anew.
+    void refresh();
+
+    [[nodiscard]] bool isEmpty() const { return m_model->rowCount() == 0; }
+    [[nodiscard]] QByteArray current() const; ///< empty = no row
+    /// Returns false if there is no such row.
+    bool select(const QByteArray &id);
+    [[nodiscard]] std::vector<QByteArray> onScreen() const;
+    /// The context menu of a row. The actions are borrowed.
+    void setMenuActions(const QList<QAction *> &actions) { m_menuActions = actions; }
+
+signals:
+    /// Another row has become the current one.
+    void chosen(const QByteArray &id);
+    void linkClicked();
+
+protected:
+    void drawRow(QPainter *painter, const QStyleOptionViewItem &option,
+                 const QModelIndex &index) const override;
+    void currentChanged(const QModelIndex &current, const QModelIndex &previous) override;
+    void mousePressEvent(QMouseEvent *event) override;
+    void contextMenuEvent(QContextMenuEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    [[nodiscard]] ListCell cellOf(const QByteArray &id, int column) const;
+    [[nodiscard]] int widthOf(int digits) const;
+
+    const QList<Column> m_columns;
+    const Lines m_lines;
+    const GroupedListModel::Cells m_cells;
+    GroupedListModel *m_model;
+    QList<QAction *> m_menuActions;
+};
+
+} // namespace etcdscope

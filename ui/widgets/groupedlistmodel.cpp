@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/widgets/groupedlistmodel.h"
+
+#include "ui/widgets/format.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QModelIndexList>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+GroupedListModel::GroupedListModel(QStringList titles, Cells cells, QObject *parent)
+    : QAbstractTableModel(parent)
+    , m_titles(std::move(titles))
+    , m_cells(std::move(cells))
+{
+}
+
+/// Thousands of rows may come, go and move at once. So the table only grows or shrinks at its end, and one
+/// change of layout does the rest.
+void GroupedListModel::setGroups(std::vector<ListGroup> groups)
+{
+    std::vector<QByteArray> ids;
+    for (const ListGroup &group : groups) {
+        if (!group.rows.empty() && !group.title.isEmpty())
+            ids.emplace_back();
+        ids.insert(ids.end(), group.rows.begin(), group.rows.end());
+    }
+    if (ids == m_ids) {
+        m_groups = std::move(groups);
+        return;
+    }
+
+    const size_t count = ids.size();
+    if (count > m_ids.size()) {
+        beginInsertRows({}, rowCount(), int(count) - 1);
+        m_ids.resize(count);
+        endInsertRows();
+    }
+    emit layoutAboutToBeChanged();
+    ids.resize(m_ids.size());
+    m_ids.swap(ids);
+    m_groups = std::move(groups);
+    const QModelIndexList before = persistentIndexList();
+    QModelIndexList after;
+    for (const QModelIndex &one : before)
+        after += index(rowOf(ids[size_t(one.row())]), one.column());
+    changePersistentIndexList(before, after);
+    emit layoutChanged();
+    if (count < m_ids.size()) {
+        beginRemoveRows({}, int(count), rowCount() - 1);
+        m_ids.resize(count);
+        endRemoveRows();
+    }
+}
+
+QByteArray GroupedListModel::idAt(int row) const
+{
+    return row >= 0 && row < rowCount() ? m_ids[size_t(row)] : QByteArray();
+}
+
+int GroupedListModel::rowOf(const QByteArray &id) const
+{
+    const auto found = id.isEmpty() ? m_ids.end() : std::ranges::find(m_ids, id);
+    return found == m_ids.end() ? -1 : int(found - m_ids.begin());
+}
+
+const ListGroup *GroupedListModel::headAt(int row) const
+{
+    for (const ListGroup &group : m_groups) {
+        if (!group.rows.empty() && !group.title.isEmpty() && row-- == 0)
+            return &group;
+        row -= int(group.rows.size());
+    }
+    return nullptr;
+}
+
+ListCell GroupedListModel::cell(const QModelIndex &index) const
+{
+    if (const ListGroup *head = headAt(index.row()); head && index.column() == 0) {
+        const QString count = formatNumber(qint64(head->rows.size()));
+        return {.text = head->title,
+                .second = head->note.isEmpty() ? count : tr("%1 · %2").arg(count, head->note)};
+    }
+    const QByteArray id = idAt(index.row());
+    return id.isEmpty() ? ListCell() : m_cells(id, index.column());
+}
+
+Qt::ItemFlags GroupedListModel::flags(const QModelIndex &index) const
+{
+    return !index.isValid()      ? Qt::NoItemFlags
+           : headAt(index.row()) ? Qt::ItemNeverHasChildren
+                                 : QAbstractTableModel::flags(index);
+}
+
+QVariant GroupedListModel::data(const QModelIndex &index, int role) const
+{
+    if (!index.isValid() ||
+        (role != Qt::DisplayRole && role != Qt::AccessibleTextRole && role != Qt::ToolTipRole))
+        return {};
+    const ListCell shown = cell(index);
+    if (role == Qt::DisplayRole)
+        return shown.text;
+    const QString both = shown.second.isEmpty() ? shown.text : tr("%1, %2").arg(shown.text, shown.second);
+    return role == Qt::AccessibleTextRole ? both
+                                          : plainToolTip(shown.toolTip.isEmpty() ? both : shown.toolTip);
+}
+
+QVariant GroupedListModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    return orientation == Qt::Horizontal && role == Qt::DisplayRole ? m_titles.value(section) : QVariant();
+}
+
+} // namespace etcdscope

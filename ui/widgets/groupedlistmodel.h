@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/widgets/listcell.h"
+
+#include <QAbstractTableModel>
+#include <QModelIndex>
+#include <QObject>
+#include <QStringList>
+#include <QVariant>
+
+#include <functional>
+#include <vector>
+
+namespace etcdscope {
+
+/// Rows with a common head, such as "Running out 2".
+struct ListGroup
+{
+    QString title = {};                ///< empty = the group has no head
+    std::vector<QByteArray> rows = {}; ///< ids: not empty, and unique in the whole list
+    QString note = {};                 ///< stands after the number of rows
+    QString link = {};                 ///< stands at the end of the head
+    bool warns = false;
+};
+
+/// The model of a GroupedList: a flat table in which the head of a group is a row that cannot be selected.
+class GroupedListModel final : public QAbstractTableModel
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(GroupedListModel)
+
+public:
+    /// Returns a cell as it is now. It may be asked for a row that no longer exists.
+    using Cells = std::function<ListCell(const QByteArray &id, int column)>;
+
+    GroupedListModel(QStringList titles, Cells cells, QObject *parent);
+
+    /// Replaces all rows. Persistent indexes follow their ids. Empty groups are left out.
+    void setGroups(std::vector<ListGroup> groups);
+    void setNote(size_t group, const QString &note) { m_groups[group].note = note; }
+
+    [[nodiscard]] QByteArray idAt(int row) const;         ///< empty for a head, and outside of the table
+    [[nodiscard]] int rowOf(const QByteArray &id) const;  ///< -1 = there is no such row
+    [[nodiscard]] const ListGroup *headAt(int row) const; ///< null for other rows
+    [[nodiscard]] ListCell cell(const QModelIndex &index) const;
+
+    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override
+    {
+        return parent.isValid() ? 0 : int(m_ids.size());
+    }
+    [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override
+    {
+        return parent.isValid() ? 0 : int(m_titles.size());
+    }
+    [[nodiscard]] Qt::ItemFlags flags(const QModelIndex &index) const override;
+    [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
+    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+
+private:
+    const QStringList m_titles;
+    const Cells m_cells;
+    std::vector<ListGroup> m_groups;
+    std::vector<QByteArray> m_ids; // by row
+};
+
+} // namespace etcdscope

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/widgets/listcell.h"
+
+#include <QColor>
+#include <QFont>
+#include <QFontMetrics>
+#include <QPalette>
+#include <QRect>
+#include <QStyle>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int cellPadding = 12;
+constexpr int cellGlyphSize = 15;
+
+void paintSpan(QPainter &painter, const QRect &area, const ListCell::Span &span, const QColor &colour)
+{
+    const auto at = [&area](double share) {
+        return area.left() + qRound(std::clamp(share, 0.0, 1.0) * (area.width() - 3));
+    };
+    for (int x = at(span.begin); span.solidFrom > span.begin && x <= at(span.solidFrom); x += 6)
+        painter.fillRect(x, area.center().y() - 2, 3, 6, colour);
+    if (span.solidFrom <= span.end)
+        painter.fillRect(at(span.solidFrom), area.center().y() - 5, at(span.end) - at(span.solidFrom) + 3, 12,
+                         colour);
+}
+
+} // namespace
+
+void paintListCell(QPainter &painter, const QStyleOptionViewItem &option, const ListCell &cell)
+{
+    const QPalette &palette = option.palette;
+    const bool isSelected = option.state & QStyle::State_Selected;
+    const bool isBright = isSelected && option.state & QStyle::State_Active;
+    const QPalette::ColorRole behind = isSelected ? QPalette::Highlight : QPalette::Base;
+    const auto colourOf = [&](std::optional<Tone> tone) {
+        return isBright ? palette.color(QPalette::HighlightedText)
+               : tone   ? toneText(palette, *tone, behind)
+                        : palette.color(QPalette::Text);
+    };
+    const auto placed = [&option](const QRect &rect) {
+        return QStyle::visualRect(option.direction, option.rect, rect);
+    };
+    const QColor bar = blended(palette.color(behind), colourOf(cell.tone.value_or(Tone::Information)), 0.65);
+
+    QRect area = option.rect.adjusted(cellPadding, 2, -4, -3);
+    if (cell.span)
+        return paintSpan(painter, area.adjusted(0, 0, -cellPadding, 0), *cell.span, bar);
+    painter.save();
+    if (cell.glyph) {
+        paintGlyph(painter, placed({area.left(), area.top(), cellGlyphSize, area.height()}), *cell.glyph,
+                   colourOf(cell.tone.value_or(Tone::Muted)));
+        area.setLeft(area.left() + cellGlyphSize + 10);
+    }
+    const auto write = [&](const QRect &line, const QString &text, const QFont &font,
+                           std::optional<Tone> tone, Qt::TextElideMode cut) {
+        painter.setFont(font);
+        painter.setPen(colourOf(tone));
+        painter.drawText(placed(line), Qt::AlignVCenter | Qt::TextSingleLine,
+                         QFontMetrics(font).elidedText(text, cut, line.width()));
+    };
+    if (cell.share || !cell.second.isEmpty()) {
+        const QRect lower = area.adjusted(0, area.height() / 2 + 1, 0, 0);
+        area.setBottom(lower.top() - 1);
+        QFont small = option.font;
+        small.setPointSizeF(small.pointSizeF() * 8 / 9);
+        if (cell.share) {
+            QRect track(lower.left(), lower.center().y() - 2, lower.width(), 4);
+            painter.fillRect(placed(track), blended(palette.color(behind), colourOf(Tone::Muted), 0.2));
+            track.setWidth(qRound(track.width() * *cell.share));
+            painter.fillRect(placed(track), bar);
+        } else {
+            write(lower, cell.second, small, Tone::Muted, Qt::ElideRight);
+        }
+    }
+    QFont font = cell.isFixed ? monospaceFont() : option.font;
+    font.setBold(cell.isBold);
+    font.setStrikeOut(cell.isStruck);
+    write(area, cell.text, font, cell.tone, cell.isFixed ? Qt::ElideMiddle : Qt::ElideRight);
+    painter.restore();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/widgets/noteline.h"
+
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPaintEvent>
+#include <QPainter>
+#include <QPushButton>
+#include <QStyle>
+
+namespace etcdscope {
+
+NoteLine::NoteLine(Glyph glyph, const QString &name, QWidget *parent)
+    : QWidget(parent)
+    , m_glyph(glyph)
+    , m_text(makeSentences(name, this))
+    , m_link(new QPushButton(this))
+{
+    m_link->setObjectName(name + QLatin1String("Link"));
+    setButtonRole(*m_link, ButtonRole::Link);
+    connect(m_link, &QPushButton::clicked, this, &NoteLine::linkClicked);
+    auto *const layout = new QHBoxLayout(this);
+    layout->setContentsMargins(0, 2, 0, 2);
+    layout->addSpacing(24);
+    layout->addWidget(m_text, 1);
+    layout->addWidget(m_link);
+    hide();
+}
+
+void NoteLine::setText(const QString &text, const QString &link)
+{
+    m_text->setText(text);
+    m_link->setText(link);
+    m_link->setVisible(!link.isEmpty());
+    setVisible(!text.isEmpty());
+}
+
+void NoteLine::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    glyphIcon(m_glyph).paint(
+        &painter,
+        QStyle::alignedRect(layoutDirection(), Qt::AlignLeft | Qt::AlignVCenter, {16, 16}, contentsRect()));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/workspace/itempage.h"
+
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/keylabel.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/actionregistry.h"
+
+#include <QAction>
+#include <QFont>
+#include <QMenu>
+#include <QPoint>
+#include <QPushButton>
+#include <QToolButton>
+
+namespace etcdscope {
+
+ItemPage::ItemPage(const QString &name, QAction *shown, const QList<QAction *> &more)
+    : m_heading(new KeyLabel(this))
+    , m_facts(new FactsLabel(this))
+    , m_body(new QVBoxLayout)
+    , m_buttons(new FrameRow(FrameRow::Kind::Actions, this))
+{
+    setObjectName(name + QLatin1String("Page"));
+    m_heading->setObjectName(name + QLatin1String("Title"));
+    m_heading->setSeparator('/');
+    QFont large = m_heading->font();
+    large.setPointSizeF(large.pointSizeF() * 10 / 9);
+    m_heading->setFont(large);
+    m_facts->setObjectName(name + QLatin1String("Facts"));
+
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    head->parts().setContentsMargins(12, 0, 8, 1); // the label has a margin of its own
+    head->parts().addWidget(m_heading, 1);
+    head->parts().addWidget(newHeadButton(shown, this));
+    head->parts().addWidget(
+        newMoreButton(name + QLatin1String("PageMore"), tr("More actions for the selection"), more, this));
+    auto *const second = new FrameRow(FrameRow::Kind::Second, this);
+    second->parts().addWidget(m_facts, 1);
+    m_buttons->parts().addStretch(1);
+
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(head);
+    layout->addWidget(second);
+    layout->addLayout(m_body, 1);
+    layout->addWidget(m_buttons);
+}
+
+QPushButton *ItemPage::addButton(QAction *action)
+{
+    QPushButton *const button = newActionButton(action, this);
+    m_buttons->parts().addWidget(button);
+    return button;
+}
+
+QToolButton *newHeadButton(QAction *action, QWidget *parent)
+{
+    auto *const button = new QToolButton(parent);
+    action->setIconText(ActionRegistry::plainTextOf(action));
+    button->setDefaultAction(action);
+    button->setObjectName(action->objectName() + QLatin1String("Button"));
+    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    button->setAutoRaise(true);
+    button->setFocusPolicy(Qt::StrongFocus);
+    return button;
+}
+
+QToolButton *newMoreButton(const QString &objectName, const QString &words, const QList<QAction *> &actions,
+                           QWidget *parent)
+{
+    auto *const button = new QToolButton(parent);
+    button->setObjectName(objectName);
+    button->setAccessibleName(words);
+    button->setToolTip(plainToolTip(words));
+    button->setIcon(glyphIcon(Glyph::More));
+    button->setAutoRaise(true);
+    button->setFocusPolicy(Qt::StrongFocus);
+    QObject::connect(button, &QToolButton::clicked, button, [button, actions] {
+        auto *const menu = new QMenu(button);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        menu->addActions(actions);
+        menu->popup(button->mapToGlobal(QPoint(0, button->height())));
+    });
+    return button;
+}
+
+QPushButton *newActionButton(QAction *action, QWidget *parent)
+{
+    auto *const button = new QPushButton(parent);
+    button->setObjectName(action->objectName() + QLatin1String("Button"));
+    const auto follow = [button, action] {
+        button->setText(ActionRegistry::plainTextOf(action));
+        button->setEnabled(action->isEnabled());
+        button->setToolTip(plainToolTip(ActionRegistry::reasonOf(action)));
+    };
+    QObject::connect(button, &QPushButton::clicked, action, &QAction::trigger);
+    QObject::connect(action, &QAction::changed, button, follow);
+    follow();
+    return button;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/workspace/listworkspace.h"
+
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/filterfield.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/listandpage.h"
+#include "ui/widgets/noteline.h"
+#include "ui/workspace/itempage.h"
+#include "ui/workspace/sheet.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAbstractItemView>
+#include <QAction>
+#include <QHideEvent>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QShowEvent>
+#include <QSplitter>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+ListWorkspace::ListWorkspace(Look look, Session &session, ActionRegistry &registry, QWidget *parent)
+    : Workspace(parent)
+    , m_look(std::move(look))
+    , m_name(QString::fromLatin1(m_look.id))
+    , m_registry(registry)
+    , m_target(new WriteTarget(session, this))
+    , m_head(new FrameRow(FrameRow::Kind::Head, this))
+    , m_filter(new FilterField(this))
+    , m_doubt(new NoteLine(Glyph::Warning, m_name + QLatin1String("Doubt"), this))
+    , m_list(new GroupedList(
+          m_look.columns, GroupedList::Lines::Two,
+          [this](const QByteArray &id, int column) { return cell(id, column); }, this))
+    , m_nothing(new EmptyView(this))
+    , m_unchosen(new EmptyView(this))
+    , m_sheets(new SheetStack(m_name, this))
+{
+    setObjectName(m_name + QLatin1String("Workspace"));
+    m_filter->setObjectName(m_name + QLatin1String("Filter"));
+    m_filter->setPlaceholderText(m_look.filter);
+    m_filter->setAccessibleName(m_look.filter);
+    m_list->setObjectName(m_name + QLatin1String("List"));
+    m_list->setAccessibleName(m_look.title);
+    m_nothing->setObjectName(m_name + QLatin1String("Nothing"));
+    m_unchosen->setObjectName(m_name + QLatin1String("Unchosen"));
+    m_unchosen->setContent(m_look.unchosen, m_look.unchosenText);
+    buildLayout();
+    setPage(nullptr);
+
+    addCommand("filter", tr("&Find"), ActionRegistry::Effect::Local,
+               [this] {
+                   m_parts->turnToList();
+                   m_filter->setFocus(Qt::ShortcutFocusReason);
+                   m_filter->selectAll();
+               },
+               {QKeySequence::Find});
+    connect(m_target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
+    connect(m_target, &WriteTarget::changed, this, &ListWorkspace::rowsChanged);
+    connect(m_filter, &QLineEdit::textChanged, this, &ListWorkspace::rowsChanged);
+    connect(m_filter, &QLineEdit::returnPressed, this, &ListWorkspace::focusFirst);
+    connect(m_filter, &FilterField::listRequested, this, &ListWorkspace::focusFirst);
+    connect(m_filter, &FilterField::left, this, &ListWorkspace::focusFirst);
+    connect(m_list, &GroupedList::chosen, this, [this] {
+        if (m_sheets->sheet() && m_list->hasFocus())
+            m_sheets->sheet()->putAside();
+        cellsChanged();
+    });
+    connect(m_list, &QAbstractItemView::pressed, this, [this] { m_wanted.clear(); });
+    connect(m_list, &QAbstractItemView::activated, this, [this] {
+        m_parts->turnToPage();
+        m_page->setFocus(Qt::OtherFocusReason);
+    });
+    connect(m_sheets, &SheetStack::sheetShown, m_parts, &ListAndPage::turnToPage);
+    connect(m_sheets, &SheetStack::sheetLeft, this, &ListWorkspace::focusFirst);
+    m_clock.setInterval(500);
+    connect(&m_clock, &QTimer::timeout, this, &ListWorkspace::cellsChanged);
+}
+
+void ListWorkspace::buildLayout()
+{
+    m_head->parts().setContentsMargins(8, 0, 8, 1);
+    m_head->parts().addWidget(m_filter, 1);
+    m_doubt->setContentsMargins(12, 4, 12, 4);
+    m_nothing->hide();
+    auto *const left = new QWidget(this);
+    m_left = new QVBoxLayout(left);
+    m_left->setContentsMargins(0, 0, 0, 0);
+    m_left->setSpacing(0);
+    m_left->addWidget(m_head);
+    m_left->addWidget(m_doubt);
+    m_left->addWidget(m_list, 1);
+    m_left->addWidget(m_nothing, 1);
+
+    m_parts = new ListAndPage(m_name + QLatin1String("Splitter"), left, m_sheets, this);
+    m_parts->splitter().setStretchFactor(0, 1);
+    m_parts->splitter().setStretchFactor(1, 1);
+    m_parts->splitter().setSizes({690, 530});
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_parts);
+}
+
+QAction *ListWorkspace::addCommand(const char *verb, const QString &text, ActionRegistry::Effect effect,
+                                   const std::function<void()> &act, const QList<QKeySequence> &shortcuts)
+{
+    QAction *const action = m_registry.add(this, {.id = m_look.id + '.' + verb,
+                                                  .text = text,
+                                                  .group = m_look.title,
+                                                  .effect = effect,
+                                                  .shortcuts = shortcuts});
+    connect(action, &QAction::triggered, this, [this, action, act] {
+        updateCells(); // the selected thing may have ended a moment ago
+        if (action->isEnabled())
+            act();
+        cellsChanged();
+    });
+    return action;
+}
+
+void ListWorkspace::setHeadActions(QAction *main, const QList<QAction *> &more)
+{
+    main->setIcon(glyphIcon(Glyph::Add));
+    m_head->parts().addWidget(newHeadButton(main, this));
+    m_head->parts().addWidget(
+        newMoreButton(m_name + QLatin1String("More"), tr("More actions for the list"), more, this));
+    connect(m_nothing, &EmptyView::activated, main, &QAction::trigger);
+}
+
+void ListWorkspace::addFooter(QWidget *footer)
+{
+    m_left->addWidget(footer);
+}
+
+void ListWorkspace::setPage(QWidget *page)
+{
+    m_page = page ? page : m_unchosen;
+    m_sheets->setPage(m_page);
+}
+
+QString ListWorkspace::filterText() const
+{
+    return m_filter->text().trimmed();
+}
+
+void ListWorkspace::selectSoon(const QByteArray &id)
+{
+    m_wanted = id;
+    m_filter->clear();
+    rowsChanged();
+}
+
+void ListWorkspace::showItem(const Destination &destination)
+{
+    if (m_sheets->sheet())
+        m_sheets->sheet()->putAside();
+    selectSoon(destination.item);
+    focusFirst();
+}
+
+void ListWorkspace::rowsChanged()
+{
+    if (!isVisible())
+        return;
+    updateRows();
+    const bool isEmpty = m_list->isEmpty();
+    const bool losesFocus = isEmpty
+                                ? m_list->hasFocus()
+                                : m_nothing->isVisible() && m_nothing->isAncestorOf(window()->focusWidget());
+    m_list->setVisible(!isEmpty);
+    m_nothing->setVisible(isEmpty);
+    if (m_list->select(m_wanted))
+        m_wanted.clear();
+    if (losesFocus)
+        focusFirst();
+    cellsChanged();
+}
+
+void ListWorkspace::cellsChanged()
+{
+    if (!isVisible())
+        return;
+    updateCells();
+    m_list->refresh();
+}
+
+void ListWorkspace::focusFirst()
+{
+    if (Sheet *sheet = m_sheets->sheet()) {
+        m_parts->turnToPage();
+        sheet->setFocus(Qt::OtherFocusReason);
+        return;
+    }
+    m_parts->turnToList();
+    (m_list->isEmpty() ? static_cast<QWidget *>(m_nothing) : m_list)->setFocus(Qt::OtherFocusReason);
+}
+
+void ListWorkspace::showEvent(QShowEvent *event)
+{
+    Workspace::showEvent(event);
+    m_clock.start();
+    rowsChanged();
+}
+
+void ListWorkspace::hideEvent(QHideEvent *event)
+{
+    Workspace::hideEvent(event);
+    m_clock.stop();
+    updateCells();
+}
+
+void ListWorkspace::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape)
+        focusFirst();
+    else
+        Workspace::keyPressEvent(event);
+}
+
+} // namespace etcdscope

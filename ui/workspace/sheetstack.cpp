@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/workspace/sheetstack.h"
+
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/pagestack.h"
+#include "ui/workspace/sheet.h"
+
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace etcdscope {
+
+SheetStack::SheetStack(const QString &name, QWidget *parent)
+    : QWidget(parent)
+    , m_message(new MessageBar(this))
+    , m_stack(new PageStack(this))
+{
+    m_message->setObjectName(name + QLatin1String("Message"));
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_message);
+    layout->addWidget(m_stack, 1);
+}
+
+void SheetStack::setPage(QWidget *page)
+{
+    m_page = page;
+    if (m_stack->indexOf(page) < 0)
+        m_stack->addWidget(page);
+    if (!sheet())
+        m_stack->setCurrentWidget(page);
+}
+
+Sheet *SheetStack::sheet() const
+{
+    return m_stack->currentWidget() == m_sheet ? m_sheet : nullptr;
+}
+
+void SheetStack::present(Sheet *sheet)
+{
+    if (m_sheet)
+        closeSheet();
+    m_sheet = sheet;
+    m_stack->addWidget(sheet);
+    connect(sheet, &Sheet::cancelled, this, &SheetStack::closeSheet);
+    connect(sheet, &Sheet::setAside, this, [this](const QString &kept) {
+        m_stack->setCurrentWidget(m_page);
+        m_message->showMessage(MessageBar::Severity::Information, kept);
+        connect(m_message->addButton(tr("Continue"), QStringLiteral("sheetContinue")), &QPushButton::clicked,
+                m_sheet, [this] { showSheet(); });
+        emit sheetLeft();
+    });
+    showSheet();
+}
+
+void SheetStack::showSheet()
+{
+    m_message->dismiss();
+    m_stack->setCurrentWidget(m_sheet);
+    emit sheetShown();
+    m_sheet->setFocus(Qt::OtherFocusReason);
+}
+
+void SheetStack::closeSheet()
+{
+    if (!m_sheet)
+        return;
+    m_stack->setCurrentWidget(m_page);
+    m_sheet->disconnect(this);
+    std::exchange(m_sheet, nullptr)->deleteLater();
+    emit sheetLeft();
+}
+
+} // namespace etcdscope

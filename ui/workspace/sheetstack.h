@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QWidget>
+
+class QStackedWidget;
+
+namespace etcdscope {
+
+class MessageBar;
+class Sheet;
+
+/// A page with a message bar above it. A Sheet can take the place of the page for a while.
+class SheetStack final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(SheetStack)
+
+public:
+    /// The object names of its parts begin with `name`.
+    SheetStack(const QString &name, QWidget *parent);
+
+    [[nodiscard]] MessageBar &message() const { return *m_message; }
+    /// Takes the page if it is new. It is shown while there is no sheet.
+    void setPage(QWidget *page);
+    /// Takes the sheet, shows it and gives it the focus. Destroys the former sheet.
+    void present(Sheet *sheet);
+    /// The sheet in front, or null.
+    [[nodiscard]] Sheet *sheet() const;
+    /// Destroys the sheet and shows the page.
+    void closeSheet();
+
+signals:
+    void sheetShown();
+    /// The page is back. The focus needs a new place.
+    void sheetLeft();
+
+private:
+    void showSheet();
+
+    MessageBar *m_message;
+    QStackedWidget *m_stack;
+    QWidget *m_page = nullptr;
+    Sheet *m_sheet = nullptr; // also while it is set aside
+};
+
+} // namespace etcdscope
