@@ -1186,10 +1186,6 @@ Lease %2, in decimal %3</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>no renewal seen</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>last by this window</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1246,6 +1242,14 @@ Lease %2, in decimal %3</source>
         <comment>two sentences</comment>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>nobody seen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not renewed for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>LineRow</name>
@@ -1262,10 +1266,6 @@ Lease %2, in decimal %3</source>
     </message>
     <message>
         <source>Released “%1”.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Withdrew from “%1”.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1484,13 +1484,6 @@ Lease %2, in decimal %3</source>
         <source>%1 has stopped renewing it.</source>
         <translation type="unfinished"></translation>
     </message>
-    <message numerus="yes">
-        <source>Led by %1, before %Ln other candidate(s).</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-        </translation>
-    </message>
     <message>
         <source>Led by %1.</source>
         <translation type="unfinished"></translation>
@@ -1501,18 +1494,6 @@ Lease %2, in decimal %3</source>
             <numerusform></numerusform>
             <numerusform></numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The key of %1 does not expire. It stays until somebody deletes it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>If %1 stops renewing, %2 is next when the time is up.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>If %1 stops renewing, its key is deleted when the time is up.</source>
-        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>This window holds the lock.</source>
@@ -1542,8 +1523,42 @@ Lease %2, in decimal %3</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>This window&apos;s candidate is withdrawing…</source>
+        <source>has stopped renewing</source>
         <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Led by %1, with %Ln other candidate(s).</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The first key does not expire. It stays until somebody deletes it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If renewals stop, %1 is next when the time is up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This window&apos;s candidate is resigning…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resigned from “%1”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this window, earlier</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 Its lease has %Ln other key(s), which will expire after a release.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2508,10 +2523,6 @@ Connects only to your clusters.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Candidate</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>After its TTL</source>
         <translation type="unfinished"></translation>
     </message>
@@ -2541,10 +2552,6 @@ Connects only to your clusters.</source>
     </message>
     <message>
         <source>Wait</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Ends</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -2609,6 +2616,14 @@ Connects only to your clusters.</source>
     </message>
     <message>
         <source>Choose another recipe.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>C&amp;andidate</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>En&amp;ds</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5204,6 +5219,10 @@ Not available: %2</source>
         <source>Keys of the lease</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>− %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LeasePage</name>
@@ -5232,10 +5251,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>These keys were deleted. The values are their last ones.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>No key is attached to this lease.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5245,6 +5260,10 @@ Not available: %2</source>
     </message>
     <message>
         <source>Show in Locks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deleted with the lease. These are the last values.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5286,13 +5305,6 @@ Not available: %2</source>
         <source>Lease: %1</source>
         <translation type="unfinished"></translation>
     </message>
-    <message numerus="yes">
-        <source>Its lease holds %Ln other key(s). A refresh is for all keys.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-        </translation>
-    </message>
     <message>
         <source>Its lease also holds keys that this user may not read.</source>
         <translation type="unfinished"></translation>
@@ -5302,23 +5314,11 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Another client renews this lease, and would not renew a changed TTL.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Nothing was written. %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>One of the keys belongs to a lock, has just changed, or cannot be read.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Removed for %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Set for %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5343,6 +5343,37 @@ Not available: %2</source>
     </message>
     <message>
         <source>Refreshing stopped. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Its lease holds %Ln other key(s).</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Another client renews it, until you change the TTL.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was written. Without its holder&apos;s lease, this key would no longer end with its holder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>TTL removed from %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>TTL set for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This window keeps it alive.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was written. This window keeps its lease alive, but a new TTL is a new lease, which would expire. Stop keeping it alive first.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5893,10 +5924,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Former leaders</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Former holders</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5922,6 +5949,10 @@ Not available: %2</source>
     </message>
     <message>
         <source>A lock is advisory: any client can still write the keys that it protects.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Earlier leaders and values</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5973,10 +6004,6 @@ Not available: %2</source>
     </message>
     <message>
         <source>&amp;Wait in Queue…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Renew &amp;Now</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6205,6 +6232,10 @@ Not available: %2</source>
     </message>
     <message>
         <source>This store has no locks.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Re&amp;new Once</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

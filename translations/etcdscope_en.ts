@@ -41,13 +41,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Led by %1, before %Ln other candidate(s).</source>
-        <translation>
-            <numerusform>Led by %1, before %Ln other candidate.</numerusform>
-            <numerusform>Led by %1, before %Ln other candidates.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Held by %1, which blocks %Ln other(s).</source>
         <translation>
             <numerusform>Held by %1, which blocks %Ln other.</numerusform>
@@ -59,6 +52,20 @@
         <translation>
             <numerusform>This window is waiting, %n ahead.</numerusform>
             <numerusform>This window is waiting, %n ahead.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Led by %1, with %Ln other candidate(s).</source>
+        <translation>
+            <numerusform>Led by %1, with %Ln other candidate.</numerusform>
+            <numerusform>Led by %1, with %Ln other candidates.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 Its lease has %Ln other key(s), which will expire after a release.</source>
+        <translation>
+            <numerusform>%1 Its lease has %Ln other key, which will expire after a release.</numerusform>
+            <numerusform>%1 Its lease has %Ln other keys, which will expire after a release.</numerusform>
         </translation>
     </message>
 </context>
@@ -286,10 +293,10 @@
 <context>
     <name>etcdscope::LeasePanel</name>
     <message numerus="yes">
-        <source>Its lease holds %Ln other key(s). A refresh is for all keys.</source>
+        <source>Its lease holds %Ln other key(s).</source>
         <translation>
-            <numerusform>Its lease holds %Ln other key. A refresh is for all keys.</numerusform>
-            <numerusform>Its lease holds %Ln other keys. A refresh is for all keys.</numerusform>
+            <numerusform>Its lease holds %Ln other key.</numerusform>
+            <numerusform>Its lease holds %Ln other keys.</numerusform>
         </translation>
     </message>
 </context>

@@ -2,6 +2,7 @@
 #include "core/coordination/leaseboard.h"
 
 #include "core/base/steadytime.h"
+#include "core/coordination/readsteps.h"
 #include "core/store/lockrecipe.h"
 
 #include <QByteArrayView>
@@ -37,8 +38,9 @@ bool noteKey(KnownLease &lease, QByteArrayView key)
 
 } // namespace
 
-LeaseBoard::LeaseBoard(Leases &leases, KeyIndex &index)
+LeaseBoard::LeaseBoard(Leases &leases, KeyStore &store, KeyIndex &index)
     : m_leases(leases)
+    , m_store(store)
     , m_index(index)
 {
     index.addListener(*this);
@@ -49,6 +51,13 @@ LeaseBoard::LeaseBoard(Leases &leases, KeyIndex &index)
     m_announcement.setSingleShot(true);
     connect(&m_announcement, &QTimer::timeout, this,
             [this] { emit changed(std::exchange(m_isReordered, false)); });
+    connect(&leases, &Leases::observed, this,
+            [this](const LeaseState &state) { // the tree may see a renewal first
+                const auto found = m_known.find(state.id);
+                if (found != m_known.end() &&
+                    state.left * 1'000 > found->second.clock.left(steadyNow()) + 1'000)
+                    found->second.askAt = 0;
+            });
     connect(&leases, &Leases::renewed, this, [this](const LeaseState &state) {
         LeaseClock &clock = alive(state.id).clock;
         announce(clock.isRunningOut());
@@ -251,6 +260,8 @@ void LeaseBoard::askSome()
         return m_askTimer.stop();
     const qint64 now = steadyNow();
     m_spentUntil = std::max(m_spentUntil, now - burstSpan);
+    if (m_spentUntil < now && !m_saving.isActive())
+        saveLastValues();
     while (m_spentUntil < now && m_asking.size() < mostOpenQuestions) {
         KnownLease *lease = nextInTurn();
         if (!lease)
@@ -260,6 +271,35 @@ void LeaseBoard::askSome()
         m_spentUntil += questionInterval;
         ask(*lease);
     }
+}
+
+void LeaseBoard::saveLastValues()
+{
+    constexpr size_t mostKeys = 100;
+    constexpr qsizetype mostBytes = 64 * 1024;
+    const auto next = std::ranges::find_if(m_retired, [this](qint64 id) {
+        const KnownLease *const lease = find(id);
+        return lease && lease->hasEnded() && !lease->lastEntries && !lease->lastKeys.empty() &&
+               lease->lastKeys.size() <= mostKeys;
+    });
+    if (next == m_retired.end() || steadyNow() < m_savedAt + turnInterval)
+        return;
+    KnownLease &lease = m_known[*next];
+    lease.lastEntries.emplace();
+    std::ranges::sort(lease.lastKeys);
+    m_savedAt = steadyNow();
+    m_spentUntil += questionInterval;
+    m_saving = readKeys(m_store, lease.lastKeys, lease.lastKeysAt)
+                   .then(this, [this, id = lease.id](const Result<std::vector<Entry>> &entries) {
+                       if (!entries || !find(id) || !find(id)->hasEnded())
+                           return;
+                       qsizetype bytes = 0;
+                       for (const Entry &entry : *entries)
+                           bytes += entry.value.size();
+                       if (bytes <= mostBytes &&
+                           std::ranges::count(*entries, id, &Entry::lease) == std::ssize(*entries))
+                           m_known[id].lastEntries = *entries;
+                   });
 }
 
 KnownLease *LeaseBoard::mostUrgent()

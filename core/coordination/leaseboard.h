@@ -3,6 +3,7 @@
 
 #include "core/coordination/leaseclock.h"
 #include "core/keys/keyindex.h"
+#include "core/store/keystore.h"
 
 #include <QObject>
 #include <QTimer>
@@ -38,6 +39,9 @@ struct KnownLease
     /// The loaded keys that were deleted last, all at one revision. They still existed at `lastKeysAt`.
     std::vector<QByteArray> lastKeys;
     Position lastKeysAt;
+    /// Their values, saved from the next compaction. Absent until that was tried; empty if they are too many
+    /// or too large.
+    std::optional<std::vector<Entry>> lastEntries;
 
     [[nodiscard]] bool hasEnded() const { return end != End::None; }
 };
@@ -57,8 +61,8 @@ public:
     static constexpr size_t mostEnded = 500;
     static constexpr size_t mostLastKeys = 10'000; ///< of one lease
 
-    /// Both are borrowed. The index is still empty.
-    LeaseBoard(Leases &leases, KeyIndex &index);
+    /// All are borrowed. The index is still empty.
+    LeaseBoard(Leases &leases, KeyStore &store, KeyIndex &index);
     ~LeaseBoard() override;
 
     [[nodiscard]] Leases &leases() const { return m_leases; }
@@ -108,6 +112,7 @@ private:
     void list();
     void listed(std::vector<qint64> ids, qint64 sent);
     void askSome();
+    void saveLastValues();
     [[nodiscard]] KnownLease *mostUrgent();
     [[nodiscard]] KnownLease *nextInTurn();
     void ask(KnownLease &lease);
@@ -115,6 +120,7 @@ private:
     void announce(bool isReordered);
 
     Leases &m_leases;
+    KeyStore &m_store;
     KeyIndex &m_index;
     std::map<qint64, KnownLease> m_known;
     std::deque<qint64> m_retired; // leases that have ended or lost their last key, oldest first
@@ -122,12 +128,14 @@ private:
     std::map<qint64, std::unique_ptr<LeaseKeepAlive>> m_held;
     std::map<qint64, Call<LeaseState>> m_asking;
     Call<std::vector<qint64>> m_listing;
+    Call<std::vector<Entry>> m_saving;
     std::optional<Error> m_listError;
     std::optional<Error> m_timeError;
     bool m_isListed = false;
     bool m_isReordered = false;
     qint64 m_turn = 0; // the lease that was last asked in turn
     qint64 m_turnAt = 0;
+    qint64 m_savedAt = 0;
     qint64 m_spentUntil = 0; // each question moves this on; none is asked while it lies in the future
     QTimer m_listTimer;
     QTimer m_askTimer;

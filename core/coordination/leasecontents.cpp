@@ -52,6 +52,9 @@ Call<LeaseContents> readContents(Leases &leases, KeyStore &store, qint64 id, siz
 
 Call<LeaseContents> readLastContents(const KnownLease &lease, KeyStore &store)
 {
+    if (lease.lastEntries && lease.lastEntries->size() == lease.lastKeys.size())
+        return answered<LeaseContents>(
+            LeaseContents{lease.id, lease.lastKeys, lease.lastKeysAt, *lease.lastEntries});
     return withValues({.id = lease.id, .keys = lease.lastKeys, .position = lease.lastKeysAt}, store,
                       lease.lastKeys.size(), lease.lastKeysAt);
 }

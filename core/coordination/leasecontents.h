@@ -27,7 +27,8 @@ struct LeaseContents
 [[nodiscard]] Call<LeaseContents> readContents(Leases &leases, KeyStore &store, qint64 id,
                                                size_t mostValues = std::numeric_limits<size_t>::max());
 
-/// Reads the last keys of an ended lease from the store's history. After a compaction their values are gone.
+/// Returns the last keys of an ended lease. Values that the board has not saved are read from the store's
+/// history.
 [[nodiscard]] Call<LeaseContents> readLastContents(const KnownLease &lease, KeyStore &store);
 
 /// Returns the keys that can be created again. The key of a lock is left out: it would block others, and

@@ -261,6 +261,7 @@ void LockObserver::claimChanged(LockBoard &board, LockClaim &claim)
         lock.isElection = lock.recipe() == LockRecipe::InOrderElection ||
                           (lock.recipe() == LockRecipe::Etcd && !claim.token().isEmpty());
     if (claim.state() != LockClaim::State::Waiting && claim.state() != LockClaim::State::Held) {
+        lock.givenUp += claim.key() + claim.token();
         board.dismiss(&claim);
         emit claimEnded(lock, claim);
         forgetOldest();

@@ -32,7 +32,8 @@ struct ObservedLock
     bool isElection = false;
     std::vector<LockTurn> queue; ///< the holder first
     std::vector<LockTurn>
-        former; ///< holders, oldest first; a leader that proclaims a value begins a new turn
+        former;             ///< holders, oldest first; a leader that proclaims a value begins a new turn
+    QByteArrayList givenUp; ///< key and token of each claim of this session that has ended
     quint64 turns = 0;
 
     [[nodiscard]] LockRecipe recipe() const { return board->locks().recipe(); }

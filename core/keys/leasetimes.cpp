@@ -19,6 +19,7 @@ LeaseTimes::LeaseTimes(Leases &leases, QObject *parent)
     , m_leases(leases)
 {
     m_next.setSingleShot(true);
+    m_next.setTimerType(Qt::PreciseTimer);
     connect(&m_next, &QTimer::timeout, this, &LeaseTimes::askNext);
     connect(&leases, &Leases::observed, this, &LeaseTimes::take);
     connect(&leases, &Leases::renewed, this, &LeaseTimes::take);

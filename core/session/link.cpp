@@ -24,7 +24,7 @@ Link::Link(Services services, const Scope &scope, QObject *parent)
 {
     m_keys.writer().useLeases(leases());
     if (leases())
-        m_leaseBoard = std::make_unique<LeaseBoard>(*leases(), m_keys.index());
+        m_leaseBoard = std::make_unique<LeaseBoard>(*leases(), m_keys.store(), m_keys.index());
     if (locks())
         m_lockObserver = std::make_unique<LockObserver>(*locks());
     else if (m_services.leaseLocks)

@@ -266,7 +266,7 @@ void V3LockClaim::giveBack()
                         .success = {RemoveStep{.range = KeyRange::single(m_key)}},
                         .failure = {}});
     m_writing.then(this, [this](const Result<TransactionResult> &removal) {
-        m_revoking = m_leases.revoke(m_lease, m_permit);
+        m_revoking = revokeLease();
         m_revoking.then(
             this, [this, isRemoved = removal && removal->succeeded](const Result<qint64> &result) {
                 if (isRemoved || result || result.error().kind == ErrorKind::NotFound)
@@ -277,6 +277,22 @@ void V3LockClaim::giveBack()
                 meet(result.error());
             });
     });
+}
+
+/// Anybody can attach other keys to the lease. Then it is left to expire, and the call fails with Conflict.
+/// The call may outlive the claim.
+Call<qint64> V3LockClaim::revokeLease() const
+{
+    return chained<qint64>(
+        m_leases.state(m_lease, true), &m_leases,
+        [&leases = m_leases, key = m_key, permit = m_permit](const Result<LeaseState> &lease) {
+            if (!lease)
+                return answered<qint64>(lease.error());
+            if (std::ranges::count(lease->keys, key) != std::ssize(lease->keys))
+                return answered<qint64>(
+                    Error{.kind = ErrorKind::Conflict, .detail = QStringLiteral("the lease has other keys")});
+            return leases.revoke(lease->id, permit);
+        });
 }
 
 void V3LockClaim::meet(const std::optional<Error> &error)
@@ -297,7 +313,7 @@ void V3LockClaim::end(State state, std::optional<Error> error)
     if (m_keepAlive)
         m_keepAlive->stop();
     if (m_lease != 0 && !m_isReleasing) // so that others need not wait until it expires
-        letFinish(m_leases.revoke(m_lease, m_permit), &m_leases);
+        letFinish(revokeLease(), &m_leases);
     if (state == State::Released && m_isOutOfPatience)
         error = Error{.kind = ErrorKind::Timeout,
                       .fate = RequestFate::Answered,

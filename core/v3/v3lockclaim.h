@@ -62,6 +62,7 @@ private:
     void watchFrom(Position position);
     void tick();
     void giveBack();
+    [[nodiscard]] Call<qint64> revokeLease() const;
     void meet(const std::optional<Error> &error);
     void end(State state, std::optional<Error> error = std::nullopt);
     [[nodiscard]] bool isActive() const { return m_state == State::Waiting || m_state == State::Held; }

@@ -70,6 +70,8 @@ private slots:
         QCOMPARE(lease(id).end, KnownLease::End::Expired);
         QVERIFY(link().keys().index().find("/moved"));
         QCOMPARE(lease(other).firstKey, "/moved");
+        ETCDSCOPE_SOON(lease(id).lastEntries && !lease(id).lastEntries->empty());
+        QVERIFY(awaited(link().maintenance()->compact(link().keys().feed().position(), true)));
         const auto last = awaited(readLastContents(lease(id), link().keys().store()));
         QCOMPARE(last->keys, std::vector<QByteArray>{"/gone"});
         QCOMPARE(last->entries.at(0).value, "of /gone");

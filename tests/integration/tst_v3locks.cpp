@@ -64,6 +64,16 @@ private slots:
         ETCDSCOPE_SOON(third->state() == Held);
     }
 
+    void releasingDeletesNoOtherKey()
+    {
+        const auto ours = acquire("/job");
+        ETCDSCOPE_SOON(ours->state() == Held);
+        m_server.etcdctl({"put", "--lease=" + ours->key().split('/').last(), "/precious", "v"});
+        ours->release();
+        ETCDSCOPE_SOON(ours->state() == Released);
+        QCOMPARE(m_server.etcdctl({"get", "--prefix", "--keys-only", "/"}).trimmed(), "/precious");
+    }
+
     void waitingEndsByTimeOrByHand()
     {
         OtherClient theirs(m_server, "lock /job");

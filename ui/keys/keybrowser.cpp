@@ -253,8 +253,8 @@ void KeyBrowser::updatePage()
     updateHeads();
     if (page == m_stack->currentIndex())
         return;
-    const bool standsIn = std::exchange(m_fieldStandsIn, false) && m_search->isAncestorOf(focusWidget()) &&
-                          m_search->text().isEmpty();
+    const bool standsIn = std::exchange(m_fieldStandsIn, false) &&
+                          m_search->isAncestorOf(window()->focusWidget()) && m_search->text().isEmpty();
     const bool hadFocus = m_stack->currentWidget()->hasFocus() || m_results->hasKeyboard() || standsIn;
     const bool wereResults = m_stack->currentIndex() == ResultsPage;
     m_stack->setCurrentIndex(page);

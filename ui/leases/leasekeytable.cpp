@@ -17,6 +17,8 @@ LeaseKeyTable::LeaseKeyTable(const QString &name, QWidget *parent)
     const auto cell = [this](const QByteArray &key, int column) -> ListCell {
         constexpr qsizetype shownBytes = 200;
         const Entry *const entry = m_contents.entryOf(key);
+        if (column == 0 && m_isDoomed)
+            return {.text = tr("− %1").arg(shortName(key)), .tone = Tone::Removed, .isFixed = true};
         if (column == 0)
             return {.text = shortName(key), .isFixed = true};
         if (!entry)

@@ -21,6 +21,8 @@ public:
     /// `name` is the object name of the list.
     LeaseKeyTable(const QString &name, QWidget *parent);
 
+    /// Shows the keys as about to be deleted.
+    void setDoomed() { m_isDoomed = true; }
     void setContents(LeaseContents contents);
     [[nodiscard]] const LeaseContents &contents() const { return m_contents; }
     /// The ids of its rows are the keys.
@@ -29,6 +31,7 @@ public:
 private:
     LeaseContents m_contents;
     GroupedList *m_list;
+    bool m_isDoomed = false;
 };
 
 } // namespace etcdscope

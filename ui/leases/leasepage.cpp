@@ -103,7 +103,7 @@ void LeasePage::showFacts(const KnownLease &lease)
                                     : Fact{LeaseText::left(lease, board), {}}};
     if (const QString keeper = LeaseText::keeper(lease, board).text; !keeper.isEmpty())
         all += lease.hasEnded() ? Fact{keeper, {}} : Fact{tr("kept alive by %1"), keeper};
-    if (!lease.hasEnded() && contents().id == lease.id)
+    if (!lease.hasEnded() && contents().id == lease.id && !board.timeError())
         all += Fact{keysText(qint64(contents().keys.size())), {}};
     facts().setFacts(all);
 }
@@ -129,7 +129,7 @@ void LeasePage::read(const KnownLease &lease)
         else if (hasEnded)
             m_trouble->setText(read->keys.empty()
                                    ? tr("None of the keys that this tab has loaded ended with this lease.")
-                                   : tr("These keys were deleted. The values are their last ones."));
+                                   : tr("Deleted with the lease. These are the last values."));
         else
             m_trouble->setText(read->keys.empty() ? tr("No key is attached to this lease.") : QString());
         m_lock->setText(hasEnded || lockId().isEmpty() ? QString()

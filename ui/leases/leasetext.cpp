@@ -17,7 +17,7 @@ QString LeaseText::roughly(qint64 milliseconds)
 {
     qint64 seconds = std::max<qint64>((milliseconds + 500) / 1'000, 1);
     for (const int unit : {86'400, 3'600, 60}) {
-        if (seconds >= 2 * unit)
+        if (seconds >= unit)
             seconds -= seconds % unit;
     }
     return formatDuration(std::chrono::seconds(seconds));
@@ -130,7 +130,7 @@ ListCell LeaseText::keeper(const KnownLease &lease, const LeaseBoard &board)
     const QString since = roughly(steadyNow() - clock.renewedAt());
     switch (clock.renewer()) {
     case LeaseClock::Renewer::Nobody:
-        return {.text = tr("nobody for %1").arg(since), .second = tr("no renewal seen")};
+        return {.text = tr("nobody seen"), .second = tr("not renewed for %1").arg(since)};
     case LeaseClock::Renewer::ThisSession:
         return {.text = tr("nobody for %1").arg(since), .second = tr("last by this window")};
     case LeaseClock::Renewer::NewLeader:

@@ -37,9 +37,10 @@ RevokeSheet::RevokeSheet(WriteTarget &target, Link &link, qint64 lease)
     confirmButton().setText(tr("Revoke"));
     setButtonRole(confirmButton(), ButtonRole::Danger);
     add(m_facts);
-    addWide(m_keys);
     add(m_owner);
     add(m_confirmation);
+    addWide(m_keys);
+    m_keys->setDoomed();
     m_confirmation->clear();
     setFocusProxy(&backButton());
     check();

@@ -63,7 +63,7 @@ AcquireSheet::AcquireSheet(WriteTarget &target, bool isElection, const std::vect
     }
     m_name->setText(m_presented);
     m_name->selectAll();
-    setFocusProxy(m_name);
+    setFocusProxy(isElection && !name.isEmpty() ? m_candidate : m_name);
     buildFields();
     buildLayout();
     fieldsChanged();
@@ -72,6 +72,7 @@ AcquireSheet::AcquireSheet(WriteTarget &target, bool isElection, const std::vect
 void AcquireSheet::buildFields()
 {
     m_candidate->setText(printable(Elections::thisComputer()));
+    m_candidate->selectAll();
     m_ends->setObjectName(QStringLiteral("acquireEnds"));
     m_ends->addItems({tr("After its TTL"), tr("Only when released")});
     m_ends->setAccessibleName(tr("Ends"));
@@ -129,10 +130,10 @@ void AcquireSheet::buildLayout()
     };
     addField(tr("Rec&ipe"), m_recipe);
     addField(m_isElection ? tr("&Name of the election") : tr("&Name of the lock"), m_name);
-    QLabel *const candidate = addField(tr("&Candidate"), m_candidate);
+    QLabel *const candidate = addField(tr("C&andidate"), m_candidate);
     candidate->setVisible(m_isElection);
     m_candidate->setVisible(m_isElection);
-    addField(tr("&Ends"), m_ends, m_seconds);
+    addField(tr("En&ds"), m_ends, m_seconds);
     add(m_renewing);
     add(m_forever);
     addField(tr("If &others are ahead"), m_patience, m_patienceSeconds);

@@ -137,7 +137,7 @@ void LockPage::refresh()
         }
         return ids;
     };
-    ListGroup former{.title = lock.isElection ? tr("Former leaders") : tr("Former holders"),
+    ListGroup former{.title = lock.isElection ? tr("Earlier leaders and values") : tr("Former holders"),
                      .rows = idsOf(lock.former)};
     std::ranges::reverse(former.rows);
     m_queue->setGroups({{.rows = idsOf(lock.queue)}, former});

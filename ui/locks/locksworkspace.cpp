@@ -38,7 +38,7 @@ LocksWorkspace::LocksWorkspace(Session &session, ActionRegistry &registry, QWidg
            .filter = tr("Find a lock, an election or a holder"),
            .unchosen = tr("No lock selected"),
            .unchosenText = tr("Select a lock to see who holds it and who waits."),
-           .columns = {{tr("Name")}, {tr("Held by"), 21}, {tr("Held for"), 12, true}, {tr("Waiting"), 13}}},
+           .columns = {{tr("Name")}, {tr("Held by"), 21}, {tr("Held for"), 13, true}, {tr("Waiting"), 13}}},
           session, registry, parent)
     , m_leases(session.firstLink()->leaseBoard())
     , m_prefixes(new PrefixRow(this))
@@ -81,7 +81,7 @@ void LocksWorkspace::buildActions()
     m_actions = {
         .join = addCommand("join", tr("&Wait in Queue…"), Writes,
                            [this] { askToAcquire(current()->isElection, current()); }),
-        .renew = addCommand("renew", tr("Renew &Now"), GoesOn, [this] { currentClaim()->renew(); }),
+        .renew = addCommand("renew", tr("Re&new Once"), GoesOn, [this] { currentClaim()->renew(); }),
         .proclaim = addCommand("proclaim", tr("&Proclaim…"), Writes, [this] { askToProclaim(); }),
         .release = addCommand("release", tr("&Release"), GoesOn, [this] { currentClaim()->release(); }),
         .remove = addCommand("break", tr("&Break Lock…"), Writes, [this] { askToBreak(); },

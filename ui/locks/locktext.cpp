@@ -73,6 +73,8 @@ ListCell LockText::who(const Contender &contender) const
         return {.text = m_lock.isElection ? tr("%1 (this window)").arg(shortName(contender.token))
                                           : tr("this window"),
                 .isBold = true};
+    if (!m_lock.isElection && m_lock.givenUp.contains(contender.key + contender.token))
+        return {.text = tr("this window, earlier")};
     if (m_lock.recipe() == LockRecipe::SingleKey && contender.token.size() == 16)
         return {.text = QUuid::fromRfc4122(contender.token).toString(QUuid::WithoutBraces)};
     if (!contender.token.isEmpty() || contender.lease == 0)
@@ -143,6 +145,8 @@ QString LockText::standing(const LockTurn &turn) const
         turn.contender.acquireTime != 0 ? steadyNow() - ageOf(turn.contender.acquireTime) : moment);
     if (turn.wasThereBefore && moment == turn.joinedAt && turn.contender.acquireTime == 0)
         since = tr("before %1", "since before 14:21").arg(since);
+    if (isLapsed(turn.contender))
+        return tr("has stopped renewing");
     if (turn.contender.isForeign)
         return tr("not of this lock, but blocks it");
     return (turn.heldSince == 0 ? tr("waits since %1")
@@ -191,7 +195,7 @@ QString LockText::summary() const
     if (isLapsed(m_lock.queue.front().contender))
         return tr("%1 has stopped renewing it.").arg(holder);
     if (m_lock.isElection)
-        return (others > 0 ? tr("Led by %1, before %Ln other candidate(s).", nullptr, others)
+        return (others > 0 ? tr("Led by %1, with %Ln other candidate(s).", nullptr, others)
                            : tr("Led by %1."))
             .arg(holder);
     return (others > 0 ? tr("Held by %1, which blocks %Ln other(s).", nullptr, others) : tr("Held by %1."))
@@ -203,13 +207,12 @@ QString LockText::outlook() const
     if (m_lock.queue.empty() || m_lock.recipe() == LockRecipe::Kubernetes)
         return {};
     const Contender &holder = m_lock.queue.front().contender;
-    const QString name = who(holder).text;
     if (holder.lease == 0 && !holder.timeToLive)
-        return tr("The key of %1 does not expire. It stays until somebody deletes it.").arg(name);
+        return tr("The first key does not expire. It stays until somebody deletes it.");
     if (m_lock.queue.size() > 1)
-        return tr("If %1 stops renewing, %2 is next when the time is up.")
-            .arg(name, who(m_lock.queue[1].contender).text);
-    return tr("If %1 stops renewing, its key is deleted when the time is up.").arg(name);
+        return tr("If renewals stop, %1 is next when the time is up.")
+            .arg(who(m_lock.queue[1].contender).text);
+    return {};
 }
 
 QString LockText::claim(const LockClaim &claim) const
@@ -226,7 +229,14 @@ QString LockText::claim(const LockClaim &claim) const
         return {};
     if (claim.isReleasing())
         text =
-            isLock ? tr("This window is releasing the lock…") : tr("This window's candidate is withdrawing…");
+            isLock ? tr("This window is releasing the lock…") : tr("This window's candidate is resigning…");
+    for (const LockTurn &turn : m_lock.queue) {
+        if (const KnownLease *lease = leaseOf(turn.contender);
+            turn.contender.key == claim.key() && lease && lease->keyCount > 1)
+            text = tr("%1 Its lease has %Ln other key(s), which will expire after a release.", nullptr,
+                      int(lease->keyCount - 1))
+                       .arg(text);
+    }
     if (!claim.error())
         return text;
     const QString what = errorText(*claim.error());
@@ -265,7 +275,7 @@ QString LockText::end(const LockClaim &claim) const
     case LockClaim::State::Released:
         if (claim.error())
             return tr("Gave up waiting for “%1”.").arg(name);
-        return (isLock ? tr("Released “%1”.") : tr("Withdrew from “%1”.")).arg(name);
+        return (isLock ? tr("Released “%1”.") : tr("Resigned from “%1”.")).arg(name);
     case LockClaim::State::Waiting:
     case LockClaim::State::Held:
         break;

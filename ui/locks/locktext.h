@@ -41,7 +41,7 @@ public:
     [[nodiscard]] QString details(const Contender &contender) const;
     /// Who holds the lock, and how many wait.
     [[nodiscard]] QString summary() const;
-    /// What happens if the holder dies; empty if there is no holder.
+    /// What happens if the holder dies; empty if that is of no concern.
     [[nodiscard]] QString outlook() const;
 
     /// The state of an active claim, and the end of one, in sentences.

@@ -72,6 +72,8 @@ etcdscope_room(
   softbreaks.h
   statusdot.cpp
   statusdot.h
+  taborder.cpp
+  taborder.h
   threewayrows.cpp
   threewayrows.h
   USES

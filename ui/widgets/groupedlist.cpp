@@ -96,7 +96,7 @@ ListCell GroupedList::cellOf(const QByteArray &id, int column) const
     for (int other = 1; column == 0 && other < m_columns.size(); ++other) {
         const QString folded = isColumnHidden(other) ? m_cells(id, other).text : QString();
         if (!folded.isEmpty())
-            cell.second = tr("%1 · %2").arg(cell.second, folded);
+            cell.second = tr("%1 · %2").arg(folded, cell.second);
     }
     return cell;
 }
@@ -167,7 +167,7 @@ void GroupedList::drawRow(QPainter *painter, const QStyleOptionViewItem &option,
     if (const ListGroup *head = m_model->headAt(index.row())) {
         painter->save();
         painter->fillRect(row, palette().window());
-        QRect rest = row.adjusted(12, 0, -12, -1);
+        QRect rest = row.adjusted(8, 0, -12, -1);
         const auto placed = [&](const QRect &rect) {
             return QStyle::visualRect(layoutDirection(), row, rect);
         };
@@ -223,8 +223,16 @@ void GroupedList::resizeEvent(QResizeEvent *event)
     int digits = 0;
     for (const Column &column : m_columns)
         digits += column.digits == 0 ? leastStretched : column.digits;
-    for (int i = 0; i < m_columns.size(); ++i)
-        setColumnHidden(i, m_columns[i].mayFold && width() < widthOf(digits));
+    const bool isNarrow = width() < widthOf(digits);
+    for (const Column &column : m_columns)
+        digits -= column.mayFold ? column.digits : 0;
+    const double scale = std::min(double(width()) / widthOf(digits), 1.0); // then all columns give way alike
+    for (int i = 0; i < m_columns.size(); ++i) {
+        setColumnHidden(i, m_columns[i].mayFold && isNarrow);
+        if (m_columns[i].digits > 0 && (scale < 1 || m_isScaled))
+            header()->resizeSection(i, int(widthOf(m_columns[i].digits) * scale));
+    }
+    m_isScaled = scale < 1;
     QTreeView::resizeEvent(event);
 }
 

@@ -74,6 +74,7 @@ private:
     const GroupedListModel::Cells m_cells;
     GroupedListModel *m_model;
     QList<QAction *> m_menuActions;
+    bool m_isScaled = false;
 };
 
 } // namespace etcdscope

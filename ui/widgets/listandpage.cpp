@@ -8,8 +8,6 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int leastList = 220;
-constexpr int leastPage = 520;
 constexpr int leastPart = 320; // where it is alone
 
 } // namespace
@@ -49,7 +47,7 @@ bool ListAndPage::event(QEvent *event)
 
 void ListAndPage::resizeEvent(QResizeEvent *event)
 {
-    const bool isNarrow = width() < leastList + m_splitter->handleWidth() + leastPage;
+    const bool isNarrow = width() < m_leastList + m_splitter->handleWidth() + m_leastPage;
     if (m_isNarrow != isNarrow) {
         m_isNarrow = isNarrow;
         arrange();
@@ -69,10 +67,17 @@ void ListAndPage::turnTo(bool page)
 
 void ListAndPage::arrange()
 {
-    m_list->setMinimumWidth(m_isNarrow ? 0 : leastList);
-    m_page->setMinimumWidth(m_isNarrow ? 0 : leastPage);
+    m_list->setMinimumWidth(m_isNarrow ? 0 : m_leastList);
+    m_page->setMinimumWidth(m_isNarrow ? 0 : m_leastPage);
     m_list->setVisible(!m_isNarrow || !m_showsPage);
     m_page->setVisible(!m_isNarrow || m_showsPage);
+}
+
+void ListAndPage::setLeastWidths(int list, int page)
+{
+    m_leastList = list;
+    m_leastPage = page;
+    arrange();
 }
 
 } // namespace etcdscope

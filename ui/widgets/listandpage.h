@@ -18,6 +18,8 @@ public:
     /// Takes both parts. `name` is the object name of the splitter, under which its state is remembered.
     ListAndPage(const QString &name, QWidget *list, QWidget *page, QWidget *parent = nullptr);
 
+    /// Sets the widths that both parts need to stand side by side, in pixels.
+    void setLeastWidths(int list, int page);
     [[nodiscard]] QSplitter &splitter() const { return *m_splitter; }
     /// Whether there is only room for one part.
     [[nodiscard]] bool isNarrow() const { return m_isNarrow; }
@@ -39,6 +41,8 @@ private:
     QSplitter *m_splitter; // not in a layout, because it would keep the window wide enough for both parts
     QWidget *m_list;
     QWidget *m_page;
+    int m_leastList = 220;
+    int m_leastPage = 520;
     bool m_isNarrow = false;
     bool m_showsPage = false;
 };

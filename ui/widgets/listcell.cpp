@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int cellPadding = 12;
+constexpr int cellPadding = 8;
 constexpr int cellGlyphSize = 15;
 
 void paintSpan(QPainter &painter, const QRect &area, const ListCell::Span &span, const QColor &colour)

@@ -375,6 +375,7 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
 
 void SessionView::makeWorkspaces()
 {
+    m_stack->setUpdatesEnabled(false); // the first request leaves before anything is painted
     makeEntries();
     for (Link *link : m_session->links())
         followKeys(link->keys());
@@ -394,21 +395,37 @@ void SessionView::makeWorkspaces()
             });
 }
 
-/// Those that the session can have now.
+/// Makes the workspace in front now, and the others in later turns of the event loop.
 void SessionView::makeEntries()
 {
-    for (size_t i = 0; i < m_entries.size(); ++i) {
-        Entry &entry = m_entries[i];
-        if (entry.workspace)
-            continue;
-        const QString reason = entry.spec.whyNot ? entry.spec.whyNot(*m_session) : QString();
-        m_rail->setUnavailable(int(i), reason);
-        ActionRegistry::setUnavailable(entry.action, reason);
-        if (reason.isEmpty())
-            adopt(entry, entry.spec.make(*m_session, m_actions, this));
-        else if (m_current == int(i))
-            setCurrent(0);
-    }
+    makeEntry(0);
+    makeEntry(m_current);
+    makeEntriesFrom(1);
+}
+
+void SessionView::makeEntriesFrom(int index)
+{
+    QTimer::singleShot(std::chrono::milliseconds(2), this, [this, index] {
+        m_stack->setUpdatesEnabled(true);
+        if (index < int(m_entries.size())) {
+            makeEntry(index);
+            makeEntriesFrom(index + 1);
+        }
+    });
+}
+
+void SessionView::makeEntry(int index)
+{
+    Entry &entry = m_entries[size_t(index)];
+    if (entry.workspace || !m_session->firstLink())
+        return;
+    const QString reason = entry.spec.whyNot ? entry.spec.whyNot(*m_session) : QString();
+    m_rail->setUnavailable(index, reason);
+    ActionRegistry::setUnavailable(entry.action, reason);
+    if (reason.isEmpty())
+        adopt(entry, entry.spec.make(*m_session, m_actions, this));
+    else if (m_current == index && index != 0)
+        setCurrent(0);
 }
 
 void SessionView::followKeys(KeySpace &space)
@@ -428,6 +445,7 @@ void SessionView::followKeys(KeySpace &space)
 void SessionView::setCurrent(int index)
 {
     const Entry &entry = m_entries[size_t(index)];
+    makeEntry(index);
     m_current = index;
     m_rail->setCurrent(index);
     entry.action->setChecked(true);

@@ -131,6 +131,8 @@ private:
     void restoreState(const Entry &entry);
     void makeWorkspaces();
     void makeEntries();
+    void makeEntriesFrom(int index);
+    void makeEntry(int index);
     void followKeys(KeySpace &space);
     void setCurrent(int index);
     void setLogPinned(bool pinned);

@@ -97,7 +97,12 @@ QPushButton *newActionButton(QAction *action, QWidget *parent)
         button->setEnabled(action->isEnabled());
         button->setToolTip(plainToolTip(ActionRegistry::reasonOf(action)));
     };
-    QObject::connect(button, &QPushButton::clicked, action, &QAction::trigger);
+    QObject::connect(button, &QPushButton::clicked, action, [action, parent] {
+        // The button may vanish by what it does. Qt would pass the focus to the next one, which may delete
+        // something.
+        parent->setFocus(Qt::OtherFocusReason);
+        action->trigger();
+    });
     QObject::connect(action, &QAction::changed, button, follow);
     follow();
     return button;

@@ -45,8 +45,8 @@ private:
 /// Makes the button with three dots. `words` are its name for the user.
 [[nodiscard]] QToolButton *newMoreButton(const QString &objectName, const QString &words,
                                          const QList<QAction *> &actions, QWidget *parent);
-/// Makes a button that triggers the action. It has the action's words, and says the same reason when it is
-/// not available.
+/// Makes a button that gives the focus to `parent` and triggers the action. It has the action's words, and
+/// says the same reason when it is not available.
 [[nodiscard]] QPushButton *newActionButton(QAction *action, QWidget *parent);
 
 } // namespace etcdscope

@@ -46,7 +46,6 @@ ListWorkspace::ListWorkspace(Look look, Session &session, ActionRegistry &regist
     m_list->setAccessibleName(m_look.title);
     m_nothing->setObjectName(m_name + QLatin1String("Nothing"));
     m_unchosen->setObjectName(m_name + QLatin1String("Unchosen"));
-    m_unchosen->setContent(m_look.unchosen, m_look.unchosenText);
     buildLayout();
     setPage(nullptr);
 
@@ -95,6 +94,7 @@ void ListWorkspace::buildLayout()
     m_left->addWidget(m_nothing, 1);
 
     m_parts = new ListAndPage(m_name + QLatin1String("Splitter"), left, m_sheets, this);
+    m_parts->setLeastWidths(360, 420);
     m_parts->splitter().setStretchFactor(0, 1);
     m_parts->splitter().setStretchFactor(1, 1);
     m_parts->splitter().setSizes({690, 530});
@@ -169,6 +169,7 @@ void ListWorkspace::rowsChanged()
     const bool losesFocus = isEmpty
                                 ? m_list->hasFocus()
                                 : m_nothing->isVisible() && m_nothing->isAncestorOf(window()->focusWidget());
+    m_unchosen->setContent(isEmpty ? QString() : m_look.unchosen, isEmpty ? QString() : m_look.unchosenText);
     m_list->setVisible(!isEmpty);
     m_nothing->setVisible(isEmpty);
     if (m_list->select(m_wanted))
@@ -194,7 +195,14 @@ void ListWorkspace::focusFirst()
         return;
     }
     m_parts->turnToList();
-    (m_list->isEmpty() ? static_cast<QWidget *>(m_nothing) : m_list)->setFocus(Qt::OtherFocusReason);
+    if (m_list->isEmpty()) {
+        m_nothing->setFocus(Qt::OtherFocusReason);
+        m_nothing->focusButton();
+        return;
+    }
+    if (m_filter->hasFocus() && m_list->current().isEmpty() && !m_list->onScreen().empty())
+        m_list->select(m_list->onScreen().front());
+    m_list->setFocus(Qt::OtherFocusReason);
 }
 
 void ListWorkspace::showEvent(QShowEvent *event)

@@ -51,6 +51,8 @@ Sheet::Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *paren
     layout->setSpacing(0);
     layout->addLayout(m_page, 1);
     layout->addWidget(m_buttons);
+    m_confirm->installEventFilter(this);
+    m_back->installEventFilter(this);
     connect(&target, &WriteTarget::changed, this, &Sheet::check);
     m_loss->setObjectName(name + QStringLiteral("Loss"));
     connect(m_back, &QPushButton::clicked, this, [this] {
@@ -155,6 +157,13 @@ void Sheet::keyPressEvent(QKeyEvent *event)
         tryToConfirm();
     else
         QWidget::keyPressEvent(event);
+}
+
+/// A button of the sheet may appear just where the user has double-clicked to open it.
+bool Sheet::eventFilter(QObject *watched, QEvent *event)
+{
+    return ((watched == m_confirm || watched == m_back) && event->type() == QEvent::MouseButtonDblClick) ||
+           QWidget::eventFilter(watched, event);
 }
 
 } // namespace etcdscope

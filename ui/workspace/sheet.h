@@ -80,6 +80,7 @@ protected:
     /// Called when the user cancels or leaves. Stop reading data here.
     virtual void leave() {}
 
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:

@@ -3,6 +3,7 @@
 
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/sheet.h"
 
 #include <QPushButton>
@@ -29,8 +30,10 @@ SheetStack::SheetStack(const QString &name, QWidget *parent)
 void SheetStack::setPage(QWidget *page)
 {
     m_page = page;
-    if (m_stack->indexOf(page) < 0)
+    if (m_stack->indexOf(page) < 0) {
         m_stack->addWidget(page);
+        orderTabsByLayout(*parentWidget());
+    }
     if (!sheet())
         m_stack->setCurrentWidget(page);
 }
@@ -46,6 +49,7 @@ void SheetStack::present(Sheet *sheet)
         closeSheet();
     m_sheet = sheet;
     m_stack->addWidget(sheet);
+    orderTabsByLayout(*parentWidget());
     connect(sheet, &Sheet::cancelled, this, &SheetStack::closeSheet);
     connect(sheet, &Sheet::setAside, this, [this](const QString &kept) {
         m_stack->setCurrentWidget(m_page);
@@ -70,6 +74,7 @@ void SheetStack::closeSheet()
     if (!m_sheet)
         return;
     m_stack->setCurrentWidget(m_page);
+    m_message->dismiss(); // it was about the sheet
     m_sheet->disconnect(this);
     std::exchange(m_sheet, nullptr)->deleteLater();
     emit sheetLeft();

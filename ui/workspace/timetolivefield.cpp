@@ -24,6 +24,7 @@ TimeToLiveField::TimeToLiveField(bool mayBeEmpty, QWidget *parent)
     setCurrentIndex(mayBeEmpty ? -1 : 0);
     lineEdit()->setPlaceholderText(mayBeEmpty ? tr("none; or 90 s, 10 min, at 14:30") : tr("10 min"));
     lineEdit()->setAccessibleName(accessibleName());
+    lineEdit()->setObjectName(QStringLiteral("timeToLiveText"));
     setMinimumContentsLength(10);
 }
 

@@ -402,7 +402,7 @@ void TestKeyBrowsing::everyFocusableControlHasAName()
     QTRY_VERIFY(f->isShown("conflictMerge"));
     QCOMPARE(nameless(), QStringList());
     f->press(Qt::Key_N, Qt::ControlModifier);
-    QCOMPARE(nameless(), QStringList());
+    QCOMPARE(nameless().join(u' '), QString());
     f->select("/app/");
     filter(QStringLiteral("alpha"));
     QCOMPARE(nameless(), QStringList());

@@ -79,7 +79,8 @@ void TestKeysWorkspace::selectingAKeyShowsItsValueAndFacts()
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("beta"));
     QVERIFY(f->text()->isVisible());
     QCOMPARE(f->facts(),
-             QStringLiteral("version 1 · created r 3 · modified r 3 · lease 1234abcd · value 4 B · key 6 B"));
+             QStringLiteral(
+                 "version 1 · created r 3 · modified r 3 · lease 000000001234abcd · value 4 B · key 6 B"));
 }
 
 void TestKeysWorkspace::theOnlyDirectoryIsOpenFromTheStart()

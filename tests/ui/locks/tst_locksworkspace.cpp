@@ -362,7 +362,7 @@ void TestLocksWorkspace::renewAndReleaseActOnTheOwnClaim()
     claim->become(State::Released);
     QCOMPARE(notes.size(), 1); // a success needs no click
     QVERIFY(!isShown("locksMessage"));
-    QTRY_COMPARE(rows(part<QTreeView>("locksList")).filter(QStringLiteral("this window")).size(), 0);
+    QTRY_COMPARE(rows(part<QTreeView>("locksList")).filter(QStringLiteral("|this window|")).size(), 0);
 }
 
 void TestLocksWorkspace::aLostLockSaysSo()
@@ -516,7 +516,7 @@ void TestLocksWorkspace::electionsAreInTheSameList()
     QVERIFY2(note.contains(QStringLiteral("/mod/v2/leader")), qPrintable(note));
     QVERIFY2(note.contains(QStringLiteral("NotImplementedError")), qPrintable(note));
     QVERIFY(part<QLabel>("lockAdvice")->isVisible());
-    QCOMPARE(part<QLabel>("lockFacts")->text(), QStringLiteral("Led by alpha, before 1 other candidate(s)."));
+    QCOMPARE(part<QLabel>("lockFacts")->text(), QStringLiteral("Led by alpha, with 1 other candidate(s)."));
     action("locks.join")->trigger();
     auto *candidate = part<QLineEdit>("acquireCandidate");
     QVERIFY(candidate->isVisible());

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/edit/openkey.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/drivenwindow.h"
@@ -139,6 +140,7 @@ private slots:
         QVERIFY(holder.says("\n"));
         const QByteArray key = holder.output().trimmed();
         m_server.etcdctl({"put", "--lease=" + key.split('/').last(), "/agents/agent-3", "x"});
+        ETCDSCOPE_SOON(w->view->session().firstLink()->keys().index().keyCount() == 2);
         goTo(key);
         QVERIFY(w->click("keyLockLink"));
         ETCDSCOPE_SOON(w->says("lockFacts", "Held by agent-3"));
@@ -158,6 +160,50 @@ private slots:
         w->view->session().setReadOnly(true);
         QVERIFY(w->click("locks.releaseButton"));
         ETCDSCOPE_SOON(w->says("lockFacts", "Not held"));
+    }
+
+    void hiddenKeysDoNotTakeTheKeyboard()
+    {
+        QVERIFY(w->trigger("keys.goto"));
+        QTest::keyClicks(w->window.focusWidget(), u"/ghost\r"_s);
+        ETCDSCOPE_SOON(w->says("keyNotice", "does not exist"));
+        QVERIFY(w->trigger("view.locks") && w->trigger("locks.filter"));
+        m_server.etcdctl({"put", "/ghost", "v"});
+        ETCDSCOPE_SOON(w->view->findChild<KeysWorkspace *>()->current().current());
+        QCOMPARE(w->window.focusWidget(), w->part("locksFilter"));
+    }
+
+    void tabReachesTheButtonsOfASheet()
+    {
+        QVERIFY(w->trigger("view.leases") && w->trigger("leases.grant"));
+        for (const char *next : {"grantId", "grantKeep", "grantCancel", "grantConfirm"}) {
+            QTest::keyClick(w->window.focusWidget(), Qt::Key_Tab);
+            QCOMPARE(w->window.focusWidget(), w->part(next));
+        }
+    }
+
+    void aDoubleClickConfirmsNothing()
+    {
+        OtherClient holder(m_server, "lock /job");
+        QVERIFY(w->trigger("view.locks") && w->select("locksList", "/job"));
+        QCoreApplication::sendPostedEvents();
+        const QWidget *const button = w->part("locks.breakButton");
+        const QPoint place = button->mapTo(&w->window, QPoint(button->width() - 10, 10));
+        QTest::mouseDClick(w->window.windowHandle(), Qt::LeftButton, {}, place);
+        QVERIFY(w->part("breakConfirm"));
+        QCOMPARE(w->window.childAt(place), w->part("breakConfirm"));
+    }
+
+    void aKeyStaysOnALeaseThatMatters()
+    {
+        OtherClient holder(m_server, "lock /job");
+        QVERIFY(w->trigger("view.locks") && w->select("locksList", "/job") && w->trigger("locks.showKey") &&
+                w->click("timeToLiveRemove"));
+        QVERIFY(w->says("timeToLiveMessage", "Nothing was written"));
+        leaseWithKeys(m_server, 600, {"/kept"});
+        goTo("/kept");
+        QVERIFY(w->click("timeToLiveKeep") && w->click("timeToLiveSet"));
+        QVERIFY(w->says("timeToLiveMessage", "keeps its lease alive"));
     }
 
     void aKubernetesLeaseIsOnlyShown()

@@ -5,6 +5,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
 #include "ui/workspace/timetolivefield.h"
 #include "ui/workspace/writetarget.h"
@@ -101,6 +102,7 @@ void ExpiryPanel::say(const QString &text)
 void ExpiryPanel::addRow(QLayout *row)
 {
     static_cast<QVBoxLayout *>(layout())->insertLayout(1, row);
+    orderTabsByLayout(*this);
 }
 
 void ExpiryPanel::showEvent(QShowEvent *event)
@@ -140,6 +142,8 @@ void ExpiryPanel::check()
     const QString busy = now.isWriting ? tr("It is being saved.") : QString();
     const QString notNow = !refusal.isEmpty() ? refusal : busy;
     const QString notSo = !notNow.isEmpty() ? notNow : problem;
+    if (now.isWriting && m_remove->hasFocus()) // the button is about to be disabled
+        m_field->setFocus(Qt::OtherFocusReason);
     m_set->setText(now.expires ? tr("Change") : tr("Set TTL"));
     m_set->setEnabled(now.exists && notSo.isEmpty());
     m_set->setToolTip(plainToolTip(notSo));

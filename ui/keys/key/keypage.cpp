@@ -157,12 +157,13 @@ void KeyPage::showKey()
         if (m_body->currentIndex() == NoticePage) {
             m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()));
             m_body->setCurrentIndex(EditorPage);
-            if (std::exchange(m_focusWhenRead, false))
+            if (std::exchange(m_focusWhenRead, false) && isVisible())
                 focusValue();
         } else {
             m_editor->setValue(m_key.value());
         }
     } else {
+        m_focusWhenRead &= state == OpenKey::State::Reading; // somebody may create the key much later
         m_body->setCurrentIndex(NoticePage);
         showNotice();
     }

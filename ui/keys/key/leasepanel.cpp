@@ -3,6 +3,7 @@
 
 #include "core/base/steadytime.h"
 #include "core/session/link.h"
+#include "core/store/lockrecipe.h"
 #include "ui/leases/leasetext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
@@ -43,6 +44,7 @@ LeasePanel::LeasePanel(Link &link, WriteTarget &target, QWidget *parent)
     m_scope->setObjectName(QStringLiteral("leaseScope"));
     m_scope->setAccessibleName(tr("Keys to change"));
     m_scope->addItems({tr("Change this key alone"), tr("Change all its keys")});
+    m_scope->setMinimumWidth(m_scope->sizeHint().width() + 8);
     auto *const row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(m_others, 1);
@@ -131,14 +133,15 @@ void LeasePanel::tick()
 
     QStringList sentences;
     if (known->keyCount > 1)
-        sentences += tr("Its lease holds %Ln other key(s). A refresh is for all keys.", nullptr,
-                        int(known->keyCount - 1));
+        sentences += tr("Its lease holds %Ln other key(s).", nullptr, int(known->keyCount - 1));
     else if (known->keysAreHidden)
         sentences += tr("Its lease also holds keys that this user may not read.");
     else if (known->countedAt.isValid())
         sentences += tr("It has a lease of its own.");
-    if (clock.renewer() == LeaseClock::Renewer::AnotherClient)
-        sentences += tr("Another client renews this lease, and would not renew a changed TTL.");
+    if (m_board.isHeld(lease()))
+        sentences += tr("This window keeps it alive.");
+    else if (clock.renewer() == LeaseClock::Renewer::AnotherClient)
+        sentences += tr("Another client renews it, until you change the TTL.");
     m_others->setText(sentences.join(u' '));
 }
 
@@ -161,6 +164,15 @@ void LeasePanel::write(Act act)
     say({});
     if (act == Act::Refresh)
         return refresh();
+    if (recipeOf(m_entry->key, lease(), m_entry->value))
+        return message().showMessage(MessageBar::Severity::Warning,
+                                     tr("Nothing was written. Without its holder's lease, this key would no "
+                                        "longer end with its holder."));
+    if (act == Act::Set && m_board.leases().isKeptAlive(lease()))
+        return message().showMessage(
+            MessageBar::Severity::Warning,
+            tr("Nothing was written. This window keeps its lease alive, but a new TTL is a new lease, which "
+               "would expire. Stop keeping it alive first."));
     const TimeToLive timeToLive = act == Act::Set ? TimeToLive::of(*seconds) : TimeToLive::none();
     if (m_scope->isHidden() || m_scope->currentIndex() == 0)
         return setTimeToLive({*m_entry}, timeToLive);
@@ -186,16 +198,16 @@ void LeasePanel::setTimeToLive(const std::vector<Entry> &entries, TimeToLive tim
     for (const Entry &entry : entries)
         writes.push_back(Write::setTimeToLive(entry, timeToLive));
     m_writing = m_keys.writer().outcomeOf(m_keys.writer().startAll(std::move(writes)));
-    m_writing.then(
-        this, [this, timeToLive, total = qint64(entries.size())](const Result<WriteOutcome> &outcome) {
-            if (outcome->kind == WriteOutcome::Kind::Done)
-                say((timeToLive.kind == TimeToLive::Kind::None ? tr("Removed for %1") : tr("Set for %1"))
-                        .arg(keysText(total)));
-            else
-                message().showMessage(MessageBar::Severity::Warning, LeaseText::shortfall(*outcome, total));
-            check();
-            emit written();
-        });
+    m_writing.then(this, [this, timeToLive,
+                          total = qint64(entries.size())](const Result<WriteOutcome> &outcome) {
+        if (outcome->kind == WriteOutcome::Kind::Done)
+            say((timeToLive.kind == TimeToLive::Kind::None ? tr("TTL removed from %1") : tr("TTL set for %1"))
+                    .arg(keysText(total)));
+        else
+            message().showMessage(MessageBar::Severity::Warning, LeaseText::shortfall(*outcome, total));
+        check();
+        emit written();
+    });
     check();
 }
 

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/widgets/taborder.h"
+
+#include <QLayout>
+#include <QScrollArea>
+#include <QSplitter>
+#include <QWidgetList>
+
+namespace etcdscope {
+
+namespace {
+
+void collectTabStops(QWidget *widget, const QLayout *layout, QWidgetList &stops)
+{
+    if (const auto *splitter = qobject_cast<QSplitter *>(widget)) {
+        for (int i = 0; i < splitter->count(); ++i)
+            collectTabStops(splitter->widget(i), nullptr, stops);
+    } else if (widget && widget->focusPolicy() & Qt::TabFocus) {
+        stops += widget;
+    } else if (const auto *scrolled = qobject_cast<QScrollArea *>(widget)) {
+        collectTabStops(scrolled->widget(), nullptr, stops);
+    } else if (widget) {
+        layout = widget->layout();
+    }
+    for (int i = 0; layout && i < layout->count(); ++i)
+        collectTabStops(layout->itemAt(i)->widget(), layout->itemAt(i)->layout(), stops);
+}
+
+} // namespace
+
+void orderTabsByLayout(QWidget &root)
+{
+    QWidgetList stops;
+    collectTabStops(&root, nullptr, stops);
+    for (qsizetype i = 1; i < stops.size(); ++i)
+        QWidget::setTabOrder(stops[i - 1], stops[i]);
+}
+
+} // namespace etcdscope
