@@ -9,6 +9,7 @@
 #include "app/workshelf.h"
 #include "core/net/etcdlink.h"
 #include "core/session/session.h"
+#include "ui/cluster/clusterworkspace.h"
 #include "ui/connections/connectionfinder.h"
 #include "ui/connections/connectionspage.h"
 #include "ui/connections/profiletext.h"
@@ -56,7 +57,7 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     m_profiles = std::make_unique<ProfileServices>(settings);
     m_loadProblem = m_profiles->loadProblem();
     m_window = std::make_unique<MainWindow>(
-        settings, std::vector{keysWorkspace(), leasesWorkspace(), locksWorkspace()});
+        settings, std::vector{keysWorkspace(), leasesWorkspace(), locksWorkspace(), clusterWorkspace()});
     m_window->setTheme(theme);
     m_finder = std::make_unique<ConnectionFinder>(m_profiles->store,
                                                   [this](const QUuid &id) { showConnection(id); });
@@ -91,10 +92,11 @@ Application::~Application()
 void Application::start()
 {
     if (!m_commandLine.screenshot.isEmpty()) {
-        QTimer::singleShot(screenshotPatience, this, [this] {
-            complain(tr("No screenshot: the window was not ready within 30 seconds."));
-            end(1);
-        });
+        QTimer::singleShot(screenshotPatience + std::chrono::seconds(m_commandLine.screenshotDelay), this,
+                           [this] {
+                               complain(tr("No screenshot: the window was not ready within 30 seconds."));
+                               end(1);
+                           });
     }
     m_window->show();
     if (m_commandLine.playground) {
@@ -388,7 +390,12 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
             connect(m_playground.get(), &PlaygroundLauncher::filled, arrival, &Arrival::release);
         emit arriving(*view, *arrival);
         if (!m_commandLine.screenshot.isEmpty())
-            connect(arrival, &Arrival::arrived, this, &Application::takeScreenshot);
+            connect(arrival, &Arrival::arrived, this, [this] {
+                QTimer::singleShot(std::chrono::seconds(m_commandLine.screenshotDelay), this,
+                                   &Application::takeScreenshot);
+            });
+        if (!m_commandLine.workspace.isEmpty() && !view->showWorkspace(m_commandLine.workspace))
+            complain(tr("There is no workspace “%1”.").arg(QString::fromUtf8(m_commandLine.workspace)));
     }
     m_firstShown = true;
     return view;

@@ -19,9 +19,9 @@ constexpr std::chrono::milliseconds quietTime(400);
 // What was just written is lit up for a moment; a picture shall not show that of all keys.
 constexpr std::chrono::milliseconds fadeTime(2000);
 
-bool isStream(const Operation &operation)
+bool goesOnForEver(const Operation &operation)
 {
-    return operation.method.contains("Watch");
+    return operation.method.contains("Watch") || operation.method.endsWith("LeaseTimeToLive");
 }
 
 } // namespace
@@ -84,7 +84,7 @@ bool Arrival::isThere() const
 
 void Arrival::operationStarted(const Operation &operation)
 {
-    if (isStream(operation))
+    if (goesOnForEver(operation))
         return;
     m_underWay.insert(operation.id);
     m_quiet.stop();
@@ -92,8 +92,8 @@ void Arrival::operationStarted(const Operation &operation)
 
 void Arrival::operationFinished(const Operation &operation)
 {
-    m_underWay.remove(operation.id);
-    restartQuiet();
+    if (m_underWay.remove(operation.id))
+        restartQuiet();
 }
 
 void Arrival::proceed()

@@ -92,17 +92,27 @@ struct Options
                                                 "when opened, for slow networks and very large clusters)."),
                             QStringLiteral("MODE"), QStringLiteral("everything")};
     QCommandLineOption expandChildren{QStringLiteral("expand-children"), {}, QStringLiteral("PREFIX")};
+    QCommandLineOption workspace{
+        QStringLiteral("workspace"),
+        CommandLineText::tr("Workspace to show: keys, leases, locks, cluster or log."),
+        QStringLiteral("NAME")};
+    QCommandLineOption screenshotDelay{QStringLiteral("screenshot-delay"), {}, QStringLiteral("SECONDS")};
     QCommandLineOption help{{QStringLiteral("h"), QStringLiteral("help")},
                             CommandLineText::tr("Shows this help.")};
     QCommandLineOption version{{QStringLiteral("v"), QStringLiteral("version")},
                                CommandLineText::tr("Shows the version.")};
 
-    Options() { expandChildren.setFlags(QCommandLineOption::HiddenFromHelp); }
+    Options()
+    {
+        expandChildren.setFlags(QCommandLineOption::HiddenFromHelp);
+        screenshotDelay.setFlags(QCommandLineOption::HiddenFromHelp);
+    }
 
     void addTo(QCommandLineParser &parser, CommandLine::Use use) const
     {
         parser.addOptions({endpoint, profile, prefix, key, api, transport, basePath, versionPrefix, load,
-                           playground, theme, screenshot, size, expand, expandChildren, help, version});
+                           playground, theme, screenshot, size, expand, expandChildren, workspace,
+                           screenshotDelay, help, version});
         if (use == CommandLine::Use::Measuring)
             parser.addOptions({measure, measureSeconds, measureSearch, measureFolder});
     }
@@ -210,6 +220,8 @@ void readPlace(const QCommandLineParser &parser, const Options &options, Command
     readAll(options.prefix, line.prefixes);
     readAll(options.expand, line.expand);
     readAll(options.expandChildren, line.expandChildren);
+    line.workspace = parser.value(options.workspace).toUtf8();
+    line.screenshotDelay = parser.value(options.screenshotDelay).toUShort();
 
     const QString way = parser.value(options.transport);
     if (const auto transport = oneOf(way, transports))
@@ -297,8 +309,8 @@ void checkTogether(const QCommandLineParser &parser, const Options &options, con
     if (line.opensSession())
         return;
     for (const QCommandLineOption *option :
-         {&options.prefix, &options.key, &options.expand, &options.expandChildren, &options.transport,
-          &options.load, &options.api, &options.basePath, &options.versionPrefix}) {
+         {&options.prefix, &options.key, &options.expand, &options.expandChildren, &options.workspace,
+          &options.transport, &options.load, &options.api, &options.basePath, &options.versionPrefix}) {
         if (parser.isSet(*option))
             refusal.add(CommandLineText::tr("--%1 needs --endpoint or --playground.")
                             .arg(option->names().constLast()));

@@ -347,6 +347,10 @@ Try &apos;%1 --help&apos;.
         <source>etcd://host:port/key, or etcds:// for TLS. Asks first, then opens it read-only.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Workspace to show: keys, leases, locks, cluster or log.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ConnectionTest</name>
@@ -970,6 +974,269 @@ Try &apos;%1 --help&apos;.
     </message>
     <message>
         <source>Add another member&apos;s address, or promote this member. Etcdscope reconnects by itself.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>FindingText</name>
+    <message>
+        <source>Copy the Commands</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show Member</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a Member…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign In There</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign In As…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Known to run: %1 of %2 voters. Needed: %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No member answers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster may be down, or the network between here and there. Any figures below are old.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster has no quorum.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 Nothing can be written, and keys that are read may be stale. Start the missing members. If their data is lost, restore a snapshot.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster has no leader.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing can be written. An election takes a few seconds. If it takes longer, check the network between the members.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The quorum is in doubt.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>One more failure loses the quorum.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 Bring the missing members back before any other work.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The members have different data.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Their hashes differ at revision %1. The page of each member shows its hash. Replace the member that differs from the others.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The leader changes again and again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It changed %1 times in 15 minutes, and writes stall each time. Check the disks and the network between the members.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The members run different versions.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>They are %1. Finish the upgrade, one member at a time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only one member votes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If it fails, the cluster stops. Three voters survive one failure.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An even number of members vote.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 voters survive no more failures than %2. Add one or remove one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The members cannot be listed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This user may not list the members.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server refuses Cluster.MemberList, so only the endpoints of this tab are shown. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your client certificate</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The certificate of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 expires in %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has expired.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New connections fail from then on. Renew it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 holds %2 that it does not use.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Defragmenting gives the space back. The member does not answer meanwhile.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database of %1 fills %2 of its quota.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>At the quota, etcd refuses new data. Compact, which discards all older revisions, then defragment.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has raised the alarm NOSPACE.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster only reads and deletes. Compact, which discards all older revisions, then defragment and disarm the alarm.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has raised the alarm CORRUPT.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its data differs from that of the others. Remove it, add it again with an empty data directory, and disarm the alarm.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not answer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Look at its process and its log. If it is gone for good, remove it before you add another.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has a slow disk.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Writing its log takes %1 (p99), and the limit is %2. Give etcd a faster disk, or one of its own.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A commit to its database takes %1 (p99), and the limit is %2. Look for other load on that disk.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 reaches its peers slowly.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A round trip takes %1 (p99), and the limit is %2. Check the network and the load of the members.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Calls to %1 fail.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of them failed in the last minute. Its log says why.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is behind the leader.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It lacks %1 entries. If that number does not fall, check its disk and its network.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has the address of another member.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both advertise %1. Give each an address of its own.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was added but never started.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start it with the command on its page, or remove it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 wants a login.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Yours was not sent to %1, because only the cluster has named this address.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not tell this user its status.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It refuses Maintenance.Status. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be reached from here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The other members see it. For its figures, add an address that works to this connection.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Whether it runs is not known. Add an address that works to this connection.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 reports an error.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It says “%1”. Look at its log.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1661,6 +1928,312 @@ Lease %2, in decimal %3</source>
     </message>
 </context>
 <context>
+    <name>MemberText</name>
+    <message>
+        <source>–</source>
+        <comment>no figure</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Round trip</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Entries behind the leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Database file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In use</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Quota</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Calls per second</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed calls</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open watches and keep-alives</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Log to disk, p99</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Commit to database, p99</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Between members, p99</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Leader changes since start</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proposals committed per second</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Applied per second</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proposals pending</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed per second</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traffic to clients</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>From clients</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n voter(s), %1 known to run, %2 needed.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 That is no quorum: nothing can be written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 No member may fail.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 %n member(s) may fail.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Behind</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Learner</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Voter</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>asking…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>status not allowed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not reachable here</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>never started</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not reached</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nor by its peers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has no leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 in use</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>file %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>quota %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>connected here</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not reachable at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>up to date</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has %1 % of the log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>index %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no writes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Last attempt</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Asked at</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Advertised client address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (not reachable from here)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Peer address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Last answer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cluster ID</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Raft term</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Raft index</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Applied index</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Certificate expires</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Hash at revision %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>Menus</name>
     <message>
         <source>Show &amp;Value As</source>
@@ -2134,11 +2707,6 @@ Lease %2, in decimal %3</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 (follower)</source>
-        <comment>an endpoint</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <translation type="unfinished"></translation>
     </message>
@@ -2243,6 +2811,24 @@ Lease %2, in decimal %3</source>
     </message>
     <message>
         <source>disconnected</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>as %1 has it, may be stale</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <comment>a state, where the keys come from</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (follower, %2 leads)</source>
+        <comment>an endpoint, a member</comment>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2675,6 +3261,10 @@ Not available: %2</source>
         <source>The open tabs could not be saved or restored.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>There is no workspace “%1”.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AuthenticationGroup</name>
@@ -2853,6 +3443,314 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ChartGrid</name>
+    <message>
+        <source>Charts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>··· %1: %2</source>
+        <comment>a dotted line</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>limit %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>quota %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ClusterBoard</name>
+    <message>
+        <source>Members</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Addresses of metrics</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Addresses of metrics, such as http://10.0.0.3:2381, with blanks between them; then Enter</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Time span</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Last 5 minutes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Last 15 minutes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Last 6 hours</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>More actions for the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Metrics are not reachable at %1. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set the Address…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>1 thing needs attention</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n thing(s) need attention</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Asking the members…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All is well</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not everything can be seen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n member(s), %1 voting</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>leader %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no alarms</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>changes and hashes need the role root, which this user lacks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Thick blue: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>grey: other members</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>values at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ClusterWorkspace</name>
+    <message>
+        <source>Members</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The members are reading their databases…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Add Member…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Move &amp;Leader…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Promote…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change Peer A&amp;ddresses…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Remove Member…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show &amp;Member</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Back to All Members</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare &amp;Hashes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read Keys from &amp;One Member</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Pa&amp;use Charts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set the Address of Me&amp;trics…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Export Charts as &amp;CSV…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Export Charts as P&amp;NG…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The v2 API cannot do this.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a member in the Cluster workspace first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The members are not known.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the Cluster workspace first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without a leader, the members cannot be changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no other voter.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only a learner can be promoted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fewer than two voters answer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The hashes are being compared.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copied for a shell</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An address of metrics looks like http://10.0.0.3:2381. It has no user and no query.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters were asked, and have the same data at revision %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The hashes cannot be compared, because the members have compacted to different revisions. Try again in a moment.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not every member told its hash. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The hashes need a login. Yours was not sent to %1, because only the cluster has named these addresses.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign In There</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Export Charts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Exported to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 could not be written: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The leader has handed over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The members were changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This needs the role root. (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster protects its quorum: the voters have to be connected for five seconds first. (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No answer came, and the change cannot be seen in the member list. It may have happened, or may still happen. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was changed. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This store is no cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CodeEditor</name>
     <message>
         <source>Value</source>
@@ -2902,6 +3800,10 @@ Not available: %2</source>
     </message>
     <message>
         <source>To continue, type the directory name or the number of keys (%1):</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To continue, type the cluster name (%1):</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3841,6 +4743,17 @@ Not available: %2</source>
     </message>
     <message>
         <source>Close (Esc)</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::FindingList</name>
+    <message>
+        <source>Show fewer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 more</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6500,6 +7413,244 @@ Not available: %2</source>
     </message>
     <message>
         <source>No text is being edited.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::MemberPage</name>
+    <message>
+        <source>Figure</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Figures</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start the member with this command and an empty data directory. Add the options for TLS and quota that the others have.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Statistics of the v2 API</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::MemberSheet</name>
+    <message>
+        <source>Add a member to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Promote %1 to a voter in %2?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Promote</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change the peer addresses of %1 in %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove %1 from %2?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Move the leader of %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Move Leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Peer addresses, with commas between them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>https://10.0.0.6:2380</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>for its command line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Client &amp;address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>for its command line; the same host, port 2379</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>As a &amp;learner first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;New leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your entry “%1” is kept.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A learner gets all data but does not vote, so a mistake does no harm. Start it, then promote it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The new member counts for the quorum at once, although it does not run yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It has %1 % of the leader&apos;s log. The cluster promotes it from 90 %.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its progress is not known here. The cluster promotes it if it has 90 % of the leader&apos;s log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The other members use the new addresses at once. The member itself has to listen there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The member stops and cannot come back with its data. It is the leader, so writes wait for an election. Better move the leader first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The member stops and cannot come back with its data.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 hands over. Writes wait for a moment, and all leases get their full time again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The request goes to the leader at %1, with the login of this tab if it has one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This tab has no other endpoint, so it loses its connection.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Now: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If it cannot be reached there: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Afterwards: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a peer address.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An address has a scheme, a host and a port, and nothing else: https://10.0.0.6:2380</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 already has the address %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Another member has this name.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the cluster…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This member is no longer in the cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Before etcd 3.5.31 and 3.6.12, this would turn the learner into a voter. Remove the learner, and add it again with the new address.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The last voter cannot be removed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is a voter already.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It has not caught up yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is the leader already.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the leader can hand over, and it cannot be reached from here.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -101,6 +101,23 @@
     </message>
 </context>
 <context>
+    <name>MemberText</name>
+    <message numerus="yes">
+        <source>%n voter(s), %1 known to run, %2 needed.</source>
+        <translation>
+            <numerusform>%n voter, %1 known to run, %2 needed.</numerusform>
+            <numerusform>%n voters, %1 known to run, %2 needed.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 %n member(s) may fail.</source>
+        <translation>
+            <numerusform>%1 %n member may fail.</numerusform>
+            <numerusform>%1 %n members may fail.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ProfileServices</name>
     <message numerus="yes">
         <source>%n connection setting(s) could not be read and were reset to safe defaults.</source>
@@ -178,6 +195,23 @@
         <translation>
             <numerusform>%1, and %n more</numerusform>
             <numerusform>%1, and %n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ClusterBoard</name>
+    <message numerus="yes">
+        <source>%n thing(s) need attention</source>
+        <translation>
+            <numerusform>%n thing need attention</numerusform>
+            <numerusform>%n things need attention</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n member(s), %1 voting</source>
+        <translation>
+            <numerusform>%n member, %1 voting</numerusform>
+            <numerusform>%n members, %1 voting</numerusform>
         </translation>
     </message>
 </context>

@@ -1,1 +1,16 @@
-etcdscope_room(cluster SOURCES storepulse.cpp storepulse.h USES base store)
+etcdscope_room(
+  cluster
+  SOURCES
+  clustermonitor.cpp
+  clustermonitor.h
+  clusterstate.cpp
+  clusterstate.h
+  findings.cpp
+  findings.h
+  metrics.cpp
+  metrics.h
+  storepulse.cpp
+  storepulse.h
+  USES
+  base
+  store)

@@ -200,7 +200,7 @@ Call<Position> IndexedLocks::remove(const Contender &contender)
                     .fate = RequestFate::Answered});
             if (!result.error().mayHaveHappened())
                 return answered<Position>(result.error());
-            return m_store.get(contender.key)
+            return m_store.get(contender.key, {.needsQuorum = true})
                 .transform([contender, error = result.error()](const Result<ReadResult> &now) {
                     const bool isGone =
                         now && (!now->entry || now->entry->createRevision != contender.createRevision);

@@ -201,14 +201,16 @@ Call<TransactionResult> WriteBatch::read(KeyStore &store) const
     const std::vector<Write> &first = items.front().writes;
     if (items.size() > 1 || first.size() > 1)
         return store.commit({.conditions = {}, .success = reads(), .failure = {}});
-    return store.get(first.front().key).transform([](Result<ReadResult> result) -> Result<TransactionResult> {
-        if (!result)
-            return result.error();
-        StepResult step;
-        if (result->entry)
-            step.entries.push_back(std::move(*result->entry));
-        return TransactionResult{.succeeded = true, .position = result->position, .steps = {std::move(step)}};
-    });
+    return store.get(first.front().key, {.needsQuorum = true})
+        .transform([](Result<ReadResult> result) -> Result<TransactionResult> {
+            if (!result)
+                return result.error();
+            StepResult step;
+            if (result->entry)
+                step.entries.push_back(std::move(*result->entry));
+            return TransactionResult{
+                .succeeded = true, .position = result->position, .steps = {std::move(step)}};
+        });
 }
 
 std::vector<Step> WriteBatch::reads() const

@@ -50,7 +50,7 @@ void HistoryCheck::start(const QByteArray &readable, Extent extent)
     const Position applied = m_watches.appliedTo(known.key);
     if (known.modRevision == 0 || !applied.isValid())
         known = {.key = readable};
-    ReadOptions options;
+    ReadOptions options{.needsQuorum = true};
     // Watches that stand do not need the history that a pinned read needs.
     if (known.modRevision != 0 && m_store.features().history && extent != Extent::Now)
         options.at = std::max(applied, Position{known.modRevision});

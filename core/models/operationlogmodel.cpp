@@ -76,8 +76,12 @@ bool OperationLogModel::isBackground(const Operation &operation)
 {
     // Those of the v2 API are several for each heartbeat; one of them asks for no key in particular.
     static const QSet<QByteArray> heartbeats{"etcdserverpb.Maintenance/Status",
-                                             "etcdserverpb.Lease/LeaseTimeToLive", "v2 GET /version",
-                                             "v2 GET /v2/stats/self", "v2 GET /v2/members/leader"};
+                                             "etcdserverpb.Lease/LeaseTimeToLive",
+                                             "etcdserverpb.Cluster/MemberList",
+                                             "v2 GET /v2/members",
+                                             "v2 GET /version",
+                                             "v2 GET /v2/stats/self",
+                                             "v2 GET /v2/members/leader"};
     return (operation.isAutomatic && !operation.mutates) || heartbeats.contains(operation.method) ||
            (operation.method == "v2 GET /v2/keys" && operation.key.isEmpty());
 }

@@ -126,6 +126,14 @@ public:
         return nullptr;
     }
 
+    /// Returns the channel to any address. It sends credentials only to known endpoints, and after trust().
+    /// It lives as long as this channel.
+    [[nodiscard]] virtual Channel &at(const QUrl &) { return *this; }
+    virtual void trust(const QUrl &) {}
+    /// Reports the error of a call through at(). A token ages on each member by itself, so a new one may
+    /// help.
+    virtual void noteRefusal(const QUrl &, const Error &) {}
+
     /// Calls CallPolicy::permit() of the policy that these calls are subject to.
     [[nodiscard]] virtual std::shared_ptr<CallPermit> permit() const { return nullptr; }
 

@@ -155,4 +155,24 @@ std::shared_ptr<CallPermit> ClusterChannel::permit() const
     return channelTo(endpoint()).permit();
 }
 
+Channel &ClusterChannel::at(const QUrl &address)
+{
+    if (m_trusted.contains(address) || member(address))
+        return channelTo(address);
+    std::shared_ptr<Channel> &channel = m_strangers[address];
+    if (!channel)
+        channel = m_connect(address, nullptr);
+    return *channel;
+}
+
+void ClusterChannel::noteRefusal(const QUrl &address, const Error &error)
+{
+    const QByteArray token = m_authenticator.credentials().token();
+    const bool hadToken = !token.isEmpty() && (m_trusted.contains(address) || member(address));
+    if (!hadToken || !m_tokenPause.hasExpired() || !m_authenticator.mends(error, token))
+        return;
+    m_tokenPause.setRemainingTime(30'000);
+    m_authenticator.renew();
+}
+
 } // namespace etcdscope

@@ -6,7 +6,9 @@
 #include "core/rpc/authenticator.h"
 #include "core/rpc/channel.h"
 
+#include <QDeadlineTimer>
 #include <QHash>
+#include <QSet>
 
 #include <functional>
 #include <memory>
@@ -58,6 +60,9 @@ public:
                                                      const google::protobuf::Message &request,
                                                      MessageSink &sink, const CallOptions &options) override;
     [[nodiscard]] Channel *member(const QUrl &endpoint) override;
+    [[nodiscard]] Channel &at(const QUrl &address) override;
+    void trust(const QUrl &address) override { m_trusted.insert(address); }
+    void noteRefusal(const QUrl &address, const Error &error) override;
     [[nodiscard]] std::shared_ptr<CallPermit> permit() const override;
     [[nodiscard]] int pageLimit() const override;
     [[nodiscard]] bool isIncremental() const override;
@@ -94,6 +99,9 @@ private:
     Connect m_connect;
     Authenticator m_authenticator;
     mutable QHash<QUrl, std::shared_ptr<Channel>> m_channels;
+    QHash<QUrl, std::shared_ptr<Channel>> m_strangers; // without credentials
+    QSet<QUrl> m_trusted;
+    QDeadlineTimer m_tokenPause; // a member that refuses every token must not cause a login each second
     Call<FirstAnswer<bool>> m_choice;
     QList<QUrl> m_refusing; // abandoned, so no longer in m_endpoints
     int m_callTimeout = 10'000;

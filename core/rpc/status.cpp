@@ -209,7 +209,10 @@ Error errorFromStatus(int code, const QString &message)
                 .fate = fateOf(code, known.has_value(), kind),
                 .grpcCode = code,
                 .serverMessage = message};
-    if (error.isOfLearner()) // it looks at the call alone
+    // A learner looks at the call alone. The checks of the quorum come before a change of members is
+    // proposed.
+    if (error.isOfLearner() || message.contains("unhealthy cluster"_L1) ||
+        message.contains("not enough started members"_L1))
         error.fate = RequestFate::Answered;
     return error;
 }

@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   clientendpoints.cpp
   clientendpoints.h
+  clustersources.cpp
+  clustersources.h
   link.cpp
   link.h
   profilesettings.cpp

@@ -27,20 +27,24 @@ bool isNowhere(const QUrl &url)
 
 QList<QUrl> clientEndpoints(const std::vector<Member> &members, const EndpointSet &known)
 {
-    const QList<QUrl> urls = known.urls();
-    const bool isLocal = std::ranges::any_of(urls, isOfThisComputer);
     QList<QUrl> result;
     for (const Member &member : members) {
         if (member.name.isEmpty() || member.isLearner)
             continue;
         for (const QString &text : member.clientUrls) {
-            const Result<QUrl> url = EndpointSet::parseOne(text);
-            if (url && url->scheme() == known.current().scheme() && !isNowhere(*url) &&
-                (isLocal || !isOfThisComputer(*url)))
-                result.append(*url);
+            if (const QUrl url = clientEndpoint(text, known); !url.isEmpty())
+                result.append(url);
         }
     }
     return result;
+}
+
+QUrl clientEndpoint(const QString &advertised, const EndpointSet &known)
+{
+    const Result<QUrl> url = EndpointSet::parseOne(advertised);
+    const bool isUsable = url && url->scheme() == known.current().scheme() && !isNowhere(*url) &&
+                          (!isOfThisComputer(*url) || std::ranges::any_of(known.urls(), isOfThisComputer));
+    return isUsable ? *url : QUrl();
 }
 
 } // namespace etcdscope

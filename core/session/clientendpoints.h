@@ -16,4 +16,8 @@ namespace etcdscope {
 /// learners. Loopback URLs are returned only if `known` has one too.
 [[nodiscard]] QList<QUrl> clientEndpoints(const std::vector<Member> &members, const EndpointSet &known);
 
+/// Returns the endpoint of a URL that a member advertises. Empty if it has another scheme than `known`, or
+/// only works on another computer.
+[[nodiscard]] QUrl clientEndpoint(const QString &advertised, const EndpointSet &known);
+
 } // namespace etcdscope

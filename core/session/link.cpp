@@ -94,7 +94,7 @@ void Link::followEndpoint()
 void Link::followPulse()
 {
     if (!m_pulse.error())
-        return;
+        return chooseConsistency();
     const bool isLive = m_keys.feed().state() == LiveFeed::State::Live;
     const bool isSilent = isLive ? silence() > StorePulse::longestSilence
                                  : m_pulse.error()->kind == ErrorKind::Timeout && !watchesNoticeSilence();
@@ -102,6 +102,45 @@ void Link::followPulse()
         reconnect();
     else
         m_keys.feed().check();
+}
+
+void Link::setWantsLocalReads(bool wants)
+{
+    m_wantsLocalReads = wants;
+    chooseConsistency();
+}
+
+void Link::chooseConsistency()
+{
+    if (const std::optional<MemberStatus> &status = m_pulse.status())
+        m_isLeaderless = status->memberId != 0 && status->leaderId == 0;
+    KeyStore &store = m_keys.store();
+    const bool wasLocal = store.readsLocally();
+    store.setReadsLocally(m_wantsLocalReads || m_isLeaderless);
+    learnNames();
+    if (store.readsLocally() && !wasLocal && m_keys.feed().state() == LiveFeed::State::Loading)
+        m_keys.feed().refresh(); // its request waits for a leader
+}
+
+/// A session on the leader has nobody else to name.
+void Link::learnNames()
+{
+    const std::optional<MemberStatus> &status = m_pulse.status();
+    if (!status || !members() || m_naming.isActive() ||
+        (status->leaderId == status->memberId && !m_wantsLocalReads))
+        return;
+    const quint64 wanted = m_memberNames.contains(status->memberId) ? status->leaderId : status->memberId;
+    if (wanted == 0 || m_memberNames.contains(wanted))
+        return;
+    m_naming = members()->list().then(this, [this, wanted](const Result<std::vector<Member>> &listed) {
+        if (listed || !listed.error().mayPass() || listed.error().isOfLearner())
+            m_memberNames[wanted] = memberName(wanted); // asking again would not help
+        for (const Member &member : listed ? *listed : std::vector<Member>()) {
+            if (!member.name.isEmpty())
+                m_memberNames[member.id] = member.name;
+        }
+        emit memberNamesChanged();
+    });
 }
 
 } // namespace etcdscope

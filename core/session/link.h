@@ -54,6 +54,8 @@ public:
 
     /// The endpoint in use; empty when the store is no server.
     [[nodiscard]] virtual QUrl endpoint() const { return {}; }
+    /// Null when the store is no server.
+    [[nodiscard]] virtual const EndpointSet *endpoints() const { return nullptr; }
     /// "gRPC", "JSON gateway" or "HTTP"; empty when the store is no server.
     [[nodiscard]] virtual QString transportName() const { return {}; }
     virtual void setLogin(const Login &) {}
@@ -76,7 +78,18 @@ public:
     /// Call this when the pulse has changed. If the cluster seems silent, the feed connects again.
     void followPulse();
 
+    /// Keys are read from the member in use alone if the user wants that, and while that member has no
+    /// leader. See KeyStore::readsLocally().
+    void setWantsLocalReads(bool wants);
+    [[nodiscard]] bool isLeaderless() const { return m_isLeaderless; }
+    /// The name of a member, or its id in hexadecimal while the name is unknown.
+    [[nodiscard]] QString memberName(quint64 id) const
+    {
+        return m_memberNames.value(id, QString::number(id, 16));
+    }
+
 signals:
+    void memberNamesChanged();
     /// New calls go to another endpoint.
     void endpointChanged();
     /// See the signals of Session.
@@ -86,11 +99,13 @@ signals:
 protected:
     /// Whether a watch that is being opened notices by itself when its server is silent.
     [[nodiscard]] virtual bool watchesNoticeSilence() const { return false; }
-    [[nodiscard]] virtual const EndpointSet *endpoints() const { return nullptr; }
     /// Returns false when the endpoint is known already.
     virtual bool addEndpoint(const QUrl &) { return false; }
 
 private:
+    void chooseConsistency();
+    void learnNames();
+
     Services m_services; // without the keys, which m_keys owns
     KeySpace m_keys;
     const Api m_api;
@@ -98,6 +113,10 @@ private:
     SessionRights m_rights;
     std::unique_ptr<LeaseBoard> m_leaseBoard;
     std::unique_ptr<LockObserver> m_lockObserver;
+    QHash<quint64, QString> m_memberNames;
+    Call<std::vector<Member>> m_naming;
+    bool m_wantsLocalReads = false;
+    bool m_isLeaderless = false;
 };
 
 } // namespace etcdscope

@@ -265,6 +265,7 @@ void Session::addLink(std::unique_ptr<Link> link)
     connect(&added->pulse(), &StorePulse::changed, this, [this, added] { takePulse(*added); });
     connect(&added->pulse(), &StorePulse::fellSilent, this, &Session::statusChanged);
     connect(&added->keys().feed(), &LiveFeed::stateChanged, this, [this, added] { followLogin(*added); });
+    connect(added, &Link::memberNamesChanged, this, &Session::statusChanged);
     connect(added, &Link::loginRefused, this, &Session::loginRefused);
     connect(added, &Link::refusingEndpointLeft, this, &Session::refusingEndpointLeft);
     connect(added, &Link::endpointChanged, this, [this, added] {

@@ -66,6 +66,7 @@ const std::array rules = std::to_array<Rule>({
     {"grpc.health.v1.Health/Check", Effect::Reads},
     {"grpc.health.v1.Health/Watch", Effect::Reads},
     {"GET /version", Effect::Reads},
+    {"GET /metrics", Effect::Reads},
     {"GET /health", Effect::Reads},
 
     {"v2 GET /v2/keys", Effect::Reads},

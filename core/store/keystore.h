@@ -41,6 +41,7 @@ struct ReadOptions
     bool serializable = false; ///< one member answers alone, and its data may be old
     int deadline = 10'000;     ///< milliseconds
     bool isAutomatic = false;  ///< as CallInfo::isAutomatic
+    bool needsQuorum = false;  ///< old data would mislead, so KeyStore::readsLocally() does not apply
 };
 
 struct ReadResult
@@ -182,6 +183,25 @@ public:
                                                     const TimeToLive &timeToLive);
     /// The largest useful number of entries in one listing.
     [[nodiscard]] virtual int pageLimit() const = 0;
+
+    /// While this is on, get() and list() are serializable: the member in use answers alone, also without a
+    /// leader.
+    void setReadsLocally(bool locally) { m_readsLocally = locally; }
+    [[nodiscard]] bool readsLocally() const { return m_readsLocally; }
+
+protected:
+    [[nodiscard]] bool isSerializable(const ReadOptions &options) const
+    {
+        return options.serializable || (m_readsLocally && !options.needsQuorum);
+    }
+    [[nodiscard]] ListQuery withConsistency(ListQuery query) const
+    {
+        query.serializable |= m_readsLocally;
+        return query;
+    }
+
+private:
+    bool m_readsLocally = false;
 };
 
 inline Call<Entry> KeyStore::createInOrder(const QByteArray &, const QByteArray &, const TimeToLive &)

@@ -11,6 +11,24 @@
 
 namespace etcdscope {
 
+struct Alarm
+{
+    quint64 memberId = 0;
+    QByteArray kind; ///< "NOSPACE" or "CORRUPT"
+
+    friend bool operator==(const Alarm &, const Alarm &) = default;
+};
+
+/// The hash of a member's keys and their history. Hashes can be compared if they have the same `compacted`.
+struct KeysHash
+{
+    quint32 hash = 0;
+    qint64 compacted = 0;
+};
+
+/// Figures under the names that etcd gives them, in order.
+using Statistics = std::vector<std::pair<QString, QString>>;
+
 /// What a member reports about itself and its cluster.
 struct MemberStatus
 {
@@ -22,6 +40,13 @@ struct MemberStatus
     Position position;
     qint64 databaseSize = 0;        ///< bytes; 0 = unknown
     std::vector<QByteArray> errors; ///< in the member's own words
+    // 0 = the member does not say.
+    quint64 term = 0;
+    qint64 raftIndex = 0;
+    qint64 appliedIndex = 0;
+    qint64 databaseInUse = 0;  ///< bytes; since etcd 3.4
+    qint64 quota = 0;          ///< bytes; since etcd 3.6
+    std::vector<Alarm> alarms; ///< of the whole cluster; since etcd 3.4
 };
 
 /// Maintenance of a cluster.
@@ -34,9 +59,26 @@ public:
     /// that the session does not know is refused with ErrorKind::Local, because credentials would be sent
     /// there.
     [[nodiscard]] virtual Call<MemberStatus> status(const QUrl &endpoint = {}) = 0;
+    /// Asks any address for its status, such as one that a member advertises. The login of the session goes
+    /// only to its own endpoints, and to addresses that the user trusts.
+    [[nodiscard]] virtual Call<MemberStatus> probe(const QUrl &endpoint) = 0;
+    /// The user allows the login to go to this address too. The address is not used for failover.
+    virtual void trust(const QUrl &) {}
+    /// Needs a quorum, and adds an entry to the raft log.
+    [[nodiscard]] virtual Call<std::vector<Alarm>> alarms() { return unsupported<std::vector<Alarm>>(); }
+    /// The member reads its whole database for this. Needs root.
+    [[nodiscard]] virtual Call<KeysHash> hashKeys(const QUrl &, Position) { return unsupported<KeysHash>(); }
+    /// What the v2 API says of the member, of its store, and, if it leads, of its followers.
+    [[nodiscard]] virtual Call<Statistics> statistics(const QUrl &) { return unsupported<Statistics>(); }
     /// Discards the history before `position`. With `physical`, the answer comes only when this is on disk.
     /// ErrorKind::Unsupported when the store keeps no history.
     [[nodiscard]] virtual Call<Position> compact(Position position, bool physical) = 0;
+
+private:
+    template<class T> static Call<T> unsupported()
+    {
+        return answered<T>(Error{.kind = ErrorKind::Unsupported});
+    }
 };
 
 } // namespace etcdscope

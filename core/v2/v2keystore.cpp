@@ -51,7 +51,7 @@ Call<ReadResult> V2KeyStore::get(const QByteArray &key, const ReadOptions &optio
     const bool isDirectory = v2entries::isDirectoryKey(key);
     return m_keys
         .get(key, {.wantAbsence = true,
-                   .quorum = !options.serializable,
+                   .quorum = !isSerializable(options),
                    .deadline = options.deadline,
                    .isAutomatic = options.isAutomatic})
         .transform([isDirectory](const Result<v2::KeysAnswer> &answer) -> Result<ReadResult> {
@@ -68,7 +68,7 @@ Call<ReadResult> V2KeyStore::get(const QByteArray &key, const ReadOptions &optio
 
 std::unique_ptr<Listing> V2KeyStore::list(const ListQuery &query)
 {
-    return std::make_unique<V2Listing>(m_keys, query);
+    return std::make_unique<V2Listing>(m_keys, withConsistency(query));
 }
 
 std::unique_ptr<ChangeStream> V2KeyStore::watch(const WatchQuery &query)

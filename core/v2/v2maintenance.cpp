@@ -1,9 +1,60 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/v2maintenance.h"
 
+#include "core/v2/sequence.h"
+#include "core/v2/statsapi.h"
 #include "core/v2/v2status.h"
 
 namespace etcdscope {
+
+namespace {
+
+Statistics statisticsOf(const v2::SelfStats &self, const v2::StoreStats &store)
+{
+    Statistics all{{QStringLiteral("self.startTime"), self.startTime.toString(Qt::ISODate)},
+                   {QStringLiteral("self.leaderInfo.uptime"), self.leaderUptime}};
+    const auto add = [&all](const QByteArray &name, qint64 number) {
+        all.emplace_back(QString::fromLatin1(name), QString::number(number));
+    };
+    add("self.recvAppendRequestCnt", self.receivedAppends);
+    add("self.sendAppendRequestCnt", self.sentAppends);
+    for (const auto &[name, rate] : {std::pair{"self.recvPkgRate", self.receivedPackages},
+                                     {"self.sendPkgRate", self.sentPackages},
+                                     {"self.recvBandwidthRate", self.receivedBytes},
+                                     {"self.sendBandwidthRate", self.sentBytes}}) {
+        if (rate)
+            all.emplace_back(QLatin1String(name), QString::number(*rate));
+    }
+    for (const auto &[name, count] : {std::pair{"gets", store.gets},
+                                      {"sets", store.sets},
+                                      {"delete", store.removals},
+                                      {"update", store.updates},
+                                      {"create", store.creations},
+                                      {"compareAndSwap", store.swaps},
+                                      {"compareAndDelete", store.comparedRemovals}}) {
+        add(QByteArray("store.") + name + "Success", count.succeeded);
+        add(QByteArray("store.") + name + "Fail", count.failed);
+    }
+    add("store.expireCount", store.expired);
+    add("store.watchers", store.watchers);
+    return all;
+}
+
+void addFollowers(Statistics &all, const v2::LeaderStats &leader)
+{
+    for (const v2::FollowerStats &follower : leader.followers) {
+        const QString prefix = QLatin1String("leader.") + QString::fromLatin1(follower.id);
+        all.emplace_back(prefix + QLatin1String(".latency"),
+                         QStringLiteral("current %1, average %2, maximum %3")
+                             .arg(follower.current)
+                             .arg(follower.average)
+                             .arg(follower.maximum));
+        all.emplace_back(prefix + QLatin1String(".counts"),
+                         QStringLiteral("success %1, fail %2").arg(follower.succeeded).arg(follower.failed));
+    }
+}
+
+} // namespace
 
 Call<MemberStatus> V2Maintenance::status(const QUrl &endpoint)
 {
@@ -17,6 +68,28 @@ Call<Position> V2Maintenance::compact(Position, bool)
 {
     return answered<Position>(Error{.kind = ErrorKind::Unsupported,
                                     .detail = QStringLiteral("the v2 API keeps no history to compact")});
+}
+
+Call<MemberStatus> V2Maintenance::probe(const QUrl &endpoint)
+{
+    return V2Status::ask(m_client, endpoint, &m_context);
+}
+
+Call<Statistics> V2Maintenance::statistics(const QUrl &endpoint)
+{
+    const v2::StatsApi stats(m_client);
+    return v2::andThen(stats.self(endpoint), [stats, endpoint](const v2::SelfStats &self) {
+        return v2::andThen(stats.store(endpoint), [stats, self](const v2::StoreStats &store) {
+            Statistics all = statisticsOf(self, store);
+            if (!self.saysLeader)
+                return answered<Statistics>(all);
+            return stats.leader().transform([all](const Result<v2::LeaderStats> &leader) mutable {
+                if (leader)
+                    addFollowers(all, *leader);
+                return Result<Statistics>(all);
+            });
+        });
+    });
 }
 
 } // namespace etcdscope

@@ -22,6 +22,8 @@ public:
     /// Returns version, member, leader and index. What the server does not report stays empty. Needs no
     /// permissions.
     [[nodiscard]] Call<MemberStatus> status(const QUrl &endpoint = {}) override;
+    [[nodiscard]] Call<MemberStatus> probe(const QUrl &endpoint) override;
+    [[nodiscard]] Call<Statistics> statistics(const QUrl &endpoint) override;
     [[nodiscard]] Call<Position> compact(Position position, bool physical) override;
 
 private:

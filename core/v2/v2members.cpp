@@ -19,4 +19,21 @@ Call<std::vector<Member>> V2Members::list()
         });
 }
 
+Call<void> V2Members::change(const MemberChange &change, const QUrl &)
+{
+    const QByteArray id = QByteArray::number(change.id, 16);
+    switch (change.kind) {
+    case MemberChange::Kind::AddVoter:
+        return m_members.add(change.peerUrls).transform([](const Result<v2::Member> &added) {
+            return added ? Result<void>() : Result<void>(added.error());
+        });
+    case MemberChange::Kind::Update:
+        return m_members.change(id, change.peerUrls);
+    case MemberChange::Kind::Remove:
+        return m_members.remove(id);
+    default:
+        return answered<void>(Error{.kind = ErrorKind::Unsupported});
+    }
+}
+
 } // namespace etcdscope

@@ -18,6 +18,7 @@ public:
     }
 
     [[nodiscard]] Call<std::vector<Member>> list() override;
+    [[nodiscard]] Call<void> change(const MemberChange &change, const QUrl &endpoint) override;
 
 private:
     const v2::MembersApi m_members;

@@ -43,10 +43,10 @@ Call<ReadResult> V3KeyStore::get(const QByteArray &key, const ReadOptions &optio
     v3::RangeQuery query;
     query.range = v3::Range::single(key);
     query.revision = options.at.value;
-    query.serializable = options.serializable;
+    query.serializable = isSerializable(options);
     return v3::Kv(*m_channel)
         .range(query, options.deadline)
-        .transform([isPinned = options.at.isValid() && !options.serializable](
+        .transform([isPinned = options.at.isValid() && !isSerializable(options)](
                        Result<etcdserverpb::RangeResponse> response) -> Result<ReadResult> {
             if (!response)
                 return isPinned ? v3messages::errorOfPinnedRead(response.error()) : response.error();
@@ -63,7 +63,7 @@ Call<ReadResult> V3KeyStore::get(const QByteArray &key, const ReadOptions &optio
 
 std::unique_ptr<Listing> V3KeyStore::list(const ListQuery &query)
 {
-    return std::make_unique<V3Listing>(*m_channel, query);
+    return std::make_unique<V3Listing>(*m_channel, withConsistency(query));
 }
 
 std::unique_ptr<ChangeStream> V3KeyStore::watch(const WatchQuery &query)

@@ -24,9 +24,15 @@ public:
     }
 
     [[nodiscard]] Call<MemberStatus> status(const QUrl &endpoint = {}) override;
+    [[nodiscard]] Call<MemberStatus> probe(const QUrl &endpoint) override;
+    void trust(const QUrl &endpoint) override;
+    [[nodiscard]] Call<std::vector<Alarm>> alarms() override;
+    [[nodiscard]] Call<KeysHash> hashKeys(const QUrl &endpoint, Position at) override;
     [[nodiscard]] Call<Position> compact(Position position, bool physical) override;
 
 private:
+    [[nodiscard]] static Call<MemberStatus> statusOf(Channel &member, const VersionSeen &versionSeen);
+
     std::shared_ptr<Channel> m_channel;
     VersionSeen m_versionSeen;
 };

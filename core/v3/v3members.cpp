@@ -20,6 +20,14 @@ template<class Urls> QStringList urlsOf(const Urls &listed)
     return urls;
 }
 
+template<class Request> Request withPeerUrls(const QStringList &urls)
+{
+    Request request;
+    for (const QString &url : urls)
+        request.add_peerurls(url.toStdString());
+    return request;
+}
+
 } // namespace
 
 Call<std::vector<Member>> V3Members::list()
@@ -38,6 +46,41 @@ Call<std::vector<Member>> V3Members::list()
                                    .isLearner = listed.islearner()});
             return members;
         });
+}
+
+Call<void> V3Members::change(const MemberChange &change, const QUrl &endpoint)
+{
+    Channel &channel = endpoint.isEmpty() ? *m_channel : m_channel->at(endpoint);
+    const auto send = [&](const Method &method, const google::protobuf::Message &request) {
+        using Header =
+            etcdserverpb::MoveLeaderResponse; // all these answers begin like it, and the rest is not needed
+        return channel.call<Header>(method, request)
+            .transform([cluster = QPointer(m_channel.get()), endpoint](const Result<Header> &answer) {
+                if (!answer && cluster)
+                    cluster->noteRefusal(endpoint, answer.error());
+                return answer ? Result<void>() : Result<void>(answer.error());
+            });
+    };
+    const auto sendForMember = [&](const Method &method, auto request) {
+        request.set_id(change.id);
+        return send(method, request);
+    };
+    using enum MemberChange::Kind;
+    if (change.adds()) {
+        auto request = withPeerUrls<etcdserverpb::MemberAddRequest>(change.peerUrls);
+        request.set_islearner(change.kind == AddLearner);
+        return send(methods::memberAdd, request);
+    }
+    if (change.kind == Promote)
+        return sendForMember(methods::memberPromote, etcdserverpb::MemberPromoteRequest());
+    if (change.kind == Update)
+        return sendForMember(methods::memberUpdate,
+                             withPeerUrls<etcdserverpb::MemberUpdateRequest>(change.peerUrls));
+    if (change.kind == Remove)
+        return sendForMember(methods::memberRemove, etcdserverpb::MemberRemoveRequest());
+    etcdserverpb::MoveLeaderRequest request;
+    request.set_targetid(change.id);
+    return send(methods::moveLeader, request);
 }
 
 } // namespace etcdscope

@@ -19,6 +19,7 @@ public:
     }
 
     [[nodiscard]] Call<std::vector<Member>> list() override;
+    [[nodiscard]] Call<void> change(const MemberChange &change, const QUrl &endpoint) override;
 
 private:
     std::shared_ptr<Channel> m_channel;

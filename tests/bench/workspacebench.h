@@ -42,8 +42,9 @@ public:
     void begin()
     {
         m_clock.start();
-        m_heartbeat.start();
+        m_heartbeat.emplace().start();
     }
+    void endHeartbeat() { m_heartbeat.reset(); }
     /// Returns the milliseconds since begin(). Ends the program after five minutes.
     double waitFor(const std::function<bool()> &condition)
     {
@@ -63,7 +64,7 @@ public:
     }
     [[nodiscard]] double longestGap() const
     {
-        return double(m_heartbeat.longestGap()) / 1'000;
+        return double(m_heartbeat->longestGap()) / 1'000;
     } ///< milliseconds
 
     static void report(const QJsonObject &figures)
@@ -83,7 +84,7 @@ private:
     }
 
     QElapsedTimer m_clock;
-    Heartbeat m_heartbeat;
+    std::optional<Heartbeat> m_heartbeat;
 };
 
 } // namespace etcdscope

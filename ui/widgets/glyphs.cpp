@@ -115,6 +115,17 @@ QPainterPath flagPath()
     return path;
 }
 
+QPainterPath clusterPath()
+{
+    QPainterPath path;
+    for (const QPointF &centre : {QPointF(8, 3.5), QPointF(3.3, 12.3), QPointF(12.7, 12.3)})
+        path.addEllipse(centre, 2.1, 2.1);
+    for (const QLineF &line :
+         {QLineF(7, 5.4, 4.3, 10.4), QLineF(9, 5.4, 11.7, 10.4), QLineF(5.4, 12.3, 10.6, 12.3)})
+        path.addPolygon(QPolygonF({line.p1(), line.p2()}));
+    return path;
+}
+
 QPainterPath searchPath()
 {
     QPainterPath path;
@@ -231,6 +242,8 @@ QPainterPath pathOf(Glyph glyph)
         return clockPath();
     case Glyph::Flag:
         return flagPath();
+    case Glyph::Cluster:
+        return clusterPath();
     case Glyph::More:
         return dotsPath();
     case Glyph::Information:

@@ -23,6 +23,7 @@ enum class Glyph {
     Unlocked,
     Clock,
     Flag,
+    Cluster,
     Search,
     GoTo,
     Copy,

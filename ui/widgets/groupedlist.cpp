@@ -123,6 +123,11 @@ void GroupedList::refresh()
     viewport()->update();
 }
 
+int GroupedList::fullHeight() const
+{
+    return header()->sizeHint().height() + m_model->rowCount() * sizeHintForRow(0);
+}
+
 QByteArray GroupedList::current() const
 {
     return m_model->idAt(currentIndex().row());

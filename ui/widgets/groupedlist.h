@@ -44,6 +44,8 @@ public:
     /// Shows the cells anew.
     void refresh();
 
+    /// The height at which all rows can be seen, if there are no heads.
+    [[nodiscard]] int fullHeight() const;
     [[nodiscard]] bool isEmpty() const { return m_model->rowCount() == 0; }
     [[nodiscard]] QByteArray current() const; ///< empty = no row
     /// Returns false if there is no such row.

@@ -71,7 +71,9 @@ void paintListCell(QPainter &painter, const QStyleOptionViewItem &option, const 
         if (cell.share) {
             QRect track(lower.left(), lower.center().y() - 2, lower.width(), 4);
             painter.fillRect(placed(track), blended(palette.color(behind), colourOf(Tone::Muted), 0.2));
-            track.setWidth(qRound(track.width() * *cell.share));
+            track.setWidth(qRound(lower.width() * std::clamp(cell.paleShare, 0.0, 1.0)));
+            painter.fillRect(placed(track), blended(palette.color(behind), bar, 0.5));
+            track.setWidth(qRound(lower.width() * std::clamp(*cell.share, 0.0, 1.0)));
             painter.fillRect(placed(track), bar);
         } else {
             write(lower, cell.second, small, Tone::Muted, Qt::ElideRight);

@@ -4,6 +4,7 @@
 #include "core/session/session.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -158,6 +159,15 @@ SpaceWords describe(Link &link)
         describeState(words, link);
     }
 
+    if (link.keys().store().readsLocally() && link.pulse().status() && !link.pulse().error()) {
+        const QString source = SessionWords::tr("as %1 has it, may be stale")
+                                   .arg(shortName(link.memberName(link.pulse().status()->memberId).toUtf8()));
+        const bool waitsForLeader = link.isLeaderless() && feed.state() == LiveFeed::State::Reconnecting;
+        words.state = SessionWords::tr("%1 · %2", "a state, where the keys come from")
+                          .arg(waitsForLeader ? SessionWords::tr("no leader") : words.state, source);
+        if (words.level == Level::Live)
+            words.level = Level::Warning;
+    }
     const qint64 keys = feed.loadedKeys();
     const qint64 total = feed.totalKeys();
     if (feed.isComplete() || total <= 0)
@@ -269,7 +279,8 @@ QString endpointWithRole(const Session &session)
         return SessionWords::tr("%1 (learner)", "an endpoint").arg(endpoint);
     return status->leaderId == status->memberId
                ? SessionWords::tr("%1 (leader)", "an endpoint").arg(endpoint)
-               : SessionWords::tr("%1 (follower)", "an endpoint").arg(endpoint);
+               : SessionWords::tr("%1 (follower, %2 leads)", "an endpoint, a member")
+                     .arg(endpoint, shortName(link->memberName(status->leaderId).toUtf8()));
 }
 
 QString roundTripText(qint64 microseconds)
@@ -286,6 +297,8 @@ SessionSummary SessionSummary::of(const Session &session)
     summary.endpoint = endpointWithRole(session);
     summary.transport = transportText(session);
     summary.user = session.settings().login.user;
+    if (session.firstLink() && session.firstLink()->rights().rights()) // also the name in a certificate
+        summary.user = QString::fromUtf8(session.user());
     describeEdits(summary, session);
     if (Link *const link = session.firstLink(); link && link->pulse().roundTrip())
         summary.roundTrip = roundTripText(*link->pulse().roundTrip());

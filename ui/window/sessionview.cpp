@@ -116,6 +116,14 @@ Workspace *SessionView::workspace(const QByteArray &id) const
     return found == m_entries.end() ? nullptr : found->workspace;
 }
 
+bool SessionView::showWorkspace(const QByteArray &id)
+{
+    const auto found = std::ranges::find(m_entries, id, [](const Entry &entry) { return entry.spec.id; });
+    if (found != m_entries.end())
+        setCurrent(int(found - m_entries.begin()));
+    return found != m_entries.end();
+}
+
 QList<Workspace *> SessionView::workspaces() const
 {
     QList<Workspace *> found;

@@ -74,6 +74,8 @@ public:
     /// Whether `part` is in a workspace. Only there do all shortcuts of the session work.
     [[nodiscard]] bool isInWorkspace(const QWidget &part) const;
     void focusFirst();
+    /// Brings a workspace to the front, also before the session is open. False if there is none with this id.
+    bool showWorkspace(const QByteArray &id);
 
     /// The number of keys whose edits would be lost by closing.
     [[nodiscard]] int unsavedCount() const;

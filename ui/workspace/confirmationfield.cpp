@@ -53,6 +53,14 @@ void ConfirmationField::ask(qint64 keys, const QString &directory)
     setVisible(!m_accepted.isEmpty());
 }
 
+void ConfirmationField::askForName()
+{
+    m_accepted = {m_target.name()};
+    m_ask->setText(tr("To continue, type the cluster name (%1):").arg(m_target.name()));
+    m_typed->setAccessibleName(m_ask->text());
+    show();
+}
+
 void ConfirmationField::clear()
 {
     m_accepted.clear();

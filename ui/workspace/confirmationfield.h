@@ -26,6 +26,8 @@ public:
     /// Sets what is to be confirmed. `directory` is in printable form; empty = not a directory. The field is
     /// visible only if the user has to type something. Text that was already typed stays.
     void ask(qint64 keys, const QString &directory);
+    /// Asks for the name of the cluster, in any environment.
+    void askForName();
     /// Clears and hides the field.
     void clear();
     /// Whether the change is confirmed. Also true when nothing has to be typed.

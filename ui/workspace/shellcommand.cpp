@@ -211,4 +211,12 @@ QString etcdctlCompare(QByteArrayView key, qint64 createRevision)
     return QStringLiteral("create(\"%1\") = \"%2\"").arg(text, QString::number(createRevision));
 }
 
+QString shellWord(const QString &text)
+{
+    const QByteArray bytes = text.toUtf8();
+    if (!bytes.isEmpty() && std::ranges::all_of(bytes, isBare))
+        return text;
+    return isPasteable(bytes) ? quoted(bytes) : QLatin1String("\"$(") + printfs(bytes) + QLatin1String(")\"");
+}
+
 } // namespace etcdscope

@@ -44,4 +44,7 @@ struct EtcdctlAccess
 /// Returns a comparison for `etcdctl txn` that holds as long as the key is the one created at this revision.
 [[nodiscard]] QString etcdctlCompare(QByteArrayView key, qint64 createRevision);
 
+/// Returns a text as one word for a POSIX shell, quoted if needed. Line ends at its end are lost.
+[[nodiscard]] QString shellWord(const QString &text);
+
 } // namespace etcdscope

@@ -18,6 +18,7 @@ etcdscope_tests(
   ui_log
   ui_leases
   ui_locks
+  ui_cluster
   ui_connections
   ui_window
   app
@@ -72,3 +73,4 @@ etcdscope_test_classes(
   ui
   integration)
 etcdscope_test_classes(ui_window CLASSES frame LABELS ui integration)
+etcdscope_test_classes(ui_window CLASSES clusterwindow LABELS ui integration TIMEOUT 400)

@@ -27,16 +27,16 @@ namespace etcdscope {
 class DrivenWindow final
 {
 public:
-    DrivenWindow(std::vector<WorkspaceSpec> workspaces, const SessionSettings &settings)
+    DrivenWindow(const std::vector<WorkspaceSpec> &workspaces, const SessionSettings &settings)
         : m_settings(m_folder.filePath(QStringLiteral("a.ini")), QSettings::IniFormat)
-        , window(m_settings, std::move(workspaces))
+        , window(m_settings, workspaces)
     {
         window.resize(1'280, 800);
         window.show();
         window.activateWindow();
         view = window.addSession(std::make_unique<Session>(settings));
-        QTRY_VERIFY_WITH_TIMEOUT(view->summary().level == SessionSummary::Level::Live &&
-                                     !view->session().isLookingForMore(),
+        QTRY_VERIFY_WITH_TIMEOUT(view->workspace(workspaces.back().id) &&
+                                     view->session().firstLink()->keys().feed().isComplete(),
                                  30'000);
     }
 

@@ -8,6 +8,7 @@
 #include "tests/support/keysaccess.h"
 #include "tests/ui/connections/connectionsfixture.h"
 #include "tests/ui/window/windowsupport.h"
+#include "ui/cluster/clusterworkspace.h"
 #include "ui/connections/connectionspage.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/leases/leasesworkspace.h"
@@ -107,6 +108,12 @@ const QSet<QByteArray> coordinationThatDoesNot{
     "locks.filter",   "locks.copyCompare", "locks.showKey", "locks.showLease",
     "locks.prefixes", "locks.clear",       "leases.filter", "leases.letGo",
     "leases.showKey", "leases.copy",       "leases.clear",  "leases.refresh"};
+const QSet<QByteArray> clusterActionsThatWrite{"cluster.add", "cluster.moveLeader", "cluster.promote",
+                                               "cluster.update", "cluster.remove"};
+const QSet<QByteArray> clusterActionsThatDoNot{
+    "view.cluster",          "cluster.showMember",  "cluster.showBoard",
+    "cluster.compareHashes", "cluster.readLocally", "cluster.pause",
+    "cluster.metrics",       "cluster.exportCsv",   "cluster.exportPng"};
 /// These end what is being swept, or its being read-only; they have tests of their own.
 const QSet<QByteArray> actionsThatEndIt{"file.closeTab", "file.quit", "session.readOnly"};
 
@@ -190,7 +197,7 @@ void TestReadOnlySweep::init()
     m_connections = std::make_unique<ConnectionsFixture>();
     m_connections->add(QStringLiteral("payments"), QString::fromLatin1(m_server.endpoint()));
     m_window = std::make_unique<MainWindow>(
-        *m_settings, std::vector{keysWorkspace(), leasesWorkspace(), locksWorkspace()});
+        *m_settings, std::vector{keysWorkspace(), leasesWorkspace(), locksWorkspace(), clusterWorkspace()});
     connect(m_window.get(), &MainWindow::startPageMade, this, &TestReadOnlySweep::addConnections);
     m_window->show();
     m_window->activateWindow();
@@ -268,12 +275,12 @@ void TestReadOnlySweep::noActionWrites()
     m_window->bringToFront(m_view);
     action("session.pinLog")->setChecked(true);
     QVERIFY(select("/app/key1"));
-    if (m_hasV2)
-        QTRY_VERIFY(m_view->workspace("locks"));
+    QTRY_VERIFY(m_view->workspace("cluster"));
     const Positions before = positions();
     QVERIFY(before.first > 0 && (!m_hasV2 || before.second > 0));
-    const QSet<QByteArray> writing = actionsThatWrite + coordinationThatWrites;
-    const QSet<QByteArray> harmless = actionsThatDoNot + actionsOfTheStartPage + coordinationThatDoesNot;
+    const QSet<QByteArray> writing = actionsThatWrite + coordinationThatWrites + clusterActionsThatWrite;
+    const QSet<QByteArray> harmless =
+        actionsThatDoNot + actionsOfTheStartPage + coordinationThatDoesNot + clusterActionsThatDoNot;
     QSet<QByteArray> seen;
     const auto actions = m_window->actions().actions();
     for (const QPointer<QAction> action : actions) {

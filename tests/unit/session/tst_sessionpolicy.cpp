@@ -46,7 +46,7 @@ void TestSessionPolicy::everyMethodOfEtcdHasItsRule()
         if (!QByteArrayView(rule.method).startsWith("v2 "))
             inTable.insert(rule.method);
     }
-    QSet<QByteArray> known{"GET /version", "GET /health"};
+    QSet<QByteArray> known{"GET /version", "GET /health", "GET /metrics"};
     for (const Method *method : methods::all)
         known.insert(method->name);
     QCOMPARE(inTable - known, QSet<QByteArray>());

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/clusterstate.h"
+
+#include "core/base/steadytime.h"
+
+#include <QByteArrayView>
+#include <QVersionNumber>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+/// True if at least one version is known, and all known ones fit.
+bool allVersions(const ClusterState &state, bool (*fits)(const QVersionNumber &))
+{
+    bool isAnyKnown = false;
+    for (const MemberState &one : state.members) {
+        if (one.status && !fits(QVersionNumber::fromString(QLatin1String(one.status->version))))
+            return false;
+        isAnyKnown |= one.status.has_value();
+    }
+    return isAnyKnown;
+}
+
+} // namespace
+
+void MemberState::forgetMetrics()
+{
+    metrics.clear();
+    std::fill(now.values.begin() + size_t(Figure::Calls), now.values.end(), qQNaN());
+}
+
+void MemberState::takeMetrics(Metrics answer, qint64 time)
+{
+    using enum Figure;
+    if (!metrics.empty() && (std::abs(answer.startTime - metrics.back().second.startTime) > 1 ||
+                             answer.calls < metrics.back().second.calls))
+        forgetMetrics(); // the member has restarted
+    while (!metrics.empty() && metrics.front().first < time - 62'000)
+        metrics.pop_front();
+    if (answer.quota > 0 && !(status && status->quota > 0))
+        now[Quota] = answer.quota;
+    now[Streams] = std::max(answer.streams, 0.0);
+    now[LeaderChanges] = answer.leaderChanges;
+    now[Pending] = answer.pending;
+    now[Memory] = answer.memory > 0 ? answer.memory : qQNaN();
+    if (!metrics.empty()) {
+        const double seconds = double(time - metrics.back().first) / 1'000;
+        if (seconds < 0.5) // the same member at a second address
+            return;
+        for (const auto &[figure, counter] : {std::pair{Calls, &Metrics::calls},
+                                              {Committed, &Metrics::committed},
+                                              {Applied, &Metrics::applied},
+                                              {FailedProposals, &Metrics::failedProposals},
+                                              {Sent, &Metrics::sentBytes},
+                                              {Received, &Metrics::receivedBytes}})
+            now[figure] = std::max(answer.*counter - metrics.back().second.*counter, 0.0) / seconds;
+        const Metrics &first = metrics.front().second;
+        now[FailedShare] =
+            (answer.failedCalls - first.failedCalls) / std::max(answer.calls - first.calls, 1.0);
+        now[LogSync] = percentile99(first.logSync, answer.logSync);
+        now[Commit] = percentile99(first.commit, answer.commit);
+        now[PeerRoundTrip] = percentile99(first.peerRoundTrip, answer.peerRoundTrip);
+    }
+    metrics.emplace_back(time, std::move(answer));
+}
+
+bool HashCheck::differs() const
+{
+    std::map<qint64, quint32> first; // for each compaction
+    return std::ranges::any_of(hashes, [&first](const auto &one) {
+        return first.try_emplace(one.second.compacted, one.second.hash).first->second != one.second.hash;
+    });
+}
+
+bool HashCheck::isComparable() const
+{
+    return std::ranges::all_of(
+        hashes, [this](const auto &one) { return one.second.compacted == hashes.begin()->second.compacted; });
+}
+
+const MemberState *ClusterState::find(quint64 id) const
+{
+    const auto found = std::ranges::find(members, id, [](const MemberState &one) { return one.member.id; });
+    return found == members.end() ? nullptr : &*found;
+}
+
+Quorum ClusterState::quorum() const
+{
+    return quorumAfter({.kind = MemberChange::Kind::AddLearner}); // which changes nothing
+}
+
+Quorum ClusterState::quorumAfter(const MemberChange &change) const
+{
+    using enum MemberChange::Kind;
+    Quorum quorum{.voters = change.kind == AddVoter};
+    for (const MemberState &one : members) {
+        const auto is = [&](MemberChange::Kind kind) {
+            return change.kind == kind && one.member.id == change.id;
+        };
+        const bool votes = (!one.member.isLearner || is(Promote)) && !is(Remove);
+        quorum.voters += votes;
+        quorum.running += votes && one.isKnownToRun() && !(is(Update) && members.size() > 1);
+    }
+    return quorum;
+}
+
+std::optional<double> ClusterState::progressOf(const MemberState &member) const
+{
+    const MemberState *const leader = find(leaderId);
+    if (!leader || !leader->answers() || !member.answers() || leader->status->raftIndex == 0)
+        return std::nullopt;
+    return std::min(double(member.status->raftIndex) / double(leader->status->raftIndex), 1.0);
+}
+
+bool ClusterState::hasLearners() const
+{
+    return allVersions(*this, [](const QVersionNumber &version) { return version >= QVersionNumber(3, 4); });
+}
+
+bool ClusterState::updatesLearnersSafely() const
+{
+    return allVersions(*this, [](const QVersionNumber &version) {
+        return version >= QVersionNumber(3, 6, 12) ||
+               (version >= QVersionNumber(3, 5, 31) && version < QVersionNumber(3, 6));
+    });
+}
+
+QByteArray historyAsCsv(const std::vector<MemberState> &members)
+{
+    QByteArray text =
+        "time,member,round_trip_seconds,entries_behind,database_bytes,database_in_use_bytes,quota_bytes,"
+        "calls_per_second,failed_calls_ratio,streams,wal_fsync_p99_seconds,backend_commit_p99_seconds,"
+        "peer_round_trip_p99_seconds,leader_changes,committed_per_second,applied_per_second,"
+        "proposals_pending,proposals_failed_per_second,memory_bytes,sent_bytes_per_second,"
+        "received_bytes_per_second\r\n";
+    const QDateTime epoch = QDateTime::currentDateTimeUtc().addMSecs(-steadyNow());
+    for (const MemberState &one : members) {
+        QByteArray name =
+            one.member.name.isEmpty() ? QByteArray::number(one.member.id, 16) : one.member.name.toUtf8();
+        if (QByteArrayView("=+-@\t\r").contains(name.front())) // a spreadsheet would run it as a formula
+            name.prepend('\'');
+        name.replace('"', "\"\"");
+        for (const Reading &reading : one.history) {
+            text += epoch.addMSecs(reading.time).toString(Qt::ISODate).toLatin1() + ",\"" + name + '"';
+            for (const double value : reading.values)
+                text += ',' + (qIsNaN(value) ? QByteArray() : QByteArray::number(value, 'g', 12));
+            text += "\r\n";
+        }
+    }
+    return text;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/metrics.h"
+#include "core/store/maintenance.h"
+#include "core/store/members.h"
+
+#include <QDateTime>
+#include <QStringList>
+#include <QUrl>
+
+#include <array>
+#include <deque>
+#include <map>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+/// What is recorded of each member. Times are in seconds, sizes in bytes, and rates for a second. Percentiles
+/// and the share of failed calls are those of the last minute.
+enum class Figure {
+    RoundTrip,
+    Behind,
+    DatabaseSize,
+    DatabaseInUse,
+    Quota,
+    Calls,
+    FailedShare,
+    Streams,
+    LogSync,
+    Commit,
+    PeerRoundTrip,
+    LeaderChanges,
+    Committed,
+    Applied,
+    Pending,
+    FailedProposals,
+    Memory,
+    Sent,
+    Received,
+    Count
+};
+
+/// The figures of one member at one moment. NaN = not known.
+struct Reading
+{
+    Reading() { values.fill(qQNaN()); }
+    double &operator[](Figure figure) { return values[size_t(figure)]; }
+    double operator[](Figure figure) const { return values[size_t(figure)]; }
+
+    qint64 time = 0; ///< as steadyNow()
+    std::array<double, size_t(Figure::Count)> values;
+};
+
+/// One row of the board. Moments are as steadyNow().
+struct MemberState
+{
+    enum class Reach {
+        Asking,
+        Answers,
+        Refuses, ///< it is there, but does not tell this user its status
+        Hidden,  ///< never reached from here, but the other members see it
+        Unknown, ///< never reached from here, and nothing tells whether it runs
+        Down,    ///< it has stopped answering, or the other members do not see it either
+        NeverStarted,
+    };
+
+    Member member;
+    Reach reach = Reach::Asking;
+    QUrl endpoint;                      ///< where it is asked; empty = it has no usable address
+    QStringList unreachableUrls;        ///< those of its client URLs that do not lead to it from here
+    std::optional<MemberStatus> status; ///< the last one
+    qint64 answeredAt = 0;
+    std::optional<Error> error;                     ///< why it does not answer
+    Reading now;                                    ///< keeps the last figures of a member that is down
+    std::deque<Reading> history;                    ///< oldest first
+    std::deque<std::pair<qint64, Metrics>> metrics; ///< the answers of the last minute
+    QDateTime certificateEnd;
+
+    [[nodiscard]] bool answers() const { return reach == Reach::Answers; }
+    [[nodiscard]] bool isKnownToRun() const
+    {
+        return answers() || reach == Reach::Refuses || reach == Reach::Hidden;
+    }
+    /// Adds an answer of /metrics, and works out the figures that come from it.
+    void takeMetrics(Metrics answer, qint64 time);
+    void forgetMetrics();
+};
+
+/// How many members vote, and how many of them are known to run.
+struct Quorum
+{
+    int voters = 0;
+    int running = 0;
+
+    [[nodiscard]] int needed() const { return voters / 2 + 1; }
+    [[nodiscard]] int spare() const { return running - needed(); } ///< how many more may fail
+};
+
+/// The hashes of the members' keys at one revision.
+struct HashCheck
+{
+    Position at;
+    int open = 0;                       ///< answers still to come
+    std::map<quint64, KeysHash> hashes; ///< by member
+    std::optional<Error> error;         ///< why a member is missing
+
+    [[nodiscard]] bool differs() const;
+    [[nodiscard]] bool isComparable() const; ///< all have compacted to the same revision
+};
+
+/// Everything that is known of a cluster. A plain value.
+struct ClusterState
+{
+    std::vector<MemberState> members; ///< by name
+    bool isListed = false; ///< otherwise `members` has only those that answer at the session's endpoints
+    std::optional<Error> listError;
+    quint64 leaderId = 0;              ///< 0 = no member that answers has a leader
+    std::vector<qint64> leaderChanges; ///< the moments of those that were seen in the last 15 minutes
+    std::vector<Alarm> alarms;
+    HashCheck hashes;
+    QDateTime clientCertificateEnd;
+
+    [[nodiscard]] const MemberState *find(quint64 id) const;
+    [[nodiscard]] MemberState *find(quint64 id)
+    {
+        return const_cast<MemberState *>(std::as_const(*this).find(id));
+    }
+    [[nodiscard]] Quorum quorum() const;
+    /// A new voter does not run yet. A member with another address counts as cut off, because the address may
+    /// be wrong.
+    [[nodiscard]] Quorum quorumAfter(const MemberChange &change) const;
+    /// The share of the leader's log that a member has, from 0 to 1; empty = not known. A promotion needs
+    /// 0.9.
+    [[nodiscard]] std::optional<double> progressOf(const MemberState &member) const;
+    /// etcd before 3.4 would add a voter when it is asked for a learner.
+    [[nodiscard]] bool hasLearners() const;
+    /// Before etcd 3.5.31 and 3.6.12, a learner whose address is changed becomes a voter.
+    [[nodiscard]] bool updatesLearnersSafely() const;
+};
+
+/// Returns all readings as CSV (RFC 4180), a line for each member and moment. May be called on any thread.
+[[nodiscard]] QByteArray historyAsCsv(const std::vector<MemberState> &members);
+
+} // namespace etcdscope

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/findings.h"
+
+#include <QHash>
+#include <QStringList>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+class Examination final
+{
+    using enum ClusterFinding::Kind;
+    using enum ClusterFinding::Severity;
+    using Reach = MemberState::Reach;
+
+public:
+    Examination(const ClusterState &state, const QDateTime &now)
+        : m_state(state)
+        , m_now(now)
+    {
+    }
+
+    std::vector<ClusterFinding> run()
+    {
+        const bool isAsking = count(Reach::Asking) > 0 || (!m_state.isListed && !m_state.listError);
+        if (count(Reach::Answers) + count(Reach::Refuses) == 0 && !isAsking &&
+            (!m_state.listError || m_state.listError->mayPass()))
+            return {{NothingAnswers, Critical}};
+        quorum();
+        cluster();
+        for (const MemberState &one : m_state.members) {
+            reach(one);
+            if (one.answers())
+                figures(one);
+        }
+        std::ranges::stable_sort(m_found, {},
+                                 [](const ClusterFinding &one) { return std::pair(one.severity, one.kind); });
+        return m_found;
+    }
+
+private:
+    [[nodiscard]] qsizetype count(Reach reach) const
+    {
+        return std::ranges::count(m_state.members, reach, &MemberState::reach);
+    }
+    void add(bool isSo, const ClusterFinding &finding)
+    {
+        if (isSo)
+            m_found.push_back(finding);
+    }
+
+    void quorum()
+    {
+        const Quorum now = m_state.quorum();
+        const auto missing = std::ranges::count_if(m_state.members, [](const MemberState &one) {
+            return !one.member.isLearner && (one.reach == Reach::Down || one.reach == Reach::NeverStarted);
+        });
+        const bool isLeaderless = m_state.leaderId == 0 && count(Reach::Answers) > 0;
+        add(isLeaderless, {m_state.isListed && now.spare() < 0 ? NoQuorum : NoLeader, Critical});
+        if (!m_state.isListed)
+            return add(m_state.listError.has_value(), {NotListed, Note});
+        add(!isLeaderless && missing > 0 && now.voters - missing <= now.needed(), {QuorumAtRisk, Critical});
+        add(now.voters == 1, {SingleVoter, Note});
+        add(now.voters % 2 == 0, {EvenVoters, Note});
+    }
+
+    void cluster()
+    {
+        for (const Alarm &alarm : m_state.alarms)
+            add(true, {alarm.kind == "NOSPACE"   ? NoSpace
+                       : alarm.kind == "CORRUPT" ? Corrupt
+                                                 : MemberError,
+                       Critical, alarm.memberId, 0, QString::fromUtf8(alarm.kind)});
+        add(m_state.hashes.differs(), {HashesDiffer, Critical});
+        add(m_state.leaderChanges.size() >= alertLimits::leaderChanges,
+            {LeaderChanges, Warning, 0, double(m_state.leaderChanges.size())});
+        certificate(m_state.clientCertificateEnd, 0);
+
+        QStringList versions;
+        QHash<QString, quint64> owners; // of addresses
+        for (const MemberState &one : m_state.members) {
+            if (one.answers() && !one.status->version.isEmpty())
+                versions += QString::fromUtf8(one.status->version);
+            for (const QString &url : one.member.peerUrls + one.member.clientUrls) {
+                add(owners.value(url, one.member.id) != one.member.id,
+                    {SharedAddress, Warning, one.member.id, 0, url});
+                owners.insert(url, one.member.id);
+            }
+        }
+        versions.removeDuplicates();
+        add(versions.size() > 1, {VersionsDiffer, Warning, 0, 0, versions.join(u", ")});
+    }
+
+    void certificate(const QDateTime &end, quint64 id)
+    {
+        constexpr qint64 day = 86'400;
+        const qint64 left = m_now.secsTo(end);
+        add(end.isValid() && left < 30 * day,
+            {CertificateEnds, left < 7 * day ? Critical : Warning, id, double(left)});
+    }
+
+    void reach(const MemberState &one)
+    {
+        const quint64 id = one.member.id;
+        add(one.reach == Reach::Down, {MemberDown, Warning, id});
+        add(one.reach == Reach::NeverStarted, {NeverStarted, Warning, id});
+        add(one.reach == Reach::Refuses, {Refused, Note, id});
+        add(one.reach == Reach::Hidden || one.reach == Reach::Unknown, {NotReached, Note, id});
+        certificate(one.certificateEnd, id);
+    }
+
+    /// A comparison with an unknown figure is false.
+    void figures(const MemberState &one)
+    {
+        constexpr double mostBehind = 1'000;   // entries
+        constexpr double leastFailedCalls = 5; // on an idle member, a single call is more than 1 %
+        const quint64 id = one.member.id;
+        const Reading &now = one.now;
+        const auto above = [&](ClusterFinding::Kind kind, double value, double limit,
+                               double critical = qInf()) {
+            add(value > limit, {kind, value > critical ? Critical : Warning, id, value});
+        };
+        above(NearQuota, now[Figure::DatabaseSize] / now[Figure::Quota], alertLimits::quotaShare,
+              alertLimits::quotaShare);
+        above(SlowLog, now[Figure::LogSync], alertLimits::logSync, alertLimits::criticalLogSync);
+        above(SlowCommit, now[Figure::Commit], alertLimits::commit);
+        above(SlowPeers, now[Figure::PeerRoundTrip], alertLimits::peerRoundTrip);
+        above(Behind, now[Figure::Behind], mostBehind);
+        if (!one.metrics.empty() &&
+            one.metrics.back().second.failedCalls - one.metrics.front().second.failedCalls >=
+                leastFailedCalls)
+            above(FailedCalls, now[Figure::FailedShare], alertLimits::failedShare,
+                  alertLimits::criticalFailedShare);
+        const double inUse = now[Figure::DatabaseInUse];
+        add(inUse > alertLimits::leastInUse && inUse < now[Figure::DatabaseSize] * alertLimits::inUseShare,
+            {Unused, Warning, id, now[Figure::DatabaseSize] - inUse});
+        for (const QByteArray &error : one.status->errors)
+            add(!error.contains("alarm:") && !(error.contains("no leader") && m_state.leaderId == 0),
+                {MemberError, Warning, id, 0, QString::fromUtf8(error)});
+    }
+
+    const ClusterState &m_state;
+    const QDateTime m_now;
+    std::vector<ClusterFinding> m_found;
+};
+
+} // namespace
+
+std::vector<ClusterFinding> findingsOf(const ClusterState &state, const QDateTime &now)
+{
+    return Examination(state, now).run();
+}
+
+} // namespace etcdscope

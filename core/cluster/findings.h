@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clusterstate.h"
+
+#include <QDateTime>
+
+#include <vector>
+
+namespace etcdscope {
+
+/// From etcd's own alert rules (contrib/mixin), in the units of Figure.
+namespace alertLimits {
+inline constexpr double logSync = 0.5;
+inline constexpr double criticalLogSync = 1;
+inline constexpr double commit = 0.25;
+inline constexpr double peerRoundTrip = 0.15;
+inline constexpr double failedShare = 0.01;
+inline constexpr double criticalFailedShare = 0.05;
+inline constexpr double quotaShare = 0.95;
+inline constexpr double inUseShare = 0.5;
+inline constexpr double leastInUse = 100 * 1024 * 1024;
+inline constexpr size_t leaderChanges = 4; ///< in 15 minutes
+} // namespace alertLimits
+
+/// Something about a cluster that its keeper should know.
+struct ClusterFinding
+{
+    /// In the order of their harm. The comments say what `figure` is.
+    enum class Kind {
+        NothingAnswers,
+        NoQuorum,
+        NoLeader,
+        Corrupt,
+        NoSpace,
+        HashesDiffer,
+        QuorumAtRisk,
+        MemberDown,
+        NearQuota,       ///< share of the quota
+        CertificateEnds, ///< seconds left; without a member it is this client's
+        SlowLog,         ///< p99
+        SlowCommit,      ///< p99
+        SlowPeers,       ///< p99
+        FailedCalls,     ///< share
+        LeaderChanges,   ///< how many
+        Behind,          ///< entries
+        MemberError,
+        SharedAddress,
+        NeverStarted,
+        VersionsDiffer,
+        Unused, ///< bytes
+        NotListed,
+        Refused,
+        NotReached,
+        SingleVoter,
+        EvenVoters,
+    };
+    enum class Severity { Critical, Warning, Note };
+
+    Kind kind = Kind::NothingAnswers;
+    Severity severity = Severity::Warning;
+    quint64 memberId = 0; ///< 0 = the cluster
+    double figure = 0;
+    QString words = {}; ///< from the cluster: an error, an address, or the versions
+};
+
+/// Returns the findings, worst first. A member that cannot be reached from here is never called down for that
+/// alone.
+[[nodiscard]] std::vector<ClusterFinding> findingsOf(const ClusterState &state, const QDateTime &now);
+
+} // namespace etcdscope

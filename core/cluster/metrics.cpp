@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/metrics.h"
+
+#include <QHash>
+#include <QList>
+
+namespace etcdscope {
+
+namespace {
+
+QByteArrayView labelOf(QByteArrayView labels, QByteArrayView nameAndQuote)
+{
+    const qsizetype at = labels.indexOf(nameAndQuote);
+    const QByteArrayView rest = at < 0 ? QByteArrayView() : labels.sliced(at + nameAndQuote.size());
+    return rest.first(std::max<qsizetype>(rest.indexOf('"'), 0));
+}
+
+void takeCalls(Metrics &metrics, bool isHandled, QByteArrayView labels, double value)
+{
+    static const QList<QByteArrayView> faults{"Unknown",         "FailedPrecondition", "ResourceExhausted",
+                                              "Internal",        "Unavailable",        "DataLoss",
+                                              "DeadlineExceeded"};
+    if (labelOf(labels, "grpc_type=\"") != "unary") { // older servers count a closed watch as a fault
+        metrics.streams += isHandled ? -value : value;
+    } else if (isHandled) {
+        metrics.calls += value;
+        metrics.failedCalls += faults.contains(labelOf(labels, "grpc_code=\"")) ? value : 0;
+    }
+}
+
+void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QByteArrayView number)
+{
+    static const QHash<QByteArrayView, double Metrics::*> plain{
+        {"process_start_time_seconds", &Metrics::startTime},
+        {"process_resident_memory_bytes", &Metrics::memory},
+        {"etcd_http_received_total", &Metrics::calls},
+        {"etcd_server_quota_backend_bytes", &Metrics::quota},
+        {"etcd_server_proposals_committed_total", &Metrics::committed},
+        {"etcd_server_proposals_applied_total", &Metrics::applied},
+        {"etcd_server_proposals_pending", &Metrics::pending},
+        {"etcd_server_proposals_failed_total", &Metrics::failedProposals},
+        {"etcd_server_leader_changes_seen_total", &Metrics::leaderChanges},
+        {"etcd_network_client_grpc_sent_bytes_total", &Metrics::sentBytes},
+        {"etcd_network_client_grpc_received_bytes_total", &Metrics::receivedBytes}};
+    static const QHash<QByteArrayView, Histogram Metrics::*> histograms{
+        {"etcd_disk_wal_fsync_duration_seconds_bucket", &Metrics::logSync},
+        {"etcd_disk_backend_commit_duration_seconds_bucket", &Metrics::commit},
+        {"etcd_network_peer_round_trip_time_seconds_bucket", &Metrics::peerRoundTrip}};
+    constexpr double largest = 1e18;
+    constexpr size_t mostBuckets = 100;
+    const double value = number == "0" ? 0 : number.toDouble();
+    if (!(value >= 0 && value < largest))
+        return;
+    if (const auto histogram = histograms.value(name)) {
+        const QByteArrayView text = labelOf(labels, "le=\"");
+        if (const double bound = text == "+Inf" ? qInf() : text.toDouble();
+            bound > 0 && (metrics.*histogram).size() < mostBuckets)
+            (metrics.*histogram)[bound] += value;
+    } else if (value == 0) {
+        return;
+    } else if (const auto field = plain.value(name)) {
+        metrics.*field += value;
+    } else if (name == "grpc_server_handled_total" || name == "grpc_server_started_total") {
+        takeCalls(metrics, name == "grpc_server_handled_total", labels, value);
+    } else if (name == "etcd_http_failed_total" && labelOf(labels, "code=\"").startsWith('5')) {
+        metrics.failedCalls += value;
+    } else if (name == "etcd_server_id") {
+        metrics.memberId = labelOf(labels, "server_id=\"").toULongLong(nullptr, 16);
+    } else if (name == "etcd_network_active_peers") {
+        metrics.activePeers.insert(labelOf(labels, "Remote=\"").toULongLong(nullptr, 16));
+    }
+}
+
+} // namespace
+
+std::optional<Metrics> parseMetrics(QByteArrayView text)
+{
+    Metrics metrics;
+    bool isOfEtcd = false;
+    // A last line without its end may have been cut.
+    for (qsizetype end = text.indexOf('\n'); end >= 0;
+         text = text.sliced(end + 1), end = text.indexOf('\n')) {
+        const QByteArrayView line = text.first(end);
+        const qsizetype brace = line.indexOf('{');
+        const qsizetype blank = line.indexOf(' ', brace < 0 ? 0 : std::max(line.indexOf('}'), brace));
+        if (line.startsWith('#') || blank < 0)
+            continue;
+        const QByteArrayView name = line.first(brace < 0 ? blank : brace);
+        const qsizetype timestamp = line.indexOf(' ', blank + 1);
+        isOfEtcd = isOfEtcd || name == "etcd_server_has_leader";
+        takeMetric(metrics, name, line.first(blank).sliced(name.size()),
+                   line.first(timestamp < 0 ? end : timestamp).sliced(blank + 1));
+    }
+    return isOfEtcd ? std::optional(metrics) : std::nullopt;
+}
+
+double percentile99(const Histogram &before, const Histogram &now)
+{
+    const auto countOf = [&before](const auto &bucket) {
+        const auto earlier = before.find(bucket.first);
+        return bucket.second - (earlier == before.end() ? 0 : earlier->second);
+    };
+    const double rank = now.empty() ? 0 : countOf(*now.rbegin()) * 0.99;
+    double lower = 0;
+    double below = 0;
+    for (const auto &bucket : now) {
+        const double count = countOf(bucket);
+        if (rank > 0 && count >= rank)
+            return qIsInf(bucket.first) ? lower
+                                        : lower + (bucket.first - lower) * (rank - below) / (count - below);
+        lower = bucket.first;
+        below = count;
+    }
+    return qQNaN();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArrayView>
+
+#include <map>
+#include <optional>
+#include <set>
+
+namespace etcdscope {
+
+/// The counts of a Prometheus histogram: for each upper bound in seconds, how many values were not above it.
+using Histogram = std::map<double, double>;
+
+/// What the board takes from one answer of /metrics. Counters count from the member's start.
+struct Metrics
+{
+    quint64 memberId = 0; ///< 0 = not said
+    double startTime = 0;
+    double calls = 0;       ///< without streams
+    double failedCalls = 0; ///< by a fault of the server, as etcd's alert rules count them
+    double streams = 0;     ///< open now
+    double quota = 0;
+    double committed = 0;
+    double applied = 0;
+    double pending = 0;
+    double failedProposals = 0;
+    double leaderChanges = 0;
+    double sentBytes = 0;
+    double receivedBytes = 0;
+    double memory = 0;
+    Histogram logSync;
+    Histogram commit;
+    Histogram peerRoundTrip; ///< to all peers together
+    std::set<quint64> activePeers;
+};
+
+/// Reads Prometheus' text format. Returns std::nullopt if the text has no metrics of an etcd server. May be
+/// called on any thread.
+[[nodiscard]] std::optional<Metrics> parseMetrics(QByteArrayView text);
+
+/// Returns the 99th percentile of the values that were counted between two answers, as Prometheus'
+/// histogram_quantile() does. NaN if there were none.
+[[nodiscard]] double percentile99(const Histogram &before, const Histogram &now);
+
+} // namespace etcdscope

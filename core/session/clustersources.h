@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clustermonitor.h"
+
+namespace etcdscope {
+
+class Session;
+
+/// Connects a ClusterMonitor to the first link of a session, which has members. Metrics are fetched with the
+/// session's TLS settings and proxy, but never with its login.
+[[nodiscard]] ClusterSources clusterSourcesOf(Session &session);
+
+} // namespace etcdscope

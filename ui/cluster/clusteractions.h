@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QList>
+
+class QAction;
+
+namespace etcdscope {
+
+/// The actions of the Cluster workspace, which owns them.
+struct ClusterActions
+{
+    QAction *add = nullptr;
+    QAction *moveLeader = nullptr;
+    QAction *promote = nullptr;
+    QAction *update = nullptr;
+    QAction *remove = nullptr;
+    QAction *showMember = nullptr;
+    QAction *showBoard = nullptr;
+    QAction *compareHashes = nullptr;
+    QAction *readLocally = nullptr;
+    QAction *pause = nullptr;
+    QAction *metrics = nullptr;
+    QAction *exportCsv = nullptr;
+    QAction *exportPng = nullptr;
+
+    [[nodiscard]] QList<QAction *> ofMember() const { return {moveLeader, promote, update, remove}; }
+};
+
+} // namespace etcdscope

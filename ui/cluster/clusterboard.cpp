@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/clusterboard.h"
+
+#include "core/session/session.h"
+#include "ui/cluster/chartgrid.h"
+#include "ui/cluster/findinglist.h"
+#include "ui/cluster/membertext.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/itempage.h"
+#include "ui/workspace/storetext.h"
+
+#include <QAction>
+#include <QComboBox>
+#include <QDateTime>
+#include <QFont>
+#include <QFrame>
+#include <QLabel>
+#include <QLineEdit>
+#include <QList>
+#include <QScrollArea>
+#include <QStringList>
+#include <QToolButton>
+#include <QUrl>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <map>
+
+namespace etcdscope {
+
+ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor,
+                           const ClusterActions &actions)
+    : m_session(session)
+    , m_monitor(monitor)
+    , m_state(monitor.state())
+    , m_verdict(plainLabel({}, this))
+    , m_summary(new CutLabel(this))
+    , m_findings(new FindingList(this))
+    , m_metricsNote(new NoteLine(Glyph::Information, QStringLiteral("metricsNote"), this))
+    , m_metricsField(new QLineEdit(this))
+    , m_chartPanel(new QWidget(this))
+{
+    const auto cell = [this](const QByteArray &id, int column) {
+        const MemberState *const one = m_state.find(id.toULongLong());
+        return one ? MemberText::cell(m_state, *one, column, m_session.endpointInUse()) : ListCell();
+    };
+    m_members = new GroupedList(MemberText::columns(), GroupedList::Lines::Two, cell, this);
+    m_members->setObjectName(QStringLiteral("clusterMembers"));
+    m_members->setAccessibleName(tr("Members"));
+    m_members->setMenuActions(QList{actions.showMember} + actions.ofMember());
+    m_members->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setFocusProxy(m_members);
+    m_verdict->setObjectName(QStringLiteral("clusterVerdict"));
+    QFont large = font();
+    large.setPointSizeF(large.pointSizeF() * 10 / 9);
+    large.setBold(true);
+    m_verdict->setFont(large);
+    m_summary->setObjectName(QStringLiteral("clusterSummary"));
+    m_metricsNote->setContentsMargins(12, 4, 12, 4);
+    m_metricsField->setObjectName(QStringLiteral("metricsAddresses"));
+    m_metricsField->setAccessibleName(tr("Addresses of metrics"));
+    m_metricsField->setPlaceholderText(
+        tr("Addresses of metrics, such as http://10.0.0.3:2381, with blanks between them; then Enter"));
+    m_metricsField->hide();
+    buildCharts(actions);
+    buildLayout(actions);
+
+    connect(m_findings, &FindingList::stepChosen, this, &ClusterBoard::stepChosen);
+    connect(m_members, &GroupedList::activated, actions.showMember, &QAction::trigger);
+    connect(m_members, &GroupedList::chosen, this, [this] {
+        m_charts->setSelected(selected());
+        emit selectionChanged();
+    });
+    connect(m_metricsNote, &NoteLine::linkClicked, actions.metrics, &QAction::trigger);
+    connect(m_metricsField, &QLineEdit::returnPressed, this, [this] {
+        setFocus();
+        m_metricsField->hide();
+        emit metricsAddressesEntered(m_metricsField->text());
+    });
+}
+
+void ClusterBoard::buildCharts(const ClusterActions &actions)
+{
+    auto *const tools = new FrameRow(FrameRow::Kind::Tools, m_chartPanel);
+    tools->parts().setContentsMargins(8, 0, 8, 1);
+    tools->parts().addWidget(newHeadButton(actions.pause, tools));
+    auto *const span = new QComboBox(tools);
+    span->setObjectName(QStringLiteral("chartSpan"));
+    span->setAccessibleName(tr("Time span"));
+    span->addItem(tr("Last 5 minutes"), 5 * 60'000);
+    span->addItem(tr("Last 15 minutes"), 15 * 60'000);
+    span->addItem(tr("Last hour"), 60 * 60'000);
+    span->addItem(tr("Last 6 hours"), ClusterMonitor::historySpan);
+    tools->parts().addWidget(span);
+    m_legend = new CutLabel(tools);
+    m_legend->setObjectName(QStringLiteral("chartLegend"));
+    tools->parts().addSpacing(8);
+    tools->parts().addWidget(m_legend, 1);
+    m_charts = new ChartGrid(m_state, m_chartPanel);
+    m_charts->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_charts->addActions({actions.exportCsv, actions.exportPng});
+
+    auto *const layout = new QVBoxLayout(m_chartPanel);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(tools);
+    layout->addWidget(m_charts, 1);
+    connect(span, &QComboBox::currentIndexChanged, this,
+            [this, span] { m_charts->setSpan(span->currentData().toLongLong()); });
+    connect(&m_monitor, &ClusterMonitor::recorded, m_charts, &ChartGrid::advance);
+    connect(actions.pause, &QAction::toggled, m_charts, &ChartGrid::setPaused);
+    connect(m_charts, &ChartGrid::pauseRequested, actions.pause, &QAction::trigger);
+    connect(m_charts, &ChartGrid::shownTimeChanged, this, &ClusterBoard::showLegend);
+}
+
+void ClusterBoard::buildLayout(const ClusterActions &actions)
+{
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    head->parts().setContentsMargins(8, 0, 8, 1);
+    head->parts().addWidget(m_verdict);
+    head->parts().addSpacing(4);
+    head->parts().addWidget(m_summary, 1);
+    head->parts().addWidget(newHeadButton(actions.add, head));
+    head->parts().addWidget(newHeadButton(actions.moveLeader, head));
+    head->parts().addWidget(newMoreButton(QStringLiteral("clusterMore"), tr("More actions for the cluster"),
+                                          {actions.showMember, actions.promote, actions.update,
+                                           actions.remove, actions.compareHashes, actions.readLocally,
+                                           actions.metrics, actions.exportCsv, actions.exportPng},
+                                          head));
+
+    auto *const content = new QWidget;
+    auto *const column = new QVBoxLayout(content);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    for (QWidget *part :
+         std::initializer_list<QWidget *>{m_findings, m_members, m_metricsNote, m_metricsField})
+        column->addWidget(part);
+    column->addWidget(m_chartPanel, 1);
+    auto *const scrolled = new QScrollArea(this);
+    scrolled->setFrameShape(QFrame::NoFrame);
+    scrolled->setFocusPolicy(Qt::NoFocus);
+    scrolled->setWidgetResizable(true);
+    scrolled->setWidget(content);
+
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(head);
+    layout->addWidget(scrolled, 1);
+}
+
+quint64 ClusterBoard::selected() const
+{
+    return m_members->current().toULongLong();
+}
+
+void ClusterBoard::select(quint64 member)
+{
+    m_members->select(QByteArray::number(member));
+}
+
+void ClusterBoard::editMetricsAddresses(const QString &text)
+{
+    m_metricsField->setText(text);
+    m_metricsField->show();
+    m_metricsField->setFocus(Qt::OtherFocusReason);
+}
+
+QImage ClusterBoard::picture() const
+{
+    return m_chartPanel->grab().toImage();
+}
+
+void ClusterBoard::refresh()
+{
+    const std::vector<ClusterFinding> findings = findingsOf(m_state, QDateTime::currentDateTimeUtc());
+    std::vector<FindingText> texts;
+    for (const ClusterFinding &finding : findings) {
+        const MemberState *const one = m_state.find(finding.memberId);
+        texts.push_back(FindingText::of(finding, m_state, etcdctlAccess(m_session),
+                                        one && !m_session.settings().login.user.isEmpty() &&
+                                            !m_monitor.isTrusted(one->endpoint)));
+    }
+    m_findings->setFindings(std::move(texts));
+    showVerdict(findings);
+
+    std::vector<QByteArray> ids;
+    for (const MemberState &one : m_state.members)
+        ids.push_back(QByteArray::number(one.member.id));
+    m_members->setRows(std::move(ids));
+    m_members->setFixedHeight(m_members->fullHeight());
+    if (const auto first = std::ranges::find_if(m_state.members, &MemberState::answers);
+        selected() == 0 && first != m_state.members.end())
+        select(first->member.id);
+
+    const std::map<QUrl, Error> errors = m_monitor.metricsErrors();
+    QStringList addresses;
+    for (const auto &[address, error] : errors)
+        addresses += address.authority();
+    m_metricsNote->setText(errors.empty()
+                               ? QString()
+                               : tr("Metrics are not reachable at %1. %2")
+                                     .arg(addresses.join(tr(", ")), errorSentence(errors.begin()->second)),
+                           tr("Set the Address…"));
+    m_charts->setHasMetrics(
+        errors.empty() ||
+        std::ranges::any_of(m_state.members, [](const MemberState &one) { return !one.metrics.empty(); }));
+}
+
+void ClusterBoard::showVerdict(const std::vector<ClusterFinding> &findings)
+{
+    const auto serious = std::ranges::count_if(
+        findings, [](const ClusterFinding &one) { return one.severity != ClusterFinding::Severity::Note; });
+    const bool isAsking =
+        (!m_state.isListed && !m_state.listError) ||
+        std::ranges::count(m_state.members, MemberState::Reach::Asking, &MemberState::reach) > 0;
+    const bool seesAll = m_state.isListed && std::ranges::all_of(m_state.members, &MemberState::answers);
+    m_verdict->setText(serious == 1  ? tr("1 thing needs attention")
+                       : serious > 1 ? tr("%n thing(s) need attention", nullptr, int(serious))
+                       : isAsking    ? tr("Asking the members…")
+                       : seesAll     ? tr("All is well")
+                                     : tr("Not everything can be seen"));
+
+    QStringList parts;
+    if (m_state.isListed)
+        parts +=
+            tr("%n member(s), %1 voting", nullptr, int(m_state.members.size())).arg(m_state.quorum().voters);
+    if (m_state.leaderId != 0)
+        parts += tr("leader %1").arg(MemberText::name(m_state, m_state.leaderId));
+    if (m_state.leaderId != 0 && m_state.alarms.empty() && m_session.firstLink()->api() == Api::V3)
+        parts += tr("no alarms");
+    if (const auto &rights = m_session.firstLink()->rights().rights(); rights && !rights->everything)
+        parts += tr("changes and hashes need the role root, which this user lacks");
+    m_summary->setText(parts.join(tr(" · ")));
+}
+
+void ClusterBoard::showLegend()
+{
+    QStringList parts{tr("Thick blue: %1").arg(MemberText::name(m_state, selected()))};
+    if (m_state.members.size() > 1)
+        parts += tr("grey: other members");
+    if (m_charts->shownTime() != 0)
+        parts += tr("values at %1").arg(timeOfDayText(m_charts->shownTime()));
+    m_legend->setText(selected() == 0 ? QString() : parts.join(tr(" · ")));
+}
+
+} // namespace etcdscope

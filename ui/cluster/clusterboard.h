@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clustermonitor.h"
+#include "ui/cluster/clusteractions.h"
+#include "ui/cluster/findingtext.h"
+
+#include <QImage>
+#include <QWidget>
+
+#include <vector>
+
+class QLabel;
+class QLineEdit;
+
+namespace etcdscope {
+
+class ChartGrid;
+class FindingList;
+class GroupedList;
+class NoteLine;
+class Session;
+
+/// The cluster at a glance: a verdict, the findings, a row for each member, and the charts.
+class ClusterBoard final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ClusterBoard)
+
+public:
+    /// Everything is borrowed.
+    ClusterBoard(const Session &session, const ClusterMonitor &monitor, const ClusterActions &actions);
+
+    /// Shows the monitor's state anew.
+    void refresh();
+    [[nodiscard]] quint64 selected() const; ///< 0 = no member
+    void select(quint64 member);
+    /// Shows the field for the addresses of metrics, with this text.
+    void editMetricsAddresses(const QString &text);
+    /// The charts with their legend.
+    [[nodiscard]] QImage picture() const;
+
+signals:
+    void selectionChanged();
+    void stepChosen(const etcdscope::FindingText &finding);
+    void metricsAddressesEntered(const QString &text);
+
+private:
+    void buildCharts(const ClusterActions &actions);
+    void buildLayout(const ClusterActions &actions);
+    void showVerdict(const std::vector<ClusterFinding> &findings);
+    void showLegend();
+
+    const Session &m_session;
+    const ClusterMonitor &m_monitor;
+    const ClusterState &m_state;
+    QLabel *m_verdict;
+    QLabel *m_summary;
+    FindingList *m_findings;
+    GroupedList *m_members;
+    NoteLine *m_metricsNote;
+    QLineEdit *m_metricsField;
+    QWidget *m_chartPanel;
+    QLabel *m_legend = nullptr;
+    ChartGrid *m_charts = nullptr;
+};
+
+} // namespace etcdscope

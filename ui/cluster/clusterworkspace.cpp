@@ -1,0 +1,444 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/clusterworkspace.h"
+
+#include "core/base/background.h"
+#include "core/base/chained.h"
+#include "core/base/wholefile.h"
+#include "core/session/clustersources.h"
+#include "core/session/session.h"
+#include "ui/cluster/clusterboard.h"
+#include "ui/cluster/memberpage.h"
+#include "ui/cluster/membersheet.h"
+#include "ui/cluster/membertext.h"
+#include "ui/values/valuefiles.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/sheetstack.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAction>
+#include <QBuffer>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QHideEvent>
+#include <QKeyEvent>
+#include <QList>
+#include <QPointer>
+#include <QPushButton>
+#include <QShowEvent>
+#include <QStringList>
+#include <QUrl>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
+    : Workspace(parent)
+    , m_session(session)
+    , m_monitor(clusterSourcesOf(session))
+    , m_target(new WriteTarget(session, this))
+    , m_sheets(new SheetStack(QStringLiteral("cluster"), this))
+{
+    setObjectName(QStringLiteral("clusterWorkspace"));
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_sheets);
+    buildActions(registry);
+    updateActions();
+    connect(m_target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
+    connect(m_sheets, &SheetStack::sheetLeft, this, &ClusterWorkspace::focusFirst);
+    connect(&m_monitor, &ClusterMonitor::changed, this, &ClusterWorkspace::refresh);
+    connect(&m_monitor, &ClusterMonitor::hashesCompared, this, &ClusterWorkspace::sayHashes);
+    connect(&session, &Session::linkAdded, this,
+            [this](Link *link) { link->setWantsLocalReads(m_actions.readLocally->isChecked()); });
+}
+
+ClusterWorkspace::~ClusterWorkspace()
+{
+    delete m_sheets; // its pages borrow the monitor
+}
+
+void ClusterWorkspace::buildActions(ActionRegistry &registry)
+{
+    using enum ActionRegistry::Effect;
+    using enum MemberChange::Kind;
+    const auto add = [&](const QByteArray &verb, const QString &text, ActionRegistry::Effect effect,
+                         const std::function<void()> &act) {
+        QAction *const action = registry.add(
+            this, {.id = "cluster." + verb, .text = text, .group = tr("Members"), .effect = effect});
+        connect(action, &QAction::triggered, this, act);
+        return action;
+    };
+    const auto compareHashes = [this] {
+        m_sheets->message().showMessage(MessageBar::Severity::Information,
+                                        tr("The members are reading their databases…"));
+        m_monitor.compareHashes();
+        updateActions();
+    };
+    const auto readLocally = [this] {
+        for (Link *link : m_session.links()) {
+            link->setWantsLocalReads(m_actions.readLocally->isChecked());
+            link->pulse().beat(); // which updates the status line
+        }
+    };
+    const auto editMetrics = [this] {
+        showMember(false);
+        board().editMetricsAddresses(m_metricsText);
+    };
+    const auto exportPng = [this] {
+        exportTo(QStringLiteral("cluster.png"), [picture = board().picture()] {
+            QBuffer file;
+            picture.save(&file, "PNG");
+            return file.data();
+        });
+    };
+    m_actions = {.add = add("add", tr("&Add Member…"), Writes,
+                            [this] { ask(isV3() && state().hasLearners() ? AddLearner : AddVoter); }),
+                 .moveLeader = add("moveLeader", tr("Move &Leader…"), Writes, [this] { ask(MoveLeader); }),
+                 .promote = add("promote", tr("&Promote…"), Writes, [this] { ask(Promote); }),
+                 .update = add("update", tr("Change Peer A&ddresses…"), Writes, [this] { ask(Update); }),
+                 .remove = add("remove", tr("&Remove Member…"), Writes, [this] { ask(Remove); }),
+                 .showMember = add("showMember", tr("Show &Member"), Reads, [this] { showMember(true); }),
+                 .showBoard =
+                     add("showBoard", tr("&Back to All Members"), Local, [this] { showMember(false); }),
+                 .compareHashes = add("compareHashes", tr("Compare &Hashes"), Reads, compareHashes),
+                 .readLocally = add("readLocally", tr("Read Keys from &One Member"), Reads, readLocally),
+                 .pause = add("pause", tr("Pa&use Charts"), Local, [this] { refresh(); }),
+                 .metrics = add("metrics", tr("Set the Address of Me&trics…"), Reads, editMetrics),
+                 .exportCsv = add("exportCsv", tr("Export Charts as &CSV…"), Local,
+                                  [this] {
+                                      exportTo(QStringLiteral("cluster.csv"),
+                                               std::bind_front(historyAsCsv, state().members));
+                                  }),
+                 .exportPng = add("exportPng", tr("Export Charts as P&NG…"), Local, exportPng)};
+    m_actions.readLocally->setCheckable(true);
+    m_actions.pause->setCheckable(true);
+    m_actions.add->setIcon(glyphIcon(Glyph::Add));
+    m_actions.moveLeader->setIcon(glyphIcon(Glyph::Flag));
+    m_actions.showBoard->setIcon(icon());
+}
+
+QIcon ClusterWorkspace::icon() const
+{
+    return glyphIcon(Glyph::Cluster);
+}
+
+bool ClusterWorkspace::isV3() const
+{
+    return m_session.firstLink()->api() == Api::V3;
+}
+
+QJsonObject ClusterWorkspace::saveState() const
+{
+    return m_metricsText.isEmpty() ? QJsonObject() : QJsonObject{{QStringLiteral("metrics"), m_metricsText}};
+}
+
+void ClusterWorkspace::restoreState(const QJsonObject &state)
+{
+    setMetricsAddresses(state[u"metrics"].toString());
+}
+
+// --- showing ---
+
+ClusterBoard &ClusterWorkspace::board()
+{
+    if (!m_board) {
+        m_board = new ClusterBoard(m_session, m_monitor, m_actions);
+        m_sheets->setPage(m_board);
+        connect(m_board, &ClusterBoard::selectionChanged, this, &ClusterWorkspace::updateActions);
+        connect(m_board, &ClusterBoard::stepChosen, this, &ClusterWorkspace::takeStep);
+        connect(m_board, &ClusterBoard::metricsAddressesEntered, this,
+                &ClusterWorkspace::setMetricsAddresses);
+    }
+    return *m_board;
+}
+
+const MemberState *ClusterWorkspace::selected() const
+{
+    return m_board ? state().find(m_board->selected()) : nullptr;
+}
+
+void ClusterWorkspace::showEvent(QShowEvent *event)
+{
+    Workspace::showEvent(event);
+    m_monitor.setWatched(true);
+    refresh();
+}
+
+void ClusterWorkspace::hideEvent(QHideEvent *event)
+{
+    Workspace::hideEvent(event);
+    m_monitor.setWatched(false);
+}
+
+void ClusterWorkspace::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape)
+        showMember(false);
+    else
+        Workspace::keyPressEvent(event);
+}
+
+void ClusterWorkspace::focusFirst()
+{
+    QWidget *const page = m_opened != 0 ? static_cast<QWidget *>(m_page) : &board();
+    (m_sheets->sheet() ? m_sheets->sheet() : page)->setFocus(Qt::OtherFocusReason);
+}
+
+void ClusterWorkspace::refresh()
+{
+    if (!isVisible())
+        return updateActions();
+    board().refresh();
+    updateActions();
+    for (const MemberState &one : state().members) {
+        if (!m_awaitedPeer.isEmpty() && one.member.peerUrls.contains(m_awaitedPeer)) {
+            m_awaitedPeer.clear();
+            board().select(one.member.id);
+            return showMember(true);
+        }
+    }
+    if (m_opened == 0)
+        return;
+    const MemberState *const opened = state().find(m_opened);
+    if (!opened)
+        return showMember(false);
+    const Link &last = *m_session.links().back();
+    m_page->showMember(state(), *opened, last.api() == Api::V2 ? last.maintenance() : nullptr,
+                       startCommand(*opened));
+}
+
+void ClusterWorkspace::showMember(bool isShown)
+{
+    m_opened = isShown ? board().selected() : 0;
+    if (m_opened != 0 && !m_page) {
+        m_page = new MemberPage(m_actions);
+        connect(m_page, &MemberPage::copyRequested, this, &ClusterWorkspace::copy);
+    }
+    m_sheets->setPage(m_opened != 0 ? static_cast<QWidget *>(m_page) : &board());
+    refresh();
+    focusFirst();
+}
+
+QString ClusterWorkspace::startCommand(const MemberState &one) const
+{
+    if (one.reach != MemberState::Reach::NeverStarted)
+        return {};
+    const Newcomer typed = m_newcomers.value(one.member.peerUrls.value(0));
+    QUrl usual(one.member.peerUrls.value(0));
+    usual.setScheme(m_session.endpointInUse().scheme());
+    usual.setPort(2379);
+    return MemberText::startCommand(state(), one.member,
+                                    typed.name.isEmpty() ? QString::number(one.member.id, 16) : typed.name,
+                                    typed.clientUrl.isEmpty() ? usual.toString() : typed.clientUrl);
+}
+
+void ClusterWorkspace::updateActions()
+{
+    const auto offer = [](QAction *action, QStringList reasons) {
+        reasons.removeAll(QString());
+        ActionRegistry::setUnavailable(action, reasons.value(0));
+    };
+    const auto unless = [](bool isPossible, const QString &reason) {
+        return isPossible ? QString() : reason;
+    };
+    const auto answering = std::ranges::count_if(
+        state().members, [](const MemberState &one) { return one.answers() && !one.member.isLearner; });
+    const QString v2 = unless(isV3(), tr("The v2 API cannot do this."));
+    const QString nobody = unless(selected(), tr("Select a member in the Cluster workspace first."));
+    const QString unlisted = unless(state().isListed, m_board ? tr("The members are not known.")
+                                                              : tr("Open the Cluster workspace first."));
+    const QStringList changing{unlisted, unless(state().leaderId != 0 || answering == 0,
+                                                tr("Without a leader, the members cannot be changed."))};
+    offer(m_actions.add, changing);
+    offer(m_actions.moveLeader,
+          QStringList(changing) << v2 << unless(state().quorum().voters > 1, tr("There is no other voter.")));
+    offer(m_actions.promote, QStringList(changing) << v2 << nobody
+                                                   << unless(selected() && selected()->member.isLearner,
+                                                             tr("Only a learner can be promoted.")));
+    offer(m_actions.update, QStringList(changing) << nobody);
+    offer(m_actions.remove, QStringList(changing) << nobody);
+    offer(m_actions.showMember, {nobody});
+    offer(m_actions.compareHashes, {v2, unlisted, unless(answering > 1, tr("Fewer than two voters answer.")),
+                                    unless(state().hashes.open == 0, tr("The hashes are being compared."))});
+    for (QAction *action : {m_actions.pause, m_actions.exportCsv, m_actions.exportPng})
+        offer(action, {unless(m_board, unlisted)});
+}
+
+// --- acting ---
+
+void ClusterWorkspace::copy(const QString &command)
+{
+    QGuiApplication::clipboard()->setText(command);
+    emit messageRequested(tr("Copied for a shell"));
+}
+
+void ClusterWorkspace::takeStep(const FindingText &finding)
+{
+    switch (finding.step) {
+    case FindingText::Step::None:
+        return;
+    case FindingText::Step::CopyCommand:
+        return copy(finding.command);
+    case FindingText::Step::ShowMember:
+        board().select(finding.finding.memberId);
+        return showMember(true);
+    case FindingText::Step::AddMember:
+        if (!m_actions.add->isEnabled())
+            m_sheets->message().showMessage(MessageBar::Severity::Information,
+                                            ActionRegistry::reasonOf(m_actions.add));
+        return m_actions.add->trigger();
+    case FindingText::Step::SignInThere:
+        if (const MemberState *one = state().find(finding.finding.memberId))
+            m_monitor.trust(one->endpoint);
+        return m_monitor.refresh();
+    case FindingText::Step::SignIn:
+        emit signInRequested();
+    }
+}
+
+void ClusterWorkspace::setMetricsAddresses(const QString &text)
+{
+    QList<QUrl> addresses;
+    for (const QString &word : QString(text).replace(u',', u' ').split(u' ', Qt::SkipEmptyParts)) {
+        const QUrl url(word.contains(u"://") ? word : QLatin1String("http://") + word);
+        // The text is kept in a file, so it must not have a password.
+        if ((url.scheme() != u"http" && url.scheme() != u"https") || url.host().isEmpty() ||
+            !url.userInfo().isEmpty() || url.hasQuery()) {
+            m_sheets->message().showMessage(
+                MessageBar::Severity::Error,
+                tr("An address of metrics looks like http://10.0.0.3:2381. It has no user and no query."));
+            return board().editMetricsAddresses(text);
+        }
+        addresses += url;
+    }
+    m_sheets->message().dismiss();
+    m_metricsText = text.simplified();
+    m_monitor.setMetricsAddresses(addresses);
+}
+
+void ClusterWorkspace::sayHashes()
+{
+    const HashCheck &check = state().hashes;
+    MessageBar &message = m_sheets->message();
+    if (check.differs())
+        return message.dismiss(); // that is a finding
+    if (!check.error) {
+        return message.showMessage(
+            MessageBar::Severity::Information,
+            check.isComparable() ? tr("%1 of %2 voters were asked, and have the same data at revision %3.")
+                                       .arg(check.hashes.size())
+                                       .arg(state().quorum().voters)
+                                       .arg(formatNumber(check.at.value))
+                                 : tr("The hashes cannot be compared, because the members have compacted to "
+                                      "different revisions. Try again in a moment."));
+    }
+    QList<QUrl> strangers;
+    for (const MemberState &one : state().members) {
+        if (one.answers() && !m_monitor.isTrusted(one.endpoint))
+            strangers += one.endpoint;
+    }
+    if (check.error->kind != ErrorKind::Unauthenticated || strangers.isEmpty())
+        return message.showMessage(MessageBar::Severity::Error,
+                                   tr("Not every member told its hash. %1").arg(errorText(*check.error)));
+    message.showMessage(MessageBar::Severity::Warning,
+                        tr("The hashes need a login. Yours was not sent to %1, because only the cluster has "
+                           "named these addresses.")
+                            .arg(QUrl::toStringList(strangers).join(tr(", "))));
+    connect(message.addButton(tr("Sign In There"), QStringLiteral("hashesSignIn")), &QPushButton::clicked,
+            this, [this, strangers] {
+                for (const QUrl &address : strangers)
+                    m_monitor.trust(address);
+                m_actions.compareHashes->trigger();
+            });
+}
+
+/// `contents` is called on a worker.
+void ClusterWorkspace::exportTo(const QString &suggestedName, const std::function<QByteArray()> &contents)
+{
+    askForFile(this, tr("Export Charts"), suggestedName, [this, contents](const QString &path) {
+        inBackground(
+            this, [path, contents] { return WholeFile(path, WholeFile::Rights::Usual).write(contents()); },
+            [this, path](const Result<void> &written) {
+                if (written)
+                    emit messageRequested(tr("Exported to %1").arg(path));
+                else
+                    m_sheets->message().showMessage(
+                        MessageBar::Severity::Error,
+                        tr("%1 could not be written: %2").arg(path, written.error().detail));
+            });
+    });
+}
+
+void ClusterWorkspace::ask(MemberChange::Kind kind)
+{
+    MemberChange change{.kind = kind};
+    if (!change.adds() && selected()) {
+        change.id = selected()->member.id;
+        change.peerUrls = selected()->member.peerUrls;
+    }
+    auto *const sheet = new MemberSheet(*m_target, m_monitor, change);
+    connect(sheet, &MemberSheet::confirmed, this, [this, sheet] { send(*sheet); });
+    m_sheets->present(sheet);
+}
+
+/// The sheet stays until the change has happened, so that nothing has to be typed again after a refusal.
+void ClusterWorkspace::send(MemberSheet &sheet)
+{
+    const MemberChange change = sheet.change();
+    for (const QString &url : change.adds() ? change.peerUrls : QStringList())
+        m_newcomers[url] = {sheet.name(), sheet.clientUrl()};
+    if (const QUrl leader = m_monitor.endpointFor(change); !leader.isEmpty())
+        m_monitor.trust(leader); // the sheet has named it
+    m_sheets->message().dismiss();
+    sheet.setSending(true);
+
+    letFinish(
+        m_monitor.apply(change), this, [this, change, open = QPointer(&sheet)](const Result<void> &result) {
+            if (result) {
+                m_awaitedPeer = change.adds() ? change.peerUrls.first() : QString();
+                if (open && open == m_sheets->sheet())
+                    m_sheets->closeSheet();
+                return emit messageRequested(change.kind == MemberChange::Kind::MoveLeader
+                                                 ? tr("The leader has handed over")
+                                                 : tr("The members were changed"));
+            }
+            if (open)
+                open->setSending(false);
+            const Error &error = result.error();
+            QString why = error.kind == ErrorKind::PermissionDenied
+                              ? tr("This needs the role root. (%1)").arg(error.serverMessage)
+                              : errorText(error);
+            if (error.serverMessage.contains(u"unhealthy cluster") ||
+                error.serverMessage.contains(u"not enough started members"))
+                why = tr("The cluster protects its quorum: the voters have to be connected for five seconds "
+                         "first. (%1)")
+                          .arg(error.serverMessage);
+            const QString text = error.mayHaveHappened()
+                                     ? tr("No answer came, and the change cannot be seen in the member list. "
+                                          "It may have happened, or may still happen. %1")
+                                     : tr("Nothing was changed. %1");
+            m_sheets->message().showMessage(MessageBar::Severity::Error, text.arg(why), error.toString());
+        });
+}
+
+WorkspaceSpec clusterWorkspace()
+{
+    return {.id = "cluster",
+            .title = ClusterWorkspace::tr("Cluster"),
+            .icon = glyphIcon(Glyph::Cluster),
+            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
+                return new ClusterWorkspace(session, actions, parent);
+            },
+            .whyNot =
+                [](Session &session) {
+                    return session.firstLink()->members() ? QString()
+                                                          : ClusterWorkspace::tr("This store is no cluster.");
+                }};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clustermonitor.h"
+#include "ui/cluster/clusteractions.h"
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/workspacespec.h"
+
+#include <QHash>
+#include <QIcon>
+#include <QJsonObject>
+#include <QWidget>
+
+#include <functional>
+
+class QHideEvent;
+class QKeyEvent;
+class QShowEvent;
+
+namespace etcdscope {
+
+class ClusterBoard;
+class MemberPage;
+class MemberSheet;
+class SheetStack;
+class WriteTarget;
+struct FindingText;
+
+/// The members of a session's cluster, its leader and its health. It asks nothing until it is shown, and goes
+/// on recording from then on.
+class ClusterWorkspace final : public Workspace
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ClusterWorkspace)
+
+public:
+    /// Everything is borrowed and must outlive the workspace. The first link of the session has members.
+    ClusterWorkspace(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
+    ~ClusterWorkspace() override;
+
+    [[nodiscard]] QString title() const override { return tr("Cluster"); }
+    [[nodiscard]] QIcon icon() const override;
+    void focusFirst() override;
+    [[nodiscard]] QJsonObject saveState() const override;
+    void restoreState(const QJsonObject &state) override;
+    [[nodiscard]] const ClusterState &state() const { return m_monitor.state(); }
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    /// What the user has typed for the command line of a new member.
+    struct Newcomer
+    {
+        QString name;
+        QString clientUrl;
+    };
+
+    void buildActions(ActionRegistry &registry);
+    [[nodiscard]] ClusterBoard &board();
+    [[nodiscard]] const MemberState *selected() const;
+    [[nodiscard]] bool isV3() const;
+    void refresh();
+    void updateActions();
+    void showMember(bool isShown);
+    [[nodiscard]] QString startCommand(const MemberState &one) const;
+    void takeStep(const FindingText &finding);
+    void copy(const QString &command);
+    void setMetricsAddresses(const QString &text);
+    void sayHashes();
+    void exportTo(const QString &suggestedName, const std::function<QByteArray()> &contents);
+    void ask(MemberChange::Kind kind);
+    void send(MemberSheet &sheet);
+
+    Session &m_session;
+    ClusterMonitor m_monitor;
+    WriteTarget *m_target;
+    SheetStack *m_sheets;
+    ClusterActions m_actions;
+    ClusterBoard *m_board = nullptr; // both are made when they are needed
+    MemberPage *m_page = nullptr;
+    quint64 m_opened = 0; // the member whose page is in front
+    QString m_metricsText;
+    QHash<QString, Newcomer> m_newcomers; // by peer address
+    QString m_awaitedPeer;                // of the member whose page opens when it is listed
+};
+
+[[nodiscard]] WorkspaceSpec clusterWorkspace();
+
+} // namespace etcdscope

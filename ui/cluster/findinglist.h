@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/cluster/findingtext.h"
+
+#include <QWidget>
+
+#include <vector>
+
+class QPushButton;
+class QVBoxLayout;
+
+namespace etcdscope {
+
+class FindingRow;
+
+/// The findings, each in a row with its next step. Four are shown until the user asks for more.
+class FindingList final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(FindingList)
+
+public:
+    explicit FindingList(QWidget *parent);
+
+    void setFindings(std::vector<FindingText> findings);
+
+signals:
+    void stepChosen(const etcdscope::FindingText &finding);
+
+private:
+    void showRows();
+
+    std::vector<FindingText> m_findings;
+    std::vector<FindingRow *> m_rows; // used again, so that the focus stays
+    QVBoxLayout *m_layout;
+    QPushButton *m_more;
+    bool m_showsAll = false;
+};
+
+} // namespace etcdscope

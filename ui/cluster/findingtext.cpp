@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/findingtext.h"
+
+#include "ui/cluster/membertext.h"
+#include "ui/widgets/format.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+
+#include <QStringList>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+FindingText FindingText::of(const ClusterFinding &finding, const ClusterState &state, EtcdctlAccess access,
+                            bool mayLackLogin)
+{
+    using enum ClusterFinding::Kind;
+    FindingText text = finding.kind == NoSpace || finding.kind == NearQuota || finding.kind == Unused
+                           ? ofSpace(finding, state, std::move(access))
+                           : ofCluster(finding, state);
+    if (text.headline.isEmpty())
+        text = ofMember(finding, state, mayLackLogin);
+    text.finding = finding;
+    return text;
+}
+
+QString FindingText::button() const
+{
+    switch (step) {
+    case Step::None:
+        break;
+    case Step::CopyCommand:
+        return tr("Copy the Commands");
+    case Step::ShowMember:
+        return tr("Show Member");
+    case Step::AddMember:
+        return tr("Add a Member…");
+    case Step::SignInThere:
+        return tr("Sign In There");
+    case Step::SignIn:
+        return tr("Sign In As…");
+    }
+    return {};
+}
+
+/// Empty for the findings of one member.
+FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterState &state)
+{
+    using enum ClusterFinding::Kind;
+    const Quorum quorum = state.quorum();
+    const QString running = tr("Known to run: %1 of %2 voters. Needed: %3.")
+                                .arg(quorum.running)
+                                .arg(quorum.voters)
+                                .arg(quorum.needed());
+    switch (finding.kind) {
+    case NothingAnswers:
+        return {
+            tr("No member answers."),
+            tr("The cluster may be down, or the network between here and there. Any figures below are old.")};
+    case NoQuorum:
+        return {tr("The cluster has no quorum."),
+                tr("%1 Nothing can be written, and keys that are read may be stale. Start the missing "
+                   "members. If their data is lost, restore a snapshot.")
+                    .arg(running)};
+    case NoLeader:
+        return {tr("The cluster has no leader."),
+                tr("Nothing can be written. An election takes a few seconds. If it takes longer, check the "
+                   "network between the members.")};
+    case QuorumAtRisk:
+        return {quorum.spare() < 0 ? tr("The quorum is in doubt.") : tr("One more failure loses the quorum."),
+                tr("%1 Bring the missing members back before any other work.").arg(running)};
+    case HashesDiffer:
+        return {tr("The members have different data."),
+                tr("Their hashes differ at revision %1. The page of each member shows its hash. Replace the "
+                   "member that differs from the others.")
+                    .arg(formatNumber(state.hashes.at.value))};
+    case LeaderChanges:
+        return {tr("The leader changes again and again."),
+                tr("It changed %1 times in 15 minutes, and writes stall each time. Check the disks and the "
+                   "network between the members.")
+                    .arg(finding.figure)};
+    case VersionsDiffer:
+        return {tr("The members run different versions."),
+                tr("They are %1. Finish the upgrade, one member at a time.")
+                    .arg(shortName(finding.words.toUtf8()))};
+    case SingleVoter:
+        return {tr("Only one member votes."),
+                tr("If it fails, the cluster stops. Three voters survive one failure."), Step::AddMember};
+    case EvenVoters:
+        return {tr("An even number of members vote."),
+                tr("%1 voters survive no more failures than %2. Add one or remove one.")
+                    .arg(quorum.voters)
+                    .arg(quorum.voters - 1),
+                Step::AddMember};
+    case NotListed:
+        if (state.listError->mayPass())
+            return {tr("The members cannot be listed."), errorText(*state.listError)};
+        return {tr("This user may not list the members."),
+                tr("The server refuses Cluster.MemberList, so only the endpoints of this tab are shown. %1")
+                    .arg(errorSentence(*state.listError)),
+                Step::SignIn};
+    case CertificateEnds: {
+        const QString whose =
+            finding.memberId == 0
+                ? tr("Your client certificate")
+                : tr("The certificate of %1").arg(MemberText::name(state, finding.memberId));
+        return {finding.figure > 0
+                    ? tr("%1 expires in %2.")
+                          .arg(whose, formatDuration(std::chrono::seconds(qint64(finding.figure))))
+                    : tr("%1 has expired.").arg(whose),
+                tr("New connections fail from then on. Renew it.")};
+    }
+    default:
+        return {};
+    }
+}
+
+FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterState &state,
+                                 EtcdctlAccess access)
+{
+    using enum ClusterFinding::Kind;
+    const QString name = MemberText::name(state, finding.memberId);
+    QStringList commands;
+    const auto answering = std::ranges::find_if(state.members, &MemberState::answers);
+    if (finding.kind != Unused && answering != state.members.end())
+        commands += etcdctlCommand(
+            QByteArray("compact --physical " + QByteArray::number(answering->status->position.value))
+                .constData(),
+            access);
+    const QString disarm = etcdctlCommand("alarm disarm", access);
+    for (const bool ofLeader : {false, true}) {
+        for (const MemberState &one : state.members) {
+            access.endpoint = one.endpoint.toString();
+            if (!one.endpoint.isEmpty() && (one.member.id == state.leaderId) == ofLeader &&
+                (finding.kind != Unused || one.member.id == finding.memberId))
+                commands += etcdctlCommand("defrag --command-timeout=10m", access);
+        }
+    }
+    if (finding.kind == NoSpace)
+        commands += disarm;
+
+    FindingText text{
+        .headline = {}, .advice = {}, .step = Step::CopyCommand, .command = commands.join(u'\n')};
+    if (finding.kind == Unused) {
+        text.headline = tr("%1 holds %2 that it does not use.")
+                            .arg(name, MemberText::figure(Figure::DatabaseSize, finding.figure));
+        text.advice = tr("Defragmenting gives the space back. The member does not answer meanwhile.");
+    } else if (finding.kind == NearQuota) {
+        text.headline = tr("The database of %1 fills %2 of its quota.")
+                            .arg(name, MemberText::figure(Figure::FailedShare, finding.figure));
+        text.advice = tr("At the quota, etcd refuses new data. Compact, which discards all older revisions, "
+                         "then defragment.");
+    } else {
+        text.headline = tr("%1 has raised the alarm NOSPACE.").arg(name);
+        text.advice = tr("The cluster only reads and deletes. Compact, which discards all older revisions, "
+                         "then defragment and disarm the alarm.");
+    }
+    return text;
+}
+
+FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterState &state, bool mayLackLogin)
+{
+    using enum ClusterFinding::Kind;
+    const MemberState *const one = state.find(finding.memberId); // an alarm can outlive its member
+    const QString name = MemberText::name(state, finding.memberId);
+    const QString words = shortName(finding.words.trimmed().toUtf8());
+    const auto time = [](double seconds) { return MemberText::figure(Figure::LogSync, seconds); };
+    const auto say = [&](const QString &headline, const QString &advice) {
+        return FindingText{headline.arg(name), advice, one ? Step::ShowMember : Step::None};
+    };
+    switch (finding.kind) {
+    case Corrupt:
+        return say(tr("%1 has raised the alarm CORRUPT."),
+                   tr("Its data differs from that of the others. Remove it, add it again with an empty data "
+                      "directory, and disarm the alarm."));
+    case MemberDown:
+        return say(
+            tr("%1 does not answer."),
+            tr("Look at its process and its log. If it is gone for good, remove it before you add another."));
+    case SlowLog:
+        return say(tr("%1 has a slow disk."), tr("Writing its log takes %1 (p99), and the limit is %2. Give "
+                                                 "etcd a faster disk, or one of its own.")
+                                                  .arg(time(finding.figure), time(alertLimits::logSync)));
+    case SlowCommit:
+        return say(tr("%1 has a slow disk."), tr("A commit to its database takes %1 (p99), and the limit is "
+                                                 "%2. Look for other load on that disk.")
+                                                  .arg(time(finding.figure), time(alertLimits::commit)));
+    case SlowPeers:
+        return say(tr("%1 reaches its peers slowly."),
+                   tr("A round trip takes %1 (p99), and the limit is %2. Check the network and the load of "
+                      "the members.")
+                       .arg(time(finding.figure), time(alertLimits::peerRoundTrip)));
+    case FailedCalls:
+        return say(tr("Calls to %1 fail."),
+                   tr("%1 of them failed in the last minute. Its log says why.")
+                       .arg(MemberText::figure(Figure::FailedShare, finding.figure)));
+    case Behind:
+        return say(tr("%1 is behind the leader."),
+                   tr("It lacks %1 entries. If that number does not fall, check its disk and its network.")
+                       .arg(MemberText::figure(Figure::Behind, finding.figure)));
+    case SharedAddress:
+        return say(tr("%1 has the address of another member."),
+                   tr("Both advertise %1. Give each an address of its own.").arg(words));
+    case NeverStarted:
+        return say(tr("%1 was added but never started."),
+                   tr("Start it with the command on its page, or remove it."));
+    case Refused:
+        if (mayLackLogin)
+            return {tr("%1 wants a login.").arg(name),
+                    tr("Yours was not sent to %1, because only the cluster has named this address.")
+                        .arg(one->endpoint.toString()),
+                    Step::SignInThere};
+        return {tr("%1 does not tell this user its status.").arg(name),
+                tr("It refuses Maintenance.Status. %1").arg(errorSentence(one->error.value_or(Error()))),
+                Step::SignIn};
+    case NotReached:
+        return say(tr("%1 cannot be reached from here."),
+                   one->isKnownToRun()
+                       ? tr("The other members see it. For its figures, add an address that works to this "
+                            "connection.")
+                       : tr("Whether it runs is not known. Add an address that works to this connection."));
+    default:
+        return say(tr("%1 reports an error."), tr("It says “%1”. Look at its log.").arg(words));
+    }
+}
+
+} // namespace etcdscope

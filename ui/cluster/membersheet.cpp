@@ -1,0 +1,254 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/membersheet.h"
+
+#include "ui/cluster/membertext.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/confirmationfield.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QStringList>
+#include <QUrl>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+MemberSheet::MemberSheet(WriteTarget &target, const ClusterMonitor &monitor, const MemberChange &change)
+    : Sheet(target, QStringLiteral("member"),
+            change.adds() || change.kind == MemberChange::Kind::Update ? Kind::Form : Kind::Question)
+    , m_monitor(monitor)
+    , m_change(change)
+{
+    using enum MemberChange::Kind;
+    const auto word = [this](const QString &question, const QString &button) {
+        title().setText(question);
+        confirmButton().setText(button);
+    };
+    const QString who = MemberText::name(monitor.state(), change.id);
+    if (change.adds())
+        word(tr("Add a member to %1").arg(target.text()), tr("Add"));
+    else if (change.kind == Promote)
+        word(tr("Promote %1 to a voter in %2?").arg(who, target.text()), tr("Promote"));
+    else if (change.kind == Update)
+        word(tr("Change the peer addresses of %1 in %2").arg(who, target.text()), tr("Change"));
+    else if (change.kind == Remove)
+        word(tr("Remove %1 from %2?").arg(who, target.text()), tr("Remove"));
+    else
+        word(tr("Move the leader of %1?").arg(target.text()), tr("Move Leader"));
+    if (change.kind == Remove)
+        setButtonRole(confirmButton(), ButtonRole::Danger);
+
+    setFocusProxy(&backButton());
+    buildFields();
+    m_facts = makeSentences(QStringLiteral("memberEffect"), this);
+    m_problem = makeSentences(QStringLiteral("memberProblem"), this);
+    makeBold(m_problem);
+    m_confirmation = new ConfirmationField(target, QStringLiteral("member"), this);
+    add(m_facts);
+    add(m_problem);
+    add(m_confirmation);
+    addSpace();
+    connect(&monitor, &ClusterMonitor::changed, this, &MemberSheet::follow);
+    follow();
+}
+
+void MemberSheet::buildFields()
+{
+    using enum MemberChange::Kind;
+    const auto field = [this](const QString &label, const char *name, const QString &text,
+                              const QString &example) {
+        auto *const made = new QLineEdit(text, this);
+        made->setObjectName(QLatin1String(name));
+        made->setPlaceholderText(example);
+        addField(label, made);
+        connect(made, &QLineEdit::textChanged, this, &MemberSheet::follow);
+        return made;
+    };
+    if (m_change.adds() || m_change.kind == Update) {
+        m_peers = field(tr("&Peer addresses, with commas between them"), "memberPeers",
+                        m_change.peerUrls.join(u", "), tr("https://10.0.0.6:2380"));
+        setFocusProxy(m_peers);
+    }
+    if (m_change.adds()) {
+        m_name = field(tr("&Name"), "memberName", {}, tr("for its command line"));
+        m_client = field(tr("Client &address"), "memberClient", {},
+                         tr("for its command line; the same host, port 2379"));
+    }
+    if (m_change.kind == AddLearner) {
+        m_learner = new QCheckBox(tr("As a &learner first"), this);
+        m_learner->setObjectName(QStringLiteral("memberLearner"));
+        m_learner->setChecked(true);
+        add(m_learner);
+        connect(m_learner, &QCheckBox::toggled, this, &MemberSheet::follow);
+    }
+    if (m_change.kind == MoveLeader) {
+        const ClusterState &state = m_monitor.state();
+        m_successor = new QComboBox(this);
+        m_successor->setObjectName(QStringLiteral("memberSuccessor"));
+        m_successor->setAccessibleName(tr("New leader"));
+        for (const MemberState &one : state.members) {
+            if (!one.member.isLearner && one.member.id != state.leaderId)
+                m_successor->addItem(MemberText::name(state, one.member.id), one.member.id);
+        }
+        m_successor->setCurrentIndex(std::max(m_successor->findData(m_change.id), 0));
+        addField(tr("&New leader"), m_successor);
+        setFocusProxy(m_successor);
+        connect(m_successor, &QComboBox::currentIndexChanged, this, &MemberSheet::follow);
+    }
+}
+
+MemberChange MemberSheet::change() const
+{
+    MemberChange change = m_change;
+    if (m_peers)
+        change.peerUrls = m_peers->text().replace(u',', u' ').split(u' ', Qt::SkipEmptyParts);
+    if (m_learner && !m_learner->isChecked())
+        change.kind = MemberChange::Kind::AddVoter;
+    if (m_successor)
+        change.id = m_successor->currentData().toULongLong();
+    return change;
+}
+
+QString MemberSheet::name() const
+{
+    return m_name ? m_name->text().trimmed() : QString();
+}
+
+QString MemberSheet::clientUrl() const
+{
+    return m_client ? m_client->text().trimmed() : QString();
+}
+
+QString MemberSheet::typed() const
+{
+    return m_peers && m_peers->isModified() && !m_isSending
+               ? tr("Your entry “%1” is kept.").arg(m_peers->text())
+               : QString();
+}
+
+void MemberSheet::setSending(bool isSending)
+{
+    m_isSending = isSending;
+    backButton().setText(isSending ? tr("Back") : tr("Cancel")); // what was sent cannot be cancelled
+    follow();
+}
+
+QString MemberSheet::consequence() const
+{
+    using enum MemberChange::Kind;
+    const ClusterState &state = m_monitor.state();
+    const MemberState *const one = state.find(change().id);
+    switch (change().kind) {
+    case AddLearner:
+        return tr("A learner gets all data but does not vote, so a mistake does no harm. Start it, then "
+                  "promote it.");
+    case AddVoter:
+        return tr("The new member counts for the quorum at once, although it does not run yet.");
+    case Promote:
+        if (const auto progress = one ? state.progressOf(*one) : std::nullopt)
+            return tr("It has %1 % of the leader's log. The cluster promotes it from 90 %.")
+                .arg(int(*progress * 100));
+        return tr(
+            "Its progress is not known here. The cluster promotes it if it has 90 % of the leader's log.");
+    case Update:
+        return tr("The other members use the new addresses at once. The member itself has to listen there.");
+    case Remove:
+        return change().id == state.leaderId
+                   ? tr("The member stops and cannot come back with its data. It is the leader, so writes "
+                        "wait for an election. Better move the leader first.")
+                   : tr("The member stops and cannot come back with its data.");
+    case MoveLeader:
+        return tr("%1 hands over. Writes wait for a moment, and all leases get their full time again.")
+            .arg(MemberText::name(state, state.leaderId));
+    }
+    return {};
+}
+
+void MemberSheet::follow()
+{
+    using enum MemberChange::Kind;
+    const MemberChange wanted = change();
+    const ClusterState &state = m_monitor.state();
+    const Quorum after = state.quorumAfter(wanted);
+    QStringList lines{consequence()};
+    if (const QUrl leader = m_monitor.endpointFor(wanted); !leader.isEmpty() && !m_monitor.isTrusted(leader))
+        lines += tr("The request goes to the leader at %1, with the login of this tab if it has one.")
+                     .arg(leader.toString());
+    if (const MemberState *one = state.find(wanted.id);
+        one && wanted.kind == Remove && m_monitor.isOnlyEndpoint(one->endpoint))
+        lines += tr("This tab has no other endpoint, so it loses its connection.");
+    if (wanted.kind != MoveLeader) {
+        lines += {QString(), tr("Now: %1").arg(MemberText::quorum(state.quorum()))};
+        lines += (wanted.kind == Update ? tr("If it cannot be reached there: %1") : tr("Afterwards: %1"))
+                     .arg(MemberText::quorum(after));
+    }
+    m_facts->setText(lines.join(u'\n'));
+    m_problem->setText(objection());
+    if (after.spare() < 0 && wanted.kind != MoveLeader && wanted.kind != AddLearner)
+        m_confirmation->askForName();
+    else
+        m_confirmation->ask(1, {});
+    check();
+}
+
+QString MemberSheet::addressProblem() const
+{
+    const MemberChange wanted = change();
+    if (wanted.peerUrls.isEmpty())
+        return tr("Enter a peer address.");
+    for (const QString &text : wanted.peerUrls + clientUrl().split(u' ', Qt::SkipEmptyParts)) {
+        const QUrl url(text, QUrl::StrictMode);
+        if ((url.scheme() != u"http" && url.scheme() != u"https") || url.host().isEmpty() ||
+            url.port() <= 0 || !url.path().isEmpty() || !url.userInfo().isEmpty() || url.hasQuery())
+            return tr("An address has a scheme, a host and a port, and nothing else: https://10.0.0.6:2380");
+        for (const MemberState &one : m_monitor.state().members) {
+            if (one.member.id != wanted.id && one.member.peerUrls.contains(text))
+                return tr("%1 already has the address %2.")
+                    .arg(MemberText::name(m_monitor.state(), one.member.id), text);
+        }
+    }
+    const auto hasName = [this](const MemberState &one) { return one.member.name == name(); };
+    return !name().isEmpty() && std::ranges::any_of(m_monitor.state().members, hasName)
+               ? tr("Another member has this name.")
+               : QString();
+}
+
+QString MemberSheet::objection() const
+{
+    using enum MemberChange::Kind;
+    const MemberChange wanted = change();
+    const ClusterState &state = m_monitor.state();
+    const MemberState *const one = state.find(wanted.id);
+    if (m_isSending)
+        return tr("Waiting for the cluster…");
+    if (wanted.adds())
+        return addressProblem();
+    if (!one)
+        return tr("This member is no longer in the cluster.");
+    if (wanted.kind == Update && one->member.isLearner && !state.updatesLearnersSafely())
+        return tr("Before etcd 3.5.31 and 3.6.12, this would turn the learner into a voter. Remove the "
+                  "learner, and add it again with the new address.");
+    if (wanted.kind == Update)
+        return addressProblem();
+    if (wanted.kind == Remove)
+        return state.quorumAfter(wanted).voters == 0 ? tr("The last voter cannot be removed.") : QString();
+    if (one->reach == MemberState::Reach::Down || one->reach == MemberState::Reach::NeverStarted)
+        return tr("%1 does not run.").arg(MemberText::name(state, wanted.id));
+    if (wanted.kind == Promote)
+        return !one->member.isLearner                     ? tr("It is a voter already.")
+               : state.progressOf(*one).value_or(1) < 0.9 ? tr("It has not caught up yet.")
+                                                          : QString();
+    if (wanted.id == state.leaderId)
+        return tr("It is the leader already.");
+    return m_monitor.endpointFor(wanted).isEmpty()
+               ? tr("Only the leader can hand over, and it cannot be reached from here.")
+               : QString();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/membertext.h"
+
+#include "core/base/steadytime.h"
+#include "core/cluster/findings.h"
+#include "ui/widgets/format.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/shellcommand.h"
+#include "ui/workspace/storetext.h"
+
+#include <QHostAddress>
+#include <QLocale>
+#include <QStringList>
+
+#include <optional>
+
+namespace etcdscope {
+
+namespace {
+
+/// The bar ends at the limit.
+ListCell gauge(Figure figure, const Reading &reading, double limit)
+{
+    const double value = reading[figure];
+    if (qIsNaN(value))
+        return {.text = MemberText::figure(figure, value), .tone = Tone::Muted};
+    return {.text = MemberText::figure(figure, value),
+            .tone = value > limit ? std::optional(Tone::Error) : std::nullopt,
+            .isBold = value > limit,
+            .share = value / limit};
+}
+
+} // namespace
+
+QString MemberText::name(const ClusterState &state, quint64 id)
+{
+    const MemberState *const one = state.find(id);
+    return one && !one->member.name.isEmpty() ? shortName(one->member.name.toUtf8())
+                                              : QString::number(id, 16);
+}
+
+QString MemberText::figure(Figure figure, double value)
+{
+    using enum Figure;
+    if (!(std::abs(value) < 1e15))
+        return tr("–", "no figure");
+    const auto number = [](double x) {
+        return x >= 9.95 || x == std::floor(x) ? formatNumber(qRound64(x)) : QLocale().toString(x, 'f', 1);
+    };
+    switch (figure) {
+    case RoundTrip:
+    case LogSync:
+    case Commit:
+    case PeerRoundTrip:
+        return tr("%1 ms").arg(number(value * 1'000));
+    case DatabaseSize:
+    case DatabaseInUse:
+    case Quota:
+    case Memory:
+        return formatSize(qint64(value));
+    case Sent:
+    case Received:
+        return tr("%1/s").arg(formatSize(qint64(value)));
+    case FailedShare:
+        return tr("%1 %").arg(number(value * 100));
+    default:
+        return number(value);
+    }
+}
+
+QString MemberText::title(Figure figure)
+{
+    using enum Figure;
+    switch (figure) {
+    case RoundTrip:
+        return tr("Round trip");
+    case Behind:
+        return tr("Entries behind the leader");
+    case DatabaseSize:
+        return tr("Database file");
+    case DatabaseInUse:
+        return tr("In use");
+    case Quota:
+        return tr("Quota");
+    case Calls:
+        return tr("Calls per second");
+    case FailedShare:
+        return tr("Failed calls");
+    case Streams:
+        return tr("Open watches and keep-alives");
+    case LogSync:
+        return tr("Log to disk, p99");
+    case Commit:
+        return tr("Commit to database, p99");
+    case PeerRoundTrip:
+        return tr("Between members, p99");
+    case LeaderChanges:
+        return tr("Leader changes since start");
+    case Committed:
+        return tr("Proposals committed per second");
+    case Applied:
+        return tr("Applied per second");
+    case Pending:
+        return tr("Proposals pending");
+    case FailedProposals:
+        return tr("Failed per second");
+    case Memory:
+        return tr("Memory");
+    case Sent:
+        return tr("Traffic to clients");
+    case Received:
+        return tr("From clients");
+    case Count:
+        break;
+    }
+    return {};
+}
+
+QString MemberText::quorum(const Quorum &quorum)
+{
+    const QString counts = tr("%n voter(s), %1 known to run, %2 needed.", nullptr, quorum.voters)
+                               .arg(quorum.running)
+                               .arg(quorum.needed());
+    return (quorum.spare() < 0    ? tr("%1 That is no quorum: nothing can be written.")
+            : quorum.spare() == 0 ? tr("%1 No member may fail.")
+                                  : tr("%1 %n member(s) may fail.", nullptr, quorum.spare()))
+        .arg(counts);
+}
+
+QList<GroupedList::Column> MemberText::columns()
+{
+    return {{tr("Member")},
+            {tr("Role"), 17},
+            {tr("Version"), 9, true},
+            {title(Figure::RoundTrip), 12, true},
+            {tr("Behind"), 17},
+            {tr("Database")},
+            {title(Figure::LogSync), 15}};
+}
+
+ListCell MemberText::role(const ClusterState &state, const MemberState &one)
+{
+    using enum MemberState::Reach;
+    const bool leads = one.member.id == state.leaderId;
+    const QString kind = one.member.isLearner                        ? tr("Learner")
+                         : leads                                     ? tr("Leader")
+                         : state.leaderId != 0 && one.isKnownToRun() ? tr("Follower")
+                                                                     : tr("Voter");
+    const QString why = one.error ? errorText(*one.error) : QString();
+    switch (one.reach) {
+    case Asking:
+        return {.text = kind, .second = tr("asking…")};
+    case Refuses:
+        return {.text = kind, .second = tr("status not allowed"), .toolTip = why};
+    case Hidden:
+    case Unknown:
+        return {.text = kind, .second = tr("not reachable here"), .toolTip = why};
+    case NeverStarted:
+        return {.text = kind, .second = tr("never started"), .tone = Tone::Warning};
+    case Down:
+        return {.text = tr("Not reached"),
+                .second = one.status ? tr("for %1").arg(timeLeftText(steadyNow() - one.answeredAt + 1))
+                                     : tr("nor by its peers"),
+                .toolTip = why,
+                .tone = Tone::Error,
+                .isBold = true};
+    case Answers:
+        break;
+    }
+    if (one.status->leaderId == 0)
+        return {.text = kind, .second = tr("has no leader"), .tone = Tone::Error};
+    return {.text = kind,
+            .second = one.status->term != 0 ? tr("term %1").arg(one.status->term) : QString(),
+            .isBold = leads};
+}
+
+ListCell MemberText::database(const ClusterState &state, const MemberState &one)
+{
+    using enum Figure;
+    QStringList parts;
+    for (const Alarm &alarm : state.alarms) {
+        if (alarm.memberId == one.member.id)
+            parts += shortName(alarm.kind);
+    }
+    const double filled = one.now[DatabaseSize] / one.now[Quota];
+    const bool isAlarming = !parts.isEmpty() || filled > alertLimits::quotaShare;
+    for (const auto &[which, words] : {std::pair{DatabaseInUse, tr("%1 in use")},
+                                       {DatabaseSize, tr("file %1")},
+                                       {Quota, tr("quota %1")}}) {
+        if (!qIsNaN(one.now[which]))
+            parts += words.arg(figure(which, one.now[which]));
+    }
+    ListCell cell{.text = parts.join(tr(" · ")),
+                  .tone = isAlarming ? std::optional(Tone::Error) : std::nullopt};
+    if (!qIsNaN(filled)) {
+        cell.share = std::fmin(one.now[DatabaseInUse] / one.now[Quota], filled);
+        cell.paleShare = filled;
+    }
+    return cell;
+}
+
+ListCell MemberText::cell(const ClusterState &state, const MemberState &one, int column, const QUrl &inUse)
+{
+    enum Column { Name, Role, Version, RoundTrip, Behind, Database, LogSync };
+    ListCell cell;
+    switch (Column(column)) {
+    case Name: {
+        QStringList second{
+            one.endpoint.isEmpty()
+                ? shortName(one.member.clientUrls.value(0, one.member.peerUrls.value(0)).toUtf8())
+                : one.endpoint.authority()};
+        if (one.endpoint == inUse && one.status)
+            second += tr("connected here");
+        if (one.answers() && !one.unreachableUrls.isEmpty())
+            second += tr("not reachable at %1").arg(shortName(one.unreachableUrls.first().toUtf8()));
+        second += QString::number(one.member.id, 16);
+        return {.text = name(state, one.member.id), .second = second.join(tr(" · ")), .isBold = true};
+    }
+    case Role:
+        return role(state, one);
+    case Version:
+        cell.text = one.status ? shortName(one.status->version) : QString();
+        break;
+    case RoundTrip:
+        cell = gauge(Figure::RoundTrip, one.now, alertLimits::peerRoundTrip);
+        break;
+    case Behind: {
+        const double behind = one.answers() ? one.now[Figure::Behind] : qQNaN();
+        cell.text = behind == 0 ? tr("up to date") : figure(Figure::Behind, behind);
+        if (const auto progress = state.progressOf(one); progress && one.member.isLearner)
+            cell.second = tr("has %1 % of the log").arg(int(*progress * 100));
+        else if (one.status && one.status->raftIndex > 0)
+            cell.second = tr("index %1").arg(formatNumber(one.status->raftIndex));
+        break;
+    }
+    case Database:
+        cell = database(state, one);
+        break;
+    case LogSync:
+        cell = gauge(Figure::LogSync, one.now, alertLimits::logSync);
+        if (!cell.share && one.metrics.size() > 1)
+            cell.text = tr("no writes");
+    }
+    if (!one.answers())
+        cell.tone = Tone::Muted;
+    return cell;
+}
+
+Statistics MemberText::details(const ClusterState &state, const MemberState &one)
+{
+    const ListCell standing = role(state, one);
+    Statistics all{{tr("ID"), QString::number(one.member.id, 16)},
+                   {tr("Role"), standing.second.isEmpty()
+                                    ? standing.text
+                                    : tr("%1, %2").arg(standing.text, standing.second)}};
+    if (one.error)
+        all.emplace_back(tr("Last attempt"), errorText(*one.error));
+    if (!one.endpoint.isEmpty())
+        all.emplace_back(tr("Asked at"), one.endpoint.toString());
+    for (const QString &url : one.member.clientUrls)
+        all.emplace_back(tr("Advertised client address"), one.unreachableUrls.contains(url)
+                                                              ? tr("%1 (not reachable from here)").arg(url)
+                                                              : url);
+    for (const QString &url : one.member.peerUrls)
+        all.emplace_back(tr("Peer address"), url);
+    if (const std::optional<MemberStatus> &status = one.status) {
+        all.emplace_back(tr("Last answer"), timeOfDayText(one.answeredAt));
+        all.emplace_back(tr("Version"), shortName(status->version));
+        all.emplace_back(tr("Cluster ID"), QString::number(status->clusterId, 16));
+        all.emplace_back(tr("Its leader"),
+                         status->leaderId != 0 ? name(state, status->leaderId) : tr("none"));
+        for (const auto &[label, number] :
+             {std::pair{status->raftIndex > 0 ? tr("Revision") : tr("Index"), status->position.value},
+              {tr("Raft term"), qint64(status->term)},
+              {tr("Raft index"), status->raftIndex},
+              {tr("Applied index"), status->appliedIndex}}) {
+            if (number > 0)
+                all.emplace_back(label, formatNumber(number));
+        }
+        for (const QByteArray &error : status->errors)
+            all.emplace_back(tr("Error"), shortName(error.trimmed()));
+    }
+    if (one.certificateEnd.isValid())
+        all.emplace_back(tr("Certificate expires"), formatExactTime(one.certificateEnd));
+    if (const auto hash = state.hashes.hashes.find(one.member.id); hash != state.hashes.hashes.end())
+        all.emplace_back(tr("Hash at revision %1").arg(formatNumber(state.hashes.at.value)),
+                         QString::number(hash->second.hash));
+    for (size_t i = 0; i < one.now.values.size(); ++i) {
+        if (!qIsNaN(one.now.values[i]))
+            all.emplace_back(title(Figure(i)), figure(Figure(i), one.now.values[i]));
+    }
+    return all;
+}
+
+QString MemberText::startCommand(const ClusterState &state, const Member &added, const QString &name,
+                                 const QString &clientUrl)
+{
+    QStringList peers;
+    for (const MemberState &one : state.members) {
+        const QString known =
+            one.member.name.isEmpty() ? QString::number(one.member.id, 16) : one.member.name;
+        for (const QString &url : one.member.peerUrls)
+            peers += (one.member.id == added.id ? name : known) + u'=' + url;
+    }
+    const auto listened = [](QStringList urls) { // etcd cannot listen on a host name
+        for (QString &text : urls) {
+            QUrl url(text);
+            if (QHostAddress(url.host()).isNull() && url.host() != u"localhost")
+                url.setHost(QStringLiteral("0.0.0.0"));
+            text = url.toString();
+        }
+        urls.removeDuplicates();
+        return urls.join(u',');
+    };
+    QStringList lines{QStringLiteral("etcd --initial-cluster-state=existing")};
+    for (const auto &[option, value] : {std::pair{"name", name},
+                                        {"initial-cluster", peers.join(u',')},
+                                        {"initial-advertise-peer-urls", added.peerUrls.join(u',')},
+                                        {"listen-peer-urls", listened(added.peerUrls)},
+                                        {"advertise-client-urls", clientUrl},
+                                        {"listen-client-urls", listened({clientUrl})}})
+        lines += QStringLiteral("  --%1=%2").arg(QLatin1String(option), shellWord(value));
+    return lines.join(u" \\\n");
+}
+
+} // namespace etcdscope

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clusterstate.h"
+#include "ui/widgets/groupedlist.h"
+
+#include <QCoreApplication>
+#include <QList>
+#include <QUrl>
+
+namespace etcdscope {
+
+/// The words for members and their figures.
+struct MemberText
+{
+    Q_DECLARE_TR_FUNCTIONS(MemberText)
+
+public:
+    /// Its name, or its id while it has none.
+    [[nodiscard]] static QString name(const ClusterState &state, quint64 id);
+    /// With its unit: "612 ms", "4.2 GiB". A dash for NaN.
+    [[nodiscard]] static QString figure(Figure figure, double value);
+    [[nodiscard]] static QString title(Figure figure);
+    /// "3 members vote, and 2 are needed. 3 are known to run, so 1 may fail."
+    [[nodiscard]] static QString quorum(const Quorum &quorum);
+
+    [[nodiscard]] static QList<GroupedList::Column> columns();
+    /// `inUse` is the endpoint of the session.
+    [[nodiscard]] static ListCell cell(const ClusterState &state, const MemberState &one, int column,
+                                       const QUrl &inUse);
+    /// Everything that is known of a member, each with its label.
+    [[nodiscard]] static Statistics details(const ClusterState &state, const MemberState &one);
+    /// The command line that starts a member that was added.
+    [[nodiscard]] static QString startCommand(const ClusterState &state, const Member &added,
+                                              const QString &name, const QString &clientUrl);
+
+private:
+    [[nodiscard]] static ListCell role(const ClusterState &state, const MemberState &one);
+    [[nodiscard]] static ListCell database(const ClusterState &state, const MemberState &one);
+};
+
+} // namespace etcdscope
