@@ -4,6 +4,7 @@ project(etcdscope VERSION 0.1.0 LANGUAGES CXX DESCRIPTION "Native desktop browse
 option(ETCDSCOPE_FORCE_ASSERTS "Keep Q_ASSERT active in optimised builds" OFF)
 option(ETCDSCOPE_WERROR "Treat warnings as errors" OFF)
 option(ETCDSCOPE_UNITY "Compile the files of a room some at a time, which takes half the time" ON)
+set(ETCDSCOPE_LESS_OPTIMISED "" CACHE STRING "Regular expression for targets without hot loops, to compile them sooner")
 set(ETCDSCOPE_SANITIZE "" CACHE STRING "Sanitizers to build with, as given to -fsanitize=")
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/cmake")

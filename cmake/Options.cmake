@@ -25,6 +25,13 @@ if(ETCDSCOPE_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # A source that is compiled with others counts as a header, where this warning is right.
   target_compile_options(etcdscope_options INTERFACE -Wno-subobject-linkage)
 endif()
+# GCC spends a tenth of its time collecting its own garbage. It need not, where each of Ninja's jobs can have 1.5 GB.
+cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
+cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
+math(EXPR megabytes "${megabytes} / (${cores} + 2)")
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND megabytes GREATER 1500)
+  target_compile_options(etcdscope_options INTERFACE --param=ggc-min-heapsize=800000)
+endif()
 if(ETCDSCOPE_FORCE_ASSERTS)
   target_compile_definitions(etcdscope_options INTERFACE QT_FORCE_ASSERTS)
 endif()

@@ -76,6 +76,9 @@ function(etcdscope_quick_build target)
   if("etcdscope_qttest" IN_LIST libraries)
     string(APPEND kind _tests)
   endif()
+  if(ETCDSCOPE_LESS_OPTIMISED AND target MATCHES "${ETCDSCOPE_LESS_OPTIMISED}")
+    target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Og>)
+  endif()
   target_precompile_headers(${target} REUSE_FROM etcdscope_${kind}_headers)
   # A header set fits only what is compiled with the same -fPIC. Qt asks for that flag on most systems. Elsewhere, for
   # example on Debian 13, CMake would compile executables with -fPIE.
