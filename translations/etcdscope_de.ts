@@ -1164,10 +1164,6 @@ Try &apos;%1 --help&apos;.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 reaches its peers slowly.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>A round trip takes %1 (p99), and the limit is %2. Check the network and the load of the members.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1237,6 +1233,54 @@ Try &apos;%1 --help&apos;.
     </message>
     <message>
         <source>It says “%1”. Look at its log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect There</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No endpoint of this tab answers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 answers at %2. This tab can go on there, with its login if it has one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This endpoint is a gRPC proxy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It does not list the members behind it. Connect to a member to see the cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The v2 API lists learners like voters.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A member without metrics counts as a voter here, so the quorum may be wrong. Connect with the v3 API to be sure.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The list of members may be old.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The learner %1 has caught up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It can be promoted to a voter.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Look at its process and its log, and start it again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A peer answers %1 slowly.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2105,10 +2149,6 @@ Lease %2, in decimal %3</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>nor by its peers</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>has no leader</source>
         <translation type="unfinished"></translation>
     </message>
@@ -2230,6 +2270,10 @@ Lease %2, in decimal %3</source>
     </message>
     <message>
         <source>Hash at revision %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its peers miss it too</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2814,10 +2858,6 @@ Lease %2, in decimal %3</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>as %1 has it, may be stale</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 · %2</source>
         <comment>a state, where the keys come from</comment>
         <translation type="unfinished"></translation>
@@ -2926,6 +2966,14 @@ Lease %2, in decimal %3</source>
     </message>
     <message>
         <source>This API only accepts UTF-8 text, and byte %1 is not UTF-8. Nothing was sent. Your text is kept.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>as %1 has it, may be stale</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>as one member has it, may be stale</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3539,23 +3587,12 @@ Not available: %2</source>
         <source>Not everything can be seen</source>
         <translation type="unfinished"></translation>
     </message>
-    <message numerus="yes">
-        <source>%n member(s), %1 voting</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-        </translation>
-    </message>
     <message>
         <source>leader %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>no alarms</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>changes and hashes need the role root, which this user lacks</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3572,6 +3609,17 @@ Not available: %2</source>
     </message>
     <message>
         <source>values at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n member(s), %1 with a vote</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>changing members needs the role root, which this user lacks</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3615,10 +3663,6 @@ Not available: %2</source>
     </message>
     <message>
         <source>Compare &amp;Hashes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Read Keys from &amp;One Member</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3747,6 +3791,18 @@ Not available: %2</source>
     </message>
     <message>
         <source>This store is no cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read Keys from the C&amp;onnected Member Alone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No endpoint of this tab answers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All members are shown.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6148,10 +6204,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>kept alive by %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The last values are gone: the cluster has compacted its history since.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6177,6 +6229,10 @@ Not available: %2</source>
     </message>
     <message>
         <source>Deleted with the lease. These are the last values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>kept alive by: %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7514,15 +7570,7 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>for its command line</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Client &amp;address</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>for its command line; the same host, port 2379</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7651,6 +7699,22 @@ Not available: %2</source>
     </message>
     <message>
         <source>Only the leader can hand over, and it cannot be reached from here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd-4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the same host, port 2379</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The v2 API lists learners like voters, so these numbers may be wrong. Changing the address of a learner can make it a voter.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This can cost the cluster its quorum. Without a quorum, the change cannot be taken back.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

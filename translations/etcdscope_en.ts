@@ -208,10 +208,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n member(s), %1 voting</source>
+        <source>%n member(s), %1 with a vote</source>
         <translation>
-            <numerusform>%n member, %1 voting</numerusform>
-            <numerusform>%n members, %1 voting</numerusform>
+            <numerusform>%n member, %1 with a vote</numerusform>
+            <numerusform>%n members, %1 with a vote</numerusform>
         </translation>
     </message>
 </context>

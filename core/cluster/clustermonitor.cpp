@@ -46,6 +46,7 @@ bool hasHappened(const MemberChange &change, const std::vector<Member> &members)
 ClusterMonitor::ClusterMonitor(ClusterSources sources)
     : m_sources(std::move(sources))
 {
+    m_state.listHidesLearners = m_sources.listHidesLearners;
     m_tick.setInterval(tickInterval);
     connect(&m_tick, &QTimer::timeout, this, &ClusterMonitor::tick);
     m_soon.setSingleShot(true);
@@ -104,15 +105,20 @@ void ClusterMonitor::list()
 {
     if (m_listing.isActive())
         return;
-    m_listing = m_sources.members.list().then(this, [this](Result<std::vector<Member>> members) {
-        m_state.listError = members ? std::nullopt : std::optional(members.error());
-        if (members)
-            takeList(std::move(*members));
-    });
+    const MemberState *const substitute = m_state.find(m_state.substituteId);
+    m_listing = m_sources.members.list(substitute ? substitute->endpoint : QUrl())
+                    .then(this, [this](Result<std::vector<Member>> members) {
+                        m_state.listError = members ? std::nullopt : std::optional(members.error());
+                        if (members)
+                            takeList(std::move(*members));
+                    });
 }
 
 void ClusterMonitor::takeList(std::vector<Member> members)
 {
+    m_state.isProxy = std::ranges::count(members, quint64(0), &Member::id) > 0;
+    if (m_state.isProxy)
+        return concludeSoon();
     members.resize(std::min(members.size(), mostMembers));
     std::ranges::sort(members, {},
                       [](const Member &one) { return std::tuple(one.name.isEmpty(), one.name, one.id); });
@@ -250,9 +256,13 @@ void ClusterMonitor::conclude()
                                                      .clientUrls = {},
                                                      .isLearner = probe.status->isLearner};
     }
-    for (MemberState &one : m_state.members)
+    for (MemberState &one : m_state.members) {
         locate(one);
+        if (m_state.listHidesLearners && !one.metrics.empty())
+            one.member.isLearner = one.metrics.back().second.isLearner > 0;
+    }
     findLeader();
+    findSubstitute();
 
     const MemberState *const leader = m_state.find(m_state.leaderId);
     m_state.alarms = m_askedAlarms;
@@ -350,6 +360,18 @@ void ClusterMonitor::findLeader()
         std::exchange(m_lastLeader, m_state.leaderId) != 0)
         m_state.leaderChanges.push_back(now);
     std::erase_if(m_state.leaderChanges, [now](qint64 moment) { return moment < now - 15 * 60'000; });
+}
+
+void ClusterMonitor::findSubstitute()
+{
+    const bool isLost = std::ranges::all_of(m_sources.endpoints(), [this](const QUrl &address) {
+        const auto probe = m_probes.find(address);
+        return probe != m_probes.end() && probe->second.error && !isRefusal(*probe->second.error);
+    });
+    const auto other = std::ranges::find_if(m_state.members, [](const MemberState &one) {
+        return !one.member.isLearner && (one.answers() || one.reach == MemberState::Reach::Refuses);
+    });
+    m_state.substituteId = isLost && other != m_state.members.end() ? other->member.id : 0;
 }
 
 void ClusterMonitor::judgeUnreached(MemberState &one) const

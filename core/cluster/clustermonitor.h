@@ -37,6 +37,7 @@ struct ClusterSources
     /// `address` is an endpoint, or a whole URL with a path. The call does not fail; MetricsPage::metrics
     /// may.
     std::function<Call<MetricsPage>(const QUrl &address)> fetchMetrics;
+    bool listHidesLearners = false;
 };
 
 /// Keeps a ClusterState up to date. Each address is asked on its own, so a silent member delays nobody. An
@@ -117,6 +118,7 @@ private:
     void conclude();
     void locate(MemberState &one) const;
     void findLeader();
+    void findSubstitute();
     void judgeUnreached(MemberState &one) const;
     void record();
     [[nodiscard]] Call<void> settle(const MemberChange &change, const Error &error, int attempts);

@@ -120,6 +120,13 @@ bool ClusterState::hasLearners() const
     return allVersions(*this, [](const QVersionNumber &version) { return version >= QVersionNumber(3, 4); });
 }
 
+bool ClusterState::mayHideLearners() const
+{
+    return listHidesLearners && hasLearners() && std::ranges::any_of(members, [](const MemberState &one) {
+               return one.metrics.empty() && one.reach != MemberState::Reach::Asking;
+           });
+}
+
 bool ClusterState::updatesLearnersSafely() const
 {
     return allVersions(*this, [](const QVersionNumber &version) {

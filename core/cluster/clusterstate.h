@@ -116,6 +116,9 @@ struct ClusterState
     std::vector<MemberState> members; ///< by name
     bool isListed = false; ///< otherwise `members` has only those that answer at the session's endpoints
     std::optional<Error> listError;
+    bool isProxy = false;              ///< a gRPC proxy lists itself in place of the members
+    bool listHidesLearners = false;    ///< v2 lists them like voters; their metrics tell them apart
+    quint64 substituteId = 0;          ///< a voter that answers while none of the session's endpoints does
     quint64 leaderId = 0;              ///< 0 = no member that answers has a leader
     std::vector<qint64> leaderChanges; ///< the moments of those that were seen in the last 15 minutes
     std::vector<Alarm> alarms;
@@ -136,6 +139,8 @@ struct ClusterState
     [[nodiscard]] std::optional<double> progressOf(const MemberState &member) const;
     /// etcd before 3.4 would add a voter when it is asked for a learner.
     [[nodiscard]] bool hasLearners() const;
+    /// A member that counts as a voter here may be a learner.
+    [[nodiscard]] bool mayHideLearners() const;
     /// Before etcd 3.5.31 and 3.6.12, a learner whose address is changed becomes a voter.
     [[nodiscard]] bool updatesLearnersSafely() const;
 };

@@ -25,6 +25,8 @@ public:
 
     std::vector<ClusterFinding> run()
     {
+        if (m_state.isProxy)
+            return {{Proxy, Note}};
         const bool isAsking = count(Reach::Asking) > 0 || (!m_state.isListed && !m_state.listError);
         if (count(Reach::Answers) + count(Reach::Refuses) == 0 && !isAsking &&
             (!m_state.listError || m_state.listError->mayPass()))
@@ -60,11 +62,14 @@ private:
         });
         const bool isLeaderless = m_state.leaderId == 0 && count(Reach::Answers) > 0;
         add(isLeaderless, {m_state.isListed && now.spare() < 0 ? NoQuorum : NoLeader, Critical});
+        add(m_state.substituteId != 0, {EndpointLost, Critical, m_state.substituteId});
+        add(m_state.listError.has_value(), {NotListed, Note});
+        add(m_state.mayHideLearners(), {HiddenLearners, Note});
         if (!m_state.isListed)
-            return add(m_state.listError.has_value(), {NotListed, Note});
+            return;
         add(!isLeaderless && missing > 0 && now.voters - missing <= now.needed(), {QuorumAtRisk, Critical});
         add(now.voters == 1, {SingleVoter, Note});
-        add(now.voters % 2 == 0, {EvenVoters, Note});
+        add(now.voters % 2 == 0 && missing == 0 && !m_state.mayHideLearners(), {EvenVoters, Note});
     }
 
     void cluster()
@@ -109,6 +114,7 @@ private:
         add(one.reach == Reach::NeverStarted, {NeverStarted, Warning, id});
         add(one.reach == Reach::Refuses, {Refused, Note, id});
         add(one.reach == Reach::Hidden || one.reach == Reach::Unknown, {NotReached, Note, id});
+        add(one.member.isLearner && m_state.progressOf(one) >= 0.9, {CaughtUp, Note, id});
         certificate(one.certificateEnd, id);
     }
 

@@ -29,6 +29,7 @@ struct ClusterFinding
     /// In the order of their harm. The comments say what `figure` is.
     enum class Kind {
         NothingAnswers,
+        EndpointLost, ///< its member is one that answers
         NoQuorum,
         NoLeader,
         Corrupt,
@@ -49,7 +50,10 @@ struct ClusterFinding
         NeverStarted,
         VersionsDiffer,
         Unused, ///< bytes
+        Proxy,
         NotListed,
+        HiddenLearners,
+        CaughtUp,
         Refused,
         NotReached,
         SingleVoter,

@@ -31,6 +31,7 @@ void takeCalls(Metrics &metrics, bool isHandled, QByteArrayView labels, double v
 void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QByteArrayView number)
 {
     static const QHash<QByteArrayView, double Metrics::*> plain{
+        {"etcd_server_is_learner", &Metrics::isLearner},
         {"process_start_time_seconds", &Metrics::startTime},
         {"process_resident_memory_bytes", &Metrics::memory},
         {"etcd_http_received_total", &Metrics::calls},

@@ -16,6 +16,7 @@ using Histogram = std::map<double, double>;
 struct Metrics
 {
     quint64 memberId = 0; ///< 0 = not said
+    double isLearner = 0; ///< 1 = it is
     double startTime = 0;
     double calls = 0;       ///< without streams
     double failedCalls = 0; ///< by a fault of the server, as etcd's alert rules count them

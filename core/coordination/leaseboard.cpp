@@ -210,7 +210,7 @@ void LeaseBoard::list()
         return;
     m_listing = m_leases.list();
     m_listing.then(this, [this, sent = steadyNow()](Result<std::vector<qint64>> ids) {
-        announce(!m_isListed || m_listError || !ids);
+        announce(false);
         m_listError = ids ? std::nullopt : std::optional(ids.error());
         if (ids)
             listed(std::move(*ids), sent);

@@ -77,7 +77,7 @@ bool OperationLogModel::isBackground(const Operation &operation)
     // Those of the v2 API are several for each heartbeat; one of them asks for no key in particular.
     static const QSet<QByteArray> heartbeats{"etcdserverpb.Maintenance/Status",
                                              "etcdserverpb.Lease/LeaseTimeToLive",
-                                             "etcdserverpb.Cluster/MemberList",
+
                                              "v2 GET /v2/members",
                                              "v2 GET /version",
                                              "v2 GET /v2/stats/self",

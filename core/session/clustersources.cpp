@@ -80,7 +80,8 @@ ClusterSources clusterSourcesOf(Session &session)
                                                                             : QString()) +
                                     QLatin1String("/metrics"));
                     return fetchMetrics(session.network(), url);
-                }};
+                },
+            .listHidesLearners = link.api() == Api::V2};
 }
 
 } // namespace etcdscope

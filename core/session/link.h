@@ -56,6 +56,8 @@ public:
     [[nodiscard]] virtual QUrl endpoint() const { return {}; }
     /// Null when the store is no server.
     [[nodiscard]] virtual const EndpointSet *endpoints() const { return nullptr; }
+    /// Adds an endpoint for failover. Returns false when the endpoint is known already.
+    virtual bool addEndpoint(const QUrl &) { return false; }
     /// "gRPC", "JSON gateway" or "HTTP"; empty when the store is no server.
     [[nodiscard]] virtual QString transportName() const { return {}; }
     virtual void setLogin(const Login &) {}
@@ -99,8 +101,6 @@ signals:
 protected:
     /// Whether a watch that is being opened notices by itself when its server is silent.
     [[nodiscard]] virtual bool watchesNoticeSilence() const { return false; }
-    /// Returns false when the endpoint is known already.
-    virtual bool addEndpoint(const QUrl &) { return false; }
 
 private:
     void chooseConsistency();

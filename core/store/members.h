@@ -41,7 +41,8 @@ class Members
 public:
     virtual ~Members() = default;
 
-    [[nodiscard]] virtual Call<std::vector<Member>> list() = 0;
+    /// Asks `endpoint` as Maintenance::probe() would; empty = the endpoint in use, which v2 always asks.
+    [[nodiscard]] virtual Call<std::vector<Member>> list(const QUrl &endpoint = {}) = 0;
     /// Sends the change once, to `endpoint` as Maintenance::probe() would; empty = the endpoint in use.
     /// MoveLeader must go to the leader. The v2 API has only AddVoter, Update and Remove.
     [[nodiscard]] virtual Call<void> change(const MemberChange &change, const QUrl &endpoint) = 0;

@@ -3,7 +3,7 @@
 
 namespace etcdscope {
 
-Call<std::vector<Member>> V2Members::list()
+Call<std::vector<Member>> V2Members::list(const QUrl &)
 {
     return m_members.list().transform(
         [](const Result<std::vector<v2::Member>> &listed) -> Result<std::vector<Member>> {

@@ -17,7 +17,7 @@ public:
     {
     }
 
-    [[nodiscard]] Call<std::vector<Member>> list() override;
+    [[nodiscard]] Call<std::vector<Member>> list(const QUrl &endpoint = {}) override;
     [[nodiscard]] Call<void> change(const MemberChange &change, const QUrl &endpoint) override;
 
 private:

@@ -30,10 +30,13 @@ template<class Request> Request withPeerUrls(const QStringList &urls)
 
 } // namespace
 
-Call<std::vector<Member>> V3Members::list()
+Call<std::vector<Member>> V3Members::list(const QUrl &endpoint)
 {
-    return m_channel
-        ->call<etcdserverpb::MemberListResponse>(methods::memberList, etcdserverpb::MemberListRequest())
+    CallOptions options;
+    options.isAutomatic = true;
+    return (endpoint.isEmpty() ? *m_channel : m_channel->at(endpoint))
+        .call<etcdserverpb::MemberListResponse>(methods::memberList, etcdserverpb::MemberListRequest(),
+                                                options)
         .transform([](Result<etcdserverpb::MemberListResponse> response) -> Result<std::vector<Member>> {
             if (!response)
                 return response.error();

@@ -9,15 +9,18 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/storetext.h"
 
 #include <QAction>
+#include <QApplication>
 #include <QComboBox>
 #include <QDateTime>
 #include <QFont>
 #include <QFrame>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QList>
@@ -53,7 +56,7 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     m_members->setAccessibleName(tr("Members"));
     m_members->setMenuActions(QList{actions.showMember} + actions.ofMember());
     m_members->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setFocusProxy(m_members);
+    setFirstFocus(*this, m_members);
     m_verdict->setObjectName(QStringLiteral("clusterVerdict"));
     QFont large = font();
     large.setPointSizeF(large.pointSizeF() * 10 / 9);
@@ -145,6 +148,11 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
     scrolled->setFocusPolicy(Qt::NoFocus);
     scrolled->setWidgetResizable(true);
     scrolled->setWidget(content);
+    connect(qApp, &QApplication::focusChanged, scrolled,
+            [scrolled, members = m_members](QWidget *, QWidget *now) {
+                if (now == members && members->visibleRegion().isEmpty())
+                    scrolled->ensureWidgetVisible(now);
+            });
 
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -216,7 +224,7 @@ void ClusterBoard::showVerdict(const std::vector<ClusterFinding> &findings)
     const auto serious = std::ranges::count_if(
         findings, [](const ClusterFinding &one) { return one.severity != ClusterFinding::Severity::Note; });
     const bool isAsking =
-        (!m_state.isListed && !m_state.listError) ||
+        (!m_state.isListed && !m_state.listError && !m_state.isProxy) ||
         std::ranges::count(m_state.members, MemberState::Reach::Asking, &MemberState::reach) > 0;
     const bool seesAll = m_state.isListed && std::ranges::all_of(m_state.members, &MemberState::answers);
     m_verdict->setText(serious == 1  ? tr("1 thing needs attention")
@@ -227,14 +235,14 @@ void ClusterBoard::showVerdict(const std::vector<ClusterFinding> &findings)
 
     QStringList parts;
     if (m_state.isListed)
-        parts +=
-            tr("%n member(s), %1 voting", nullptr, int(m_state.members.size())).arg(m_state.quorum().voters);
+        parts += tr("%n member(s), %1 with a vote", nullptr, int(m_state.members.size()))
+                     .arg(m_state.quorum().voters);
     if (m_state.leaderId != 0)
         parts += tr("leader %1").arg(MemberText::name(m_state, m_state.leaderId));
     if (m_state.leaderId != 0 && m_state.alarms.empty() && m_session.firstLink()->api() == Api::V3)
         parts += tr("no alarms");
     if (const auto &rights = m_session.firstLink()->rights().rights(); rights && !rights->everything)
-        parts += tr("changes and hashes need the role root, which this user lacks");
+        parts += tr("changing members needs the role root, which this user lacks");
     m_summary->setText(parts.join(tr(" · ")));
 }
 
@@ -246,6 +254,13 @@ void ClusterBoard::showLegend()
     if (m_charts->shownTime() != 0)
         parts += tr("values at %1").arg(timeOfDayText(m_charts->shownTime()));
     m_legend->setText(selected() == 0 ? QString() : parts.join(tr(" · ")));
+}
+
+void ClusterBoard::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape)
+        m_metricsField->hide();
+    QWidget::keyPressEvent(event);
 }
 
 } // namespace etcdscope

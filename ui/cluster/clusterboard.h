@@ -45,6 +45,9 @@ signals:
     void stepChosen(const etcdscope::FindingText &finding);
     void metricsAddressesEntered(const QString &text);
 
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
 private:
     void buildCharts(const ClusterActions &actions);
     void buildLayout(const ClusterActions &actions);

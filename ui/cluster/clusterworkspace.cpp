@@ -106,7 +106,8 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
                  .showBoard =
                      add("showBoard", tr("&Back to All Members"), Local, [this] { showMember(false); }),
                  .compareHashes = add("compareHashes", tr("Compare &Hashes"), Reads, compareHashes),
-                 .readLocally = add("readLocally", tr("Read Keys from &One Member"), Reads, readLocally),
+                 .readLocally =
+                     add("readLocally", tr("Read Keys from the C&onnected Member Alone"), Reads, readLocally),
                  .pause = add("pause", tr("Pa&use Charts"), Local, [this] { refresh(); }),
                  .metrics = add("metrics", tr("Set the Address of Me&trics…"), Reads, editMetrics),
                  .exportCsv = add("exportCsv", tr("Export Charts as &CSV…"), Local,
@@ -252,8 +253,10 @@ void ClusterWorkspace::updateActions()
     const QString nobody = unless(selected(), tr("Select a member in the Cluster workspace first."));
     const QString unlisted = unless(state().isListed, m_board ? tr("The members are not known.")
                                                               : tr("Open the Cluster workspace first."));
-    const QStringList changing{unlisted, unless(state().leaderId != 0 || answering == 0,
-                                                tr("Without a leader, the members cannot be changed."))};
+    const QStringList changing{unlisted,
+                               unless(state().substituteId == 0, tr("No endpoint of this tab answers.")),
+                               unless(state().leaderId != 0 || answering == 0,
+                                      tr("Without a leader, the members cannot be changed."))};
     offer(m_actions.add, changing);
     offer(m_actions.moveLeader,
           QStringList(changing) << v2 << unless(state().quorum().voters > 1, tr("There is no other voter.")));
@@ -262,6 +265,7 @@ void ClusterWorkspace::updateActions()
                                                              tr("Only a learner can be promoted.")));
     offer(m_actions.update, QStringList(changing) << nobody);
     offer(m_actions.remove, QStringList(changing) << nobody);
+    offer(m_actions.showBoard, {unless(m_opened != 0, tr("All members are shown."))});
     offer(m_actions.showMember, {nobody});
     offer(m_actions.compareHashes, {v2, unlisted, unless(answering > 1, tr("Fewer than two voters answer.")),
                                     unless(state().hashes.open == 0, tr("The hashes are being compared."))});
@@ -296,6 +300,12 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
         if (const MemberState *one = state().find(finding.finding.memberId))
             m_monitor.trust(one->endpoint);
         return m_monitor.refresh();
+    case FindingText::Step::Connect:
+        if (const MemberState *one = state().find(finding.finding.memberId)) {
+            for (Link *link : m_session.links())
+                link->addEndpoint(one->endpoint);
+        }
+        return m_session.renewConnections();
     case FindingText::Step::SignIn:
         emit signInRequested();
     }
@@ -323,6 +333,7 @@ void ClusterWorkspace::setMetricsAddresses(const QString &text)
 
 void ClusterWorkspace::sayHashes()
 {
+    updateActions();
     const HashCheck &check = state().hashes;
     MessageBar &message = m_sheets->message();
     if (check.differs())

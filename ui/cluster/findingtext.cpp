@@ -38,6 +38,8 @@ QString FindingText::button() const
         return tr("Add a Member…");
     case Step::SignInThere:
         return tr("Sign In There");
+    case Step::Connect:
+        return tr("Connect There");
     case Step::SignIn:
         return tr("Sign In As…");
     }
@@ -93,7 +95,22 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
                     .arg(quorum.voters)
                     .arg(quorum.voters - 1),
                 Step::AddMember};
+    case EndpointLost:
+        return {tr("No endpoint of this tab answers."),
+                tr("%1 answers at %2. This tab can go on there, with its login if it has one.")
+                    .arg(MemberText::name(state, finding.memberId),
+                         state.find(finding.memberId)->endpoint.toString()),
+                Step::Connect};
+    case Proxy:
+        return {tr("This endpoint is a gRPC proxy."),
+                tr("It does not list the members behind it. Connect to a member to see the cluster.")};
+    case HiddenLearners:
+        return {tr("The v2 API lists learners like voters."),
+                tr("A member without metrics counts as a voter here, so the quorum may be wrong. Connect "
+                   "with the v3 API to be sure.")};
     case NotListed:
+        if (state.isListed)
+            return {tr("The list of members may be old."), errorText(*state.listError)};
         if (state.listError->mayPass())
             return {tr("The members cannot be listed."), errorText(*state.listError)};
         return {tr("This user may not list the members."),
@@ -174,7 +191,11 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
         return say(tr("%1 has raised the alarm CORRUPT."),
                    tr("Its data differs from that of the others. Remove it, add it again with an empty data "
                       "directory, and disarm the alarm."));
+    case CaughtUp:
+        return say(tr("The learner %1 has caught up."), tr("It can be promoted to a voter."));
     case MemberDown:
+        if (state.leaderId == 0)
+            return say(tr("%1 does not answer."), tr("Look at its process and its log, and start it again."));
         return say(
             tr("%1 does not answer."),
             tr("Look at its process and its log. If it is gone for good, remove it before you add another."));
@@ -187,7 +208,7 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
                                                  "%2. Look for other load on that disk.")
                                                   .arg(time(finding.figure), time(alertLimits::commit)));
     case SlowPeers:
-        return say(tr("%1 reaches its peers slowly."),
+        return say(tr("A peer answers %1 slowly."),
                    tr("A round trip takes %1 (p99), and the limit is %2. Check the network and the load of "
                       "the members.")
                        .arg(time(finding.figure), time(alertLimits::peerRoundTrip)));

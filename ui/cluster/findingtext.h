@@ -14,7 +14,7 @@ struct FindingText
     Q_DECLARE_TR_FUNCTIONS(FindingText)
 
 public:
-    enum class Step { None, CopyCommand, ShowMember, AddMember, SignInThere, SignIn };
+    enum class Step { None, CopyCommand, ShowMember, AddMember, SignInThere, SignIn, Connect };
 
     /// `mayLackLogin`: the session has a login, and has not sent it to the member of the finding.
     [[nodiscard]] static FindingText of(const ClusterFinding &finding, const ClusterState &state,

@@ -5,6 +5,7 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/noteline.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/errortext.h"
 
 #include <QAction>
@@ -43,7 +44,7 @@ MemberPage::MemberPage(const ClusterActions &actions)
     body().addWidget(m_table, 1);
     for (QAction *action : actions.ofMember())
         addButton(action);
-    setFocusProxy(m_table);
+    setFirstFocus(*this, m_table);
     connect(m_note, &NoteLine::linkClicked, this, [this] { emit copyRequested(m_command->toPlainText()); });
 }
 

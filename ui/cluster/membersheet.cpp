@@ -3,7 +3,9 @@
 
 #include "ui/cluster/membertext.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/confirmationfield.h"
 #include "ui/workspace/writetarget.h"
 
@@ -44,13 +46,16 @@ MemberSheet::MemberSheet(WriteTarget &target, const ClusterMonitor &monitor, con
     if (change.kind == Remove)
         setButtonRole(confirmButton(), ButtonRole::Danger);
 
-    setFocusProxy(&backButton());
+    setFirstFocus(*this, &backButton());
     buildFields();
     m_facts = makeSentences(QStringLiteral("memberEffect"), this);
     m_problem = makeSentences(QStringLiteral("memberProblem"), this);
-    makeBold(m_problem);
+    m_danger = new MessageBar(this);
+    m_danger->setObjectName(QStringLiteral("memberDanger"));
+    m_danger->setClosable(false);
     m_confirmation = new ConfirmationField(target, QStringLiteral("member"), this);
     add(m_facts);
+    add(m_danger);
     add(m_problem);
     add(m_confirmation);
     addSpace();
@@ -73,12 +78,11 @@ void MemberSheet::buildFields()
     if (m_change.adds() || m_change.kind == Update) {
         m_peers = field(tr("&Peer addresses, with commas between them"), "memberPeers",
                         m_change.peerUrls.join(u", "), tr("https://10.0.0.6:2380"));
-        setFocusProxy(m_peers);
+        setFirstFocus(*this, m_peers);
     }
     if (m_change.adds()) {
-        m_name = field(tr("&Name"), "memberName", {}, tr("for its command line"));
-        m_client = field(tr("Client &address"), "memberClient", {},
-                         tr("for its command line; the same host, port 2379"));
+        m_name = field(tr("&Name"), "memberName", {}, tr("etcd-4"));
+        m_client = field(tr("Client &address"), "memberClient", {}, tr("the same host, port 2379"));
     }
     if (m_change.kind == AddLearner) {
         m_learner = new QCheckBox(tr("As a &learner first"), this);
@@ -98,7 +102,7 @@ void MemberSheet::buildFields()
         }
         m_successor->setCurrentIndex(std::max(m_successor->findData(m_change.id), 0));
         addField(tr("&New leader"), m_successor);
-        setFocusProxy(m_successor);
+        setFirstFocus(*this, m_successor);
         connect(m_successor, &QComboBox::currentIndexChanged, this, &MemberSheet::follow);
     }
 }
@@ -190,7 +194,18 @@ void MemberSheet::follow()
     }
     m_facts->setText(lines.join(u'\n'));
     m_problem->setText(objection());
-    if (after.spare() < 0 && wanted.kind != MoveLeader && wanted.kind != AddLearner)
+    QString danger;
+    if (state.mayHideLearners())
+        danger = tr("The v2 API lists learners like voters, so these numbers may be wrong. Changing the "
+                    "address of a learner can make it a voter.");
+    else if (after.spare() < 0 && after.voters > 0 && wanted.kind != MoveLeader && wanted.kind != AddLearner)
+        danger =
+            tr("This can cost the cluster its quorum. Without a quorum, the change cannot be taken back.");
+    if (danger.isEmpty())
+        m_danger->dismiss();
+    else if (m_danger->isHidden() || m_danger->text() != danger)
+        m_danger->showMessage(MessageBar::Severity::Error, danger);
+    if (!danger.isEmpty())
         m_confirmation->askForName();
     else
         m_confirmation->ask(1, {});

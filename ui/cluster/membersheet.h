@@ -54,6 +54,7 @@ private:
     QComboBox *m_successor = nullptr;
     QLabel *m_facts;
     QLabel *m_problem;
+    MessageBar *m_danger;
     ConfirmationField *m_confirmation;
     bool m_isSending = false;
 };

@@ -134,7 +134,7 @@ QList<GroupedList::Column> MemberText::columns()
             {tr("Role"), 17},
             {tr("Version"), 9, true},
             {title(Figure::RoundTrip), 12, true},
-            {tr("Behind"), 17},
+            {tr("Behind"), 16},
             {tr("Database")},
             {title(Figure::LogSync), 15}};
 }
@@ -161,7 +161,7 @@ ListCell MemberText::role(const ClusterState &state, const MemberState &one)
     case Down:
         return {.text = tr("Not reached"),
                 .second = one.status ? tr("for %1").arg(timeLeftText(steadyNow() - one.answeredAt + 1))
-                                     : tr("nor by its peers"),
+                                     : tr("its peers miss it too"),
                 .toolTip = why,
                 .tone = Tone::Error,
                 .isBold = true};

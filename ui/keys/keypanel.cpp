@@ -33,7 +33,6 @@ KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &t
     , m_stack(new PageStack(this))
     , m_empty(new EmptyView(this))
     , m_page(new KeyPage(key, target, actions, link, this))
-    , m_newKey(new NewKeyPage(m_keys.writer(), target, m_keys.store().features(), this))
     , m_kept(new MessageBar(this))
     , m_note(new MessageBar(this))
 {
@@ -41,7 +40,6 @@ KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &t
     m_empty->setObjectName(QStringLiteral("panelEmpty"));
     m_stack->addWidget(m_empty);
     m_stack->addWidget(m_page);
-    m_stack->addWidget(m_newKey);
     if (m_keys.store().features().explicitDirectories) {
         m_directoryPage = new DirectoryPage(m_keys, actions, target, this);
         m_stack->addWidget(m_directoryPage);
@@ -65,14 +63,6 @@ KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &t
     connect(m_page, &KeyPage::left, this, &KeyPanel::left);
     connect(m_page, &KeyPage::createRequested, this, &KeyPanel::newKeyRequested);
     connect(m_empty, &EmptyView::activated, this, [this] { emit newKeyRequested(m_directory); });
-    connect(m_newKey, &NewKeyPage::cancelled, this, &KeyPanel::leaveNewKey);
-    connect(m_newKey, &NewKeyPage::setAside, this, [this](const QString &kept) {
-        leaveNewKey();
-        showKept(kept, [this] {
-            show(m_newKey);
-            m_newKey->focusKey();
-        });
-    });
     connect(&target, &WriteTarget::changed, this, [this] {
         if (m_stack->currentWidget() != m_empty || m_several > 0)
             return;
@@ -168,6 +158,8 @@ QString KeyPanel::writeOffer(const QString &button) const
 
 void KeyPanel::showNewKey(const QByteArray &key, NewKeyPage::Make make)
 {
+    if (!m_newKey)
+        makeNewKeyPage();
     m_newKey->suggest(key, make);
     show(m_newKey);
     m_newKey->focusKey();
@@ -301,6 +293,22 @@ void KeyPanel::focusValue()
         m_directoryPage->focusFirst();
     else
         m_stack->currentWidget()->setFocus(Qt::OtherFocusReason);
+}
+
+void KeyPanel::makeNewKeyPage()
+{
+    m_newKey = new NewKeyPage(m_keys.writer(), m_target, m_keys.store().features(), this);
+    m_stack->addWidget(m_newKey);
+    connect(m_newKey, &NewKeyPage::created, this, &KeyPanel::created);
+    connect(m_newKey, &NewKeyPage::openRequested, this, &KeyPanel::openRequested);
+    connect(m_newKey, &NewKeyPage::cancelled, this, &KeyPanel::leaveNewKey);
+    connect(m_newKey, &NewKeyPage::setAside, this, [this](const QString &kept) {
+        leaveNewKey();
+        showKept(kept, [this] {
+            show(m_newKey);
+            m_newKey->focusKey();
+        });
+    });
 }
 
 } // namespace etcdscope

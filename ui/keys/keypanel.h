@@ -61,18 +61,23 @@ public:
     void showRename(const SelectedKeys &selection, BulkKind kind);
     void focusValue();
     [[nodiscard]] KeyPage &page() { return *m_page; }
-    [[nodiscard]] NewKeyPage &newKey() { return *m_newKey; }
+    /// Whether the user has begun a new key.
+    [[nodiscard]] bool hasNewKey() const { return m_newKey && !m_newKey->isEmpty(); }
 
 signals:
     /// Escape: back to the list.
     void left();
     void newKeyRequested(const QByteArray &key);
+    /// As the signals of NewKeyPage.
+    void created(const QByteArray &key, etcdscope::Position position);
+    void openRequested(const QByteArray &key);
     /// The selected row is being renamed or duplicated.
     void renaming(const QByteArray &newName);
     /// A sheet was left: what the list stands on is to be shown again.
     void sheetLeft();
 
 private:
+    void makeNewKeyPage();
     void show(QWidget *page);
     /// Says what was typed into a form that the user has left. `resume` shows the form again.
     void showKept(const QString &kept, const std::function<void()> &resume);
@@ -90,7 +95,7 @@ private:
     QStackedWidget *m_stack;
     EmptyView *m_empty;
     KeyPage *m_page;
-    NewKeyPage *m_newKey;
+    NewKeyPage *m_newKey = nullptr;           // made when it is needed
     DirectoryPage *m_directoryPage = nullptr; // where directories are more than names
     MessageBar *m_kept;                       // what was typed and left
     MessageBar *m_note;

@@ -132,8 +132,8 @@ void KeySpaceView::connectParts()
     connect(&m_keys.bulk(), &BulkRunner::currentChanged, this, &KeySpaceView::watchBulk);
     connect(m_panel, &KeyPanel::renaming, this, [this](const QByteArray &newName) { m_renamed = newName; });
     connect(m_panel, &KeyPanel::newKeyRequested, this, [this](const QByteArray &key) { startNewKey(key); });
-    connect(&m_panel->newKey(), &NewKeyPage::created, this, &KeySpaceView::keyCreated);
-    connect(&m_panel->newKey(), &NewKeyPage::openRequested, this, &KeySpaceView::goToKey);
+    connect(m_panel, &KeyPanel::created, this, &KeySpaceView::keyCreated);
+    connect(m_panel, &KeyPanel::openRequested, this, &KeySpaceView::goToKey);
     connect(m_openKey, &OpenKey::written, this, [this](const WriteOutcome &outcome, bool isDeletion) {
         if (const QString text = KeyMessages::statusText(outcome, isDeletion, *m_openKey); !text.isEmpty())
             emit messageRequested(text);
@@ -280,8 +280,7 @@ void KeySpaceView::focusValue()
 int KeySpaceView::unsavedCount() const
 {
     m_panel->page().flush();
-    return (m_keys.drafts().isKept() ? 0 : int(m_keys.drafts().size())) +
-           (m_panel->newKey().isEmpty() ? 0 : 1);
+    return (m_keys.drafts().isKept() ? 0 : int(m_keys.drafts().size())) + (m_panel->hasNewKey() ? 1 : 0);
 }
 
 StoreFeatures KeySpaceView::features() const

@@ -3,6 +3,7 @@
 
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/timetolivefield.h"
 #include "ui/workspace/writetarget.h"
 
@@ -34,7 +35,7 @@ GrantSheet::GrantSheet(WriteTarget &target)
     add(m_keep);
     add(problem);
     addSpace();
-    setFocusProxy(m_timeToLive);
+    setFirstFocus(*this, m_timeToLive);
 
     const auto changed = [this, problem] {
         problem->setText(objection());

@@ -5,6 +5,7 @@
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/keytext.h"
 
 #include <QVBoxLayout>
@@ -31,7 +32,7 @@ LeaseKeyTable::LeaseKeyTable(const QString &name, QWidget *parent)
                              this);
     m_list->setObjectName(name);
     m_list->setAccessibleName(tr("Keys of the lease"));
-    setFocusProxy(m_list);
+    setFirstFocus(*this, m_list);
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(betweenLines(m_list));

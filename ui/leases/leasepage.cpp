@@ -10,6 +10,7 @@
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/noteline.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
@@ -42,7 +43,7 @@ LeasePage::LeasePage(Link &link, const LeaseActions &actions)
     m_letGo = addButton(actions.letGo);
     m_whileAlive += addButton(actions.revoke);
     m_putBack = addButton(actions.putBack);
-    setFocusProxy(m_keys);
+    setFirstFocus(*this, m_keys);
 
     m_keys->list().setMenuActions({actions.showKey, actions.detach});
     connect(&m_keys->list(), &GroupedList::chosen, this, &LeasePage::changed, Qt::QueuedConnection);
@@ -102,7 +103,7 @@ void LeasePage::showFacts(const KnownLease &lease)
     QList<Fact> all{remaining.share ? Fact{tr("remaining %1"), remaining.text}
                                     : Fact{LeaseText::left(lease, board), {}}};
     if (const QString keeper = LeaseText::keeper(lease, board).text; !keeper.isEmpty())
-        all += lease.hasEnded() ? Fact{keeper, {}} : Fact{tr("kept alive by %1"), keeper};
+        all += lease.hasEnded() ? Fact{keeper, {}} : Fact{tr("kept alive by: %1"), keeper};
     if (!lease.hasEnded() && contents().id == lease.id && !board.timeError())
         all += Fact{keysText(qint64(contents().keys.size())), {}};
     facts().setFacts(all);

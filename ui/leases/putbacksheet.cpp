@@ -3,6 +3,7 @@
 
 #include "ui/leases/leasekeytable.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/timetolivefield.h"
 #include "ui/workspace/writetarget.h"
@@ -32,7 +33,7 @@ PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &contents, q
     addField(tr("&TTL"), m_timeToLive);
     add(facts);
     addWide(m_keys);
-    setFocusProxy(m_timeToLive);
+    setFirstFocus(*this, m_timeToLive);
 
     const auto changed = [this, facts] {
         facts->setText(

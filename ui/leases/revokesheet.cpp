@@ -9,6 +9,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/confirmationfield.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/sheetstack.h"
@@ -42,7 +43,7 @@ RevokeSheet::RevokeSheet(WriteTarget &target, Link &link, qint64 lease)
     addWide(m_keys);
     m_keys->setDoomed();
     m_confirmation->clear();
-    setFocusProxy(&backButton());
+    setFirstFocus(*this, &backButton());
     check();
 
     m_reading = readContents(*link.leases(), link.keys().store(), lease, LeaseKeyTable::mostValues);

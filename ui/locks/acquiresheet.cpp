@@ -5,6 +5,7 @@
 #include "core/coordination/elections.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
 
@@ -63,7 +64,7 @@ AcquireSheet::AcquireSheet(WriteTarget &target, bool isElection, const std::vect
     }
     m_name->setText(m_presented);
     m_name->selectAll();
-    setFocusProxy(isElection && !name.isEmpty() ? m_candidate : m_name);
+    setFirstFocus(*this, isElection && !name.isEmpty() ? m_candidate : m_name);
     buildFields();
     buildLayout();
     fieldsChanged();

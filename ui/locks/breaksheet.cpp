@@ -4,6 +4,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/confirmationfield.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
@@ -54,7 +55,7 @@ BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Cont
     confirmation->ask(1, {});
     confirmButton().setText(isHolder && !lock.isElection ? tr("Break") : tr("Remove"));
     setButtonRole(confirmButton(), ButtonRole::Danger);
-    setFocusProxy(&backButton());
+    setFirstFocus(*this, &backButton());
     check();
 }
 

@@ -8,6 +8,7 @@
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/noteline.h"
+#include "ui/widgets/taborder.h"
 
 #include <QAction>
 #include <QPushButton>
@@ -42,7 +43,7 @@ LockPage::LockPage(std::function<const ObservedLock *()> lock, const LeaseBoard 
     m_queue->setObjectName(QStringLiteral("lockQueue"));
     m_queue->setAccessibleName(tr("Queue"));
     m_queue->setMenuActions(actions.all());
-    setFocusProxy(m_queue);
+    setFirstFocus(*this, m_queue);
     auto *const notes = new QVBoxLayout;
     notes->setContentsMargins(16, 8, 12, 8);
     notes->setSpacing(6);

@@ -95,7 +95,7 @@ ListCell GroupedList::cellOf(const QByteArray &id, int column) const
     ListCell cell = m_cells(id, column);
     for (int other = 1; column == 0 && other < m_columns.size(); ++other) {
         const QString folded = isColumnHidden(other) ? m_cells(id, other).text : QString();
-        if (!folded.isEmpty())
+        if (std::ranges::any_of(folded, [](QChar c) { return c.isLetterOrNumber(); }))
             cell.second = tr("%1 · %2").arg(folded, cell.second);
     }
     return cell;

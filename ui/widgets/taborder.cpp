@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/taborder.h"
 
+#include <QEvent>
 #include <QLayout>
 #include <QScrollArea>
 #include <QSplitter>
@@ -26,6 +27,22 @@ void collectTabStops(QWidget *widget, const QLayout *layout, QWidgetList &stops)
         collectTabStops(layout->itemAt(i)->widget(), layout->itemAt(i)->layout(), stops);
 }
 
+class FocusForwarder final : public QObject
+{
+public:
+    explicit FocusForwarder(QWidget *first)
+        : QObject(first)
+    {
+    }
+
+    bool eventFilter(QObject *, QEvent *event) override
+    {
+        if (event->type() == QEvent::FocusIn)
+            static_cast<QWidget *>(parent())->setFocus(Qt::OtherFocusReason);
+        return event->type() == QEvent::FocusIn;
+    }
+};
+
 } // namespace
 
 void orderTabsByLayout(QWidget &root)
@@ -34,6 +51,11 @@ void orderTabsByLayout(QWidget &root)
     collectTabStops(&root, nullptr, stops);
     for (qsizetype i = 1; i < stops.size(); ++i)
         QWidget::setTabOrder(stops[i - 1], stops[i]);
+}
+
+void setFirstFocus(QWidget &page, QWidget *first)
+{
+    page.installEventFilter(new FocusForwarder(first));
 }
 
 } // namespace etcdscope

@@ -9,4 +9,8 @@ namespace etcdscope {
 /// parts were made.
 void orderTabsByLayout(QWidget &root);
 
+/// When `page` is given the focus, `first` gets it. A focus proxy would do that too, but Tab would then stop
+/// at the page and skip the parts before `first`. The last call counts.
+void setFirstFocus(QWidget &page, QWidget *first);
+
 } // namespace etcdscope

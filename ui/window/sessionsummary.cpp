@@ -5,6 +5,7 @@
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -159,9 +160,8 @@ SpaceWords describe(Link &link)
         describeState(words, link);
     }
 
-    if (link.keys().store().readsLocally() && link.pulse().status() && !link.pulse().error()) {
-        const QString source = SessionWords::tr("as %1 has it, may be stale")
-                                   .arg(shortName(link.memberName(link.pulse().status()->memberId).toUtf8()));
+    if (link.keys().store().readsLocally() && !link.pulse().error()) {
+        const QString source = localReadText(link);
         const bool waitsForLeader = link.isLeaderless() && feed.state() == LiveFeed::State::Reconnecting;
         words.state = SessionWords::tr("%1 · %2", "a state, where the keys come from")
                           .arg(waitsForLeader ? SessionWords::tr("no leader") : words.state, source);
@@ -272,7 +272,7 @@ QString endpointWithRole(const Session &session)
 {
     const QString endpoint = session.endpointInUse().toString();
     Link *const link = session.firstLink();
-    if (!link || !link->pulse().status() || link->pulse().status()->leaderId == 0)
+    if (!link || link->pulse().error() || !link->pulse().status() || link->pulse().status()->leaderId == 0)
         return endpoint;
     const std::optional<MemberStatus> &status = link->pulse().status();
     if (status->isLearner)

@@ -383,7 +383,7 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
 
 void SessionView::makeWorkspaces()
 {
-    m_stack->setUpdatesEnabled(false); // the first request leaves before anything is painted
+    setUpdatesEnabled(false); // the first request leaves before anything is painted
     makeEntries();
     for (Link *link : m_session->links())
         followKeys(link->keys());
@@ -414,7 +414,7 @@ void SessionView::makeEntries()
 void SessionView::makeEntriesFrom(int index)
 {
     QTimer::singleShot(std::chrono::milliseconds(2), this, [this, index] {
-        m_stack->setUpdatesEnabled(true);
+        setUpdatesEnabled(true);
         if (index < int(m_entries.size())) {
             makeEntry(index);
             makeEntriesFrom(index + 1);

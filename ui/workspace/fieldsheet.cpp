@@ -4,6 +4,7 @@
 #include "core/base/printable.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 
 #include <QLabel>
 #include <QLineEdit>
@@ -26,7 +27,7 @@ FieldSheet::FieldSheet(WriteTarget &target, const QString &name, const Words &wo
     addField(words.label, m_field);
     add(consequence);
     addSpace();
-    setFocusProxy(m_field);
+    setFirstFocus(*this, m_field);
     connect(m_field, &QLineEdit::textChanged, this, &FieldSheet::check);
     check();
 }

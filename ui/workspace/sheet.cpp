@@ -51,6 +51,7 @@ Sheet::Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *paren
     layout->setSpacing(0);
     layout->addLayout(m_page, 1);
     layout->addWidget(m_buttons);
+    m_confirm->setFocusPolicy(Qt::TabFocus);
     m_confirm->installEventFilter(this);
     m_back->installEventFilter(this);
     connect(&target, &WriteTarget::changed, this, &Sheet::check);

@@ -7,6 +7,7 @@
 #include "ui/workspace/sheet.h"
 
 #include <QPushButton>
+#include <QScrollArea>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -24,7 +25,12 @@ SheetStack::SheetStack(const QString &name, QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_message);
-    layout->addWidget(m_stack, 1);
+    auto *const scrolled = new QScrollArea(this); // a long form must not push the window off a small screen
+    scrolled->setFrameShape(QFrame::NoFrame);
+    scrolled->setFocusPolicy(Qt::NoFocus);
+    scrolled->setWidgetResizable(true);
+    scrolled->setWidget(m_stack);
+    layout->addWidget(scrolled, 1);
 }
 
 void SheetStack::setPage(QWidget *page)

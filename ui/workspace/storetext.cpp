@@ -175,4 +175,14 @@ QString leaseText(qint64 lease)
     return QStringLiteral("%1").arg(lease, 16, 16, QLatin1Char('0'));
 }
 
+QString localReadText(Link &link)
+{
+    const std::optional<MemberStatus> &status = link.pulse().status();
+    if (!link.keys().store().readsLocally())
+        return {};
+    return status ? StoreWords::tr("as %1 has it, may be stale")
+                        .arg(shortName(link.memberName(status->memberId).toUtf8()))
+                  : StoreWords::tr("as one member has it, may be stale");
+}
+
 } // namespace etcdscope

@@ -43,4 +43,7 @@ struct StoreFeatures;
 /// A lease as etcdctl prints it: 16 hexadecimal digits.
 [[nodiscard]] QString leaseText(qint64 lease);
 
+/// "as etcd-2 has it, may be stale"; empty unless the link reads from one member alone.
+[[nodiscard]] QString localReadText(Link &link);
+
 } // namespace etcdscope

@@ -59,6 +59,11 @@ private slots:
             QVERIFY(listed().contains(QByteArray::number(one.member.id, 16) + ", started, " +
                                       one.member.name.toUtf8()));
         QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
+        w->part("clusterMore")->setFocus();
+        QTest::keyClick(w->window.focusWidget(), Qt::Key_Tab);
+        for (int i = 0; i < 30 && w->window.focusWidget() != w->part("clusterMore"); ++i)
+            QTest::keyClick(w->window.focusWidget(), Qt::Key_Tab);
+        QCOMPARE(w->window.focusWidget(), w->part("clusterMore"));
         QVERIFY(w->trigger("cluster.readLocally"));
         ETCDSCOPE_SOON(w->view->summary().state.endsWith(u"has it, may be stale"));
     }
@@ -170,11 +175,15 @@ private slots:
         QVERIFY(w->select("clusterMembers", "Leader") && w->trigger("cluster.showMember"));
         QVERIFY(w->select("memberFigures", "store.getsSuccess") && w->select("memberFigures", ".latency"));
 
+        ETCDSCOPE_SOON(!state().mayHideLearners());
         QVERIFY(w->trigger("cluster.add") && w->type("memberPeers", "http://127.0.0.1:2") && confirm());
         ETCDSCOPE_SOON(w->part("memberCommand"));
-        QVERIFY(w->trigger("cluster.update") && w->type("memberPeers", "http://127.0.0.1:3") && confirm());
+        QVERIFY(w->trigger("cluster.update") && w->type("memberPeers", "http://127.0.0.1:3"));
+        QVERIFY(w->says("memberDanger", "learners like voters") &&
+                w->type("memberTyped", m_cluster.at(0).endpoint()) && confirm());
         QVERIFY(listed().contains("127.0.0.1:3,"));
-        QVERIFY(w->trigger("cluster.remove") && confirm());
+        QVERIFY(w->trigger("cluster.remove") && w->type("memberTyped", m_cluster.at(0).endpoint()) &&
+                confirm());
         QVERIFY(!listed().contains("unstarted"));
     }
 
@@ -233,11 +242,37 @@ private slots:
         settings.tls.authorityFile = certificates.caFile();
         open(settings);
         ETCDSCOPE_SOON(rowOf(server).contains("quota"));
-        QVERIFY(w->says("findings", "expires in"));
+        ETCDSCOPE_SOON(w->says("findings", "expires in"));
         QVERIFY(w->trigger("cluster.metrics") &&
                 w->type("metricsAddresses", metrics.toLatin1() + ' ' + m_cluster.at(0).endpoint() + '\r'));
         ETCDSCOPE_SOON(w->says("metricsNote", "at " + m_cluster.at(0).endpoint() + '.') &&
                        w->says("metricsNote", "no member of this cluster"));
+    }
+
+    void aProxyIsNoCluster()
+    {
+        const QString address = u"127.0.0.1:%1"_s.arg(freeLoopbackPorts(1).at(0));
+        OtherClient proxy(u"etcd"_s, u"grpc-proxy start --listen-addr %1 --endpoints %2"_s
+                                         .arg(address, m_cluster.at(0).url().authority())
+                                         .split(u' '));
+        w = std::make_unique<DrivenWindow>(std::vector{keysWorkspace(), clusterWorkspace()},
+                                           settingsOf(address.toLatin1()));
+        QVERIFY(w->trigger("view.cluster"));
+        ETCDSCOPE_SOON(w->says("findings", "gRPC proxy"));
+        QVERIFY(!w->part("cluster.addButton")->isEnabled());
+    }
+
+    void aTabGoesOnAtAnotherMember()
+    {
+        TcpRelay wire(m_cluster.at(0).port());
+        open(settingsOf("127.0.0.1:" + QByteArray::number(wire.port())));
+        wire.setListening(false);
+        wire.dropConnections();
+        ETCDSCOPE_SOON(w->says("findings", "No endpoint of this tab") &&
+                       w->view->summary().level != SessionSummary::Level::Live);
+        QVERIFY(w->click("findingStep"));
+        ETCDSCOPE_SOON(w->view->summary().level == SessionSummary::Level::Live &&
+                       w->says("clusterVerdict", "All is well"));
     }
 
     /// This one is last, because it leaves the cluster without a member.

@@ -136,6 +136,7 @@ void TestEndpointsWindow::whatWritesNamesTheEndpointInUse()
         {QUrl(QStringLiteral("http://") + address(first)), QUrl(QStringLiteral("http://") + address(second))},
         {}, Environment::Kind::Production);
     QVERIFY(view);
+    action("keys.new")->trigger(); // makes the page
     selectKey(*view, "/app/key");
     auto &key = const_cast<OpenKey &>(view->findChild<KeysWorkspace *>()->current());
     QTRY_COMPARE(int(key.state()), int(OpenKey::State::Present));

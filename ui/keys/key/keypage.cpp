@@ -48,7 +48,6 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     , m_fileMessage(new MessageBar(this))
     , m_files(new ValueFiles(*m_editor, *m_fileMessage, this))
     , m_save(new SaveSheet(target, this))
-    , m_conflict(new ConflictSheet(key.features(), target, this))
     , m_notice(new EmptyView(this))
     , m_footer(new KeyFooter(key, *m_editor, actions, this))
 {
@@ -60,7 +59,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     editing->setChildrenCollapsible(false);
     editing->addWidget(m_merging);
     editing->addWidget(m_editor);
-    for (QWidget *page : std::initializer_list<QWidget *>{editing, m_save, m_conflict, m_notice})
+    for (QWidget *page : std::initializer_list<QWidget *>{editing, m_save, m_notice})
         m_body->addWidget(page);
 
     auto *const layout = new QVBoxLayout(this);
@@ -83,6 +82,11 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     }
     m_lock = new LockNote(link.lockObserver(), this);
     layout->addWidget(m_lock);
+    auto *const stale = new NoteLine(Glyph::Warning, QStringLiteral("keyStale"), this);
+    stale->setContentsMargins(16, 4, 12, 4);
+    layout->addWidget(stale);
+    connect(&link.pulse(), &StorePulse::changed, stale,
+            [stale, &link] { stale->setText(localReadText(link)); });
     layout->addWidget(m_message);
     layout->addWidget(m_fileMessage);
     layout->addWidget(m_body, 1);
@@ -114,10 +118,6 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     });
     connect(m_save, &SaveSheet::cancelled, this, &KeyPage::backToEditor);
     connect(m_save, &SaveSheet::confirmed, this, &KeyPage::confirmSave);
-    connect(m_conflict, &ConflictSheet::cancelled, this, &KeyPage::backToEditor);
-    connect(m_conflict, &ConflictSheet::reloadChosen, this, &KeyPage::putAside);
-    connect(m_conflict, &ConflictSheet::mergeChosen, this, &KeyPage::merge);
-    connect(m_conflict, &ConflictSheet::overwriteChosen, this, &KeyPage::overwrite);
     connect(&key, &OpenKey::opened, this, &KeyPage::showKey);
     connect(&key, &OpenKey::valueReplaced, this, &KeyPage::showValue);
     connect(&key, &OpenKey::factsChanged, this, &KeyPage::showFacts);
@@ -337,6 +337,14 @@ void KeyPage::compare()
     const Draft *draft = m_key.draft();
     if (!draft)
         return;
+    if (!m_conflict) {
+        m_conflict = new ConflictSheet(m_key.features(), m_target, this);
+        m_body->addWidget(m_conflict);
+        connect(m_conflict, &ConflictSheet::cancelled, this, &KeyPage::backToEditor);
+        connect(m_conflict, &ConflictSheet::reloadChosen, this, &KeyPage::putAside);
+        connect(m_conflict, &ConflictSheet::mergeChosen, this, &KeyPage::merge);
+        connect(m_conflict, &ConflictSheet::overwriteChosen, this, &KeyPage::overwrite);
+    }
     // Others may write every second: the focus is taken once.
     const bool isShown = m_body->currentIndex() == ConflictPage;
     m_body->setCurrentIndex(ConflictPage);

@@ -58,7 +58,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    enum Page { EditorPage, SavePage, ConflictPage, NoticePage };
+    enum Page { EditorPage, SavePage, NoticePage, ConflictPage };
     void showKey();
     void showValue();
     void showFacts();
@@ -96,7 +96,7 @@ private:
     MessageBar *m_fileMessage;
     ValueFiles *m_files;
     SaveSheet *m_save;
-    ConflictSheet *m_conflict;
+    ConflictSheet *m_conflict = nullptr; // made when it is needed
     EmptyView *m_notice;
     KeyFooter *m_footer;
 };
