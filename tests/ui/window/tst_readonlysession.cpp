@@ -281,6 +281,14 @@ void TestReadOnlySession::productionIsNamedEverywhere()
     const auto *tree = keyTree(*view);
     QVERIFY(tree->model()->headerData(0, Qt::Horizontal).toString().contains(QStringLiteral("PROD")));
     QVERIFY(part<QWidget>("environmentStripe")->isVisible());
+    // Two of these pages are made only when they are needed.
+    m_server.etcdctl({"put", "/app/contested", "base"});
+    QVERIFY(select("/app/contested"));
+    const_cast<OpenKey &>(view->findChild<KeysWorkspace *>()->current()).edit("mine");
+    m_server.etcdctl({"del", "/app/contested"});
+    QTRY_VERIFY(view->findChild<KeysWorkspace *>()->current().isOvertaken());
+    action("keys.save")->trigger();
+    action("keys.new")->trigger();
     for (const char *sheet : {"saveSheet", "conflictSheet", "newKeyPage"}) {
         const auto *badge = part<QWidget>(sheet)->findChild<QWidget *>(QStringLiteral("environmentBadge"));
         QVERIFY2(badge && badge->isVisibleTo(part<QWidget>(sheet)), sheet);
