@@ -1220,10 +1220,6 @@ Try &apos;%1 --help&apos;.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The other members see it. For its figures, add an address that works to this connection.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Whether it runs is not known. Add an address that works to this connection.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1281,6 +1277,10 @@ Try &apos;%1 --help&apos;.
     </message>
     <message>
         <source>A peer answers %1 slowly.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Other members are connected to it. For its figures, add an address that works to this connection.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2074,10 +2074,6 @@ Lease %2, in decimal %3</source>
         </translation>
     </message>
     <message>
-        <source>%1 That is no quorum: nothing can be written.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 No member may fail.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -2274,6 +2270,10 @@ Lease %2, in decimal %3</source>
     </message>
     <message>
         <source>its peers miss it too</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 Unless more run, that is no quorum: nothing can be written.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -267,7 +267,7 @@ void ClusterMonitor::conclude()
     const MemberState *const leader = m_state.find(m_state.leaderId);
     m_state.alarms = m_askedAlarms;
     for (MemberState &one : m_state.members) {
-        if (one.isKnownToRun() && !one.metrics.empty() &&
+        if (one.reach != MemberState::Reach::Down && !one.metrics.empty() &&
             one.metrics.back().first < now - 2 * readingInterval)
             one.forgetMetrics();
         if (one.reach == MemberState::Reach::Unknown)
@@ -395,7 +395,7 @@ void ClusterMonitor::record()
 {
     const qint64 now = steadyNow();
     for (MemberState &one : m_state.members) {
-        one.history.push_back(one.isKnownToRun() ? one.now : Reading());
+        one.history.push_back(one.reach != MemberState::Reach::Down ? one.now : Reading());
         one.history.back().time = now;
         while (one.history.front().time < now - historySpan)
             one.history.pop_front();

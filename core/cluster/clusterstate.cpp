@@ -102,7 +102,10 @@ Quorum ClusterState::quorumAfter(const MemberChange &change) const
         };
         const bool votes = (!one.member.isLearner || is(Promote)) && !is(Remove);
         quorum.voters += votes;
-        quorum.running += votes && one.isKnownToRun() && !(is(Update) && members.size() > 1);
+        quorum.running +=
+            votes &&
+            (one.isKnownToRun() || (one.reach == MemberState::Reach::Hidden && one.member.id == leaderId)) &&
+            !(is(Update) && members.size() > 1);
     }
     return quorum;
 }

@@ -60,7 +60,7 @@ struct MemberState
         Asking,
         Answers,
         Refuses, ///< it is there, but does not tell this user its status
-        Hidden,  ///< never reached from here, but the other members see it
+        Hidden, ///< never reached from here, but connected to other members; a frozen process can be that too
         Unknown, ///< never reached from here, and nothing tells whether it runs
         Down,    ///< it has stopped answering, or the other members do not see it either
         NeverStarted,
@@ -79,10 +79,7 @@ struct MemberState
     QDateTime certificateEnd;
 
     [[nodiscard]] bool answers() const { return reach == Reach::Answers; }
-    [[nodiscard]] bool isKnownToRun() const
-    {
-        return answers() || reach == Reach::Refuses || reach == Reach::Hidden;
-    }
+    [[nodiscard]] bool isKnownToRun() const { return answers() || reach == Reach::Refuses; }
     /// Adds an answer of /metrics, and works out the figures that come from it.
     void takeMetrics(Metrics answer, qint64 time);
     void forgetMetrics();

@@ -236,11 +236,12 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
                 tr("It refuses Maintenance.Status. %1").arg(errorSentence(one->error.value_or(Error()))),
                 Step::SignIn};
     case NotReached:
-        return say(tr("%1 cannot be reached from here."),
-                   one->isKnownToRun()
-                       ? tr("The other members see it. For its figures, add an address that works to this "
-                            "connection.")
-                       : tr("Whether it runs is not known. Add an address that works to this connection."));
+        return say(
+            tr("%1 cannot be reached from here."),
+            one->reach == MemberState::Reach::Hidden
+                ? tr("Other members are connected to it. For its figures, add an address that works to this "
+                     "connection.")
+                : tr("Whether it runs is not known. Add an address that works to this connection."));
     default:
         return say(tr("%1 reports an error."), tr("It says “%1”. Look at its log.").arg(words));
     }

@@ -122,7 +122,7 @@ QString MemberText::quorum(const Quorum &quorum)
     const QString counts = tr("%n voter(s), %1 known to run, %2 needed.", nullptr, quorum.voters)
                                .arg(quorum.running)
                                .arg(quorum.needed());
-    return (quorum.spare() < 0    ? tr("%1 That is no quorum: nothing can be written.")
+    return (quorum.spare() < 0    ? tr("%1 Unless more run, that is no quorum: nothing can be written.")
             : quorum.spare() == 0 ? tr("%1 No member may fail.")
                                   : tr("%1 %n member(s) may fail.", nullptr, quorum.spare()))
         .arg(counts);

@@ -2,6 +2,7 @@
 #include "core/edit/openkey.h"
 #include "core/playground/loopbackports.h"
 #include "tests/support/etcdcluster.h"
+#include "tests/support/keysaccess.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/testclass.h"
@@ -9,6 +10,7 @@
 #include "tests/ui/window/drivenwindow.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/keys/keysworkspace.h"
+#include "ui/keys/tree/keytreeview.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -18,6 +20,7 @@
 #include <QFile>
 #include <QFileDialog>
 #include <QGuiApplication>
+#include <QHeaderView>
 #include <QIODevice>
 #include <QImage>
 #include <QLabel>
@@ -301,6 +304,10 @@ private slots:
             keys->goToKey("/kept");
             ETCDSCOPE_SOON(keys->current().value() == "still here");
         }
+        QVERIFY(w->trigger("view.keys"));
+        ETCDSCOPE_SOON(w->says("keyStale", "may be stale"));
+        QTRY_COMPARE(keyTree(*w->view)->header()->length(), keyTree(*w->view)->viewport()->width());
+        QVERIFY(w->trigger("view.cluster"));
         m_cluster.at(1).thaw();
         ETCDSCOPE_SOON(w->view->summary().level == SessionSummary::Level::Live &&
                        !w->says("findings", "has no quorum"));

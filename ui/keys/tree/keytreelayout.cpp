@@ -180,6 +180,10 @@ void KeyTreeView::updateGeometries()
     setViewportMargins(0, height, 0, 0);
     const QRect area = viewport()->geometry();
     m_header->setGeometry(area.left(), area.top() - height, area.width(), height);
+    if (m_header->isHidden() && m_header->viewport()->width() != area.width()) { // it gets no resize event
+        m_header->viewport()->resize(area.width(), 0);
+        QMetaObject::invokeMethod(m_header, "resizeSections");
+    }
 
     QScrollBar *const vertical = verticalScrollBar();
     m_offset = std::min(m_offset, greatestOffset());
