@@ -8,7 +8,7 @@
 namespace etcdscope {
 
 namespace {
-constexpr int mostPauses = 4; // between attempts to look
+constexpr int mostLookPauses = 4; // between attempts to look
 } // namespace
 
 OrderedCreation::OrderedCreation(KeyStore &store, Journal &journal, const QByteArray &directory,
@@ -51,7 +51,7 @@ void OrderedCreation::looked(const Error &loss, const std::optional<Error> &prob
 {
     Listing *const listing = m_listing.release();
     listing->deleteLater(); // it speaks here
-    if (problem && m_backoff.pauses() < mostPauses) {
+    if (problem && m_backoff.pauses() < mostLookPauses) {
         QTimer::singleShot(m_backoff.next(), this, [this, loss] { look(loss); });
         return;
     }

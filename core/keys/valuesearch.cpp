@@ -11,7 +11,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr size_t inFlight = 4;
+constexpr size_t pagesSearchedAtOnce = 4;
 constexpr qint64 firstPart = 100; // keys
 // A server builds its whole answer before it sends the first byte. So large values are read a few at a time.
 constexpr qint64 largestPart = 2'000;
@@ -136,7 +136,8 @@ void ValueSearch::halt(State state)
 
 void ValueSearch::pump()
 {
-    while (m_state == State::Reading && m_parts.size() < inFlight && m_pendingBytes < mostPending) {
+    while (m_state == State::Reading && m_parts.size() < pagesSearchedAtOnce &&
+           m_pendingBytes < mostPending) {
         const std::optional<KeyRange> range = nextRange();
         if (!range)
             break;

@@ -9,7 +9,7 @@ constexpr int longestPollPause = 10'000; // milliseconds
 constexpr int firstPauseAfterEmpty = 100;
 constexpr int firstPauseAfterError = 1'000;
 constexpr int renewPollEvery = 20'000;
-constexpr int shortPoll = 1'000; // a poll that ends sooner without an event was not held at all
+constexpr int unheldPoll = 1'000; // a poll that ends sooner without an event was not held at all
 
 } // namespace
 
@@ -90,7 +90,7 @@ void V2LockFeed::pollEnded(const Result<v2::Response> &response)
 {
     m_poll.release()->deleteLater();
     m_isOpen = false;
-    const bool wasHeld = m_idle.remainingTime() <= renewPollEvery - shortPoll;
+    const bool wasHeld = m_idle.remainingTime() <= renewPollEvery - unheldPoll;
     m_idle.stop();
     if (response && response->body.trimmed().isEmpty()) { // a proxy ended the poll; nothing was missed
         if (wasHeld)

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int cellPadding = 8;
+constexpr int listPadding = 8;
 constexpr int cellGlyphSize = 15;
 
 void paintSpan(QPainter &painter, const QRect &area, const ListCell::Span &span, const QColor &colour)
@@ -47,9 +47,9 @@ void paintListCell(QPainter &painter, const QStyleOptionViewItem &option, const 
     };
     const QColor bar = blended(palette.color(behind), colourOf(cell.tone.value_or(Tone::Information)), 0.65);
 
-    QRect area = option.rect.adjusted(cellPadding, 2, -4, -3);
+    QRect area = option.rect.adjusted(listPadding, 2, -4, -3);
     if (cell.span)
-        return paintSpan(painter, area.adjusted(0, 0, -cellPadding, 0), *cell.span, bar);
+        return paintSpan(painter, area.adjusted(0, 0, -listPadding, 0), *cell.span, bar);
     painter.save();
     if (cell.glyph) {
         paintGlyph(painter, placed({area.left(), area.top(), cellGlyphSize, area.height()}), *cell.glyph,

@@ -23,7 +23,7 @@ namespace etcdscope {
 namespace {
 
 constexpr int passingTime = 4'000; // milliseconds
-constexpr int dotSize = 8;
+constexpr int draftDotSize = 8;
 
 qsizetype changedBytes(const QByteArray &base, const QByteArray &value)
 {
@@ -85,7 +85,7 @@ void KeyFooter::updateNote()
 {
     m_note->setText(noteText());
     m_note->setToolTip(plainToolTip(m_note->text()));
-    m_note->setContentsMargins(m_key.draft() ? 2 * dotSize : 0, 0, 0, 0);
+    m_note->setContentsMargins(m_key.draft() ? 2 * draftDotSize : 0, 0, 0, 0);
     update();
 }
 
@@ -101,7 +101,8 @@ void KeyFooter::paintEvent(QPaintEvent *event)
     painter.setBrush(palette().color(QPalette::Active, QPalette::Highlight));
     const QRect note = m_note->geometry();
     painter.drawEllipse(QStyle::visualRect(
-        layoutDirection(), note, QRect(note.left(), note.center().y() - dotSize / 2 + 1, dotSize, dotSize)));
+        layoutDirection(), note,
+        QRect(note.left(), note.center().y() - draftDotSize / 2 + 1, draftDotSize, draftDotSize)));
 }
 
 QString KeyFooter::noteText()
