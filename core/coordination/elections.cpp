@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/elections.h"
 
+#include "core/base/chained.h"
+
 #include <QSysInfo>
 
 #include <algorithm>
@@ -40,30 +42,17 @@ Call<std::optional<Contender>> Elections::leader(const QByteArray &election)
 
 Call<Position> Elections::withdraw(const QByteArray &election, const QByteArray &name)
 {
-    struct Steps
-    {
-        Call<LockQueue> read;
-        Call<Position> remove;
-    };
-    const Promise<Position> promise;
-    const auto steps = std::make_shared<Steps>();
-    promise.onCancel([steps] {
-        steps->read.cancel();
-        steps->remove.cancel();
-    });
-    steps->read = m_locks.queue(election);
-    steps->read.then(&m_context, [this, promise, steps, name](Result<LockQueue> queue) {
-        if (!queue)
-            return promise.finish(queue.error());
-        const auto found = std::ranges::find(queue->contenders, name, &Contender::token);
-        if (found == queue->contenders.end())
-            return promise.finish(Error{.kind = ErrorKind::NotFound,
-                                        .fate = RequestFate::NotSent,
-                                        .detail = QStringLiteral("no such candidate")});
-        steps->remove = m_locks.remove(*found);
-        steps->remove.then(&m_context, [promise](Result<Position> position) { promise.finish(position); });
-    });
-    return promise.call();
+    return chained<Position>(
+        m_locks.queue(election), &m_context, [this, name](const Result<LockQueue> &queue) {
+            if (!queue)
+                return answered<Position>(queue.error());
+            const auto found = std::ranges::find(queue->contenders, name, &Contender::token);
+            if (found == queue->contenders.end())
+                return answered<Position>(Error{.kind = ErrorKind::NotFound,
+                                                .fate = RequestFate::NotSent,
+                                                .detail = QStringLiteral("no such candidate")});
+            return m_locks.remove(*found);
+        });
 }
 
 } // namespace etcdscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/v2locks.h"
 
+#include "core/base/chained.h"
 #include "core/v2/v2lockclaim.h"
 #include "core/v2/v2lockqueue.h"
 #include "core/v2/v2lockwatch.h"
@@ -86,36 +87,22 @@ std::unique_ptr<LockClaim> V2Locks::acquire(const QByteArray &name, const LockOp
 
 Call<Position> V2Locks::remove(const Contender &contender)
 {
-    struct Steps
-    {
-        Call<v2::KeysAnswer> remove;
-        Call<v2::KeysAnswer> read;
-    };
-    const Promise<Position> promise;
-    const auto steps = std::make_shared<Steps>();
-    promise.onCancel([steps] {
-        steps->remove.cancel();
-        steps->read.cancel();
-    });
     v2::RemoveOptions options;
     options.previousIndex = contender.modRevision;
-    steps->remove = m_keys.remove(contender.key, options);
-    steps->remove.then(&m_context, [this, promise, steps, contender](Result<v2::KeysAnswer> removed) {
-        if (removed)
-            return promise.finish(positionOf(*removed));
-        if (!isWorthALook(removed.error()))
-            return promise.finish(removed.error());
-        steps->read = m_keys.get(contender.key, {.wantAbsence = true});
-        steps->read.then(&m_context,
-                         [promise, contender, error = removed.error()](Result<v2::KeysAnswer> read) {
-                             // A key in order is never made twice: what is not there was removed, by this or
-                             // by others.
-                             if (read && read->isAbsent)
-                                 return promise.finish(positionOf(*read));
-                             promise.finish(error);
-                         });
-    });
-    return promise.call();
+    return chained<Position>(
+        m_keys.remove(contender.key, options), &m_context,
+        [this, key = contender.key](const Result<v2::KeysAnswer> &removed) {
+            if (removed)
+                return answered<Position>(positionOf(*removed));
+            if (!isWorthALook(removed.error()))
+                return answered<Position>(removed.error());
+            // An in-order key is never made twice. If it is gone, this call or somebody else has removed it.
+            return m_keys.get(key, {.wantAbsence = true})
+                .transform([error = removed.error()](const Result<v2::KeysAnswer> &read) {
+                    return read && read->isAbsent ? Result<Position>(positionOf(*read))
+                                                  : Result<Position>(error);
+                });
+        });
 }
 
 std::unique_ptr<LockWatch> V2Locks::watch()
