@@ -29,7 +29,11 @@ SheetStack::SheetStack(const QString &name, QWidget *parent)
     scrolled->setFrameShape(QFrame::NoFrame);
     scrolled->setFocusPolicy(Qt::NoFocus);
     scrolled->setWidgetResizable(true);
-    scrolled->setWidget(m_stack);
+    // A scroll area asks the layout of its widget, and the layout of a stack answers for its highest page.
+    auto *const content = new QWidget;
+    (new QVBoxLayout(content))->addWidget(m_stack);
+    content->layout()->setContentsMargins(0, 0, 0, 0);
+    scrolled->setWidget(content);
     layout->addWidget(scrolled, 1);
 }
 
