@@ -203,19 +203,21 @@ for step in ('first', 'second', 'third'):
         TcpRelay wire(m_server.port());
         open(settingsFor({QUrl(u"http://127.0.0.1:%1"_s.arg(wire.port()))}));
         int cuts = 0;
-        connect(&m_session->network(), &NetworkAccess::operationStarted, m_session.get(),
+        connect(&m_session->network(), &NetworkAccess::operationFinished, m_session.get(),
                 [&](const Operation &call) {
-                    if (call.mutates && call.method.endsWith("/Txn") && cuts++ == 0)
-                        wire.dropAfterBytesToClient(1);
+                    cuts += call.mutates && call.method.endsWith("/Txn") && call.error;
                 });
+        wire.loseAnswersTo(m_session->settings().transport == Transport::Gateway ? "/kv/txn" : "/job/");
         bool wasUnsure = false;
         const auto ours = acquire("/job", {.renewing = false});
         connect(ours.get(), &LockClaim::changed, this, [&] {
             wasUnsure |= ours->error() && ours->error()->mayHaveHappened();
-            wire.dropAfterBytesToClient(-1);
+            if (wasUnsure)
+                wire.loseAnswersTo({});
         });
         ETCDSCOPE_SOON(ours->state() == Held);
         QVERIFY(wasUnsure);
+        QCOMPARE(cuts, 1);
         QCOMPARE(m_server.etcdctl({"get", "--prefix", "--keys-only", "/job/"}).trimmed(), ours->key());
         QCOMPARE(fieldOfKey(m_server, ours->key(), "Version"), 1);
     }

@@ -85,8 +85,12 @@ public:
             for (auto &pair : pairs) {
                 if (paused || pair.frozen || !portion)
                     continue;
+                if (!losingMarker.isEmpty() && pair.client->peek(bufferSize).contains(losingMarker))
+                    deafen(pair);
                 pass(*pair.client, *pair.server, toServer, nullptr);
-                pass(*pair.server, *pair.client, toClient, clientAllowance >= 0 ? &clientAllowance : nullptr);
+                if (!pair.isDeaf)
+                    pass(*pair.server, *pair.client, toClient,
+                         clientAllowance >= 0 ? &clientAllowance : nullptr);
             }
             if (clientAllowance == 0) {
                 clientAllowance = -1;
@@ -142,7 +146,15 @@ public:
         std::unique_ptr<QTcpSocket> client;
         std::unique_ptr<QTcpSocket> server;
         bool frozen = false;
+        bool isDeaf = false;
     };
+
+    static void deafen(Pair &pair)
+    {
+        constexpr int timeToAct = 500; // milliseconds; a server may drop a request whose client has gone
+        pair.isDeaf = true;
+        QTimer::singleShot(timeToAct, pair.client.get(), &QTcpSocket::abort);
+    }
 
     std::list<Pair>::iterator discard(std::list<Pair>::iterator pair)
     {
@@ -184,6 +196,7 @@ public:
     bool again = false;
     qint64 bytesPerSecond = 0;
     qint64 clientAllowance = -1;
+    QByteArray losingMarker;
     int accepted = 0;
     qint64 toServer = 0;
     qint64 toClient = 0;
@@ -253,6 +266,11 @@ void TcpRelay::dropAfterBytesToClient(qint64 bytes)
         m_worker->clientAllowance = bytes;
         m_worker->pumpAll();
     });
+}
+
+void TcpRelay::loseAnswersTo(const QByteArray &marker)
+{
+    inThread([this, marker] { m_worker->losingMarker = marker; });
 }
 
 int TcpRelay::openConnections() const

@@ -41,6 +41,9 @@ public:
     /// Passes this many more bytes towards the client in all, then closes every connection; -1 = no such
     /// limit. For breaking off in the middle of an answer.
     void dropAfterBytesToClient(qint64 bytes);
+    /// A request that contains `marker` reaches the server. Then its connection passes nothing back, and
+    /// breaks. Empty = no request.
+    void loseAnswersTo(const QByteArray &marker);
 
     [[nodiscard]] int openConnections() const;
     [[nodiscard]] int acceptedConnections() const; ///< since the start

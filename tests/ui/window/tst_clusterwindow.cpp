@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/openkey.h"
 #include "core/playground/loopbackports.h"
+#include "core/rpc/methods.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/otherclient.h"
@@ -145,19 +146,17 @@ private slots:
         QVERIFY(w->trigger("cluster.add") && w->type("memberPeers", "http://127.0.0.1:1") && confirm());
         ETCDSCOPE_SOON(w->part("memberCommand"));
         bool wasLost = false;
-        NetworkAccess &network = w->view->session().network();
-        connect(&network, &NetworkAccess::operationStarted, w->view, [&](const Operation &call) {
-            if (call.mutates)
-                wire.dropAfterBytesToClient(1);
-        });
-        connect(&network, &NetworkAccess::operationFinished, w->view, [&](const Operation &call) {
-            if (call.mutates) {
-                wasLost = call.error && call.error->mayHaveHappened();
-                wire.dropAfterBytesToClient(-1);
-            }
-        });
+        connect(&w->view->session().network(), &NetworkAccess::operationFinished, w->view,
+                [&](const Operation &call) {
+                    if (call.mutates)
+                        wasLost = call.error && call.error->mayHaveHappened();
+                });
+        etcdserverpb::MemberRemoveRequest request;
+        request.set_id(state().members.back().member.id);
+        wire.loseAnswersTo(QByteArray::fromStdString(request.SerializeAsString()));
         QVERIFY(w->trigger("cluster.remove") && confirm());
-        QVERIFY(wasLost && !listed().contains("unstarted"));
+        QVERIFY(wasLost);
+        QVERIFY(!listed().contains("unstarted"));
         w.reset();
     }
 
