@@ -17,6 +17,7 @@ endif()
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Network Widgets Test LinguistTools)
 find_package(Qt6Keychain REQUIRED)
+find_package(OpenSSL REQUIRED COMPONENTS Crypto)
 find_package(Protobuf REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(Nghttp2 REQUIRED IMPORTED_TARGET libnghttp2)

@@ -12,6 +12,8 @@ etcdscope_room(
   fileclaim.cpp
   fileclaim.h
   firstanswer.h
+  foreachcall.cpp
+  foreachcall.h
   heartbeat.cpp
   heartbeat.h
   printable.cpp

@@ -160,7 +160,7 @@ public:
             inner->ended = true;
             outer.finish(f(std::move(*inner->early)));
         } else {
-            inner->deliver = [outer, f = std::move(f)](Result<T> result) mutable {
+            inner->deliver = [outer, f = std::move(f)](Result<T> &&result) mutable {
                 outer.finish(f(std::move(result)));
             };
         }

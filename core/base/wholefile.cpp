@@ -7,6 +7,7 @@
 
 #ifdef Q_OS_UNIX
 #include <cerrno>
+#include <fcntl.h>
 #include <unistd.h>
 #endif
 
@@ -16,37 +17,56 @@ namespace {
 
 constexpr QFileDevice::Permissions ownerOnly = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
 
-/// Has the bytes themselves reach the disk, not only the file's size: before it takes the old one's place.
-/// What is wrong, or nothing.
-QString synchronize(const QFileDevice &file)
+} // namespace
+
+WholeFile::Writer::Writer(const QString &path, Rights rights)
+    : m_file(std::make_unique<QSaveFile>(path))
+    , m_isOpen(m_file->open(QIODevice::WriteOnly) &&
+               (rights != Rights::Owner || m_file->setPermissions(ownerOnly)))
 {
-#ifdef Q_OS_UNIX
-    if (::fsync(file.handle()) != 0 && errno != EINVAL && errno != ENOSYS) // not every file system can
-        return qt_error_string(errno);
-#else
-    Q_UNUSED(file)
+}
+
+WholeFile::Writer::~Writer() = default;
+
+Result<void> WholeFile::Writer::append(QByteArrayView bytes)
+{
+    // A write that fills the disk is only short. The next one tells the reason.
+    qint64 written = m_isOpen ? 1 : -1;
+    while (written > 0 && !bytes.isEmpty()) {
+        written = m_file->write(bytes.data(), bytes.size());
+        bytes = bytes.sliced(std::max<qint64>(written, 0));
+    }
+    // commit() of Qt 6.4 does not see that its own flush failed, on a full disk for example.
+    if (written <= 0 || !m_file->flush())
+        return Error::local(m_file->errorString());
+#ifdef Q_OS_LINUX
+    ::sync_file_range(m_file->handle(), 0, 0,
+                      SYNC_FILE_RANGE_WRITE); // the disk works while the next piece comes
 #endif
     return {};
 }
 
-} // namespace
+Result<void> WholeFile::Writer::synchronize()
+{
+#ifdef Q_OS_UNIX
+    if (::fsync(m_file->handle()) != 0 && errno != EINVAL && errno != ENOSYS) // not every file system can
+        return Error::local(qt_error_string(errno));
+#endif
+    return {};
+}
+
+Result<void> WholeFile::Writer::commit()
+{
+    return m_file->commit() ? Result<void>() : Error::local(m_file->errorString());
+}
 
 Result<void> WholeFile::write(const QByteArray &bytes, bool durable) const
 {
-    QSaveFile file(m_path);
-    const auto failed = [&file] { return Error::local(file.errorString()); };
-    if (!file.open(QIODevice::WriteOnly))
-        return failed();
-    if (m_rights == Rights::Owner && !file.setPermissions(ownerOnly))
-        return failed();
-    // commit() of Qt 6.4 does not see that its own flush failed, on a full disk for example.
-    if (file.write(bytes) != bytes.size() || !file.flush())
-        return failed();
-    if (const QString reason = durable ? synchronize(file) : QString(); !reason.isEmpty())
-        return Error::local(reason);
-    if (!file.commit())
-        return failed();
-    return {};
+    Writer writer(m_path, m_rights);
+    Result<void> written = writer.append(bytes);
+    if (written && durable)
+        written = writer.synchronize();
+    return written ? writer.commit() : written;
 }
 
 Result<QString> WholeFile::setAside(const QString &ending) const

@@ -5,6 +5,10 @@
 
 #include <QByteArray>
 
+#include <memory>
+
+class QSaveFile;
+
 namespace etcdscope {
 
 /// Writes a file whole or not at all. When writing fails, for example because the disk is full, the former
@@ -15,6 +19,26 @@ public:
     enum class Rights {
         Owner, ///< 0600 from the first byte on, whatever rights the former file had
         Usual, ///< the rights of the former file, or those of any new file of the user
+    };
+
+    /// Writes a file in pieces. The file gets its name with commit(). Without that, nothing stays on the
+    /// disk. Errors are those of WholeFile::write().
+    class Writer final
+    {
+        Q_DISABLE_COPY_MOVE(Writer)
+
+    public:
+        Writer(const QString &path, Rights rights);
+        ~Writer();
+
+        [[nodiscard]] Result<void> append(QByteArrayView bytes);
+        /// Waits until all bytes are on the disk.
+        [[nodiscard]] Result<void> synchronize();
+        [[nodiscard]] Result<void> commit();
+
+    private:
+        std::unique_ptr<QSaveFile> m_file;
+        bool m_isOpen;
     };
 
     WholeFile(const QString &path, Rights rights)

@@ -2,6 +2,7 @@
 #include "core/cluster/clustermonitor.h"
 
 #include "core/base/chained.h"
+#include "core/base/foreachcall.h"
 #include "core/base/steadytime.h"
 
 #include <QElapsedTimer>
@@ -159,9 +160,10 @@ void ClusterMonitor::ask(const QUrl &address)
     probe.sentAt = steadyNow();
     probe.call =
         m_sources.maintenance.probe(address).then(this, [this, &probe, clock](Result<MemberStatus> status) {
-            const bool isNews =
-                status ? probe.error || !probe.status || probe.status->leaderId != status->leaderId
-                       : !probe.error;
+            const bool isNews = status ? probe.error || !probe.status ||
+                                             probe.status->leaderId != status->leaderId ||
+                                             probe.status->alarms != status->alarms
+                                       : !probe.error;
             probe.error = status ? std::nullopt : std::optional(status.error());
             if (status) {
                 probe.roundTrip = double(clock.nsecsElapsed()) / 1e9;
@@ -427,20 +429,41 @@ void ClusterMonitor::compareHashes()
         check.at = voters.empty() ? one.status->position : std::min(check.at, one.status->position);
         voters.push_back(&one);
     }
+    const bool isIdle = std::ranges::all_of(
+        voters, [&check](const MemberState *one) { return one->status->position == check.at; });
     check.open = int(voters.size());
     for (const MemberState *one : voters) {
+        const quint64 id = one->member.id;
+        const QUrl address = one->endpoint;
+        const auto ofKeys = [this, isIdle, &check, id, address] {
+            return withoutValue(hashKeys(address, check.at, isIdle),
+                                [&check, id](const KeysHash &hash) { check.hashes[id] = hash; });
+        };
+        const auto ofDatabase = [this, &check, id, address] {
+            return withoutValue(m_sources.maintenance.hashDatabase(address),
+                                [&check, id](quint32 hash) { check.databases[id] = hash; });
+        };
         m_hashing.push_back(
-            m_sources.maintenance.hashKeys(one->endpoint, check.at)
-                .then(this, [this, &check, id = one->member.id](const Result<KeysHash> &hash) {
-                    if (hash)
-                        check.hashes[id] = *hash;
-                    else
-                        check.error = hash.error();
-                    concludeSoon();
-                    if (--check.open == 0)
-                        emit hashesCompared();
-                }));
+            inSequence(this, {ofKeys, ofDatabase}).then(this, [this, &check](const Result<void> &told) {
+                if (!told)
+                    check.error = told.error();
+                concludeSoon();
+                if (--check.open == 0)
+                    emit hashesCompared();
+            }));
     }
+}
+
+/// An idle cluster may be compacted to its newest revision. Asked for that revision by number, etcd refuses,
+/// or gives the hash from before the compaction.
+Call<KeysHash> ClusterMonitor::hashKeys(const QUrl &address, Position at, bool isIdle)
+{
+    return chained<KeysHash>(m_sources.maintenance.hashKeys(address, isIdle ? Position() : at), this,
+                             [=, this](const Result<KeysHash> &hash) {
+                                 return hash && isIdle && hash->newest != at
+                                            ? m_sources.maintenance.hashKeys(address, at)
+                                            : answered(hash);
+                             });
 }
 
 QUrl ClusterMonitor::endpointFor(const MemberChange &change) const

@@ -121,6 +121,7 @@ private:
     void findSubstitute();
     void judgeUnreached(MemberState &one) const;
     void record();
+    [[nodiscard]] Call<KeysHash> hashKeys(const QUrl &address, Position at, bool isIdle);
     [[nodiscard]] Call<void> settle(const MemberChange &change, const Error &error, int attempts);
 
     const ClusterSources m_sources;
@@ -132,7 +133,7 @@ private:
     Call<std::vector<Member>> m_listing;
     Call<std::vector<Alarm>> m_alarming;
     std::vector<Alarm> m_askedAlarms; // of servers whose status has none
-    std::vector<Call<KeysHash>> m_hashing;
+    std::vector<Call<void>> m_hashing;
     quint64 m_lastLeader = 0;
     qint64 m_ticks = 0;
     bool m_isWatched = false;

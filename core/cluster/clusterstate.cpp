@@ -87,6 +87,16 @@ const MemberState *ClusterState::find(quint64 id) const
     return found == members.end() ? nullptr : &*found;
 }
 
+std::vector<const MemberState *> ClusterState::runningVoters() const
+{
+    std::vector<const MemberState *> voters;
+    for (const MemberState &one : members) {
+        if (one.isKnownToRun() && !one.member.isLearner)
+            voters.push_back(&one);
+    }
+    return voters;
+}
+
 Quorum ClusterState::quorum() const
 {
     return quorumAfter({.kind = MemberChange::Kind::AddLearner}); // which changes nothing
@@ -116,6 +126,16 @@ std::optional<double> ClusterState::progressOf(const MemberState &member) const
     if (!leader || !leader->answers() || !member.answers() || leader->status->raftIndex == 0)
         return std::nullopt;
     return std::min(double(member.status->raftIndex) / double(leader->status->raftIndex), 1.0);
+}
+
+QVersionNumber ClusterState::newestVersion() const
+{
+    QVersionNumber newest;
+    for (const MemberState &one : members) {
+        if (one.status)
+            newest = std::max(newest, QVersionNumber::fromString(QLatin1String(one.status->version)));
+    }
+    return newest;
 }
 
 bool ClusterState::hasLearners() const

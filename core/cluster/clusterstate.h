@@ -8,6 +8,7 @@
 #include <QDateTime>
 #include <QStringList>
 #include <QUrl>
+#include <QVersionNumber>
 
 #include <array>
 #include <deque>
@@ -99,9 +100,10 @@ struct Quorum
 struct HashCheck
 {
     Position at;
-    int open = 0;                       ///< answers still to come
-    std::map<quint64, KeysHash> hashes; ///< by member
-    std::optional<Error> error;         ///< why a member is missing
+    int open = 0;                         ///< answers still to come
+    std::map<quint64, KeysHash> hashes;   ///< by member
+    std::map<quint64, quint32> databases; ///< see Maintenance::hashDatabase()
+    std::optional<Error> error;           ///< why a member is missing
 
     [[nodiscard]] bool differs() const;
     [[nodiscard]] bool isComparable() const; ///< all have compacted to the same revision
@@ -127,6 +129,8 @@ struct ClusterState
     {
         return const_cast<MemberState *>(std::as_const(*this).find(id));
     }
+    /// The voters that answer from here, if only with a refusal.
+    [[nodiscard]] std::vector<const MemberState *> runningVoters() const;
     [[nodiscard]] Quorum quorum() const;
     /// A new voter does not run yet. A member with another address counts as cut off, because the address may
     /// be wrong.
@@ -134,6 +138,8 @@ struct ClusterState
     /// The share of the leader's log that a member has, from 0 to 1; empty = not known. A promotion needs
     /// 0.9.
     [[nodiscard]] std::optional<double> progressOf(const MemberState &member) const;
+    /// Null while no member has told its version.
+    [[nodiscard]] QVersionNumber newestVersion() const;
     /// etcd before 3.4 would add a voter when it is asked for a learner.
     [[nodiscard]] bool hasLearners() const;
     /// A member that counts as a voter here may be a learner.

@@ -39,7 +39,12 @@ public:
     /// WorkKeeper::start().
     WorkKeeper &keepWork(const QString &path);
 
+    /// The key that an OpenKey was given last. Other workspaces can propose it.
+    [[nodiscard]] const QByteArray &lastOpened() const { return m_lastOpened; }
+    void noteOpened(const QByteArray &key) { m_lastOpened = key; }
+
 private:
+    QByteArray m_lastOpened;
     std::unique_ptr<KeyStore> m_store;
     KeyIndex m_index;
     LiveFeed m_feed;

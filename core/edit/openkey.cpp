@@ -58,6 +58,7 @@ void OpenKey::open(const QByteArray &key)
     m_reading.cancel();
     m_again.stop();
     m_key = key;
+    m_keys.noteOpened(key);
     m_current.reset();
     m_error.reset();
     m_readAt = {};

@@ -47,6 +47,8 @@ etcdscope_room(
   loadmode.h
   prefixsearch.cpp
   prefixsearch.h
+  rangescan.cpp
+  rangescan.h
   rangewatches.cpp
   rangewatches.h
   rowdetails.cpp

@@ -2,7 +2,6 @@
 #include "core/keys/valuesearch.h"
 
 #include "core/base/background.h"
-#include "core/keys/keyindex.h"
 
 #include <algorithm>
 #include <utility>
@@ -11,12 +10,6 @@ namespace etcdscope {
 
 namespace {
 
-constexpr size_t pagesSearchedAtOnce = 4;
-constexpr qint64 firstPart = 100; // keys
-// A server builds its whole answer before it sends the first byte. So large values are read a few at a time.
-constexpr qint64 largestPart = 2'000;
-constexpr qint64 partBytes = 1024 * 1024;
-constexpr qsizetype batchBytes = 128 * 1024; // are worth a turn on another thread
 constexpr qint64 mostPending = 8 * 1024 * 1024;
 constexpr int reportInterval = 50; // milliseconds
 
@@ -51,15 +44,6 @@ ValueMatch matchOf(const EntryBatch &batch, qsizetype i, const KeyMatcher &match
 
 } // namespace
 
-struct ValueSearch::Part
-{
-    std::unique_ptr<Listing> listing;
-    KeyRange range;
-    QByteArray lastKey; // of those that were taken
-    qint64 keys = 0;
-    qint64 bytes = 0;
-};
-
 /// What another thread found in a batch.
 struct ValueSearch::Findings
 {
@@ -72,9 +56,13 @@ struct ValueSearch::Findings
 
 ValueSearch::ValueSearch(KeyStore &store, const KeyIndex &index, QObject *parent)
     : QObject(parent)
-    , m_store(store)
-    , m_index(index)
+    , m_scan(store, index, RangeScan::Consistency::Newest)
 {
+    connect(&m_scan, &RangeScan::received, this, &ValueSearch::match);
+    connect(&m_scan, &RangeScan::finished, this, [this](const std::optional<Error> &error) {
+        m_error = error;
+        error ? stop() : checkEnd();
+    });
     m_report.setSingleShot(true);
     m_report.setInterval(reportInterval);
     connect(&m_report, &QTimer::timeout, this, &ValueSearch::progressed);
@@ -85,7 +73,8 @@ ValueSearch::~ValueSearch() = default;
 void ValueSearch::start(KeyMatcher matcher, const KeyRanges &ranges)
 {
     ++m_run;
-    m_parts.clear();
+    m_state = State::Idle;
+    m_scan.start({});
     m_matcher = std::move(matcher);
     m_error.reset();
     m_matches.clear();
@@ -94,20 +83,20 @@ void ValueSearch::start(KeyMatcher matcher, const KeyRanges &ranges)
     m_undecided = 0;
     m_pendingBytes = 0;
     m_pendingBatches = 0;
-    m_partSize = firstPart;
-    m_ranges.assign(ranges.begin(), ranges.end());
-    std::ranges::reverse(m_ranges);
     emit restarted();
     m_state = m_matcher.isEmpty() ? State::Idle : State::Reading;
     if (m_state == State::Reading)
-        pump();
+        m_scan.start(ranges);
     reportSoon();
 }
 
 void ValueSearch::stop()
 {
-    if (m_state == State::Reading)
-        halt(State::Stopped);
+    if (m_state != State::Reading)
+        return;
+    m_scan.stop(); // batches that are being matched still count
+    m_state = State::Stopped;
+    emit progressed();
 }
 
 void ValueSearch::resume()
@@ -116,134 +105,25 @@ void ValueSearch::resume()
         return;
     m_error.reset();
     m_state = State::Reading;
-    pump();
+    m_scan.resume();
     reportSoon();
 }
 
-/// What is being read is left for resume(). Batches that are being matched still count.
-void ValueSearch::halt(State state)
+void ValueSearch::checkEnd()
 {
-    for (const auto &part : m_parts)
-        m_ranges.push_back(part->lastKey.isEmpty() ? part->range
-                                                   : part->range.startingAt(successorOf(part->lastKey)));
-    for (const auto &part : m_parts)
-        drop(*part);
-    m_parts.clear();
-    std::ranges::sort(m_ranges, std::greater(), &KeyRange::begin);
-    m_state = state;
+    if (m_state != State::Reading || m_scan.isActive() || m_pendingBatches > 0)
+        return;
+    m_state = State::Finished;
+    m_report.stop();
     emit progressed();
 }
 
-void ValueSearch::pump()
-{
-    while (m_state == State::Reading && m_parts.size() < pagesSearchedAtOnce &&
-           m_pendingBytes < mostPending) {
-        const std::optional<KeyRange> range = nextRange();
-        if (!range)
-            break;
-        auto part = std::make_unique<Part>();
-        part->range = *range;
-        ListQuery query;
-        query.range = *range;
-        if (m_store.features().pages)
-            query.limit = std::min<qint64>(
-                largestPart, m_store.pageLimit()); // the range has more only where the index lacks keys
-        part->listing = m_store.list(query);
-        Part *const raw = part.get();
-        connect(raw->listing.get(), &Listing::received, this, [this, raw] { take(*raw, batchBytes); });
-        connect(raw->listing.get(), &Listing::finished, this,
-                [this, raw](const std::optional<Error> &error) { partFinished(raw, error); });
-        m_parts.push_back(std::move(part));
-    }
-    if (m_state == State::Reading && m_parts.empty() && m_pendingBatches == 0 && m_ranges.empty()) {
-        m_state = State::Finished;
-        m_report.stop();
-        emit progressed();
-    }
-}
-
-/// Cuts the next part from the ranges, after as many keys of the index as a part shall have.
-std::optional<KeyRange> ValueSearch::nextRange()
-{
-    while (!m_ranges.empty() && m_ranges.back().isEmpty())
-        m_ranges.pop_back();
-    if (m_ranges.empty())
-        return std::nullopt;
-    const KeyRange range = m_ranges.back();
-    m_ranges.pop_back();
-    if (!m_store.features().pages || range.extent == KeyRange::Extent::Single)
-        return range;
-    qint64 left = m_partSize;
-    QByteArray end;
-    m_index.visit(range.begin, [&](QByteArrayView key, const KeyIndex::Row &) {
-        if (!range.contains(key))
-            return false;
-        if (--left >= 0)
-            return true;
-        end = key.toByteArray();
-        return false;
-    });
-    if (end.isEmpty())
-        return range;
-    m_ranges.push_back(range.startingAt(end));
-    return KeyRange::span(range.begin, end);
-}
-
-void ValueSearch::take(Part &part, qsizetype leastBytes)
-{
-    EntryBatch &pending = part.listing->pending();
-    if (pending.isEmpty() || pending.byteSize() < leastBytes)
-        return;
-    part.keys += pending.size();
-    part.bytes += pending.byteSize();
-    part.lastKey = pending.key(pending.size() - 1).toByteArray();
-    EntryBatch batch;
-    batch.swap(pending);
-    match(std::move(batch));
-    if (m_pendingBytes >= mostPending)
-        hold();
-}
-
-/// Holds the servers back while the other threads have enough to do, or lets them go on.
-void ValueSearch::hold()
-{
-    for (const auto &part : m_parts)
-        part->listing->setPaused(m_pendingBytes >= mostPending);
-}
-
-void ValueSearch::partFinished(Part *part, const std::optional<Error> &error)
-{
-    take(*part, 0);
-    if (error) {
-        m_error = error;
-        halt(State::Stopped);
-        return;
-    }
-    if (part->listing->more() && part->keys > 0)
-        m_ranges.push_back(part->range.startingAt(successorOf(part->lastKey)));
-    if (part->keys > 0) {
-        const qint64 keySize = std::max<qint64>(part->bytes / part->keys, 1);
-        m_partSize = std::clamp<qint64>(partBytes / keySize, 4, std::min(2 * m_partSize, largestPart));
-    }
-    drop(*part);
-    std::erase_if(m_parts, [part](const auto &one) { return one.get() == part; });
-    pump();
-}
-
-/// The listing may be the sender.
-void ValueSearch::drop(Part &part)
-{
-    Listing *const listing = part.listing.release();
-    listing->disconnect(this);
-    listing->setParent(this); // it must not outlive the store
-    listing->deleteLater();
-}
-
-void ValueSearch::match(EntryBatch batch)
+void ValueSearch::match(EntryBatch &batch)
 {
     ++m_pendingBatches;
     const qint64 bytes = batch.byteSize();
     m_pendingBytes += bytes;
+    m_scan.setPaused(m_pendingBytes >= mostPending);
     const size_t wanted = m_matches.size() < mostMatches ? mostMatches - m_matches.size() : 0;
     inBackground(
         this,
@@ -271,7 +151,6 @@ void ValueSearch::match(EntryBatch batch)
 void ValueSearch::add(Findings findings)
 {
     --m_pendingBatches;
-    const bool wasHeld = m_pendingBytes >= mostPending;
     m_pendingBytes -= findings.bytes;
     m_searched += findings.searched;
     m_undecided += findings.undecided;
@@ -284,10 +163,9 @@ void ValueSearch::add(Findings findings)
         m_matches.insert(place, std::move_iterator(findings.matches.begin()),
                          std::move_iterator(findings.matches.begin() + qsizetype(count)));
     }
-    if (wasHeld && m_pendingBytes < mostPending)
-        hold();
     reportSoon();
-    pump();
+    m_scan.setPaused(m_pendingBytes >= mostPending);
+    checkEnd();
 }
 
 void ValueSearch::reportSoon()

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/keys/keymatcher.h"
+#include "core/keys/rangescan.h"
 #include "core/store/keyranges.h"
 #include "core/store/keystore.h"
 
@@ -75,29 +76,18 @@ signals:
     void progressed();
 
 private:
-    struct Part;
     struct Findings;
 
-    void pump();
-    [[nodiscard]] std::optional<KeyRange> nextRange();
-    void take(Part &part, qsizetype leastBytes);
-    void drop(Part &part);
-    void partFinished(Part *part, const std::optional<Error> &error);
-    void match(EntryBatch batch);
+    void match(EntryBatch &batch);
     void add(Findings findings);
-    void halt(State state);
-    void hold();
+    void checkEnd();
     void reportSoon();
 
-    KeyStore &m_store;
-    const KeyIndex &m_index;
+    RangeScan m_scan;
     KeyMatcher m_matcher;
     State m_state = State::Idle;
     std::optional<Error> m_error;
-    std::vector<KeyRange> m_ranges;             // still to be cut into parts; the next one is last
-    std::vector<std::unique_ptr<Part>> m_parts; // being read
-    qint64 m_partSize = 0;                      // keys
-    qint64 m_pendingBytes = 0;                  // that wait for another thread
+    qint64 m_pendingBytes = 0; // that wait for another thread
     int m_pendingBatches = 0;
     quint64 m_run = 0; // counts start(), so that findings of the last search are dropped
     std::vector<ValueMatch> m_matches;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/net/callpermit.h"
+#include "core/net/connectiontiming.h"
 
 #include <QByteArray>
 #include <QMetaType>
@@ -25,6 +26,7 @@ struct CallInfo
     std::shared_ptr<const CallPermit> permit = {}; ///< see CallPermit; usually null
     qint64 lease = 0;                              ///< the lease that is renewed or revoked; 0 = none
     bool onlyRemovesKey = false;                   ///< a Txn whose only step deletes `key`
+    ConnectionKind connection = ConnectionKind::Usual;
 
     /// Stores this in a request, or reads it from one. A request without CallInfo counts as mutating and has
     /// no method.

@@ -271,12 +271,27 @@ void Http2Session::dispatch()
     }
 }
 
+/// A server sends 16 KiB at a time, and waking up for each piece costs more than reading it. Qt stops
+/// watching a socket whose buffer is full.
+void Http2Session::pauseReading()
+{
+    m_isPausing = true;
+    m_readSincePause = 0;
+    m_socket->setReadBufferSize(1);
+    QTimer::singleShot(m_timing.readPause, this, [this] {
+        m_isPausing = false;
+        m_socket->setReadBufferSize(Portion);
+        wake();
+    });
+}
+
 void Http2Session::receive()
 {
-    if (!m_socket)
+    if (!m_socket || m_isPausing)
         return;
     if (m_socket->bytesAvailable() > 0 && (m_peerKnown || peerSpeaksHttp2())) {
         const qint64 size = m_socket->read(m_input.data(), Portion);
+        m_readSincePause += size;
         m_silence.heard();
         if (size > 0 && !m_framing.receive(QByteArrayView(m_input.constData(), size))) {
             end(Failure::ProtocolError, m_framing.errorText());
@@ -286,6 +301,9 @@ void Http2Session::receive()
             wake();
             return;
         }
+        const bool hasCaughtUp = size < Portion / 2;
+        if (m_timing.readPause > 0 && hasCaughtUp && m_readSincePause > Portion / 2)
+            pauseReading();
     }
     if (!m_peerClosed || m_ended)
         return;

@@ -63,6 +63,7 @@ private:
     void wake();
     void turn();
     void receive();
+    void pauseReading();
     bool peerSpeaksHttp2();
     void send();
     void submitHeld();
@@ -81,6 +82,8 @@ private:
     HostConnector m_connector;
     HostConnector::Socket m_socket; // null until TCP is connected
     QTimer m_connectTimer;
+    qint64 m_readSincePause = 0; // bytes
+    bool m_isPausing = false;
     SilenceWatch m_silence;
     QByteArray m_input;
     QByteArray m_output;

@@ -167,18 +167,24 @@ QNetworkReply *NetworkAccess::createRequest(Operation operation, const QNetworkR
 
 QNetworkReply *NetworkAccess::openStream(const QNetworkRequest &request, QIODevice *outgoingData)
 {
-    return sessionFor(request.url())->open(request, outgoingData, this);
+    return sessionFor(request.url(), CallInfo::of(request).connection)->open(request, outgoingData, this);
 }
 
-Http2Session *NetworkAccess::sessionFor(const QUrl &url)
+Http2Session *NetworkAccess::sessionFor(const QUrl &url, ConnectionKind kind)
 {
-    const QByteArray origin = originOf(url);
+    const QByteArray origin =
+        originOf(url) + (kind == ConnectionKind::Usual ? QByteArray() : '#' + QByteArray::number(int(kind)));
     Http2Session *session = m_sessions.value(origin);
     if (session && session->acceptsRequests())
         return session;
 
+    ConnectionTiming timing = m_timing;
+    if (kind == ConnectionKind::Download)
+        timing.readPause = 4;
+    else if (kind == ConnectionKind::Patient)
+        timing.pingAnswer = 7 * 24 * 3'600'000; // TCP still notices a host that is gone
     // One that takes no more lives on until its last stream has ended.
-    session = new Http2Session(url, m_tls, m_timing, proxy(), this);
+    session = new Http2Session(url, m_tls, timing, proxy(), this);
     m_sessions.insert(origin, session);
     connect(session, &Http2Session::ended, this, [this, session, origin] {
         if (m_sessions.value(origin) == session)

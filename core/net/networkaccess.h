@@ -93,7 +93,7 @@ private:
     QNetworkReply *viaQt(Operation operation, QNetworkRequest request, QIODevice *outgoingData,
                          const CallInfo &call);
     void verifyPeer(QNetworkReply *reply) const;
-    Http2Session *sessionFor(const QUrl &url);
+    Http2Session *sessionFor(const QUrl &url, ConnectionKind kind);
     [[nodiscard]] bool hasRoom() const;
 
     const CallPolicy *m_policy = nullptr;

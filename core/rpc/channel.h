@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/net/connectiontiming.h"
 #include "core/rpc/method.h"
 
 #include <QByteArray>
@@ -30,6 +31,11 @@ struct CallOptions
     std::shared_ptr<const CallPermit> permit = {};
     qint64 lease = 0;
     bool onlyRemovesKey = false;
+
+    ConnectionKind connection = ConnectionKind::Usual;
+    /// The call goes to this address and to no other, with credentials as for Channel::at(). Empty = to the
+    /// endpoint in use, with failover.
+    QUrl member = {};
 };
 
 /// In nanoseconds. A stream that has passed bytes to its sink for this long lets the event loop run before it
@@ -134,6 +140,8 @@ public:
     /// help.
     virtual void noteRefusal(const QUrl &, const Error &) {}
 
+    /// Whether calls carry a token now.
+    [[nodiscard]] virtual bool hasToken() const { return false; }
     /// Calls CallPolicy::permit() of the policy that these calls are subject to.
     [[nodiscard]] virtual std::shared_ptr<CallPermit> permit() const { return nullptr; }
 

@@ -118,6 +118,8 @@ std::unique_ptr<ServerStream> ClusterChannel::open(const Method &method,
     CallOptions own = options;
     if (own.deadline == CallOptions().deadline)
         own.deadline = m_callTimeout;
+    if (!own.member.isEmpty() && !m_trusted.contains(own.member) && !member(own.member))
+        return at(own.member).open(method, request, sink, own);
     return std::make_unique<ClusterStream>(*this, method, request, sink, own);
 }
 

@@ -64,6 +64,7 @@ public:
     void trust(const QUrl &address) override { m_trusted.insert(address); }
     void noteRefusal(const QUrl &address, const Error &error) override;
     [[nodiscard]] std::shared_ptr<CallPermit> permit() const override;
+    [[nodiscard]] bool hasToken() const override { return !m_authenticator.credentials().token().isEmpty(); }
     [[nodiscard]] int pageLimit() const override;
     [[nodiscard]] bool isIncremental() const override;
 

@@ -59,7 +59,7 @@ bool ClusterStream::isAuthenticated() const
 
 void ClusterStream::begin()
 {
-    if (m_channel->isInDoubt()) {
+    if (m_channel->isInDoubt() && m_options.member.isEmpty()) {
         awaitChoice();
         return;
     }
@@ -121,7 +121,7 @@ void ClusterStream::attempt()
     }
     m_holdsFirst = &m_method == &methods::watch;
     m_first.clear();
-    m_endpoint = m_channel->endpoint();
+    m_endpoint = m_options.member.isEmpty() ? m_channel->endpoint() : m_options.member;
     m_token = m_channel->authenticator().credentials().token();
     m_attempt = m_channel->channelTo(m_endpoint).open(m_method, *m_request, *this, options);
     connect(m_attempt.get(), &ServerStream::received, this, &ServerStream::received);
@@ -135,7 +135,7 @@ void ClusterStream::attemptFinished(std::optional<Error> error)
     if (m_refusal)
         error = std::exchange(m_refusal, std::nullopt);
     if (!error) {
-        if (m_channel)
+        if (m_channel && m_options.member.isEmpty())
             m_channel->succeeded(m_endpoint);
         end(std::nullopt);
         return;
@@ -162,11 +162,11 @@ bool ClusterStream::goesOn(const Error &error)
         if (++m_tokens <= mostTokens)
             return true;
         m_tokens = 0; // nothing has happened here, and another member may take its own
-        return m_channel->leaveRefusing(m_endpoint, error);
+        return m_options.member.isEmpty() && m_channel->leaveRefusing(m_endpoint, error);
     }
     if (error.kind == ErrorKind::Timeout)
         authenticator.suspect(m_token);
-    if (!error.isOfEndpoint())
+    if (!error.isOfEndpoint() || !m_options.member.isEmpty())
         return false;
     m_channel->fail(m_endpoint);
     return m_channel && mayGoElsewhere(error);

@@ -14,7 +14,8 @@ CallInfo callInfo(const Method &method, const CallOptions &options)
             .isAutomatic = options.isAutomatic,
             .permit = options.permit,
             .lease = options.lease,
-            .onlyRemovesKey = options.onlyRemovesKey};
+            .onlyRemovesKey = options.onlyRemovesKey,
+            .connection = options.connection};
 }
 
 QByteArray userAgent()

@@ -41,6 +41,7 @@ constexpr std::array words = {
 
     Words{"election: no leader"_L1, ErrorKind::NotFound},
     Words{"election: not leader"_L1, ErrorKind::Conflict},
+    Words{"downgrade job in progress"_L1, ErrorKind::Conflict},
     Words{"lease not found"_L1, ErrorKind::NotFound},
     Words{"member not found"_L1, ErrorKind::NotFound},
     Words{"key not found"_L1, ErrorKind::NotFound},

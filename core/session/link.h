@@ -47,6 +47,7 @@ public:
     // Owned by the link. Null when the API does not have this service.
     [[nodiscard]] Maintenance *maintenance() const { return m_services.maintenance.get(); }
     [[nodiscard]] Members *members() const { return m_services.members.get(); }
+    [[nodiscard]] Access *access() const { return m_services.access.get(); }
     [[nodiscard]] Leases *leases() const { return m_services.leases.get(); }
     [[nodiscard]] Locks *locks() const { return m_services.locks.get(); }
     [[nodiscard]] LeaseBoard *leaseBoard() const { return m_leaseBoard.get(); }

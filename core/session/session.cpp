@@ -120,6 +120,7 @@ void Session::refresh()
         (void)m_network.prepare(m_settings);
         m_v2Misses = 0;
         m_loginRefused = false;
+        QMetaObject::invokeMethod(this, &Session::refreshed, Qt::QueuedConnection);
         if (wants(Profile::ApiChoice::V2))
             v2().look();
         for (Link *link : links()) {
@@ -144,6 +145,7 @@ void Session::setLogin(const Login &login)
         return;
     for (Link *link : links())
         link->rights().askAnew(); // the new login may be another user
+    QMetaObject::invokeMethod(this, &Session::refreshed, Qt::QueuedConnection);
     forEachOpenLink([](Link &link) { link.keys().feed().refresh(); });
 }
 

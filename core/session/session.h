@@ -122,6 +122,8 @@ signals:
     /// comes once. The session tries no login again before setLogin() or refresh().
     void loginRefused(const etcdscope::Error &error);
     void readOnlyChanged();
+    /// refresh() or setLogin() was called while the session was open. Whatever was read should be read again.
+    void refreshed();
 
 private:
     // While v3 is there, a v2 API that does not answer is asked this often. refresh() asks again.

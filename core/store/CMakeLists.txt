@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   access.h
   accessrights.h
+  accounts.cpp
+  accounts.h
   api.h
   change.cpp
   change.h
@@ -20,5 +22,6 @@ etcdscope_room(
   maintenance.h
   members.h
   services.h
+  snapshotstream.h
   USES
   base)

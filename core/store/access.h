@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
-#include "core/store/accessrights.h"
+#include "core/store/accounts.h"
 
 #include <QByteArray>
 
@@ -15,7 +15,14 @@ public:
     virtual ~Access() = default;
 
     /// Returns what `user` may do with keys, by all of its roles. Every user may ask this about itself.
+    /// The call is inactive if the API does not tell.
     [[nodiscard]] virtual Call<AccessRights> rightsOf(const QByteArray &user) = 0;
+    /// Reads all users and roles, or what `user`, who asks, may know of them. In the v3 API each user and
+    /// each role costs an entry in the raft log.
+    [[nodiscard]] virtual Call<Accounts> read(const QByteArray &user) = 0;
+    /// Sends the change once. The v2 API has no users without a password, and no ranges but keys and
+    /// prefixes.
+    [[nodiscard]] virtual Call<void> change(const AccountChange &change) = 0;
 };
 
 } // namespace etcdscope

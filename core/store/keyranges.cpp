@@ -142,6 +142,19 @@ KeyRanges KeyRanges::without(const KeyRange &range) const
     return rest;
 }
 
+KeyRanges KeyRanges::minus(const KeyRanges &others) const
+{
+    std::vector<KeyRange> gaps;
+    Bound begin = QByteArray();
+    for (const KeyRange &range : others) {
+        gaps.push_back(KeyRange::span(*begin, range.begin));
+        begin = boundOf(range); // only the last range can be without an end
+    }
+    if (begin)
+        gaps.push_back(KeyRange::from(*begin));
+    return within(KeyRanges(std::move(gaps)));
+}
+
 KeyRange KeyRanges::hull() const
 {
     if (m_ranges.empty())

@@ -37,6 +37,8 @@ public:
     [[nodiscard]] KeyRanges with(const KeyRanges &others) const;
     /// Returns the set without `range`, which is one of its ranges.
     [[nodiscard]] KeyRanges without(const KeyRange &range) const;
+    /// Returns the keys of this set that are not in `others`.
+    [[nodiscard]] KeyRanges minus(const KeyRanges &others) const;
     /// Returns the range that contains the key; null when there is none. The pointer is valid as long as the
     /// set.
     [[nodiscard]] const KeyRange *find(QByteArrayView key) const;

@@ -3,6 +3,7 @@
 
 #include "core/base/call.h"
 #include "core/store/entry.h"
+#include "core/store/snapshotstream.h"
 
 #include <QByteArray>
 #include <QUrl>
@@ -24,6 +25,7 @@ struct KeysHash
 {
     quint32 hash = 0;
     qint64 compacted = 0;
+    Position newest = {}; ///< of the member when it answered
 };
 
 /// Figures under the names that etcd gives them, in order.
@@ -44,10 +46,14 @@ struct MemberStatus
     quint64 term = 0;
     qint64 raftIndex = 0;
     qint64 appliedIndex = 0;
-    qint64 databaseInUse = 0;  ///< bytes; since etcd 3.4
-    qint64 quota = 0;          ///< bytes; since etcd 3.6
-    std::vector<Alarm> alarms; ///< of the whole cluster; since etcd 3.4
+    qint64 databaseInUse = 0;   ///< bytes; since etcd 3.4
+    qint64 quota = 0;           ///< bytes; since etcd 3.6
+    std::vector<Alarm> alarms;  ///< of the whole cluster; since etcd 3.4
+    QByteArray storageVersion;  ///< since etcd 3.6
+    QByteArray downgradeTarget; ///< while a downgrade is enabled; since etcd 3.6
 };
+
+enum class DowngradeAction { Validate, Enable, Cancel };
 
 /// Maintenance of a cluster.
 class Maintenance
@@ -66,13 +72,32 @@ public:
     virtual void trust(const QUrl &) {}
     /// Needs a quorum, and adds an entry to the raft log.
     [[nodiscard]] virtual Call<std::vector<Alarm>> alarms() { return unsupported<std::vector<Alarm>>(); }
-    /// The member reads its whole database for this. Needs root.
+    /// The member reads its whole database for this. Needs root. An invalid position is the newest.
     [[nodiscard]] virtual Call<KeysHash> hashKeys(const QUrl &, Position) { return unsupported<KeysHash>(); }
     /// What the v2 API says of the member, of its store, and, if it leads, of its followers.
     [[nodiscard]] virtual Call<Statistics> statistics(const QUrl &) { return unsupported<Statistics>(); }
     /// Discards the history before `position`. With `physical`, the answer comes only when this is on disk.
     /// ErrorKind::Unsupported when the store keeps no history.
     [[nodiscard]] virtual Call<Position> compact(Position position, bool physical) = 0;
+    /// Answers when this member has carried out the compaction to `position`, which was ordered before. No
+    /// deadline.
+    [[nodiscard]] virtual Call<void> awaitCompaction(const QUrl &, Position) { return unsupported<void>(); }
+    /// The member serves nothing meanwhile. No deadline, also if the member is silent.
+    [[nodiscard]] virtual Call<void> defragment(const QUrl &) { return unsupported<void>(); }
+    /// Raises or disarms exactly this alarm.
+    [[nodiscard]] virtual Call<void> setAlarm(const Alarm &, bool /*isRaised*/)
+    {
+        return unsupported<void>();
+    }
+    /// The hash of a member's whole database as it is now, with users and leases.
+    [[nodiscard]] virtual Call<quint32> hashDatabase(const QUrl &) { return unsupported<quint32>(); }
+    /// `version` is like "3.5". Since etcd 3.5. ErrorKind::Conflict: a downgrade is enabled already.
+    [[nodiscard]] virtual Call<void> downgrade(DowngradeAction, const QByteArray & /*version*/)
+    {
+        return unsupported<void>();
+    }
+    /// Asks the member in use for a copy of its database. Null = the store has no snapshots.
+    [[nodiscard]] virtual std::unique_ptr<SnapshotStream> snapshot() { return nullptr; }
 
 private:
     template<class T> static Call<T> unsupported()

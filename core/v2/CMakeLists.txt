@@ -30,6 +30,8 @@ etcdscope_room(
   serverapi.h
   statsapi.cpp
   statsapi.h
+  v2access.cpp
+  v2access.h
   v2changes.cpp
   v2changes.h
   v2changestream.cpp

@@ -74,11 +74,12 @@ Call<void> putRole(Client &client, const QString &name, const QString &what, con
 
 Call<bool> AuthApi::isEnabled() const
 {
-    return m_client->send({.path = "/auth/enable"}).transform([](const Result<Response> &response) {
-        return mapped<bool>(response, [](const QJsonObject &object) {
-            return object.value(QLatin1String("enabled")).toBool();
+    return m_client->send({.path = "/auth/enable", .isAutomatic = true})
+        .transform([](const Result<Response> &response) {
+            return mapped<bool>(response, [](const QJsonObject &object) {
+                return object.value(QLatin1String("enabled")).toBool();
+            });
         });
-    });
 }
 
 Call<void> AuthApi::setEnabled(bool enabled) const
@@ -89,9 +90,9 @@ Call<void> AuthApi::setEnabled(bool enabled) const
 
 Call<std::vector<User>> AuthApi::users() const
 {
-    return m_client->send({.path = "/auth/users"}).transform([](const Result<Response> &response) {
-        return mapped<std::vector<User>>(response, usersOf);
-    });
+    return m_client->send({.path = "/auth/users", .isAutomatic = true})
+        .transform(
+            [](const Result<Response> &response) { return mapped<std::vector<User>>(response, usersOf); });
 }
 
 Call<User> AuthApi::user(const QString &name) const
@@ -136,9 +137,9 @@ Call<void> AuthApi::removeUser(const QString &name) const
 
 Call<std::vector<Role>> AuthApi::roles() const
 {
-    return m_client->send({.path = "/auth/roles"}).transform([](const Result<Response> &response) {
-        return mapped<std::vector<Role>>(response, rolesOf);
-    });
+    return m_client->send({.path = "/auth/roles", .isAutomatic = true})
+        .transform(
+            [](const Result<Response> &response) { return mapped<std::vector<Role>>(response, rolesOf); });
 }
 
 Call<Role> AuthApi::role(const QString &name) const

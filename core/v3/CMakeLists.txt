@@ -1,8 +1,6 @@
 etcdscope_room(
   v3
   SOURCES
-  auth.cpp
-  auth.h
   kv.cpp
   kv.h
   maintenance.cpp
@@ -29,6 +27,8 @@ etcdscope_room(
   v3messages.h
   v3services.cpp
   v3services.h
+  v3snapshotstream.cpp
+  v3snapshotstream.h
   v3streams.cpp
   v3streams.h
   watch.cpp

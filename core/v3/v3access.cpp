@@ -1,119 +1,310 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v3/v3access.h"
 
-#include "core/v3/auth.h"
+#include "core/base/chained.h"
+#include "core/base/foreachcall.h"
+#include "core/rpc/channel.h"
+#include "core/rpc/methods.h"
 
-#include <QPointer>
+#include <QByteArrayList>
 
-#include <utility>
+#include <functional>
+#include <set>
 #include <vector>
 
 namespace etcdscope {
 
 namespace {
 
-/// A key and a range end as etcd spells them; one zero byte as the end stands for none.
+using SharedAccounts = std::shared_ptr<Accounts>;
+
+/// One zero byte is the first key, and as an end it stands for none. etcd ignores a permission with an empty
+/// key.
 KeyRange rangeOf(const authpb::Permission &permission)
 {
     const QByteArray key = QByteArray::fromStdString(permission.key());
     const QByteArray end = QByteArray::fromStdString(permission.range_end());
     const QByteArray zero(1, '\0');
-    if (end == zero)
-        return key == zero ? KeyRange::all() : KeyRange::from(key);
-    return end.isEmpty() ? KeyRange::single(key) : KeyRange::span(key, end);
+    if (key.isEmpty())
+        return KeyRange::span({}, {});
+    if (end.isEmpty())
+        return KeyRange::single(key);
+    const QByteArray begin = key == zero ? QByteArray() : key;
+    return end == zero ? KeyRange::from(begin) : KeyRange::span(begin, end);
 }
 
-/// Lives until it has answered or the Call was cancelled.
-class RightsInquiry final : public QObject
+authpb::Permission permissionMessage(const Permission &permission)
 {
-public:
-    explicit RightsInquiry(std::shared_ptr<Channel> channel)
-        : m_channel(std::move(channel))
-    {
-    }
+    const std::string zero(1, '\0');
+    const KeyRange &range = permission.range;
+    authpb::Permission message;
+    message.set_key(range.begin.isEmpty() ? zero : range.begin.toStdString());
+    message.set_range_end(range.extent == KeyRange::Extent::OpenEnd ? zero : range.end.toStdString());
+    message.set_permtype(!permission.writes ? authpb::Permission::READ
+                         : permission.reads ? authpb::Permission::READWRITE
+                                            : authpb::Permission::WRITE);
+    return message;
+}
 
-    Call<AccessRights> start(const QByteArray &user)
-    {
-        m_promise.onCancel([pointer = QPointer<RightsInquiry>(this)] {
-            if (!pointer)
-                return;
-            pointer->m_user.cancel();
-            pointer->m_roles.clear();
-            pointer->deleteLater();
+template<class Request> Request withName(const QByteArray &name)
+{
+    Request request;
+    request.set_name(name.toStdString());
+    return request;
+}
+
+template<class Request> Request withRole(const QByteArray &role, Request request = {})
+{
+    request.set_role(role.toStdString());
+    return request;
+}
+
+QByteArrayList sortedNames(const google::protobuf::RepeatedPtrField<std::string> &listed)
+{
+    QByteArrayList names;
+    for (const std::string &name : listed)
+        names += QByteArray::fromStdString(name);
+    std::sort(names.begin(), names.end());
+    return names;
+}
+
+template<class Reply>
+Call<Reply> askAuth(Channel &channel, const Method &method, const google::protobuf::Message &request)
+{
+    CallOptions options;
+    options.isAutomatic = true;
+    return channel.call<Reply>(method, request, options);
+}
+
+/// `subject` is for the log.
+Call<void> tellAuth(Channel &channel, const Method &method, const google::protobuf::Message &request,
+                    const QByteArray &subject = {})
+{
+    CallOptions options;
+    options.key = subject;
+    return withoutValue(channel.call<etcdserverpb::AuthEnableResponse>(
+        method, request, options)); // all these answers begin alike
+}
+
+// --- reading ---
+
+Call<void> readUser(Channel &channel, const SharedAccounts &accounts, const QByteArray &name)
+{
+    return withoutValue(
+        askAuth<etcdserverpb::AuthUserGetResponse>(channel, methods::userGet,
+                                                   withName<etcdserverpb::AuthUserGetRequest>(name)),
+        [accounts, name](const auto &user) { accounts->users[name] = sortedNames(user.roles()); });
+}
+
+Call<etcdserverpb::AuthRoleGetResponse> getRole(Channel &channel, const QByteArray &name)
+{
+    return askAuth<etcdserverpb::AuthRoleGetResponse>(channel, methods::roleGet,
+                                                      withRole<etcdserverpb::AuthRoleGetRequest>(name));
+}
+
+Call<void> readRole(Channel &channel, const SharedAccounts &accounts, const QByteArray &name)
+{
+    return withoutValue(getRole(channel, name), [accounts, name](const auto &role) {
+        PermissionList &list = accounts->roles[name];
+        for (const authpb::Permission &one : role.perm())
+            mergePermission(list, {rangeOf(one), one.permtype() != authpb::Permission::WRITE,
+                                   one.permtype() != authpb::Permission::READ});
+    });
+}
+
+/// A user or role that is deleted meanwhile is left out.
+Call<void> readEach(Channel &channel, const SharedAccounts &accounts, const QByteArrayList &names,
+                    decltype(&readUser) readOne)
+{
+    const size_t atOnce = channel.isIncremental() ? 48 : 4; // HTTP/1.1 has few connections
+    return forEachCall(size_t(names.size()), atOnce, &channel, [=, &channel](size_t index) {
+        return readOne(channel, accounts, names[qsizetype(index)]).transform([](const Result<void> &read) {
+            return !read && read.error().kind == ErrorKind::NotFound ? Result<void>() : read;
         });
-        m_user = v3::Auth(*m_channel).userGet(user);
-        m_user.then(this, [this](const Result<etcdserverpb::AuthUserGetResponse> &response) {
-            if (response)
-                askRoles(*response);
-            else
-                end(response.error());
+    });
+}
+
+/// Every user may read itself and its own roles.
+Call<void> readOwn(Channel &channel, const SharedAccounts &accounts, const QByteArray &user)
+{
+    return chained<void>(
+        readUser(channel, accounts, user), &channel, [=, &channel](const Result<void> &read) {
+            const QByteArrayList roles = accounts->rolesOf(user);
+            return read && !roles.contains(rootName) ? readEach(channel, accounts, roles, readRole)
+                                                     : answered(read);
         });
-        return m_promise.call();
-    }
+}
 
-private:
-    void askRoles(const etcdserverpb::AuthUserGetResponse &user)
-    {
-        for (const std::string &role : user.roles())
-            m_everything = m_everything || role == "root";
-        if (m_everything || user.roles_size() == 0) {
-            answer();
-            return;
-        }
-        m_missing = user.roles_size();
-        m_roles.reserve(size_t(m_missing));
-        for (const std::string &role : user.roles()) {
-            auto &call = m_roles.emplace_back(v3::Auth(*m_channel).roleGet(QByteArray::fromStdString(role)));
-            call.then(this, [this](const Result<etcdserverpb::AuthRoleGetResponse> &response) {
-                if (response)
-                    take(*response);
-                else if (response.error().kind != ErrorKind::NotFound)
-                    return end(response.error());
-                if (--m_missing == 0)
-                    answer();
-            });
-        }
-    }
+/// etcd before 3.5 has no call for this. It gives tokens only while authentication is on, and says so to any
+/// login.
+Call<void> readWhetherEnabled(Channel &channel, const SharedAccounts &accounts)
+{
+    accounts->isEnabled = true;
+    const auto takeLogin = [accounts](const Result<void> &login) {
+        accounts->isEnabled = login || login.error().kind != ErrorKind::Unsupported;
+        return !login && accounts->isEnabled && login.error().kind != ErrorKind::Unauthenticated
+                   ? login
+                   : Result<void>();
+    };
+    auto asked = withoutValue(askAuth<etcdserverpb::AuthStatusResponse>(channel, methods::authStatus,
+                                                                        etcdserverpb::AuthStatusRequest()),
+                              [accounts](const auto &status) { accounts->isEnabled = status.enabled(); });
+    return chained<void>(std::move(asked), &channel, [&channel, takeLogin](const Result<void> &status) {
+        if (status || channel.hasToken())
+            return answered<void>({});
+        return withoutValue(askAuth<etcdserverpb::AuthEnableResponse>(channel, methods::authenticate,
+                                                                      etcdserverpb::AuthenticateRequest()))
+            .transform(takeLogin);
+    });
+}
 
-    void take(const etcdserverpb::AuthRoleGetResponse &role)
-    {
-        for (const authpb::Permission &permission : role.perm()) {
-            if (permission.permtype() != authpb::Permission::WRITE)
-                m_readable.push_back(rangeOf(permission));
-            if (permission.permtype() != authpb::Permission::READ)
-                m_writable.push_back(rangeOf(permission));
-        }
-    }
+Call<void> readAllAccounts(Channel &channel, const SharedAccounts &accounts)
+{
+    const auto names = std::make_shared<QByteArrayList>();
+    const auto list = [&channel, names](const Method &method) { // both lists have the same messages
+        return withoutValue(
+            askAuth<etcdserverpb::AuthUserListResponse>(channel, method, etcdserverpb::AuthUserListRequest()),
+            [names](const auto &listed) { *names = sortedNames(listed.users()); });
+    };
+    return inSequence(&channel, {
+                                    [list] { return list(methods::userList); },
+                                    [=, &channel] { return readEach(channel, accounts, *names, readUser); },
+                                    [list] { return list(methods::roleList); },
+                                    [=, &channel] { return readEach(channel, accounts, *names, readRole); },
+                                    [=, &channel] { return readWhetherEnabled(channel, accounts); },
+                                });
+}
 
-    void answer()
-    {
-        end(AccessRights{.readable = KeyRanges(std::move(m_readable)),
-                         .writable = KeyRanges(std::move(m_writable)),
-                         .everything = m_everything});
-    }
+// --- changing ---
 
-    void end(Result<AccessRights> result)
-    {
-        m_roles.clear();
-        deleteLater();
-        m_promise.finish(std::move(result));
-    }
+/// A grant replaces only the first permission with its key. Behind another range with that key, etcd would
+/// keep the old permission beside the new one. So that one is revoked first.
+Call<void> setPermission(Channel &channel, const AccountChange &change,
+                         const etcdserverpb::AuthRoleGetResponse &role)
+{
+    const bool grants = change.permission.reads || change.permission.writes;
+    auto grant = withName<etcdserverpb::AuthRoleGrantPermissionRequest>(change.role);
+    *grant.mutable_perm() = permissionMessage(change.permission);
+    const auto neighbours = std::count_if(role.perm().begin(), role.perm().end(), [&grant](const auto &one) {
+        return one.key() == grant.perm().key();
+    });
 
-    std::shared_ptr<Channel> m_channel;
-    Promise<AccessRights> m_promise;
-    Call<etcdserverpb::AuthUserGetResponse> m_user;
-    std::vector<Call<etcdserverpb::AuthRoleGetResponse>> m_roles;
-    std::vector<KeyRange> m_readable;
-    std::vector<KeyRange> m_writable;
-    int m_missing = 0;
-    bool m_everything = false;
-};
+    std::vector<std::function<Call<void>()>> steps;
+    std::set<std::string> ends;
+    for (const authpb::Permission &one : role.perm()) {
+        if ((grants && neighbours < 2) || rangeOf(one) != change.permission.range ||
+            !ends.insert(one.range_end()).second)
+            continue;
+        auto revoke = withRole<etcdserverpb::AuthRoleRevokePermissionRequest>(change.role);
+        revoke.set_key(one.key());
+        revoke.set_range_end(one.range_end());
+        steps.emplace_back(
+            [=, &channel] { return tellAuth(channel, methods::roleRevokePermission, revoke, change.role); });
+    }
+    if (grants)
+        steps.emplace_back(
+            [=, &channel] { return tellAuth(channel, methods::roleGrantPermission, grant, change.role); });
+    return inSequence(&channel, steps);
+}
+
+/// etcd takes a password for a user that was added without one, and then refuses it at each login. Only a
+/// login shows that.
+Call<void> setPassword(Channel &channel, const AccountChange &change)
+{
+    auto request = withName<etcdserverpb::AuthUserChangePasswordRequest>(change.user);
+    request.set_password(change.password.toStdString());
+    return chained<void>(tellAuth(channel, methods::userChangePassword, request, change.user), &channel,
+                         [&channel, change](const Result<void> &changed) {
+                             if (!changed)
+                                 return answered(changed);
+                             auto login = withName<etcdserverpb::AuthenticateRequest>(change.user);
+                             login.set_password(change.password.toStdString());
+                             return tellAuth(channel, methods::authenticate, login, change.user)
+                                 .transform([](const Result<void> &tried) {
+                                     return !tried &&
+                                                    tried.error().serverMessage.contains(u"no password user")
+                                                ? tried
+                                                : Result<void>();
+                                 });
+                         });
+}
 
 } // namespace
 
 Call<AccessRights> V3Access::rightsOf(const QByteArray &user)
 {
-    return (new RightsInquiry(m_channel))->start(user);
+    const auto accounts = std::make_shared<Accounts>();
+    return readOwn(*m_channel, accounts, user)
+        .transform([accounts, user](const Result<void> &read) -> Result<AccessRights> {
+            if (!read)
+                return read.error();
+            return accounts->rightsOf(accounts->rolesOf(user));
+        });
+}
+
+Call<Accounts> V3Access::read(const QByteArray &user)
+{
+    Channel &channel = *m_channel;
+    const auto accounts = std::make_shared<Accounts>();
+    const auto orOwn = [=, &channel](const Result<void> &all) {
+        if (all || all.error().kind != ErrorKind::PermissionDenied || user.isEmpty())
+            return answered(all);
+        *accounts = {.isEnabled = true, .isComplete = false, .users = {}, .roles = {}};
+        return readOwn(channel, accounts, user);
+    };
+    return chained<void>(readAllAccounts(channel, accounts), &channel, orOwn)
+        .transform([accounts](const Result<void> &read) -> Result<Accounts> {
+            if (!read)
+                return read.error();
+            if (accounts->isComplete)
+                accounts->roles.try_emplace(rootName); // it can be granted without having been added
+            return std::move(*accounts);
+        });
+}
+
+Call<void> V3Access::change(const AccountChange &change)
+{
+    using namespace etcdserverpb;
+    using enum AccountChange::Kind;
+    Channel &channel = *m_channel;
+    switch (change.kind) {
+    case AddUser: {
+        auto request = withName<AuthUserAddRequest>(change.user);
+        request.set_password(change.password.toStdString());
+        if (change.password.isEmpty())
+            request.mutable_options()->set_no_password(true);
+        return tellAuth(channel, methods::userAdd, request, change.user);
+    }
+    case SetPassword:
+        return setPassword(channel, change);
+    case DeleteUser:
+        return tellAuth(channel, methods::userDelete, withName<AuthUserDeleteRequest>(change.user),
+                        change.user);
+    case GrantRole: {
+        auto request = withRole<AuthUserGrantRoleRequest>(change.role);
+        request.set_user(change.user.toStdString());
+        return tellAuth(channel, methods::userGrantRole, request, change.user);
+    }
+    case RevokeRole:
+        return tellAuth(channel, methods::userRevokeRole,
+                        withRole(change.role, withName<AuthUserRevokeRoleRequest>(change.user)), change.user);
+    case AddRole:
+        return tellAuth(channel, methods::roleAdd, withName<AuthRoleAddRequest>(change.role), change.role);
+    case DeleteRole:
+        return tellAuth(channel, methods::roleDelete, withRole<AuthRoleDeleteRequest>(change.role),
+                        change.role);
+    case SetPermission:
+        return chained<void>(getRole(channel, change.role), &channel,
+                             [&channel, change](const Result<AuthRoleGetResponse> &role) {
+                                 return role ? setPermission(channel, change, *role)
+                                             : answered<void>(role.error());
+                             });
+    case Enable:
+        return tellAuth(channel, methods::authEnable, AuthEnableRequest());
+    case Disable:
+        break;
+    }
+    return tellAuth(channel, methods::authDisable, AuthDisableRequest());
 }
 
 } // namespace etcdscope

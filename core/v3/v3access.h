@@ -21,6 +21,8 @@ public:
     /// Asks for the user's roles, then for the permissions of each role. A role that is removed in between
     /// counts as having no permissions.
     [[nodiscard]] Call<AccessRights> rightsOf(const QByteArray &user) override;
+    [[nodiscard]] Call<Accounts> read(const QByteArray &user) override;
+    [[nodiscard]] Call<void> change(const AccountChange &change) override;
 
 private:
     std::shared_ptr<Channel> m_channel;

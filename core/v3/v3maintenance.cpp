@@ -1,14 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v3/v3maintenance.h"
 
+#include "core/base/chained.h"
+#include "core/base/foreachcall.h"
 #include "core/rpc/methods.h"
 #include "core/v3/kv.h"
 #include "core/v3/maintenance.h"
+#include "core/v3/v3snapshotstream.h"
 
 #include <QPointer>
 #include <QRegularExpression>
 
 namespace etcdscope {
+
+namespace {
+
+constexpr int timeToHash = 120'000; // milliseconds
+
+/// `deadline` 0 = the call waits as long as it takes.
+CallOptions onlyAt(const QUrl &member, int deadline)
+{
+    CallOptions options;
+    options.member = member;
+    options.deadline = deadline;
+    options.connection = deadline == 0 ? ConnectionKind::Patient : ConnectionKind::Usual;
+    return options;
+}
+
+} // namespace
 
 Call<MemberStatus> V3Maintenance::status(const QUrl &endpoint)
 {
@@ -47,6 +66,9 @@ Call<MemberStatus> V3Maintenance::statusOf(Channel &member, const VersionSeen &v
             status.appliedIndex = std::max<qint64>(qint64(response->raftappliedindex()), 0);
             status.databaseInUse = response->dbsizeinuse();
             status.quota = response->dbsizequota();
+            status.storageVersion = QByteArray::fromStdString(response->storageversion());
+            if (response->downgradeinfo().enabled())
+                status.downgradeTarget = QByteArray::fromStdString(response->downgradeinfo().targetversion());
             if (versionSeen)
                 versionSeen(status.version);
             return status;
@@ -100,15 +122,89 @@ Call<KeysHash> V3Maintenance::hashKeys(const QUrl &endpoint, Position at)
 {
     etcdserverpb::HashKVRequest request;
     request.set_revision(at.value);
-    CallOptions options;
-    options.deadline = 120'000;
-    return m_channel->at(endpoint)
-        .call<etcdserverpb::HashKVResponse>(methods::hashKv, request, options)
+    return m_channel
+        ->call<etcdserverpb::HashKVResponse>(methods::hashKv, request, onlyAt(endpoint, timeToHash))
         .transform([](const Result<etcdserverpb::HashKVResponse> &response) -> Result<KeysHash> {
             if (!response)
                 return response.error();
-            return KeysHash{response->hash(), response->compact_revision()};
+            return KeysHash{response->hash(), response->compact_revision(), {response->header().revision()}};
         });
+}
+
+Call<quint32> V3Maintenance::hashDatabase(const QUrl &endpoint)
+{
+    return m_channel
+        ->call<etcdserverpb::HashResponse>(methods::hash, etcdserverpb::HashRequest(),
+                                           onlyAt(endpoint, timeToHash))
+        .transform([](const Result<etcdserverpb::HashResponse> &response) {
+            return response ? Result<quint32>(response->hash()) : response.error();
+        });
+}
+
+/// A member refuses the same physical compaction a second time, but only after it has finished the first.
+Call<void> V3Maintenance::awaitCompaction(const QUrl &endpoint, Position position)
+{
+    etcdserverpb::CompactionRequest request;
+    request.set_revision(position.value);
+    request.set_physical(true);
+    return m_channel->call<etcdserverpb::CompactionResponse>(methods::compact, request, onlyAt(endpoint, 0))
+        .transform([](const Result<etcdserverpb::CompactionResponse> &response) {
+            return response || response.error().kind == ErrorKind::Compacted ? Result<void>()
+                                                                             : response.error();
+        });
+}
+
+Call<void> V3Maintenance::defragment(const QUrl &endpoint)
+{
+    return withoutValue(m_channel->call<etcdserverpb::DefragmentResponse>(
+        methods::defragment, etcdserverpb::DefragmentRequest(), onlyAt(endpoint, 0)));
+}
+
+Call<void> V3Maintenance::setAlarm(const Alarm &alarm, bool isRaised)
+{
+    etcdserverpb::AlarmType kind{};
+    if (!etcdserverpb::AlarmType_Parse(alarm.kind.toStdString(), &kind))
+        return answered<void>(Error{.kind = ErrorKind::Unsupported});
+    etcdserverpb::AlarmRequest request;
+    request.set_action(isRaised ? etcdserverpb::AlarmRequest::ACTIVATE
+                                : etcdserverpb::AlarmRequest::DEACTIVATE);
+    request.set_memberid(alarm.memberId);
+    request.set_alarm(kind);
+    return withoutValue(m_channel->call<etcdserverpb::AlarmResponse>(methods::alarm, request));
+}
+
+Call<void> V3Maintenance::downgrade(DowngradeAction action, const QByteArray &version)
+{
+    using Request = etcdserverpb::DowngradeRequest;
+    Request request;
+    request.set_action(action == DowngradeAction::Validate ? Request::VALIDATE
+                       : action == DowngradeAction::Enable ? Request::ENABLE
+                                                           : Request::CANCEL);
+    request.set_version(version.toStdString());
+    CallOptions options;
+    options.isAutomatic = options.readOnly = action == DowngradeAction::Validate;
+    auto sent =
+        withoutValue(m_channel->call<etcdserverpb::DowngradeResponse>(methods::downgrade, request, options));
+    // etcd 3.5 enables and cancels, but answers only that the request has timed out. A validation tells the
+    // truth.
+    return chained<void>(
+        std::move(sent), m_channel.get(), [channel = m_channel, action, version](const Result<void> &result) {
+            if (result || action == DowngradeAction::Validate || !result.error().mayHaveHappened())
+                return answered(result);
+            return V3Maintenance(channel)
+                .downgrade(DowngradeAction::Validate, version)
+                .transform([action, result](const Result<void> &valid) {
+                    const bool hasHappened = action == DowngradeAction::Cancel
+                                                 ? valid.ok()
+                                                 : !valid && valid.error().kind == ErrorKind::Conflict;
+                    return hasHappened ? Result<void>() : result;
+                });
+        });
+}
+
+std::unique_ptr<SnapshotStream> V3Maintenance::snapshot()
+{
+    return std::make_unique<V3SnapshotStream>(*m_channel);
 }
 
 } // namespace etcdscope

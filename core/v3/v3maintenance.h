@@ -29,6 +29,12 @@ public:
     [[nodiscard]] Call<std::vector<Alarm>> alarms() override;
     [[nodiscard]] Call<KeysHash> hashKeys(const QUrl &endpoint, Position at) override;
     [[nodiscard]] Call<Position> compact(Position position, bool physical) override;
+    [[nodiscard]] Call<void> awaitCompaction(const QUrl &endpoint, Position position) override;
+    [[nodiscard]] Call<void> defragment(const QUrl &endpoint) override;
+    [[nodiscard]] Call<void> setAlarm(const Alarm &alarm, bool isRaised) override;
+    [[nodiscard]] Call<quint32> hashDatabase(const QUrl &endpoint) override;
+    [[nodiscard]] Call<void> downgrade(DowngradeAction action, const QByteArray &version) override;
+    [[nodiscard]] std::unique_ptr<SnapshotStream> snapshot() override;
 
 private:
     [[nodiscard]] static Call<MemberStatus> statusOf(Channel &member, const VersionSeen &versionSeen);

@@ -62,10 +62,10 @@ namespace etcdscope {
 }
 
 /// Users, roles and authentication of a server; every command after enable() needs root's password.
-class Accounts
+class EtcdAccounts
 {
 public:
-    explicit Accounts(EtcdServer &server)
+    explicit EtcdAccounts(EtcdServer &server)
         : m_server(server)
     {
     }

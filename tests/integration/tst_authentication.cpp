@@ -33,7 +33,7 @@ void TestAuthentication::tokenEndsUnderAnOpenWatch()
 {
     EtcdServer server({.arguments = shortTokens});
     QVERIFY(server.start());
-    QVERIFY(Accounts(server).enable());
+    QVERIFY(EtcdAccounts(server).enable());
     SessionSettings settings = settingsFor({server.url()});
     settings.login = {QStringLiteral("root"), QStringLiteral("rootpw")};
     Session session(settings);
@@ -68,7 +68,7 @@ void TestAuthentication::tokenEndsUnderAnOpenWatch()
 
     // A new watch is refused in another way; and what the old one brings is still counted once.
     const qint64 before = session.firstLink()->keys().feed().changesSeen();
-    QVERIFY(Accounts(server).run({"put", "/k", "v"}, true));
+    QVERIFY(EtcdAccounts(server).run({"put", "/k", "v"}, true));
     QTRY_COMPARE_WITH_TIMEOUT(session.firstLink()->keys().feed().changesSeen(), before + 1, 10'000);
     // A heartbeat needs no token and does not prolong one: between two of them it has ended.
     QSignalSpy heartbeats(&session, &Session::statusChanged);
@@ -77,7 +77,7 @@ void TestAuthentication::tokenEndsUnderAnOpenWatch()
     session.firstLink()->keys().feed().reconnect();
     QTRY_VERIFY_WITH_TIMEOUT(isLive(session) && logins > loginsBefore, 20'000);
     QVERIFY(!session.firstLink()->keys().feed().lastError());
-    QVERIFY(Accounts(server).run({"put", "/k", "w"}, true));
+    QVERIFY(EtcdAccounts(server).run({"put", "/k", "w"}, true));
     QTRY_COMPARE_WITH_TIMEOUT(session.firstLink()->keys().feed().changesSeen(), before + 2, 10'000);
 }
 
@@ -85,7 +85,7 @@ void TestAuthentication::rightsOnOnePrefix()
 {
     EtcdServer server;
     QVERIFY(server.start());
-    Accounts accounts(server);
+    EtcdAccounts accounts(server);
     QVERIFY(accounts.run({"put", "/app/a", "1"}) && accounts.run({"put", "/other/b", "2"}));
     QVERIFY(accounts.addRole("app", "/app/"));
     QVERIFY(accounts.add("app", "opensesame", "app"));
@@ -112,7 +112,7 @@ void TestAuthentication::wrongPasswordIsSentOnce()
 {
     EtcdServer server;
     QVERIFY(server.start());
-    QVERIFY(Accounts(server).enable());
+    QVERIFY(EtcdAccounts(server).enable());
     SessionSettings settings = settingsFor({server.url()});
     settings.login = {QStringLiteral("root"), QStringLiteral("guessed")};
     Session session(settings);
@@ -139,7 +139,7 @@ void TestAuthentication::whoGaveNoUserIsAskedOnce()
 {
     EtcdServer server;
     QVERIFY(server.start());
-    Accounts accounts(server);
+    EtcdAccounts accounts(server);
     QVERIFY(accounts.addRole("app", "/app/"));
     QVERIFY(accounts.add("app", "opensesame", "app"));
     QVERIFY(accounts.enable());
@@ -166,7 +166,7 @@ void TestAuthentication::passwordChanges()
 {
     EtcdServer server;
     QVERIFY(server.start());
-    Accounts accounts(server);
+    EtcdAccounts accounts(server);
     QVERIFY(accounts.addRole("app", "/app/"));
     QVERIFY(accounts.add("app", "opensesame", "app"));
     QVERIFY(accounts.enable());
@@ -191,7 +191,7 @@ void TestAuthentication::nothingOfThePasswordIsLogged()
 {
     EtcdServer server;
     QVERIFY(server.start());
-    QVERIFY(Accounts(server).enable());
+    QVERIFY(EtcdAccounts(server).enable());
     SessionSettings settings = settingsFor({server.url()});
     settings.login = {QStringLiteral("root"), QStringLiteral("hunter2hunter2")};
     Session session(settings);
@@ -223,8 +223,8 @@ void TestAuthentication::memberThatRefusesEveryTokenIsLeft()
     cluster.addArguments(0, {tokens("other", "-1h")}); // they end before they begin
     cluster.addArguments(1, {tokens("usual", "10m")});
     QVERIFY(cluster.start());
-    QVERIFY(Accounts(cluster.at(1)).enable());
-    QVERIFY(Accounts(cluster.at(1)).run({"put", "/k", "v"}, true));
+    QVERIFY(EtcdAccounts(cluster.at(1)).enable());
+    QVERIFY(EtcdAccounts(cluster.at(1)).run({"put", "/k", "v"}, true));
 
     SessionSettings settings = settingsFor(cluster.urls());
     settings.login = {QStringLiteral("root"), QStringLiteral("rootpw")};

@@ -331,7 +331,7 @@ void TestConnection::users()
     settings.login = {QStringLiteral("app"), QStringLiteral("opensesame")};
     QCOMPARE(outcome(settings), QStringLiteral("works AuthenticationDisabled"));
 
-    Accounts accounts(server);
+    EtcdAccounts accounts(server);
     QVERIFY(accounts.addRole("app", "/app/"));
     QVERIFY(accounts.add("app", "opensesame", "app"));
     QVERIFY(accounts.enable());
@@ -357,7 +357,7 @@ void TestConnection::usersByCertificate()
         QSKIP("openssl is not on PATH");
     EtcdServer server({.tls = &certificates, .requireClientCertificate = true});
     QVERIFY(server.start());
-    Accounts accounts(server);
+    EtcdAccounts accounts(server);
     QVERIFY(accounts.addRole("app", "/app/"));
     QVERIFY(accounts.addWithoutPassword("carol", "app"));
     QVERIFY(accounts.enable());

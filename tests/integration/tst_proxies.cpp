@@ -208,7 +208,7 @@ void TestProxies::nginxThatHoldsWatchesBack()
     QNetworkAccessManager other;
     const auto write = [&](const char *key) {
         if (api == Profile::ApiChoice::V3)
-            return Accounts(server).run({"put", key, "v"});
+            return EtcdAccounts(server).run({"put", key, "v"});
         QNetworkRequest request(
             QUrl(server.url().toString() + QStringLiteral("/v2/keys") + QLatin1String(key)));
         request.setHeader(QNetworkRequest::ContentTypeHeader,

@@ -43,6 +43,8 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/edit"), rooms("base store keys")},
         {QStringLiteral("core/coordination"), rooms("base store keys edit")},
         {QStringLiteral("core/cluster"), rooms("base store")},
+        {QStringLiteral("core/maintenance"), rooms("base store keys cluster")},
+        {QStringLiteral("core/access"), rooms("base store")},
         {QStringLiteral("core/profiles"), rooms("base net keys")},
         // The session composes: the one place above the transports that knows them, beside the diagnosis.
         {QStringLiteral("core/session"),
@@ -64,6 +66,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/coordination"), QStringLiteral("core/cluster"),
         QStringLiteral("core/profiles"),     QStringLiteral("core/session"),
         QStringLiteral("core/diagnosis"),    QStringLiteral("core/models"),
+        QStringLiteral("core/maintenance"),  QStringLiteral("core/access"),
     };
     return rooms;
 }

@@ -1,0 +1,10 @@
+etcdscope_room(
+  access
+  SOURCES
+  accessrules.cpp
+  accessrules.h
+  accountbook.cpp
+  accountbook.h
+  USES
+  base
+  store)

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/keys/rangescan.h"
+
+#include "core/keys/keyindex.h"
+
+#include <QByteArrayView>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr size_t partsAtOnce = 4;
+constexpr qint64 firstPart = 100; // keys
+// A server builds its whole answer before it sends the first byte. So large values are read a few at a time.
+constexpr qint64 largestPart = 2'000;
+constexpr qint64 partBytes = 1024 * 1024;
+constexpr qsizetype batchBytes = 128 * 1024; // are worth a turn on another thread
+
+} // namespace
+
+struct RangeScan::Part
+{
+    std::unique_ptr<Listing> listing;
+    KeyRange range;
+    QByteArray lastKey; // of those that were taken
+    qint64 keys = 0;
+    qint64 bytes = 0;
+};
+
+RangeScan::RangeScan(KeyStore &store, const KeyIndex &index, Consistency consistency)
+    : m_store(store)
+    , m_index(index)
+    , m_wantsOnePosition(consistency == Consistency::OnePosition)
+{
+}
+
+RangeScan::~RangeScan() = default;
+
+void RangeScan::start(const KeyRanges &ranges)
+{
+    m_parts.clear();
+    m_at = {};
+    m_isPaused = false;
+    m_partSize = firstPart;
+    m_ranges.assign(ranges.begin(), ranges.end());
+    std::ranges::reverse(m_ranges);
+    resume();
+}
+
+void RangeScan::stop()
+{
+    for (const auto &part : m_parts) {
+        m_ranges.push_back(part->lastKey.isEmpty() ? part->range
+                                                   : part->range.startingAt(successorOf(part->lastKey)));
+        drop(*part);
+    }
+    m_parts.clear();
+    std::ranges::sort(m_ranges, std::greater(), &KeyRange::begin);
+    m_isActive = false;
+}
+
+void RangeScan::resume()
+{
+    m_isActive = true;
+    pump();
+}
+
+void RangeScan::setPaused(bool paused)
+{
+    if (std::exchange(m_isPaused, paused) == paused)
+        return;
+    for (const auto &part : m_parts)
+        part->listing->setPaused(paused);
+    pump();
+}
+
+void RangeScan::pump()
+{
+    const size_t most = m_wantsOnePosition && !m_at.isValid() ? 1 : partsAtOnce;
+    while (m_isActive && !m_isPaused && m_parts.size() < most) {
+        const std::optional<KeyRange> range = nextRange();
+        if (!range)
+            break;
+        ListQuery query{.range = *range, .at = m_at};
+        if (m_store.features().pages) // the range has more only where the index lacks keys
+            query.limit = std::min<qint64>(largestPart, m_store.pageLimit());
+        Part *const part = m_parts.emplace_back(std::make_unique<Part>()).get();
+        part->range = *range;
+        part->listing = m_store.list(query);
+        connect(part->listing.get(), &Listing::received, this, [this, part] { take(*part, batchBytes); });
+        connect(part->listing.get(), &Listing::finished, this,
+                [this, part](const std::optional<Error> &error) { partFinished(part, error); });
+    }
+    if (m_parts.empty() && m_ranges.empty() && std::exchange(m_isActive, false))
+        emit finished(std::nullopt);
+}
+
+/// Cuts the next part from the ranges, after as many keys of the index as a part shall have.
+std::optional<KeyRange> RangeScan::nextRange()
+{
+    while (!m_ranges.empty() && m_ranges.back().isEmpty())
+        m_ranges.pop_back();
+    if (m_ranges.empty())
+        return std::nullopt;
+    const KeyRange range = m_ranges.back();
+    m_ranges.pop_back();
+    if (!m_store.features().pages || range.extent == KeyRange::Extent::Single)
+        return range;
+    qint64 left = m_partSize;
+    QByteArray end;
+    m_index.visit(range.begin, [&](QByteArrayView key, const KeyIndex::Row &) {
+        if (!range.contains(key))
+            return false;
+        if (--left >= 0)
+            return true;
+        end = key.toByteArray();
+        return false;
+    });
+    if (end.isEmpty())
+        return range;
+    m_ranges.push_back(range.startingAt(end));
+    return KeyRange::span(range.begin, end);
+}
+
+void RangeScan::take(Part &part, qsizetype leastBytes)
+{
+    EntryBatch &pending = part.listing->pending();
+    if (pending.isEmpty() || pending.byteSize() < leastBytes)
+        return;
+    part.keys += pending.size();
+    part.bytes += pending.byteSize();
+    part.lastKey = pending.key(pending.size() - 1).toByteArray();
+    emit received(pending);
+    pending.clear();
+}
+
+void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
+{
+    take(*part, 0);
+    if (error) {
+        stop();
+        emit finished(error);
+        return;
+    }
+    if (m_wantsOnePosition && !m_at.isValid())
+        m_at = part->listing->position();
+    if (part->listing->more() && part->keys > 0)
+        m_ranges.push_back(part->range.startingAt(successorOf(part->lastKey)));
+    if (part->keys > 0) {
+        const qint64 keySize = std::max<qint64>(part->bytes / part->keys, 1);
+        m_partSize = std::clamp<qint64>(partBytes / keySize, 4, std::min(2 * m_partSize, largestPart));
+    }
+    drop(*part);
+    std::erase_if(m_parts, [part](const auto &one) { return one.get() == part; });
+    pump();
+}
+
+/// The listing may be the sender.
+void RangeScan::drop(Part &part)
+{
+    Listing *const listing = part.listing.release();
+    listing->disconnect(this);
+    listing->setParent(this); // it must not outlive the store
+    listing->deleteLater();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/keyranges.h"
+#include "core/store/keystore.h"
+
+#include <QObject>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+class KeyIndex;
+
+/// Reads all keys of some ranges with their values, in bounded parts, a few at a time. The parts arrive in
+/// any order.
+class RangeScan final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(RangeScan)
+
+public:
+    enum class Consistency {
+        Newest,      ///< each value is the newest when it is read
+        OnePosition, ///< that of the first part; requires StoreFeatures::history
+    };
+
+    /// Both are borrowed. The index only says where to cut the ranges into parts.
+    RangeScan(KeyStore &store, const KeyIndex &index, Consistency consistency);
+    ~RangeScan() override;
+
+    /// Forgets the former scan. With no ranges, finished() comes at once.
+    void start(const KeyRanges &ranges);
+    /// Cancels the requests. resume() goes on without a key missing or twice, also after an error.
+    void stop();
+    void resume();
+    /// While paused, the server is held back.
+    void setPaused(bool paused);
+
+    [[nodiscard]] bool isActive() const { return m_isActive; }
+    [[nodiscard]] Position position() const { return m_at; } ///< only with OnePosition
+
+signals:
+    /// Keys that follow each other in the store; never none. The slot may take them with swap(), and may call
+    /// setPaused().
+    void received(etcdscope::EntryBatch &batch);
+    void finished(const std::optional<etcdscope::Error> &error);
+
+private:
+    struct Part;
+
+    void pump();
+    [[nodiscard]] std::optional<KeyRange> nextRange();
+    void take(Part &part, qsizetype leastBytes);
+    void drop(Part &part);
+    void partFinished(Part *part, const std::optional<Error> &error);
+
+    KeyStore &m_store;
+    const KeyIndex &m_index;
+    const bool m_wantsOnePosition;
+    Position m_at;
+    std::vector<KeyRange> m_ranges;             // still to be cut into parts; the next one is last
+    std::vector<std::unique_ptr<Part>> m_parts; // being read
+    qint64 m_partSize = 0;                      // keys
+    bool m_isActive = false;
+    bool m_isPaused = false;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,18 @@
+etcdscope_room(
+  maintenance
+  SOURCES
+  maintenanceplan.cpp
+  maintenanceplan.h
+  maintenancerun.cpp
+  maintenancerun.h
+  snapshotsave.cpp
+  snapshotsave.h
+  spaceusage.cpp
+  spaceusage.h
+  USES
+  base
+  store
+  keys
+  cluster
+  LIBRARIES
+  OpenSSL::Crypto)

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/maintenance/maintenanceplan.h"
+
+namespace etcdscope {
+
+MaintenancePlan MaintenancePlan::compaction(Position position, bool physical)
+{
+    MaintenancePlan plan{.steps = {{MaintenanceStep::Kind::Compact}}, .position = position};
+    if (physical)
+        plan.steps.push_back({MaintenanceStep::Kind::AwaitCompaction});
+    return plan;
+}
+
+MaintenancePlan MaintenancePlan::defragmentation(const ClusterState &state, quint64 only)
+{
+    MaintenancePlan plan;
+    for (const bool leads : {false, true}) {
+        for (const MemberState *one : state.runningVoters()) {
+            const quint64 id = one->member.id;
+            if ((id == state.leaderId) == leads && (only == 0 || only == id))
+                plan.steps.push_back({MaintenanceStep::Kind::Defragment, id});
+        }
+    }
+    return plan;
+}
+
+MaintenancePlan MaintenancePlan::recovery(const ClusterState &state, Position position)
+{
+    using enum MaintenanceStep::Kind;
+    MaintenancePlan plan = compaction(position, true);
+    for (const MaintenanceStep &step : defragmentation(state).steps)
+        plan.steps.push_back(step);
+    for (const auto kind : {CheckQuota, Disarm, TryWriting})
+        plan.steps.push_back({kind});
+    return plan;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clusterstate.h"
+
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+/// One step of a MaintenanceRun, and what has become of it.
+struct MaintenanceStep
+{
+    enum class Kind {
+        Compact,
+        AwaitCompaction, ///< on all voters
+        Defragment,      ///< one member; all voters have to be healthy before and after
+        CheckQuota,      ///< fails without an error if a member is too full
+        Disarm,          ///< every alarm NOSPACE, and no other
+        TryWriting,      ///< a lease, which is revoked at once
+    };
+    enum class State {
+        Waiting,
+        Checking, ///< waits for the voters to be healthy
+        Working,
+        Recovering, ///< the member is defragmented, and has to catch up
+        Done,
+        Skipped, ///< Compact: that history is gone already; CheckQuota: the quota is not known
+        Failed,
+    };
+
+    Kind kind = Kind::Compact;
+    quint64 memberId = 0; ///< for CheckQuota, the fullest member
+    State state = State::Waiting;
+    qint64 sizeBefore = 0; ///< of the member's file, in bytes
+    qint64 sizeAfter = 0;
+    double quotaShare = 0;
+    qint64 startedAt = 0; ///< as steadyNow()
+    std::optional<Error> error = {};
+};
+
+/// What a MaintenanceRun will do. The user sees it first.
+struct MaintenancePlan
+{
+    /// A fuller member would raise the alarm again soon.
+    static constexpr double mostQuotaShare = 0.9;
+
+    /// With `physical`, the run waits until the members have removed the history from their databases.
+    [[nodiscard]] static MaintenancePlan compaction(Position position, bool physical);
+    /// Of the member `only`, or with 0 of all voters that can be reached, the leader last. Learners refuse
+    /// it.
+    [[nodiscard]] static MaintenancePlan defragmentation(const ClusterState &state, quint64 only = 0);
+    /// The way out of NOSPACE.
+    [[nodiscard]] static MaintenancePlan recovery(const ClusterState &state, Position position);
+
+    std::vector<MaintenanceStep> steps;
+    Position position = {}; ///< the oldest one that stays
+};
+
+} // namespace etcdscope
