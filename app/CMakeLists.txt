@@ -43,6 +43,7 @@ target_link_libraries(
           etcdscope_ui_leases
           etcdscope_ui_locks
           etcdscope_ui_cluster
+          etcdscope_ui_access
           etcdscope_ui_connections
           etcdscope_ui_window
           Qt6::Core

@@ -2,6 +2,101 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de_DE">
 <context>
+    <name>AccessText</name>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>every key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an empty key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>all keys before %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 alone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and below</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and all after it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 until before %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>; </source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No key is in this range, so it has no effect.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is the one key named %1. It covers nothing below it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not end in “%2”, so it also covers %1-old and every other key that begins so.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>read, write</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>write</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 will read and write every key, and administer the cluster with its users.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 will no longer administer the cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 gains reading: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 gains writing: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 loses reading: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 loses writing: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 gains and loses no key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>BulkText</name>
     <message>
         <source>%1 already deleted by somebody else</source>
@@ -348,7 +443,7 @@ Try &apos;%1 --help&apos;.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Workspace to show: keys, leases, locks, cluster or log.</source>
+        <source>Workspace to show: keys, leases, locks, cluster, access or log.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -976,13 +1071,17 @@ Try &apos;%1 --help&apos;.
         <source>Add another member&apos;s address, or promote this member. Etcdscope reconnects by itself.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>This needs the role root. (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster refuses: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>FindingText</name>
-    <message>
-        <source>Copy the Commands</source>
-        <translation type="unfinished"></translation>
-    </message>
     <message>
         <source>Show Member</source>
         <translation type="unfinished"></translation>
@@ -1140,10 +1239,6 @@ Try &apos;%1 --help&apos;.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Its data differs from that of the others. Remove it, add it again with an empty data directory, and disarm the alarm.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 does not answer.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1281,6 +1376,26 @@ Try &apos;%1 --help&apos;.
     </message>
     <message>
         <source>Other members are connected to it. For its figures, add an address that works to this connection.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>End NOSPACE…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What Takes the Space?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Defragment Member…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes. Remove this member, add it again with an empty data directory, and disarm the alarm.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes. That member is gone, so disarm the alarm.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1906,13 +2021,6 @@ Lease %2, in decimal %3</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n bulk operation(s) running in %1</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n lock(s) or candidate(s) in %1</source>
         <translation type="unfinished">
             <numerusform></numerusform>
@@ -1969,6 +2077,13 @@ Lease %2, in decimal %3</source>
     <message>
         <source>A lease that nobody keeps alive expires, and its keys are deleted.</source>
         <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n operation(s) running in %1</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2449,6 +2564,101 @@ Lease %2, in decimal %3</source>
     </message>
     <message>
         <source>Delivery</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>PlanText</name>
+    <message>
+        <source>Step</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Space</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Discard the history before revision %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait until the members have removed it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Defragment %1, the leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Defragment %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that all are below 90 % of their quota</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Disarm the alarm NOSPACE</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try a write: grant a lease and revoke it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not begun</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking health, %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Working, %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Catching up, %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Was gone already</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Quota not known</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Outcome unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is the fullest, at %2 %</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 → %2, gave back %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>file %1, in use %2</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3139,6 +3349,572 @@ Connects only to your clusters.</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::AccessQuestion</name>
+    <message>
+        <source>Keys that are asked about</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This Key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All Below It</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write, delete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What may %1 do to</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>partly</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give Role %1…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This holds once authentication is on. Now everybody may do everything.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No permission of this role covers it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No role of %1 covers it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No role of %1 covers it. The role %2 would.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Through %1, but only %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Through %1, by the permission for %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>type a key; empty = every key</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AccessWorkspace</name>
+    <message>
+        <source>Access</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Find a user or a role</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No user or role selected</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select one to see what it may do.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Roles or users</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New &amp;User…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New &amp;Role…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Change Password…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Give or Take a Role…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New &amp;Permission…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deny &amp;Keys…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Delete…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Turn Authentication O&amp;n…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Turn Authentication &amp;Off…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Re&amp;load Users and Roles</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Turn On…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>API</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Users of the v3 API</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Users of the v2 API</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n user(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>may do nothing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n role(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Authentication is on</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Authentication is off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This list is of %1. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only users with the role root see the users.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>You lack the role root, so you see only yourself and change nothing here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign In As…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Everybody may do everything.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Clients without a login may do what the role guest may.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The users are not known</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No user or role matches</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Access workspace has not read the users yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This needs the role root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a user or a role first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a role first. Permissions belong to roles.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Authentication is on already.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Authentication is off already.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a user first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The v2 API has no ranges. Grant each prefix that shall be allowed instead.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The role root is built in.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 steps were done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A request got no answer. It may have happened, or may still happen.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This user was added without a password, and etcd accepts none for it. Delete it and add it again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This store has no users.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Added %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deleted %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changed the password of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changed the roles of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changed the permissions of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was sent, because somebody else has changed this user or role. Read again what your change would do now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AccountPage</name>
+    <message>
+        <source>Who may do what</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>By Role</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>By User</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a role that no user has</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a role of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a user without a role</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>roles %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the role of every client without a login</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this tab is signed in as this user</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AccountSheet</name>
+    <message>
+        <source>This needs the role root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>While authentication is on, the user root and its role root have to stay.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This tab is signed in as %1. Afterwards only another user with the role root can take this back.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Every client without a login has this role.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No user has this role.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Users with this role: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Role</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Once more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd takes at most 72 bytes of a password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password twice.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The two passwords differ.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A name in the v2 API has no slash and no colon.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 exists already.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a user to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Without a password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A new user has no role yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It signs in with a client certificate whose common name is its name. It can never get a password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a role to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A new role has no permission yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change the password of %1 in %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New &amp;password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Programs that use the old password are locked out at once.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This tab goes on with the new password. A password in the keychain stays the old one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete the role %1 from %2?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete the user %1 from %2?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No key is deleted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It no longer exists.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give or take a role in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give Role</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a user.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a role.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take the role %1 from %2 in %3?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give the role %1 to %2 in %3?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take Role</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Turn authentication on in %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Turn On</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Password of root</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd cannot check a password while authentication is off. So root is added anew with this password, which replaces its old one. It keeps its roles and gets the role root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user root is added with this password and the role root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This tab then signs in as root. The password is not saved anywhere.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Every client without a login loses all access at once.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Clients without a login get the role guest. It may read and write every key until you change it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Users without any permission, who lose all access: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Authentication is on already.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Turn authentication off in %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Turn Off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Users and roles are kept, but have no effect.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Everybody who reaches the cluster may then read, change and delete everything.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The %1 API has its own users, but this tab has one login for both. With another password than the present one, this tab can lose its %1 keys.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::AcquireSheet</name>
     <message>
         <source> s</source>
@@ -3275,6 +4051,52 @@ Not available: %2</source>
     <message>
         <source>%1: %2</source>
         <comment>submenu and entry</comment>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AlarmsPage</name>
+    <message>
+        <source>Alarm</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Alarms</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The whole cluster only reads and deletes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alarm(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No alarms</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The alarms are not known</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A member raises NOSPACE when its database reaches the quota, and CORRUPT when its data differs from that of the others. An alarm stays until somebody disarms it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The whole cluster refuses writes, and may refuse reads.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3622,6 +4444,10 @@ Not available: %2</source>
         <source>changing members needs the role root, which this user lacks</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Show</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ClusterWorkspace</name>
@@ -3710,10 +4536,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Fewer than two voters answer.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The hashes are being compared.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3770,10 +4592,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>This needs the role root. (%1)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The cluster protects its quorum: the voters have to be connected for five seconds first. (%1)</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3803,6 +4621,18 @@ Not available: %2</source>
     </message>
     <message>
         <source>All members are shown.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No voter answers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: keys (HashKV) %2, whole database now (Hash) %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The hashes of whole databases can differ in a healthy cluster.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4496,6 +5326,80 @@ Not available: %2</source>
     </message>
     <message>
         <source>%1 entries, %2 in total</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::DowngradePage</name>
+    <message>
+        <source>not told</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Program version</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Storage version</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A downgrade to %1 is enabled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait until every member that tells its storage version has %1. Then replace the members with etcd %1, one at a time. The downgrade ends by itself after the last one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downgrade</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Asking the cluster…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A downgrade to %1 is possible</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster has validated it. No downgrade is enabled. Save a snapshot first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A downgrade to %1 was not validated</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A member of etcd 3.5 refuses to start while a downgrade is enabled. Do not restart one with 3.5 before you have cancelled it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EffectSheet</name>
+    <message>
+        <source>Back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the cluster…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your entry “%1” is kept.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7473,6 +8377,244 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::MaintenanceTools</name>
+    <message>
+        <source>Maintenance</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Snapshot…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Compact…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Defragment…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>De&amp;fragment Member…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;What Takes the Space?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Alarms</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>E&amp;nd NOSPACE…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Raise an Alarm…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>D&amp;isarm…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Down&amp;grade</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Enable Downgrade…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cance&amp;l Downgrade…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show &amp;Progress</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The v2 API cannot do this.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A gRPC proxy hides the members. Connect to a member.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Other maintenance is still running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the page Downgrade first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No member has answered in the Cluster workspace yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot is being saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a member in the Cluster workspace first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The alarm NOSPACE is not raised.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select an alarm on the page Alarms first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A downgrade needs etcd 3.5 or newer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster does not take a downgrade now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No downgrade is enabled.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No maintenance has run in this tab.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alarm(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Save a Snapshot of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It comes from %1. That member has no leader, so it may lack the latest writes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It comes from %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No answer came, so it may have happened or not. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was changed. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Raise an alarm in %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Raise</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Alarm</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Member</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The alarm stays until somebody disarms it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The alarm is raised</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Disarm the alarm %1 of %2 in %3?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Disarm</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Other alarms stay. If the database is still full, the next write raises this one again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Other alarms stay.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If this member was not replaced, it will serve wrong data.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The alarm is disarmed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enable the downgrade of %1 to %2?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel the downgrade of %1 to %2?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enable Downgrade</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel Downgrade</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Members that run the older version already have to be upgraded again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster then accepts members of the older version. You replace the programs yourself.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Newer features stop working, and members may convert their data. Save a snapshot first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The downgrade is enabled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The downgrade is cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This needs the role root. Sign in as a user who has it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The alarm CORRUPT is raised, so its data may be wrong. The checksum only shows that the copy is exact. Take the snapshot from a member that the alarm does not name.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The alarms are in the snapshot too. Disarm them after a restore.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>From then on: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::MemberPage</name>
     <message>
         <source>Figure</source>
@@ -7578,23 +8720,7 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>New leader</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>&amp;New leader</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Your entry “%1” is kept.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Cancel</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7663,10 +8789,6 @@ Not available: %2</source>
     </message>
     <message>
         <source>Another member has this name.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Waiting for the cluster…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8113,6 +9235,303 @@ Not available: %2</source>
     </message>
     <message>
         <source>Search in Values</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::PermissionMatrix</name>
+    <message>
+        <source>yes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, %2: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has this role</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has the role %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::PermissionSheet</name>
+    <message>
+        <source>&amp;May not</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;May</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write and delete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read, write and delete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What may the role %1 do with %2 in %3?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing: revoke the permission</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give a role a permission in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Grant</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deny a role some keys in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change Permissions</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a role.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The role root may always do everything.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Co&amp;vers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A prefix and all below it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>One key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Every key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A range of keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ke&amp;y</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>/config/</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Until before</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>empty = no end</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A key of the v2 API begins with a slash.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No key is in this range. Its end has to come after its first key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is what the role has now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keys in it: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The role may not do this with these keys anyway.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd has no rules that deny. These permissions do the same:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>• %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>revoked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keys that are out: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keys that stay in: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd refuses a whole request that touches a denied key. A client that lists or watches the folder around them will fail.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Still allowed through another role: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none of those that are loaded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, at least</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Leave out the star, and choose a prefix instead.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::PlanSheet</name>
+    <message>
+        <source>Compact the history of %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compact</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kee&amp;p</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The last revisions</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Everything from a revision on</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Number</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Wait until it is removed from the databases (physical)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Make room in %1, and end the alarm NOSPACE?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Make Room</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Revisions to keep</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Defragment %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Defragment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy as Commands</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A database has reached its quota, so the cluster only reads and deletes. Old revisions often take most of the space.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files get smaller only by a defragmentation.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Requests also go to %1, with the login of this tab if it has one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster has no leader.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster is at revision %1. Enter a number from 1 to %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A member serves nothing while it is defragmented. With fewer than three voters, expect the whole cluster to stand still meanwhile.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A member serves nothing while it is defragmented. So one works at a time, the leader last, and each has to be healthy again before the next.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is left out, because a learner cannot be defragmented.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be reached from here. It is left out, and only its peers say that it runs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not answer here. All voters have to be healthy first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no member to defragment.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster is at revision %1. Every key keeps its present value.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The history before revision %1 is lost for good. Clients that watch from there have to read everything again.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -8708,6 +10127,73 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::RunPage</name>
+    <message>
+        <source>Stop Waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop After This Step</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maintenance is running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maintenance stops after this step</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maintenance was stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maintenance did not finish</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maintenance is done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No step has a time limit. The work goes on if you leave this page.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is still too full, so the alarm stays. Delete keys that are not needed, or keep fewer revisions, and make room again. Or restart the members with a larger --quota-backend-bytes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” got no answer. The member may have done it, or may still be at it. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” failed. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The members gave back %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only a defragmentation makes the files smaller.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>NOSPACE was ended, and a write succeeded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting until %1 answers and has caught up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No member was defragmented.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::SaveSheet</name>
     <message>
         <source>Back to the Editor</source>
@@ -9093,6 +10579,170 @@ Not available: %2</source>
     </message>
     <message>
         <source>Shortcut</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SnapshotPage</name>
+    <message>
+        <source>Commands that restore the snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy the Commands</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was neither made nor changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot is being saved</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The snapshot is saved</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No snapshot was saved</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the member…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2, at %3/s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The checksum fits. Waiting for the disk…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has %2, which came at %3/s. Its SHA-256 checksum fits. The file holds every v3 key and the hashes of all passwords, so only you may read it.
+
+To restore it, stop all members. Run the command for each member on its host, and start it with the new data directory.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>You cancelled it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It broke off after %1 of %2. %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It arrived damaged: its SHA-256 checksum is missing or does not fit.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The disk is full, or takes no file this large. The snapshot needs %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The file cannot be written: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SpacePage</name>
+    <message>
+        <source>Name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Share</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What takes the space?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show in Keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Count Again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Largest Keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Most Written</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading every value. So far: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopped after %1, so the figures are incomplete. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>At revision %1, names and values take %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the keys that this tab shows are counted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database file has %1. It also holds older revisions, free pages and etcd&apos;s own bookkeeping.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Writes count from the creation of each key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keys of this folder itself, and folders that are too small to be listed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Other keys in this folder</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -9570,6 +11220,13 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>Accepted certificates:</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ToolPage</name>
+    <message>
+        <source>Progress</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -79,13 +79,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n bulk operation(s) running in %1</source>
-        <translation>
-            <numerusform>%n bulk operation running in %1</numerusform>
-            <numerusform>%n bulk operations running in %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n lock(s) or candidate(s) in %1</source>
         <translation>
             <numerusform>%n lock or candidate in %1</numerusform>
@@ -97,6 +90,13 @@
         <translation>
             <numerusform>%n lease kept alive in %1</numerusform>
             <numerusform>%n leases kept alive in %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n operation(s) running in %1</source>
+        <translation>
+            <numerusform>%n operation running in %1</numerusform>
+            <numerusform>%n operations running in %1</numerusform>
         </translation>
     </message>
 </context>
@@ -195,6 +195,33 @@
         <translation>
             <numerusform>%1, and %n more</numerusform>
             <numerusform>%1, and %n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AccessWorkspace</name>
+    <message numerus="yes">
+        <source>%n user(s)</source>
+        <translation>
+            <numerusform>%n user</numerusform>
+            <numerusform>%n users</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n role(s)</source>
+        <translation>
+            <numerusform>%n role</numerusform>
+            <numerusform>%n roles</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AlarmsPage</name>
+    <message numerus="yes">
+        <source>%n alarm(s)</source>
+        <translation>
+            <numerusform>%n alarm</numerusform>
+            <numerusform>%n alarms</numerusform>
         </translation>
     </message>
 </context>
@@ -348,6 +375,16 @@
         <translation>
             <numerusform>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time. Try “Load Directories When Opened” in the Key menu.</numerusform>
             <numerusform>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n times. Try “Load Directories When Opened” in the Key menu.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::MaintenanceTools</name>
+    <message numerus="yes">
+        <source>%n alarm(s)</source>
+        <translation>
+            <numerusform>%n alarm</numerusform>
+            <numerusform>%n alarms</numerusform>
         </translation>
     </message>
 </context>

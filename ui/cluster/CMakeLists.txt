@@ -12,6 +12,24 @@ etcdscope_room(
   findinglist.h
   findingtext.cpp
   findingtext.h
+  maintenance/alarmspage.cpp
+  maintenance/alarmspage.h
+  maintenance/downgradepage.cpp
+  maintenance/downgradepage.h
+  maintenance/maintenancetools.cpp
+  maintenance/maintenancetools.h
+  maintenance/plansheet.cpp
+  maintenance/plansheet.h
+  maintenance/plantext.cpp
+  maintenance/plantext.h
+  maintenance/runpage.cpp
+  maintenance/runpage.h
+  maintenance/snapshotpage.cpp
+  maintenance/snapshotpage.h
+  maintenance/spacepage.cpp
+  maintenance/spacepage.h
+  maintenance/toolpage.cpp
+  maintenance/toolpage.h
   memberpage.cpp
   memberpage.h
   membersheet.cpp
@@ -22,7 +40,9 @@ etcdscope_room(
   base
   net
   store
+  keys
   cluster
+  maintenance
   session
   widgets
   ui_workspace

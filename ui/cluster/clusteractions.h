@@ -23,8 +23,25 @@ struct ClusterActions
     QAction *metrics = nullptr;
     QAction *exportCsv = nullptr;
     QAction *exportPng = nullptr;
+    // MaintenanceTools makes these.
+    QAction *snapshot = nullptr;
+    QAction *compact = nullptr;
+    QAction *defragment = nullptr;
+    QAction *defragmentMember = nullptr;
+    QAction *recover = nullptr;
+    QAction *alarms = nullptr;
+    QAction *raiseAlarm = nullptr;
+    QAction *disarm = nullptr;
+    QAction *space = nullptr;
+    QAction *downgrade = nullptr;
+    QAction *enableDowngrade = nullptr;
+    QAction *cancelDowngrade = nullptr;
+    QAction *showWork = nullptr;
 
-    [[nodiscard]] QList<QAction *> ofMember() const { return {moveLeader, promote, update, remove}; }
+    [[nodiscard]] QList<QAction *> ofMember() const
+    {
+        return {defragmentMember, moveLeader, promote, update, remove};
+    }
 };
 
 } // namespace etcdscope

@@ -43,6 +43,7 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     , m_verdict(plainLabel({}, this))
     , m_summary(new CutLabel(this))
     , m_findings(new FindingList(this))
+    , m_work(new NoteLine(Glyph::Information, QStringLiteral("clusterWork"), this))
     , m_metricsNote(new NoteLine(Glyph::Information, QStringLiteral("metricsNote"), this))
     , m_metricsField(new QLineEdit(this))
     , m_chartPanel(new QWidget(this))
@@ -63,6 +64,7 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     large.setBold(true);
     m_verdict->setFont(large);
     m_summary->setObjectName(QStringLiteral("clusterSummary"));
+    m_work->setContentsMargins(12, 4, 12, 4);
     m_metricsNote->setContentsMargins(12, 4, 12, 4);
     m_metricsField->setObjectName(QStringLiteral("metricsAddresses"));
     m_metricsField->setAccessibleName(tr("Addresses of metrics"));
@@ -78,6 +80,7 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
         m_charts->setSelected(selected());
         emit selectionChanged();
     });
+    connect(m_work, &NoteLine::linkClicked, actions.showWork, &QAction::trigger);
     connect(m_metricsNote, &NoteLine::linkClicked, actions.metrics, &QAction::trigger);
     connect(m_metricsField, &QLineEdit::returnPressed, this, [this] {
         setFocus();
@@ -127,27 +130,25 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
     head->parts().addWidget(m_verdict);
     head->parts().addSpacing(4);
     head->parts().addWidget(m_summary, 1);
-    head->parts().addWidget(newHeadButton(actions.add, head));
-    head->parts().addWidget(newHeadButton(actions.moveLeader, head));
-    head->parts().addWidget(newMoreButton(QStringLiteral("clusterMore"), tr("More actions for the cluster"),
-                                          {actions.showMember, actions.promote, actions.update,
-                                           actions.remove, actions.compareHashes, actions.readLocally,
-                                           actions.metrics, actions.exportCsv, actions.exportPng},
-                                          head));
+    for (QAction *action :
+         {actions.snapshot, actions.compact, actions.defragment, actions.moveLeader, actions.alarms})
+        head->parts().addWidget(newHeadButton(action, head));
+    head->parts().addWidget(
+        newMoreButton(QStringLiteral("clusterMore"), tr("More actions for the cluster"),
+                      {actions.add, actions.showMember, actions.promote, actions.update, actions.remove,
+                       actions.space, actions.downgrade, actions.compareHashes, actions.readLocally,
+                       actions.metrics, actions.exportCsv, actions.exportPng},
+                      head));
 
     auto *const content = new QWidget;
     auto *const column = new QVBoxLayout(content);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     for (QWidget *part :
-         std::initializer_list<QWidget *>{m_findings, m_members, m_metricsNote, m_metricsField})
+         std::initializer_list<QWidget *>{m_work, m_findings, m_members, m_metricsNote, m_metricsField})
         column->addWidget(part);
     column->addWidget(m_chartPanel, 1);
-    auto *const scrolled = new QScrollArea(this);
-    scrolled->setFrameShape(QFrame::NoFrame);
-    scrolled->setFocusPolicy(Qt::NoFocus);
-    scrolled->setWidgetResizable(true);
-    scrolled->setWidget(content);
+    auto *const scrolled = inScrollArea(content, this);
     connect(qApp, &QApplication::focusChanged, scrolled,
             [scrolled, members = m_members](QWidget *, QWidget *now) {
                 if (now == members && members->visibleRegion().isEmpty())
@@ -183,13 +184,18 @@ QImage ClusterBoard::picture() const
     return m_chartPanel->grab().toImage();
 }
 
+void ClusterBoard::setWork(const QString &headline)
+{
+    m_work->setText(headline, tr("Show"));
+}
+
 void ClusterBoard::refresh()
 {
     const std::vector<ClusterFinding> findings = findingsOf(m_state, QDateTime::currentDateTimeUtc());
     std::vector<FindingText> texts;
     for (const ClusterFinding &finding : findings) {
         const MemberState *const one = m_state.find(finding.memberId);
-        texts.push_back(FindingText::of(finding, m_state, etcdctlAccess(m_session),
+        texts.push_back(FindingText::of(finding, m_state,
                                         one && !m_session.settings().login.user.isEmpty() &&
                                             !m_monitor.isTrusted(one->endpoint)));
     }

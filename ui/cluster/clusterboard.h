@@ -33,6 +33,8 @@ public:
 
     /// Shows the monitor's state anew.
     void refresh();
+    /// Says how maintenance stands, with a link to its page. Empty = there is none.
+    void setWork(const QString &headline);
     [[nodiscard]] quint64 selected() const; ///< 0 = no member
     void select(quint64 member);
     /// Shows the field for the addresses of metrics, with this text.
@@ -61,6 +63,7 @@ private:
     QLabel *m_summary;
     FindingList *m_findings;
     GroupedList *m_members;
+    NoteLine *m_work;
     NoteLine *m_metricsNote;
     QLineEdit *m_metricsField;
     QWidget *m_chartPanel;

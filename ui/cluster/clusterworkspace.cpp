@@ -7,6 +7,7 @@
 #include "core/session/clustersources.h"
 #include "core/session/session.h"
 #include "ui/cluster/clusterboard.h"
+#include "ui/cluster/maintenance/maintenancetools.h"
 #include "ui/cluster/memberpage.h"
 #include "ui/cluster/membersheet.h"
 #include "ui/cluster/membertext.h"
@@ -48,6 +49,11 @@ ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, Q
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_sheets);
     buildActions(registry);
+    m_tools = new MaintenanceTools(session, m_monitor, *m_target, *m_sheets, m_actions, registry);
+    connect(m_tools, &MaintenanceTools::pageRequested, this, &ClusterWorkspace::showPage);
+    connect(m_tools, &MaintenanceTools::copyRequested, this, &ClusterWorkspace::copy);
+    connect(m_tools, &MaintenanceTools::messageRequested, this, &Workspace::messageRequested);
+    connect(m_tools, &MaintenanceTools::changed, this, &ClusterWorkspace::refresh);
     updateActions();
     connect(m_target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
     connect(m_sheets, &SheetStack::sheetLeft, this, &ClusterWorkspace::focusFirst);
@@ -128,6 +134,11 @@ QIcon ClusterWorkspace::icon() const
     return glyphIcon(Glyph::Cluster);
 }
 
+int ClusterWorkspace::runCount() const
+{
+    return m_tools->runCount();
+}
+
 bool ClusterWorkspace::isV3() const
 {
     return m_session.firstLink()->api() == Api::V3;
@@ -186,7 +197,7 @@ void ClusterWorkspace::keyPressEvent(QKeyEvent *event)
 
 void ClusterWorkspace::focusFirst()
 {
-    QWidget *const page = m_opened != 0 ? static_cast<QWidget *>(m_page) : &board();
+    QWidget *const page = m_front ? m_front : &board();
     (m_sheets->sheet() ? m_sheets->sheet() : page)->setFocus(Qt::OtherFocusReason);
 }
 
@@ -195,6 +206,7 @@ void ClusterWorkspace::refresh()
     if (!isVisible())
         return updateActions();
     board().refresh();
+    board().setWork(m_tools->headline());
     updateActions();
     for (const MemberState &one : state().members) {
         if (!m_awaitedPeer.isEmpty() && one.member.peerUrls.contains(m_awaitedPeer)) {
@@ -220,7 +232,19 @@ void ClusterWorkspace::showMember(bool isShown)
         m_page = new MemberPage(m_actions);
         connect(m_page, &MemberPage::copyRequested, this, &ClusterWorkspace::copy);
     }
-    m_sheets->setPage(m_opened != 0 ? static_cast<QWidget *>(m_page) : &board());
+    showPage(m_opened != 0 ? m_page : nullptr);
+}
+
+/// Null shows the board.
+void ClusterWorkspace::showPage(QWidget *page)
+{
+    QWidget *const usual = &board();
+    m_front = page;
+    if (page != m_page)
+        m_opened = 0;
+    m_sheets->setPage(page ? page : usual);
+    if (page && m_sheets->sheet())
+        m_sheets->sheet()->putAside();
     refresh();
     focusFirst();
 }
@@ -240,37 +264,37 @@ QString ClusterWorkspace::startCommand(const MemberState &one) const
 
 void ClusterWorkspace::updateActions()
 {
-    const auto offer = [](QAction *action, QStringList reasons) {
-        reasons.removeAll(QString());
-        ActionRegistry::setUnavailable(action, reasons.value(0));
+    const auto offer = &ActionRegistry::setUnavailableIf;
+    const bool isSilent = std::ranges::none_of(state().runningVoters(), &MemberState::answers);
+    const std::pair v2{!isV3(), tr("The v2 API cannot do this.")};
+    const std::pair nobody{!selected(), tr("Select a member in the Cluster workspace first.")};
+    const std::pair unopened{!m_board, tr("Open the Cluster workspace first.")};
+    const std::pair unlisted{!state().isListed, tr("The members are not known.")};
+    const auto offerChange = [&](QAction *action, const QList<std::pair<bool, QString>> &more) {
+        offer(action, QList{unopened,
+                            unlisted,
+                            {state().substituteId != 0, tr("No endpoint of this tab answers.")},
+                            {state().leaderId == 0 && !isSilent,
+                             tr("Without a leader, the members cannot be changed.")}} +
+                          more);
     };
-    const auto unless = [](bool isPossible, const QString &reason) {
-        return isPossible ? QString() : reason;
-    };
-    const auto answering = std::ranges::count_if(
-        state().members, [](const MemberState &one) { return one.answers() && !one.member.isLearner; });
-    const QString v2 = unless(isV3(), tr("The v2 API cannot do this."));
-    const QString nobody = unless(selected(), tr("Select a member in the Cluster workspace first."));
-    const QString unlisted = unless(state().isListed, m_board ? tr("The members are not known.")
-                                                              : tr("Open the Cluster workspace first."));
-    const QStringList changing{unlisted,
-                               unless(state().substituteId == 0, tr("No endpoint of this tab answers.")),
-                               unless(state().leaderId != 0 || answering == 0,
-                                      tr("Without a leader, the members cannot be changed."))};
-    offer(m_actions.add, changing);
-    offer(m_actions.moveLeader,
-          QStringList(changing) << v2 << unless(state().quorum().voters > 1, tr("There is no other voter.")));
-    offer(m_actions.promote, QStringList(changing) << v2 << nobody
-                                                   << unless(selected() && selected()->member.isLearner,
-                                                             tr("Only a learner can be promoted.")));
-    offer(m_actions.update, QStringList(changing) << nobody);
-    offer(m_actions.remove, QStringList(changing) << nobody);
-    offer(m_actions.showBoard, {unless(m_opened != 0, tr("All members are shown."))});
+    offerChange(m_actions.add, {});
+    offerChange(m_actions.moveLeader, {v2, {state().quorum().voters < 2, tr("There is no other voter.")}});
+    offerChange(
+        m_actions.promote,
+        {v2, nobody, {selected() && !selected()->member.isLearner, tr("Only a learner can be promoted.")}});
+    offerChange(m_actions.update, {nobody});
+    offerChange(m_actions.remove, {nobody});
+    offer(m_actions.showBoard, {{!m_front, tr("All members are shown.")}});
     offer(m_actions.showMember, {nobody});
-    offer(m_actions.compareHashes, {v2, unlisted, unless(answering > 1, tr("Fewer than two voters answer.")),
-                                    unless(state().hashes.open == 0, tr("The hashes are being compared."))});
+    offer(m_actions.compareHashes, {v2,
+                                    unopened,
+                                    unlisted,
+                                    {isSilent, tr("No voter answers.")},
+                                    {state().hashes.open > 0, tr("The hashes are being compared.")}});
     for (QAction *action : {m_actions.pause, m_actions.exportCsv, m_actions.exportPng})
-        offer(action, {unless(m_board, unlisted)});
+        offer(action, {unopened});
+    m_tools->updateActions(selected() ? selected()->member.id : 0);
 }
 
 // --- acting ---
@@ -281,21 +305,30 @@ void ClusterWorkspace::copy(const QString &command)
     emit messageRequested(tr("Copied for a shell"));
 }
 
+void ClusterWorkspace::trigger(QAction *action)
+{
+    if (!action->isEnabled())
+        m_sheets->message().showMessage(MessageBar::Severity::Information, ActionRegistry::reasonOf(action));
+    action->trigger();
+}
+
 void ClusterWorkspace::takeStep(const FindingText &finding)
 {
     switch (finding.step) {
     case FindingText::Step::None:
         return;
-    case FindingText::Step::CopyCommand:
-        return copy(finding.command);
+    case FindingText::Step::Recover:
+        return trigger(m_actions.recover);
+    case FindingText::Step::ShowSpace:
+        return trigger(m_actions.space);
+    case FindingText::Step::Defragment:
+        board().select(finding.finding.memberId);
+        return trigger(m_actions.defragmentMember);
     case FindingText::Step::ShowMember:
         board().select(finding.finding.memberId);
         return showMember(true);
     case FindingText::Step::AddMember:
-        if (!m_actions.add->isEnabled())
-            m_sheets->message().showMessage(MessageBar::Severity::Information,
-                                            ActionRegistry::reasonOf(m_actions.add));
-        return m_actions.add->trigger();
+        return trigger(m_actions.add);
     case FindingText::Step::SignInThere:
         if (const MemberState *one = state().find(finding.finding.memberId))
             m_monitor.trust(one->endpoint);
@@ -339,14 +372,19 @@ void ClusterWorkspace::sayHashes()
     if (check.differs())
         return message.dismiss(); // that is a finding
     if (!check.error) {
-        return message.showMessage(
-            MessageBar::Severity::Information,
-            check.isComparable() ? tr("%1 of %2 voters were asked, and have the same data at revision %3.")
-                                       .arg(check.hashes.size())
-                                       .arg(state().quorum().voters)
-                                       .arg(formatNumber(check.at.value))
-                                 : tr("The hashes cannot be compared, because the members have compacted to "
-                                      "different revisions. Try again in a moment."));
+        QStringList lines{check.isComparable()
+                              ? tr("%1 of %2 voters were asked, and have the same data at revision %3.")
+                                    .arg(check.hashes.size())
+                                    .arg(state().quorum().voters)
+                                    .arg(formatNumber(check.at.value))
+                              : tr("The hashes cannot be compared, because the members have compacted to "
+                                   "different revisions. Try again in a moment.")};
+        for (const auto &[id, hash] : check.hashes)
+            lines += tr("%1: keys (HashKV) %2, whole database now (Hash) %3")
+                         .arg(MemberText::name(state(), id), QString::number(hash.hash),
+                              QString::number(check.databases.at(id)));
+        return message.showMessage(MessageBar::Severity::Information, lines.join(u'\n'),
+                                   tr("The hashes of whole databases can differ in a healthy cluster."));
     }
     QList<QUrl> strangers;
     for (const MemberState &one : state().members) {
@@ -354,8 +392,9 @@ void ClusterWorkspace::sayHashes()
             strangers += one.endpoint;
     }
     if (check.error->kind != ErrorKind::Unauthenticated || strangers.isEmpty())
-        return message.showMessage(MessageBar::Severity::Error,
-                                   tr("Not every member told its hash. %1").arg(errorText(*check.error)));
+        return message.showMessage(
+            MessageBar::Severity::Error,
+            tr("Not every member told its hash. %1").arg(changeFailureText(*check.error)));
     message.showMessage(MessageBar::Severity::Warning,
                         tr("The hashes need a login. Yours was not sent to %1, because only the cluster has "
                            "named these addresses.")
@@ -421,9 +460,7 @@ void ClusterWorkspace::send(MemberSheet &sheet)
             if (open)
                 open->setSending(false);
             const Error &error = result.error();
-            QString why = error.kind == ErrorKind::PermissionDenied
-                              ? tr("This needs the role root. (%1)").arg(error.serverMessage)
-                              : errorText(error);
+            QString why = changeFailureText(error);
             if (error.serverMessage.contains(u"unhealthy cluster") ||
                 error.serverMessage.contains(u"not enough started members"))
                 why = tr("The cluster protects its quorum: the voters have to be connected for five seconds "

@@ -20,6 +20,7 @@ class QShowEvent;
 namespace etcdscope {
 
 class ClusterBoard;
+class MaintenanceTools;
 class MemberPage;
 class MemberSheet;
 class SheetStack;
@@ -41,6 +42,7 @@ public:
     [[nodiscard]] QString title() const override { return tr("Cluster"); }
     [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
+    [[nodiscard]] int runCount() const override;
     [[nodiscard]] QJsonObject saveState() const override;
     void restoreState(const QJsonObject &state) override;
     [[nodiscard]] const ClusterState &state() const { return m_monitor.state(); }
@@ -64,9 +66,11 @@ private:
     [[nodiscard]] bool isV3() const;
     void refresh();
     void updateActions();
+    void showPage(QWidget *page);
     void showMember(bool isShown);
     [[nodiscard]] QString startCommand(const MemberState &one) const;
     void takeStep(const FindingText &finding);
+    void trigger(QAction *action);
     void copy(const QString &command);
     void setMetricsAddresses(const QString &text);
     void sayHashes();
@@ -79,6 +83,8 @@ private:
     WriteTarget *m_target;
     SheetStack *m_sheets;
     ClusterActions m_actions;
+    MaintenanceTools *m_tools = nullptr;
+    QWidget *m_front = nullptr;      // the page in place of the board
     ClusterBoard *m_board = nullptr; // both are made when they are needed
     MemberPage *m_page = nullptr;
     quint64 m_opened = 0; // the member whose page is in front

@@ -47,7 +47,6 @@ public:
         m_headline->setText(text.headline);
         m_advice->setText(text.advice);
         m_button->setText(text.button());
-        m_button->setToolTip(plainToolTip(text.command));
         m_button->setAccessibleDescription(text.headline);
         m_button->setVisible(text.step != FindingText::Step::None);
         if (std::exchange(m_severity, text.finding.severity) != text.finding.severity)

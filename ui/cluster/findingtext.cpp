@@ -12,12 +12,11 @@
 
 namespace etcdscope {
 
-FindingText FindingText::of(const ClusterFinding &finding, const ClusterState &state, EtcdctlAccess access,
-                            bool mayLackLogin)
+FindingText FindingText::of(const ClusterFinding &finding, const ClusterState &state, bool mayLackLogin)
 {
     using enum ClusterFinding::Kind;
     FindingText text = finding.kind == NoSpace || finding.kind == NearQuota || finding.kind == Unused
-                           ? ofSpace(finding, state, std::move(access))
+                           ? ofSpace(finding, state)
                            : ofCluster(finding, state);
     if (text.headline.isEmpty())
         text = ofMember(finding, state, mayLackLogin);
@@ -30,8 +29,12 @@ QString FindingText::button() const
     switch (step) {
     case Step::None:
         break;
-    case Step::CopyCommand:
-        return tr("Copy the Commands");
+    case Step::Recover:
+        return tr("End NOSPACE…");
+    case Step::ShowSpace:
+        return tr("What Takes the Space?");
+    case Step::Defragment:
+        return tr("Defragment Member…");
     case Step::ShowMember:
         return tr("Show Member");
     case Step::AddMember:
@@ -133,32 +136,15 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
     }
 }
 
-FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterState &state,
-                                 EtcdctlAccess access)
+FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterState &state)
 {
     using enum ClusterFinding::Kind;
     const QString name = MemberText::name(state, finding.memberId);
-    QStringList commands;
-    const auto answering = std::ranges::find_if(state.members, &MemberState::answers);
-    if (finding.kind != Unused && answering != state.members.end())
-        commands += etcdctlCommand(
-            QByteArray("compact --physical " + QByteArray::number(answering->status->position.value))
-                .constData(),
-            access);
-    const QString disarm = etcdctlCommand("alarm disarm", access);
-    for (const bool ofLeader : {false, true}) {
-        for (const MemberState &one : state.members) {
-            access.endpoint = one.endpoint.toString();
-            if (!one.endpoint.isEmpty() && (one.member.id == state.leaderId) == ofLeader &&
-                (finding.kind != Unused || one.member.id == finding.memberId))
-                commands += etcdctlCommand("defrag --command-timeout=10m", access);
-        }
-    }
-    if (finding.kind == NoSpace)
-        commands += disarm;
-
-    FindingText text{
-        .headline = {}, .advice = {}, .step = Step::CopyCommand, .command = commands.join(u'\n')};
+    FindingText text{{},
+                     {},
+                     finding.kind == Unused      ? Step::Defragment
+                     : finding.kind == NearQuota ? Step::ShowSpace
+                                                 : Step::Recover};
     if (finding.kind == Unused) {
         text.headline = tr("%1 holds %2 that it does not use.")
                             .arg(name, MemberText::figure(Figure::DatabaseSize, finding.figure));
@@ -189,8 +175,9 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
     switch (finding.kind) {
     case Corrupt:
         return say(tr("%1 has raised the alarm CORRUPT."),
-                   tr("Its data differs from that of the others. Remove it, add it again with an empty data "
-                      "directory, and disarm the alarm."));
+                   one ? tr("The cluster refuses writes. Remove this member, add it again with an empty data "
+                            "directory, and disarm the alarm.")
+                       : tr("The cluster refuses writes. That member is gone, so disarm the alarm."));
     case CaughtUp:
         return say(tr("The learner %1 has caught up."), tr("It can be promoted to a voter."));
     case MemberDown:

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "core/cluster/findings.h"
-#include "ui/workspace/shellcommand.h"
 
 #include <QCoreApplication>
 
@@ -14,24 +13,32 @@ struct FindingText
     Q_DECLARE_TR_FUNCTIONS(FindingText)
 
 public:
-    enum class Step { None, CopyCommand, ShowMember, AddMember, SignInThere, SignIn, Connect };
+    enum class Step {
+        None,
+        Recover,
+        ShowSpace,
+        Defragment,
+        ShowMember,
+        AddMember,
+        SignInThere,
+        SignIn,
+        Connect
+    };
 
     /// `mayLackLogin`: the session has a login, and has not sent it to the member of the finding.
     [[nodiscard]] static FindingText of(const ClusterFinding &finding, const ClusterState &state,
-                                        EtcdctlAccess access, bool mayLackLogin);
+                                        bool mayLackLogin);
     /// The words on the button; empty for Step::None.
     [[nodiscard]] QString button() const;
 
     QString headline;
     QString advice;
     Step step = Step::None;
-    QString command = {};
     ClusterFinding finding = {};
 
 private:
     [[nodiscard]] static FindingText ofCluster(const ClusterFinding &finding, const ClusterState &state);
-    [[nodiscard]] static FindingText ofSpace(const ClusterFinding &finding, const ClusterState &state,
-                                             EtcdctlAccess access);
+    [[nodiscard]] static FindingText ofSpace(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofMember(const ClusterFinding &finding, const ClusterState &state,
                                               bool mayLackLogin);
 };

@@ -2,11 +2,6 @@
 #include "ui/cluster/membersheet.h"
 
 #include "ui/cluster/membertext.h"
-#include "ui/widgets/flatstyle.h"
-#include "ui/widgets/messagebar.h"
-#include "ui/widgets/plaintext.h"
-#include "ui/widgets/taborder.h"
-#include "ui/workspace/confirmationfield.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -22,88 +17,49 @@
 namespace etcdscope {
 
 MemberSheet::MemberSheet(WriteTarget &target, const ClusterMonitor &monitor, const MemberChange &change)
-    : Sheet(target, QStringLiteral("member"),
-            change.adds() || change.kind == MemberChange::Kind::Update ? Kind::Form : Kind::Question)
+    : EffectSheet(target, QStringLiteral("member"),
+                  change.adds() || change.kind == MemberChange::Kind::Update ? Kind::Form : Kind::Question)
     , m_monitor(monitor)
     , m_change(change)
 {
     using enum MemberChange::Kind;
-    const auto word = [this](const QString &question, const QString &button) {
-        title().setText(question);
-        confirmButton().setText(button);
-    };
     const QString who = MemberText::name(monitor.state(), change.id);
     if (change.adds())
-        word(tr("Add a member to %1").arg(target.text()), tr("Add"));
+        setWords(tr("Add a member to %1").arg(target.text()), tr("Add"));
     else if (change.kind == Promote)
-        word(tr("Promote %1 to a voter in %2?").arg(who, target.text()), tr("Promote"));
+        setWords(tr("Promote %1 to a voter in %2?").arg(who, target.text()), tr("Promote"));
     else if (change.kind == Update)
-        word(tr("Change the peer addresses of %1 in %2").arg(who, target.text()), tr("Change"));
+        setWords(tr("Change the peer addresses of %1 in %2").arg(who, target.text()), tr("Change"));
     else if (change.kind == Remove)
-        word(tr("Remove %1 from %2?").arg(who, target.text()), tr("Remove"));
+        setWords(tr("Remove %1 from %2?").arg(who, target.text()), tr("Remove"), true);
     else
-        word(tr("Move the leader of %1?").arg(target.text()), tr("Move Leader"));
-    if (change.kind == Remove)
-        setButtonRole(confirmButton(), ButtonRole::Danger);
-
-    setFirstFocus(*this, &backButton());
+        setWords(tr("Move the leader of %1?").arg(target.text()), tr("Move Leader"));
     buildFields();
-    m_facts = makeSentences(QStringLiteral("memberEffect"), this);
-    m_problem = makeSentences(QStringLiteral("memberProblem"), this);
-    m_danger = new MessageBar(this);
-    m_danger->setObjectName(QStringLiteral("memberDanger"));
-    m_danger->setClosable(false);
-    m_confirmation = new ConfirmationField(target, QStringLiteral("member"), this);
-    add(m_facts);
-    add(m_danger);
-    add(m_problem);
-    add(m_confirmation);
-    addSpace();
+    showEffect([this] { return effect(); });
     connect(&monitor, &ClusterMonitor::changed, this, &MemberSheet::follow);
-    follow();
 }
 
 void MemberSheet::buildFields()
 {
     using enum MemberChange::Kind;
-    const auto field = [this](const QString &label, const char *name, const QString &text,
-                              const QString &example) {
-        auto *const made = new QLineEdit(text, this);
-        made->setObjectName(QLatin1String(name));
-        made->setPlaceholderText(example);
-        addField(label, made);
-        connect(made, &QLineEdit::textChanged, this, &MemberSheet::follow);
-        return made;
-    };
     if (m_change.adds() || m_change.kind == Update) {
-        m_peers = field(tr("&Peer addresses, with commas between them"), "memberPeers",
-                        m_change.peerUrls.join(u", "), tr("https://10.0.0.6:2380"));
-        setFirstFocus(*this, m_peers);
+        m_peers = addLine(tr("&Peer addresses, with commas between them"), "memberPeers",
+                          m_change.peerUrls.join(u", "), tr("https://10.0.0.6:2380"));
     }
     if (m_change.adds()) {
-        m_name = field(tr("&Name"), "memberName", {}, tr("etcd-4"));
-        m_client = field(tr("Client &address"), "memberClient", {}, tr("the same host, port 2379"));
+        m_name = addLine(tr("&Name"), "memberName", {}, tr("etcd-4"));
+        m_client = addLine(tr("Client &address"), "memberClient", {}, tr("the same host, port 2379"));
     }
-    if (m_change.kind == AddLearner) {
-        m_learner = new QCheckBox(tr("As a &learner first"), this);
-        m_learner->setObjectName(QStringLiteral("memberLearner"));
-        m_learner->setChecked(true);
-        add(m_learner);
-        connect(m_learner, &QCheckBox::toggled, this, &MemberSheet::follow);
-    }
+    if (m_change.kind == AddLearner)
+        m_learner = addSwitch(tr("As a &learner first"), "memberLearner", true);
     if (m_change.kind == MoveLeader) {
         const ClusterState &state = m_monitor.state();
-        m_successor = new QComboBox(this);
-        m_successor->setObjectName(QStringLiteral("memberSuccessor"));
-        m_successor->setAccessibleName(tr("New leader"));
+        m_successor = addChoice(tr("&New leader"), "memberSuccessor", {});
         for (const MemberState &one : state.members) {
             if (!one.member.isLearner && one.member.id != state.leaderId)
                 m_successor->addItem(MemberText::name(state, one.member.id), one.member.id);
         }
         m_successor->setCurrentIndex(std::max(m_successor->findData(m_change.id), 0));
-        addField(tr("&New leader"), m_successor);
-        setFirstFocus(*this, m_successor);
-        connect(m_successor, &QComboBox::currentIndexChanged, this, &MemberSheet::follow);
     }
 }
 
@@ -127,20 +83,6 @@ QString MemberSheet::name() const
 QString MemberSheet::clientUrl() const
 {
     return m_client ? m_client->text().trimmed() : QString();
-}
-
-QString MemberSheet::typed() const
-{
-    return m_peers && m_peers->isModified() && !m_isSending
-               ? tr("Your entry “%1” is kept.").arg(m_peers->text())
-               : QString();
-}
-
-void MemberSheet::setSending(bool isSending)
-{
-    m_isSending = isSending;
-    backButton().setText(isSending ? tr("Back") : tr("Cancel")); // what was sent cannot be cancelled
-    follow();
 }
 
 QString MemberSheet::consequence() const
@@ -174,7 +116,7 @@ QString MemberSheet::consequence() const
     return {};
 }
 
-void MemberSheet::follow()
+EffectSheet::Effect MemberSheet::effect() const
 {
     using enum MemberChange::Kind;
     const MemberChange wanted = change();
@@ -192,8 +134,6 @@ void MemberSheet::follow()
         lines += (wanted.kind == Update ? tr("If it cannot be reached there: %1") : tr("Afterwards: %1"))
                      .arg(MemberText::quorum(after));
     }
-    m_facts->setText(lines.join(u'\n'));
-    m_problem->setText(objection());
     QString danger;
     if (state.mayHideLearners())
         danger = tr("The v2 API lists learners like voters, so these numbers may be wrong. Changing the "
@@ -201,15 +141,7 @@ void MemberSheet::follow()
     else if (after.spare() < 0 && after.voters > 0 && wanted.kind != MoveLeader && wanted.kind != AddLearner)
         danger =
             tr("This can cost the cluster its quorum. Without a quorum, the change cannot be taken back.");
-    if (danger.isEmpty())
-        m_danger->dismiss();
-    else if (m_danger->isHidden() || m_danger->text() != danger)
-        m_danger->showMessage(MessageBar::Severity::Error, danger);
-    if (!danger.isEmpty())
-        m_confirmation->askForName();
-    else
-        m_confirmation->ask(1, {});
-    check();
+    return {lines.join(u'\n'), problem(), danger};
 }
 
 QString MemberSheet::addressProblem() const
@@ -234,14 +166,12 @@ QString MemberSheet::addressProblem() const
                : QString();
 }
 
-QString MemberSheet::objection() const
+QString MemberSheet::problem() const
 {
     using enum MemberChange::Kind;
     const MemberChange wanted = change();
     const ClusterState &state = m_monitor.state();
     const MemberState *const one = state.find(wanted.id);
-    if (m_isSending)
-        return tr("Waiting for the cluster…");
     if (wanted.adds())
         return addressProblem();
     if (!one)

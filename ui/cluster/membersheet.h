@@ -2,18 +2,13 @@
 #pragma once
 
 #include "core/cluster/clustermonitor.h"
-#include "ui/workspace/sheet.h"
-
-class QCheckBox;
-class QComboBox;
-class QLabel;
-class QLineEdit;
+#include "ui/workspace/effectsheet.h"
 
 namespace etcdscope {
 
 /// Asks before a change of the members, and shows what it does to the quorum. It follows the cluster while it
 /// is open.
-class MemberSheet final : public Sheet
+class MemberSheet final : public EffectSheet
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(MemberSheet)
@@ -27,20 +22,11 @@ public:
     /// For the command line of a new member; etcd does not store them before its start. They may be empty.
     [[nodiscard]] QString name() const;
     [[nodiscard]] QString clientUrl() const;
-    /// While the change is under way, it cannot be confirmed again.
-    void setSending(bool isSending);
-
-signals:
-    void confirmed();
-
-protected:
-    void confirm() override { emit confirmed(); }
-    [[nodiscard]] QString objection() const override;
-    [[nodiscard]] QString typed() const override;
 
 private:
     void buildFields();
-    void follow();
+    [[nodiscard]] Effect effect() const;
+    [[nodiscard]] QString problem() const;
     [[nodiscard]] QString consequence() const;
     [[nodiscard]] QString addressProblem() const;
 
@@ -52,11 +38,6 @@ private:
     QLineEdit *m_client = nullptr;
     QCheckBox *m_learner = nullptr;
     QComboBox *m_successor = nullptr;
-    QLabel *m_facts;
-    QLabel *m_problem;
-    MessageBar *m_danger;
-    ConfirmationField *m_confirmation;
-    bool m_isSending = false;
 };
 
 } // namespace etcdscope

@@ -7,6 +7,7 @@
 #include <QCoreApplication>
 #include <QList>
 #include <QUrl>
+#include <QVersionNumber>
 
 namespace etcdscope {
 
@@ -33,6 +34,9 @@ public:
     /// The command line that starts a member that was added.
     [[nodiscard]] static QString startCommand(const ClusterState &state, const Member &added,
                                               const QString &name, const QString &clientUrl);
+    /// The commands that restore a snapshot of this version, one for each voter.
+    [[nodiscard]] static QString restoreCommands(const ClusterState &state, const QVersionNumber &version,
+                                                 const QString &path);
 
 private:
     [[nodiscard]] static ListCell role(const ClusterState &state, const MemberState &one);

@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/framerow.h"
 
+#include "ui/widgets/flatstyle.h"
+
+#include <QButtonGroup>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QPainter>
+#include <QScrollArea>
+#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace etcdscope {
@@ -71,6 +76,34 @@ void FrameRow::changeEvent(QEvent *event)
     if (event->type() == QEvent::FontChange)
         setFixedHeight(heightOf(m_kind, fontMetrics()));
     QWidget::changeEvent(event);
+}
+
+QHBoxLayout *newSegments(QButtonGroup &group, const QList<std::pair<QString, const char *>> &segments,
+                         QWidget *parent)
+{
+    auto *const row = new QHBoxLayout;
+    row->setSpacing(0);
+    for (const auto &[text, name] : segments) {
+        auto *const button = new QToolButton(parent);
+        button->setText(text);
+        button->setObjectName(QLatin1String(name));
+        button->setCheckable(true);
+        button->setChecked(row->count() == 0);
+        group.addButton(button, row->count());
+        row->addWidget(button);
+    }
+    joinButtons(group.buttons());
+    return row;
+}
+
+QScrollArea *inScrollArea(QWidget *content, QWidget *parent)
+{
+    auto *const area = new QScrollArea(parent);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setWidgetResizable(true);
+    area->setWidget(content);
+    return area;
 }
 
 } // namespace etcdscope

@@ -4,7 +4,9 @@
 #include <QFontMetrics>
 #include <QWidget>
 
+class QButtonGroup;
 class QHBoxLayout;
+class QScrollArea;
 
 namespace etcdscope {
 
@@ -54,5 +56,13 @@ private:
 
 /// Puts `view`, which has no frame of its own, between two lines.
 [[nodiscard]] QWidget *betweenLines(QWidget *view);
+
+/// Makes joined buttons of which one is down, at first the first. Each has a text and an object name. Their
+/// ids in `group` count from 0.
+[[nodiscard]] QHBoxLayout *
+newSegments(QButtonGroup &group, const QList<std::pair<QString, const char *>> &segments, QWidget *parent);
+
+/// Puts `content` into a scroll area that has no frame and takes no focus.
+[[nodiscard]] QScrollArea *inScrollArea(QWidget *content, QWidget *parent);
 
 } // namespace etcdscope

@@ -126,6 +126,23 @@ QPainterPath clusterPath()
     return path;
 }
 
+QPainterPath strokes(std::initializer_list<std::initializer_list<QPointF>> lines)
+{
+    QPainterPath path;
+    for (const auto &points : lines)
+        path.addPolygon(QList<QPointF>(points));
+    return path;
+}
+
+QPainterPath userPath()
+{
+    QPainterPath path;
+    path.addEllipse(QPointF(8, 4.8), 2.9, 2.9);
+    path.moveTo(13.5, 14.3);
+    path.arcTo(2.5, 9.6, 11, 9.4, 0, 180);
+    return path;
+}
+
 QPainterPath searchPath()
 {
     QPainterPath path;
@@ -244,6 +261,41 @@ QPainterPath pathOf(Glyph glyph)
         return flagPath();
     case Glyph::Cluster:
         return clusterPath();
+    case Glyph::Check:
+        return strokes({{{3, 8.5}, {6.5, 12}, {13, 4}}});
+    case Glyph::Download:
+        return strokes({{{8, 2}, {8, 10}},
+                        {{4.8, 7}, {8, 10.2}, {11.2, 7}},
+                        {{2.5, 11}, {2.5, 14}, {13.5, 14}, {13.5, 11}}});
+    case Glyph::Compact:
+        return strokes(
+            {{{2, 8}, {14, 8}}, {{5, 2.5}, {8, 5.5}, {11, 2.5}}, {{5, 13.5}, {8, 10.5}, {11, 13.5}}});
+    case Glyph::Defragment:
+        return strokes({{{2, 3}, {14, 3}}, {{2, 6.3}, {11, 6.3}}, {{2, 9.7}, {8, 9.7}}, {{2, 13}, {5, 13}}});
+    case Glyph::Bell:
+        return strokes({{{2.5, 12},
+                         {4, 10},
+                         {4, 5.5},
+                         {5.5, 3},
+                         {8, 2},
+                         {10.5, 3},
+                         {12, 5.5},
+                         {12, 10},
+                         {13.5, 12},
+                         {2.5, 12}},
+                        {{7, 14.3}, {9, 14.3}}});
+    case Glyph::Shield:
+        return strokes({{{8, 1.8},
+                         {13.3, 3.6},
+                         {13.3, 8.5},
+                         {11.5, 12},
+                         {8, 14.4},
+                         {4.5, 12},
+                         {2.7, 8.5},
+                         {2.7, 3.6},
+                         {8, 1.8}}});
+    case Glyph::User:
+        return userPath();
     case Glyph::More:
         return dotsPath();
     case Glyph::Information:

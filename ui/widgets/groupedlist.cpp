@@ -112,6 +112,14 @@ void GroupedList::setGroups(std::vector<ListGroup> groups)
     refresh();
 }
 
+void GroupedList::setNumberedRows(size_t count)
+{
+    std::vector<QByteArray> ids;
+    while (ids.size() < count)
+        ids.push_back(QByteArray::number(ids.size()));
+    setRows(std::move(ids));
+}
+
 void GroupedList::setNote(size_t group, const QString &note)
 {
     m_model->setNote(group, note);

@@ -39,6 +39,8 @@ public:
 
     void setGroups(std::vector<ListGroup> groups);
     void setRows(std::vector<QByteArray> ids) { setGroups({{.rows = std::move(ids)}}); }
+    /// The ids are "0", "1" and so on.
+    void setNumberedRows(size_t count);
     /// Changes the note of one of the groups that were given last.
     void setNote(size_t group, const QString &note);
     /// Shows the cells anew.

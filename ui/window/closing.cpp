@@ -35,8 +35,7 @@ public:
         if (loss.unsaved > 0)
             lines += tr("%n unsaved edit(s) in %1", nullptr, loss.unsaved).arg(loss.unsavedIn.join(tr(", ")));
         if (loss.runs > 0)
-            lines +=
-                tr("%n bulk operation(s) running in %1", nullptr, loss.runs).arg(loss.runsIn.join(tr(", ")));
+            lines += tr("%n operation(s) running in %1", nullptr, loss.runs).arg(loss.runsIn.join(tr(", ")));
         if (loss.claims > 0)
             lines += tr("%n lock(s) or candidate(s) in %1", nullptr, loss.claims)
                          .arg(loss.claimsIn.join(tr(", ")));

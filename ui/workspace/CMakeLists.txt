@@ -5,6 +5,8 @@ etcdscope_room(
   actionregistry.h
   confirmationfield.cpp
   confirmationfield.h
+  effectsheet.cpp
+  effectsheet.h
   environmentbadge.cpp
   environmentbadge.h
   environmentlook.cpp

@@ -306,4 +306,10 @@ QList<std::pair<QAction *, QAction *>> ActionRegistry::conflicts() const
     return found;
 }
 
+void ActionRegistry::setUnavailableIf(QAction *action, const QList<std::pair<bool, QString>> &reasons)
+{
+    const auto first = std::ranges::find(reasons, true, &std::pair<bool, QString>::first);
+    setUnavailable(action, first == reasons.end() ? QString() : first->second);
+}
+
 } // namespace etcdscope

@@ -68,6 +68,8 @@ public:
     /// Disables an action. The reason is shown in its tooltip, status tip and in the palette, and when the
     /// user presses its shortcut. An empty reason enables the action.
     static void setUnavailable(QAction *action, const QString &reason);
+    /// The same with the first reason whose condition is true. If none is, enables the action.
+    static void setUnavailableIf(QAction *action, const QList<std::pair<bool, QString>> &reasons);
 
     /// Disables all actions that write and belong to `scope` or a widget in it, with this reason. This
     /// includes actions that are registered later. An empty `reason` ends this, and the actions' own reasons

@@ -235,4 +235,15 @@ QString errorText(const Error &error)
     return remedy.isEmpty() ? errorSentence(error) : errorSentence(error) + QLatin1Char(' ') + remedy;
 }
 
+QString changeFailureText(const Error &error)
+{
+    if (error.kind == ErrorKind::PermissionDenied)
+        return ErrorText::tr("This needs the role root. (%1)").arg(error.serverMessage);
+    const bool isPlainRefusal = error.fate == RequestFate::Answered && !error.mayPass() &&
+                                !error.concernsAll() && !isForeignAnswer(error) &&
+                                !error.serverMessage.isEmpty();
+    return isPlainRefusal ? ErrorText::tr("The cluster refuses: %1").arg(error.serverMessage)
+                          : errorText(error);
+}
+
 } // namespace etcdscope

@@ -18,6 +18,8 @@ enum class TlsCause;
 /// Returns errorSentence() and errorRemedy(), with a space between.
 [[nodiscard]] QString errorText(const Error &error);
 
+/// As errorText(), for a call that administers the cluster.
+[[nodiscard]] QString changeFailureText(const Error &error);
 /// Returns the advice for a server that redirects requests to another address.
 [[nodiscard]] QString redirectRemedy();
 

@@ -18,7 +18,8 @@
 namespace etcdscope {
 
 ItemPage::ItemPage(const QString &name, QAction *shown, const QList<QAction *> &more)
-    : m_heading(new KeyLabel(this))
+    : m_head(new FrameRow(FrameRow::Kind::Head, this))
+    , m_heading(new KeyLabel(this))
     , m_facts(new FactsLabel(this))
     , m_body(new QVBoxLayout)
     , m_buttons(new FrameRow(FrameRow::Kind::Actions, this))
@@ -31,29 +32,37 @@ ItemPage::ItemPage(const QString &name, QAction *shown, const QList<QAction *> &
     m_heading->setFont(large);
     m_facts->setObjectName(name + QLatin1String("Facts"));
 
-    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
-    head->parts().setContentsMargins(12, 0, 8, 1); // the label has a margin of its own
-    head->parts().addWidget(m_heading, 1);
-    head->parts().addWidget(newHeadButton(shown, this));
-    head->parts().addWidget(
+    m_head->parts().setContentsMargins(12, 0, 8, 1); // the label has a margin of its own
+    m_head->parts().addWidget(m_heading, 1);
+    m_head->parts().addWidget(newHeadButton(shown, this));
+    m_head->parts().addWidget(
         newMoreButton(name + QLatin1String("PageMore"), tr("More actions for the selection"), more, this));
     auto *const second = new FrameRow(FrameRow::Kind::Second, this);
     second->parts().addWidget(m_facts, 1);
     m_buttons->parts().addStretch(1);
+    m_buttons->hide();
 
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(head);
+    layout->addWidget(m_head);
     layout->addWidget(second);
     layout->addLayout(m_body, 1);
     layout->addWidget(m_buttons);
+}
+
+QToolButton *ItemPage::addHeadButton(QAction *action)
+{
+    QToolButton *const button = newHeadButton(action, this);
+    m_head->parts().insertWidget(1, button);
+    return button;
 }
 
 QPushButton *ItemPage::addButton(QAction *action)
 {
     QPushButton *const button = newActionButton(action, this);
     m_buttons->parts().addWidget(button);
+    m_buttons->show();
     return button;
 }
 

@@ -30,10 +30,13 @@ protected:
     [[nodiscard]] KeyLabel &heading() const { return *m_heading; }
     [[nodiscard]] FactsLabel &facts() const { return *m_facts; }
     [[nodiscard]] QVBoxLayout &body() const { return *m_body; }
+    /// Adds a button to the head, before the others.
+    QToolButton *addHeadButton(QAction *action);
     /// Adds a button at the bottom, after the others.
     QPushButton *addButton(QAction *action);
 
 private:
+    FrameRow *m_head;
     KeyLabel *m_heading;
     FactsLabel *m_facts;
     QVBoxLayout *m_body;

@@ -32,7 +32,7 @@ ListWorkspace::ListWorkspace(Look look, Session &session, ActionRegistry &regist
     , m_filter(new FilterField(this))
     , m_doubt(new NoteLine(Glyph::Warning, m_name + QLatin1String("Doubt"), this))
     , m_list(new GroupedList(
-          m_look.columns, GroupedList::Lines::Two,
+          m_look.columns, m_look.isCompact ? GroupedList::Lines::One : GroupedList::Lines::Two,
           [this](const QByteArray &id, int column) { return cell(id, column); }, this))
     , m_nothing(new EmptyView(this))
     , m_unchosen(new EmptyView(this))
@@ -94,10 +94,11 @@ void ListWorkspace::buildLayout()
     m_left->addWidget(m_nothing, 1);
 
     m_parts = new ListAndPage(m_name + QLatin1String("Splitter"), left, m_sheets, this);
-    m_parts->setLeastWidths(360, 420);
-    m_parts->splitter().setStretchFactor(0, 1);
+    m_parts->setLeastWidths(m_look.isCompact ? 240 : 360, 420);
+    m_parts->splitter().setStretchFactor(0, m_look.isCompact ? 0 : 1);
     m_parts->splitter().setStretchFactor(1, 1);
-    m_parts->splitter().setSizes({690, 530});
+    m_parts->splitter().setSizes(m_look.isCompact ? QList{304, 916} : QList{690, 530});
+    m_list->setHeaderHidden(m_look.isCompact);
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_parts);
@@ -123,10 +124,18 @@ QAction *ListWorkspace::addCommand(const char *verb, const QString &text, Action
 void ListWorkspace::setHeadActions(QAction *main, const QList<QAction *> &more)
 {
     main->setIcon(glyphIcon(Glyph::Add));
-    m_head->parts().addWidget(newHeadButton(main, this));
+    QToolButton *const button = newHeadButton(main, this);
+    if (m_look.isCompact)
+        button->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    m_head->parts().addWidget(button);
     m_head->parts().addWidget(
         newMoreButton(m_name + QLatin1String("More"), tr("More actions for the list"), more, this));
     connect(m_nothing, &EmptyView::activated, main, &QAction::trigger);
+}
+
+void ListWorkspace::addHeader(QWidget *header)
+{
+    m_left->insertWidget(1, header);
 }
 
 void ListWorkspace::addFooter(QWidget *footer)

@@ -55,6 +55,7 @@ protected:
         QString unchosen; ///< "No lease selected"
         QString unchosenText;
         QList<GroupedList::Column> columns;
+        bool isCompact = false; ///< a narrow list with one line in a row, beside a wide page
     };
 
     /// `session` and `registry` are borrowed and must outlive the workspace.
@@ -73,6 +74,7 @@ protected:
                         const std::function<void()> &act, const QList<QKeySequence> &shortcuts = {});
     /// `main` gets a button beside the filter, and is what the button of nothing() does.
     void setHeadActions(QAction *main, const QList<QAction *> &more);
+    void addHeader(QWidget *header); ///< below the filter
     void addFooter(QWidget *footer);
     /// Shows the page of the selected row; null = nothing is selected. The workspace takes the page.
     void setPage(QWidget *page);

@@ -14,6 +14,7 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
+#include <QScrollArea>
 
 namespace etcdscope {
 
@@ -104,9 +105,26 @@ void Sheet::addWide(QWidget *part)
     m_page->setContentsMargins(0, edge, 0, 0); // until something stands below
 }
 
+void Sheet::makeScrollable()
+{
+    auto *const content = new QWidget;
+    layout()->removeItem(m_page);
+    content->setLayout(m_page);
+    static_cast<QVBoxLayout *>(layout())->insertWidget(0, inScrollArea(content, this), 1);
+}
+
 void Sheet::addSpace()
 {
     m_page->addStretch(1);
+}
+
+QPushButton *Sheet::addSideButton(const QString &text, const QString &name)
+{
+    auto *const button = new QPushButton(text, this);
+    button->setObjectName(name);
+    button->setAutoDefault(true); // Enter presses it while it has the focus
+    m_buttons->parts().insertWidget(0, button);
+    return button;
 }
 
 void Sheet::check()

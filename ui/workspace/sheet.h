@@ -41,6 +41,8 @@ public:
 
     /// Leaves the sheet as Escape does.
     void putAside();
+    /// Lets the parts scroll where they do not fit. The buttons stay in view. Call it once.
+    void makeScrollable();
 
 signals:
     /// The user cancelled, and nothing was changed.
@@ -61,6 +63,8 @@ protected:
     void add(ConfirmationField *confirmation);
     /// Adds empty space, which takes all the room that is left.
     void addSpace();
+    /// Adds a button at the other end of the row of buttons.
+    QPushButton *addSideButton(const QString &text, const QString &name);
 
     [[nodiscard]] WriteTarget &target() const { return m_target; }
     [[nodiscard]] QLabel &title() const { return *m_title; }

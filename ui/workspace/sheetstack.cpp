@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/sheetstack.h"
 
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/taborder.h"
@@ -25,16 +26,11 @@ SheetStack::SheetStack(const QString &name, QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_message);
-    auto *const scrolled = new QScrollArea(this); // a long form must not push the window off a small screen
-    scrolled->setFrameShape(QFrame::NoFrame);
-    scrolled->setFocusPolicy(Qt::NoFocus);
-    scrolled->setWidgetResizable(true);
     // A scroll area asks the layout of its widget, and the layout of a stack answers for its highest page.
     auto *const content = new QWidget;
     (new QVBoxLayout(content))->addWidget(m_stack);
     content->layout()->setContentsMargins(0, 0, 0, 0);
-    scrolled->setWidget(content);
-    layout->addWidget(scrolled, 1);
+    layout->addWidget(inScrollArea(content, this), 1); // a page must not push the window off a small screen
 }
 
 void SheetStack::setPage(QWidget *page)
@@ -58,6 +54,7 @@ void SheetStack::present(Sheet *sheet)
     if (m_sheet)
         closeSheet();
     m_sheet = sheet;
+    sheet->makeScrollable();
     m_stack->addWidget(sheet);
     orderTabsByLayout(*parentWidget());
     connect(sheet, &Sheet::cancelled, this, &SheetStack::closeSheet);

@@ -19,6 +19,7 @@ etcdscope_tests(
   ui_leases
   ui_locks
   ui_cluster
+  ui_access
   ui_connections
   ui_window
   app
@@ -73,4 +74,4 @@ etcdscope_test_classes(
   ui
   integration)
 etcdscope_test_classes(ui_window CLASSES frame LABELS ui integration)
-etcdscope_test_classes(ui_window CLASSES clusterwindow LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow LABELS ui integration TIMEOUT 400)

@@ -9,6 +9,7 @@
 
 #include <QAbstractButton>
 #include <QAction>
+#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QList>
@@ -22,6 +23,21 @@
 #include <vector>
 
 namespace etcdscope {
+
+/// The rows of a test that runs over both transports of the v3 API.
+inline void bothTransports()
+{
+    QTest::addColumn<Transport>("transport");
+    QTest::newRow("gRPC") << Transport::Grpc;
+    QTest::newRow("gateway") << Transport::Gateway;
+}
+
+[[nodiscard]] inline SessionSettings settingsAt(quint16 port, Transport transport = Transport::Auto)
+{
+    SessionSettings settings = sessionOn(QStringLiteral("127.0.0.1:%1").arg(port))->settings();
+    settings.transport = transport;
+    return settings;
+}
 
 /// A main window with one session, used by the names of the parts that are visible.
 class DrivenWindow final
@@ -38,6 +54,16 @@ public:
         QTRY_VERIFY_WITH_TIMEOUT(view->workspace(workspaces.back().id) &&
                                      view->session().firstLink()->keys().feed().isComplete(),
                                  30'000);
+    }
+
+    /// After a failure, prints what the window said.
+    ~DrivenWindow()
+    {
+        for (const QLabel *label :
+             QTest::currentTestFailed() ? window.findChildren<QLabel *>() : QList<QLabel *>()) {
+            if (label->isVisible() && !label->text().isEmpty())
+                qInfo() << label->objectName() << label->text();
+        }
     }
 
     template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
@@ -100,6 +126,24 @@ public:
         QTest::keyClick(part(field), Qt::Key_A, Qt::ControlModifier);
         QTest::keyClicks(part(field), QString::fromLatin1(text));
         return true;
+    }
+    [[nodiscard]] bool choose(const char *box, const char *start) const
+    {
+        const int row = wait([&] { return part(box) != nullptr; })
+                            ? part<QComboBox>(box)->findText(QLatin1String(start), Qt::MatchStartsWith)
+                            : -1;
+        if (row >= 0)
+            part<QComboBox>(box)->setCurrentIndex(row);
+        return row >= 0;
+    }
+    /// Confirms the sheet with this name, and waits until it has closed. Types the cluster's name only if
+    /// told to.
+    [[nodiscard]] bool confirm(const QByteArray &sheet, bool typesName = false) const
+    {
+        const QByteArray button = sheet + "Confirm";
+        return (!typesName ||
+                type(QByteArray(sheet + "Typed").constData(), view->session().name().toUtf8())) &&
+               click(button.constData()) && wait([&] { return !part(button.constData()); });
     }
 
 private:

@@ -228,7 +228,7 @@ private slots:
             server.etcdctl({"put", "/large"}, QByteArray(200'000, 'x'), &fits);
         open(settingsOf(server.endpoint()));
         ETCDSCOPE_SOON(w->says("findings", "NOSPACE") && rowOf(server).contains("NOSPACE"));
-        QVERIFY(w->click("findingStep"));
+        QVERIFY(w->click("findingStep") && w->click("planCopy") && w->click("planCancel"));
         OtherClient shell(u"sh"_s, {u"-c"_s, QGuiApplication::clipboard()->text()});
         ETCDSCOPE_SOON(w->says("clusterVerdict", "All is well"));
         QCOMPARE(server.etcdctl({"alarm", "list"}), "");
@@ -261,7 +261,7 @@ private slots:
                                            settingsOf(address.toLatin1()));
         QVERIFY(w->trigger("view.cluster"));
         ETCDSCOPE_SOON(w->says("findings", "gRPC proxy"));
-        QVERIFY(!w->part("cluster.addButton")->isEnabled());
+        QVERIFY(!w->view->findChild<QAction *>(u"cluster.add"_s)->isEnabled());
     }
 
     void aTabGoesOnAtAnotherMember()
@@ -313,12 +313,6 @@ private slots:
     }
 
 private:
-    static void bothTransports()
-    {
-        QTest::addColumn<Transport>("transport");
-        QTest::newRow("gRPC") << Transport::Grpc;
-        QTest::newRow("gateway") << Transport::Gateway;
-    }
     static SessionSettings settingsOf(const QByteArray &address)
     {
         SessionSettings settings = sessionOn(QString::fromLatin1(address))->settings();

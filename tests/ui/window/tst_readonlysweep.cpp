@@ -8,6 +8,7 @@
 #include "tests/support/keysaccess.h"
 #include "tests/ui/connections/connectionsfixture.h"
 #include "tests/ui/window/windowsupport.h"
+#include "ui/access/accessworkspace.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/connections/connectionspage.h"
 #include "ui/keys/keysworkspace.h"
@@ -108,12 +109,34 @@ const QSet<QByteArray> coordinationThatDoesNot{
     "locks.filter",   "locks.copyCompare", "locks.showKey", "locks.showLease",
     "locks.prefixes", "locks.clear",       "leases.filter", "leases.letGo",
     "leases.showKey", "leases.copy",       "leases.clear",  "leases.refresh"};
-const QSet<QByteArray> clusterActionsThatWrite{"cluster.add", "cluster.moveLeader", "cluster.promote",
-                                               "cluster.update", "cluster.remove"};
+const QSet<QByteArray> clusterActionsThatWrite{"cluster.add",
+                                               "cluster.moveLeader",
+                                               "cluster.promote",
+                                               "cluster.update",
+                                               "cluster.remove",
+                                               "maintenance.compact",
+                                               "maintenance.defragment",
+                                               "maintenance.defragmentMember",
+                                               "maintenance.recover",
+                                               "maintenance.raiseAlarm",
+                                               "maintenance.disarm",
+                                               "maintenance.enableDowngrade",
+                                               "maintenance.cancelDowngrade",
+                                               "access.newUser",
+                                               "access.newRole",
+                                               "access.password",
+                                               "access.delete",
+                                               "access.permit",
+                                               "access.exclude",
+                                               "access.assign",
+                                               "access.enable",
+                                               "access.disable"};
 const QSet<QByteArray> clusterActionsThatDoNot{
-    "view.cluster",          "cluster.showMember",  "cluster.showBoard",
-    "cluster.compareHashes", "cluster.readLocally", "cluster.pause",
-    "cluster.metrics",       "cluster.exportCsv",   "cluster.exportPng"};
+    "view.cluster",        "cluster.showMember",    "cluster.showBoard",    "cluster.compareHashes",
+    "cluster.readLocally", "cluster.pause",         "cluster.metrics",      "cluster.exportCsv",
+    "cluster.exportPng",   "view.access",           "maintenance.snapshot", "maintenance.space",
+    "maintenance.alarms",  "maintenance.downgrade", "maintenance.showWork", "access.filter",
+    "access.refresh"};
 /// These end what is being swept, or its being read-only; they have tests of their own.
 const QSet<QByteArray> actionsThatEndIt{"file.closeTab", "file.quit", "session.readOnly"};
 
@@ -196,8 +219,9 @@ void TestReadOnlySweep::init()
 {
     m_connections = std::make_unique<ConnectionsFixture>();
     m_connections->add(QStringLiteral("payments"), QString::fromLatin1(m_server.endpoint()));
-    m_window = std::make_unique<MainWindow>(
-        *m_settings, std::vector{keysWorkspace(), leasesWorkspace(), locksWorkspace(), clusterWorkspace()});
+    m_window = std::make_unique<MainWindow>(*m_settings,
+                                            std::vector{keysWorkspace(), leasesWorkspace(), locksWorkspace(),
+                                                        clusterWorkspace(), accessWorkspace()});
     connect(m_window.get(), &MainWindow::startPageMade, this, &TestReadOnlySweep::addConnections);
     m_window->show();
     m_window->activateWindow();
@@ -275,7 +299,7 @@ void TestReadOnlySweep::noActionWrites()
     m_window->bringToFront(m_view);
     action("session.pinLog")->setChecked(true);
     QVERIFY(select("/app/key1"));
-    QTRY_VERIFY(m_view->workspace("cluster"));
+    QTRY_VERIFY(m_view->workspace("access"));
     const Positions before = positions();
     QVERIFY(before.first > 0 && (!m_hasV2 || before.second > 0));
     const QSet<QByteArray> writing = actionsThatWrite + coordinationThatWrites + clusterActionsThatWrite;

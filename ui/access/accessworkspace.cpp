@@ -1,0 +1,397 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/access/accessworkspace.h"
+
+#include "core/base/chained.h"
+#include "core/base/printable.h"
+#include "core/session/session.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/groupedlist.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAction>
+#include <QByteArrayList>
+#include <QComboBox>
+#include <QHideEvent>
+#include <QKeySequence>
+#include <QLabel>
+#include <QList>
+#include <QPointer>
+#include <QPushButton>
+#include <QShowEvent>
+#include <QStringList>
+
+namespace etcdscope {
+
+namespace {
+
+QByteArray rowOfAccount(const Account &account)
+{
+    return (account.isRole ? 'r' : 'u') + account.name;
+}
+
+Account accountOfRow(const QByteArray &id)
+{
+    return {id.mid(1), id.startsWith('r')};
+}
+
+} // namespace
+
+AccessWorkspace::AccessWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
+    : ListWorkspace({.id = "access",
+                     .title = tr("Access"),
+                     .glyph = Glyph::User,
+                     .filter = tr("Find a user or a role"),
+                     .unchosen = tr("No user or role selected"),
+                     .unchosenText = tr("Select one to see what it may do."),
+                     .columns = {{tr("Name")}, {tr("Roles or users"), 19}},
+                     .isCompact = true},
+                    session, registry, parent)
+    , m_session(session)
+{
+    buildActions();
+    buildHeader();
+    for (Link *link : session.links())
+        addRealm(link);
+    updateActions();
+    connect(&session, &Session::linkAdded, this, &AccessWorkspace::addRealm);
+    connect(&session, &Session::refreshed, this, &AccessWorkspace::watchRealm);
+    connect(&doubt(), &NoteLine::linkClicked, this, &Workspace::signInRequested);
+    connect(m_api, &QComboBox::currentIndexChanged, this, [this] {
+        sheets().closeSheet();
+        watchRealm();
+        rowsChanged();
+    });
+}
+
+AccessWorkspace::~AccessWorkspace()
+{
+    list().disconnect(this);
+    delete &sheets(); // pages and sheets borrow the realms
+}
+
+void AccessWorkspace::buildActions()
+{
+    using enum ActionRegistry::Effect;
+    const auto assign = [this] {
+        const auto [name, isRole] = selected();
+        present(
+            AccountSheet::assignment(realm(), isRole ? QByteArray() : name, isRole ? name : QByteArray()));
+    };
+    m_newUser = addCommand("newUser", tr("New &User…"), Writes,
+                           [this] { present(AccountSheet::newUser(realm())); }, {QKeySequence::New});
+    m_newRole =
+        addCommand("newRole", tr("New &Role…"), Writes, [this] { present(AccountSheet::newRole(realm())); },
+                   {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_N)});
+    m_actions = {.password =
+                     addCommand("password", tr("&Change Password…"), Writes,
+                                [this] { present(AccountSheet::password(realm(), selected().name)); }),
+                 .assign = addCommand("assign", tr("&Give or Take a Role…"), Writes, assign),
+                 .permit = addCommand("permit", tr("New &Permission…"), Writes,
+                                      [this] { askForPermission(PermissionSheet::Purpose::Add); }),
+                 .exclude = addCommand("exclude", tr("Deny &Keys…"), Writes,
+                                       [this] { askForPermission(PermissionSheet::Purpose::Exclude); }),
+                 .remove = addCommand("delete", tr("&Delete…"), Writes,
+                                      [this] { present(AccountSheet::deletion(realm(), selected())); },
+                                      {QKeySequence(Qt::Key_Delete)})};
+    m_actions.permit->setIcon(glyphIcon(Glyph::Add));
+    m_enable = addCommand("enable", tr("Turn Authentication O&n…"), Writes,
+                          [this] { present(AccountSheet::enabling(realm())); });
+    m_disable = addCommand("disable", tr("Turn Authentication &Off…"), Writes,
+                           [this] { present(AccountSheet::disabling(realm())); });
+    QAction *const refresh = addCommand("refresh", tr("Re&load Users and Roles"), Reads,
+                                        [this] { watchRealm(); }, {QKeySequence(Qt::CTRL | Qt::Key_R)});
+    setHeadActions(m_newUser, {m_newUser, m_newRole, m_enable, m_disable, refresh});
+    list().setMenuActions(m_actions.all());
+    connect(&list(), &GroupedList::linkClicked, m_newRole, &QAction::trigger);
+}
+
+void AccessWorkspace::buildHeader()
+{
+    auto *const row = new FrameRow(FrameRow::Kind::Second, this);
+    row->parts().setContentsMargins(8, 0, 8, 1);
+    m_state = new CutLabel(row);
+    m_state->setObjectName(QStringLiteral("accessState"));
+    m_turnOn = new QPushButton(tr("Turn On…"), row);
+    m_turnOn->setObjectName(QStringLiteral("accessTurnOn"));
+    setButtonRole(*m_turnOn, ButtonRole::Link);
+    connect(m_turnOn, &QPushButton::clicked, m_enable, &QAction::trigger);
+    row->parts().addWidget(m_state, 1);
+    row->parts().addWidget(m_turnOn);
+    addHeader(row);
+
+    auto *const choice = new FrameRow(FrameRow::Kind::Tools, this);
+    choice->parts().setContentsMargins(8, 0, 8, 1);
+    m_api = new QComboBox(choice);
+    m_api->setObjectName(QStringLiteral("accessApi"));
+    m_api->setAccessibleName(tr("API"));
+    choice->parts().addWidget(m_api, 1);
+    addHeader(choice);
+}
+
+void AccessWorkspace::addRealm(Link *link)
+{
+    Realm &added = *m_realms.emplace_back(std::make_unique<Realm>(m_session, *link));
+    m_api->addItem(added.isV3() ? tr("Users of the v3 API") : tr("Users of the v2 API"));
+    m_api->parentWidget()->setVisible(m_realms.size() > 1);
+    connect(&added.target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
+    connect(&added.book, &AccountBook::wasRead, this, &AccessWorkspace::rowsChanged);
+    connect(&added.book, &AccountBook::loginChanged, this,
+            [this](const QByteArray &user, const QString &password) {
+                m_session.setLogin({QString::fromUtf8(user), password});
+            });
+}
+
+Realm &AccessWorkspace::realm() const
+{
+    return *m_realms[size_t(m_api->currentIndex())];
+}
+
+Account AccessWorkspace::selected() const
+{
+    return accountOfRow(list().current());
+}
+
+void AccessWorkspace::watchRealm()
+{
+    for (const auto &one : m_realms)
+        one->book.setWatched(isVisible() && one.get() == &realm());
+}
+
+void AccessWorkspace::showEvent(QShowEvent *event)
+{
+    ListWorkspace::showEvent(event);
+    watchRealm();
+}
+
+void AccessWorkspace::hideEvent(QHideEvent *event)
+{
+    ListWorkspace::hideEvent(event);
+    realm().book.setWatched(false);
+}
+
+// --- showing ---
+
+ListCell AccessWorkspace::cell(const QByteArray &id, int column) const
+{
+    const auto [name, isRole] = accountOfRow(id);
+    const Accounts &accounts = realm().accounts();
+    if (column == 0)
+        return {.text = shortName(name), .glyph = isRole ? Glyph::Shield : Glyph::User};
+    if (isRole)
+        return {.text = accounts.isComplete ? tr("%n user(s)", nullptr, int(accounts.usersOf(name).size()))
+                                            : QString(),
+                .tone = Tone::Muted};
+    if (!accounts.mayDoAnything(name))
+        return {.text = tr("may do nothing"), .tone = Tone::Warning};
+    const QByteArrayList roles = accounts.rolesOf(name);
+    return {.text = roles.size() == 1 ? shortName(roles[0]) : tr("%n role(s)", nullptr, int(roles.size())),
+            .tone = Tone::Muted};
+}
+
+void AccessWorkspace::updateRows()
+{
+    updateActions();
+    std::vector<ListGroup> groups{
+        {.title = tr("Users")},
+        {.title = tr("Roles"),
+         .link = m_newRole->isEnabled() ? ActionRegistry::plainTextOf(m_newRole) : QString()}};
+    const auto add = [&, text = filterText()](const Account &account) {
+        if (printable(account.name).contains(text, Qt::CaseInsensitive))
+            groups[account.isRole].rows.push_back(rowOfAccount(account));
+    };
+    for (const auto &user : realm().accounts().users)
+        add({user.first, false});
+    for (const auto &role : realm().accounts().roles)
+        add({role.first, true});
+    const QByteArray first = groups[0].rows.empty() ? QByteArray() : groups[0].rows[0];
+    list().setGroups(std::move(groups));
+    if (list().current().isEmpty() && !sheets().sheet())
+        list().select(first);
+    explainList();
+}
+
+void AccessWorkspace::explainList()
+{
+    const AccountBook &book = realm().book;
+    const Accounts &accounts = book.accounts();
+    const bool isKnown = book.readAt() != 0;
+    m_state->setText(!isKnown             ? QString()
+                     : accounts.isEnabled ? tr("Authentication is on")
+                                          : tr("Authentication is off"));
+    m_turnOn->setVisible(m_enable->isEnabled());
+    if (!isKnown)
+        doubt().setText({});
+    else if (book.error() && book.error()->mayPass())
+        doubt().setText(
+            tr("This list is of %1. %2").arg(timeOfDayText(book.readAt()), errorSentence(*book.error())));
+    else if (!accounts.isComplete)
+        doubt().setText(accounts.users.empty()
+                            ? tr("Only users with the role root see the users.")
+                            : tr("You lack the role root, so you see only yourself and change nothing here."),
+                        tr("Sign In As…"));
+    else if (!accounts.isEnabled)
+        doubt().setText(tr("Everybody may do everything."));
+    else
+        doubt().setText(!realm().isV3() && !accounts.permissionsOf(guestRole).empty()
+                            ? tr("Clients without a login may do what the role guest may.")
+                            : QString());
+
+    if (book.error() || (!accounts.isComplete && accounts.users.empty()))
+        nothing().setContent(tr("The users are not known"),
+                             book.error() ? errorText(*book.error()) : QString());
+    else
+        nothing().setContent(isKnown ? tr("No user or role matches") : tr("Loading…"), {});
+}
+
+void AccessWorkspace::updateCells()
+{
+    const bool hasPage = selected().isIn(realm().accounts());
+    AccountPage *&page = m_pages[&realm()];
+    if (hasPage && !page) {
+        page = new AccountPage(realm(), m_actions);
+        connect(page, &AccountPage::sheetMade, this, &AccessWorkspace::present);
+    }
+    if (hasPage)
+        page->showAccount(selected());
+    setPage(hasPage ? page : nullptr);
+    updateActions();
+}
+
+void AccessWorkspace::updateActions()
+{
+    const Accounts &accounts = realm().accounts();
+    const QList<std::pair<bool, QString>> always{
+        {realm().book.readAt() == 0, tr("The Access workspace has not read the users yet.")},
+        {!accounts.isComplete, tr("This needs the role root.")}};
+    const auto offer = [&always](QAction *action, const QList<std::pair<bool, QString>> &more = {}) {
+        ActionRegistry::setUnavailableIf(action, always + more);
+    };
+    const std::pair nobody{!selected().isIn(accounts), tr("Select a user or a role first.")};
+    const std::pair noRole{accounts.roles.size() < 2, tr("Add a role first. Permissions belong to roles.")};
+    offer(m_newUser);
+    offer(m_newRole);
+    offer(m_enable, {{accounts.isEnabled, tr("Authentication is on already.")}});
+    offer(m_disable, {{!accounts.isEnabled, tr("Authentication is off already.")}});
+    offer(m_actions.password, {{nobody.first || selected().isRole, tr("Select a user first.")}});
+    offer(m_actions.assign, {nobody});
+    offer(m_actions.permit, {noRole});
+    offer(
+        m_actions.exclude,
+        {{!realm().isV3(), tr("The v2 API has no ranges. Grant each prefix that shall be allowed instead.")},
+         noRole});
+    offer(m_actions.remove,
+          {nobody, {selected() == Account{rootName, true}, tr("The role root is built in.")}});
+}
+
+// --- changing ---
+
+void AccessWorkspace::askForPermission(PermissionSheet::Purpose purpose)
+{
+    const QByteArrayList roles = selected().rolesIn(realm().accounts());
+    const AccountPage *const page = m_pages.value(&realm());
+    const QByteArray key = page ? page->askedKey() : QByteArray();
+    present(new PermissionSheet(realm(), purpose,
+                                roles.size() == 1 && roles[0] != rootName ? roles[0] : QByteArray(),
+                                KeyRange::prefix(key.first(directorySize(key, realm().separator())))));
+}
+
+void AccessWorkspace::present(AccountSheet *sheet)
+{
+    const auto seen = std::make_shared<Accounts>(sheet->realm().accounts());
+    connect(sheet, &AccountSheet::confirmed, this, [this, sheet, seen] {
+        const AccountChanges changes = sheet->changes();
+        sheets().message().dismiss();
+        sheet->setSending(true);
+        ++m_running;
+        letFinish(sheet->realm().book.apply(changes, *seen), this,
+                  [this, changes, seen, open = QPointer(sheet)](const Result<AccountBook::Outcome> &outcome) {
+                      using enum AccountChange::Kind;
+                      --m_running;
+                      if (open) {
+                          *seen = open->realm().accounts();
+                          open->setSending(false);
+                      }
+                      if (outcome->error)
+                          return sayFailed(*outcome, changes.size());
+                      const AccountChange &last = changes.back();
+                      if (open && open == sheets().sheet()) {
+                          sheets().closeSheet();
+                          if (last.kind == AddUser || last.kind == AddRole)
+                              selectSoon(rowOfAccount({last.user + last.role, last.kind == AddRole}));
+                      }
+                      m_session.firstLink()->rights().askAnew();
+                      sayDone(last);
+                  });
+    });
+    sheets().present(sheet);
+}
+
+void AccessWorkspace::sayDone(const AccountChange &last)
+{
+    using enum AccountChange::Kind;
+    const QString name = shortName(last.user.isEmpty() ? last.role : last.user);
+    switch (last.kind) {
+    case AddUser:
+    case AddRole:
+        return emit messageRequested(tr("Added %1").arg(name));
+    case DeleteUser:
+    case DeleteRole:
+        return emit messageRequested(tr("Deleted %1").arg(name));
+    case SetPassword:
+        return emit messageRequested(tr("Changed the password of %1").arg(name));
+    case GrantRole:
+    case RevokeRole:
+        return emit messageRequested(tr("Changed the roles of %1").arg(name));
+    case SetPermission:
+        return emit messageRequested(tr("Changed the permissions of %1").arg(name));
+    case Enable:
+    case Disable:
+        emit messageRequested(last.kind == Enable ? tr("Authentication is on") : tr("Authentication is off"));
+    }
+}
+
+void AccessWorkspace::sayFailed(const AccountBook::Outcome &outcome, size_t total)
+{
+    if (outcome.isOvertaken)
+        return sheets().message().showMessage(MessageBar::Severity::Warning,
+                                              tr("Nothing was sent, because somebody else has changed this "
+                                                 "user or role. Read again what your change would do now."));
+    const Error &error = *outcome.error;
+    QStringList sentences;
+    if (outcome.done > 0)
+        sentences += tr("%1 of %2 steps were done.").arg(outcome.done).arg(total);
+    if (error.mayHaveHappened())
+        sentences += tr("A request got no answer. It may have happened, or may still happen.");
+    sentences += error.serverMessage.contains(u"no password user")
+                     ? tr("This user was added without a password, and etcd accepts none for it. Delete it "
+                          "and add it again.")
+                     : changeFailureText(error);
+    sheets().message().showMessage(MessageBar::Severity::Error, sentences.join(u' '), error.toString());
+}
+
+WorkspaceSpec accessWorkspace()
+{
+    return {.id = "access",
+            .title = AccessWorkspace::tr("Access"),
+            .icon = glyphIcon(Glyph::User),
+            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
+                return new AccessWorkspace(session, actions, parent);
+            },
+            .whyNot =
+                [](Session &session) {
+                    return session.firstLink()->access() ? QString()
+                                                         : AccessWorkspace::tr("This store has no users.");
+                }};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/access/permissionsheet.h"
+
+#include "core/access/accessrules.h"
+#include "core/base/printable.h"
+#include "ui/access/accesstext.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QByteArrayList>
+#include <QByteArrayView>
+#include <QComboBox>
+#include <QLineEdit>
+#include <QStringList>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+// The rows of the choices.
+enum ExtentRow { PrefixRow, SingleRow, EveryKeyRow, SpanRow };
+enum UsesRow { ReadRow, WriteRow, BothRow, NothingRow };
+
+Permission chosenPermission(const KeyRange &range, int row)
+{
+    return {range, row == ReadRow || row == BothRow, row == WriteRow || row == BothRow};
+}
+
+} // namespace
+
+PermissionSheet::PermissionSheet(Realm &realm, Purpose purpose, const QByteArray &role, const KeyRange &range)
+    : AccountSheet(realm, Kind::Form)
+    , m_range(range)
+{
+    if (purpose != Purpose::Edit) {
+        m_role = addAccounts({role, true});
+        addRangeFields();
+        if (!role.isEmpty())
+            setFirstFocus(*this, m_key);
+    }
+    m_uses = addChoice(purpose == Purpose::Exclude ? tr("&May not") : tr("&May"), "permissionUses",
+                       {tr("Read"), tr("Write and delete"), tr("Read, write and delete")});
+    if (purpose == Purpose::Edit) {
+        setWords(tr("What may the role %1 do with %2 in %3?")
+                     .arg(shortName(role), AccessText::range(range), target().text()),
+                 tr("Change"));
+        const Permission now = realm.accounts().permissionOf(role, range);
+        m_uses->addItem(tr("Nothing: revoke the permission"));
+        m_uses->setCurrentIndex(!now.writes ? ReadRow : now.reads ? BothRow : WriteRow);
+    } else if (purpose == Purpose::Add) {
+        setWords(tr("Give a role a permission in %1").arg(target().text()), tr("Grant"));
+    } else {
+        setWords(tr("Deny a role some keys in %1").arg(target().text()), tr("Change Permissions"));
+        m_uses->setCurrentIndex(BothRow);
+    }
+    propose([this, purpose, role](AccountChanges &changes) {
+        const QByteArray chosen = m_role ? m_role->currentData().toByteArray() : role;
+        const QString why = chosen.isEmpty()     ? tr("Choose a role.")
+                            : chosen == rootName ? tr("The role root may always do everything.")
+                                                 : problem();
+        return !why.isEmpty()                ? Effect{.problem = why}
+               : purpose == Purpose::Exclude ? exclude(changes, chosen)
+                                             : permit(changes, chosen);
+    });
+}
+
+void PermissionSheet::addRangeFields()
+{
+    m_extent = addChoice(tr("Co&vers"), "permissionExtent",
+                         {tr("A prefix and all below it"), tr("One key"), tr("Every key")});
+    if (realm().isV3())
+        m_extent->addItem(tr("A range of keys"));
+    m_key = addLine(tr("Ke&y"), "permissionKey", printable(m_range.begin), tr("/config/"));
+    m_end = addLine(tr("&Until before"), "permissionEnd", {}, tr("empty = no end"));
+    m_key->setFont(monospaceFont());
+    m_end->setFont(monospaceFont());
+    m_key->selectAll();
+    setShown(m_end, false);
+    connect(m_extent, &QComboBox::currentIndexChanged, this, [this](int row) {
+        setShown(m_key, row != EveryKeyRow);
+        setShown(m_end, row == SpanRow);
+    });
+}
+
+KeyRange PermissionSheet::range() const
+{
+    if (!m_extent)
+        return m_range;
+    const QByteArray key = fromPrintable(m_key->text().trimmed());
+    const QByteArray end = fromPrintable(m_end->text().trimmed());
+    switch (m_extent->currentIndex()) {
+    case PrefixRow:
+        return key == "/" && !realm().isV3() ? KeyRange::all() : KeyRange::prefix(key);
+    case SingleRow:
+        return KeyRange::single(key);
+    case SpanRow:
+        return end.isEmpty() ? KeyRange::from(key) : KeyRange::span(key, end);
+    default:
+        return KeyRange::all();
+    }
+}
+
+QString PermissionSheet::problem() const
+{
+    if (m_extent && m_extent->currentIndex() != EveryKeyRow) {
+        if (m_key->text().trimmed().isEmpty())
+            return tr("Enter a key.");
+        if (!realm().isV3() && !m_key->text().trimmed().startsWith(u'/'))
+            return tr("A key of the v2 API begins with a slash.");
+        if (!realm().isV3() && m_key->text().trimmed().endsWith(u'*'))
+            return tr("Leave out the star, and choose a prefix instead.");
+    }
+    return range().isEmpty() && m_uses->currentIndex() != NothingRow
+               ? tr("No key is in this range. Its end has to come after its first key.")
+               : QString();
+}
+
+EffectSheet::Effect PermissionSheet::permit(AccountChanges &changes, const QByteArray &role) const
+{
+    const Permission wanted = chosenPermission(range(), m_uses->currentIndex());
+    if (wanted == realm().accounts().permissionOf(role, wanted.range))
+        return {.problem = tr("That is what the role has now.")};
+    changes = {{.kind = AccountChange::Kind::SetPermission, .role = role, .permission = wanted}};
+    return {.text = differenceFor({role, true}) + u'\n' + tr("Keys in it: %1").arg(loadedKeys(wanted.range)),
+            .warning = AccessText::pitfall(wanted.range, realm().separator())};
+}
+
+EffectSheet::Effect PermissionSheet::exclude(AccountChanges &changes, const QByteArray &role) const
+{
+    const Permission denied = chosenPermission(range(), m_uses->currentIndex());
+    changes = changesToExclude(realm().accounts(), role, denied);
+    if (changes.empty())
+        return {.problem = tr("The role may not do this with these keys anyway.")};
+    QStringList lines{tr("etcd has no rules that deny. These permissions do the same:")};
+    KeyRanges touched;
+    for (const AccountChange &change : changes) {
+        const auto &[keys, reads, writes] = change.permission;
+        lines += tr("• %1: %2")
+                     .arg(AccessText::range(keys),
+                          reads || writes ? AccessText::uses(reads, writes) : tr("revoked"));
+        touched = touched.with(keys);
+    }
+    lines += {QString(), tr("Keys that are out: %1").arg(loadedKeys(touched.within(denied.range))),
+              tr("Keys that stay in: %1").arg(loadedKeys(touched.minus(denied.range))), QString(),
+              tr("etcd refuses a whole request that touches a denied key. A client that lists or watches the "
+                 "folder around them will fail.")};
+
+    const Accounts after = realm().accounts().after(changes);
+    const auto allows = [&denied](const Permission &one) {
+        return ((one.reads && denied.reads) || (one.writes && denied.writes)) &&
+               !KeyRanges(one.range).within(denied.range).isEmpty();
+    };
+    QByteArrayList unhindered = after.usersOf(role);
+    unhindered.removeIf([&](const QByteArray &user) {
+        return std::ranges::none_of(after.rolesOf(user), [&](const QByteArray &other) {
+            return std::ranges::any_of(after.permissionsOf(other), allows);
+        });
+    });
+    QStringList warnings{AccessText::pitfall(denied.range, realm().separator())};
+    if (!unhindered.isEmpty())
+        warnings += tr("Still allowed through another role: %1").arg(AccessText::names(unhindered));
+    return {.text = lines.join(u'\n'), .warning = warnings.join(u'\n')};
+}
+
+/// The first few keys that the tree has in these ranges, and how many there are.
+QString PermissionSheet::loadedKeys(const KeyRanges &ranges) const
+{
+    constexpr qsizetype most = 1'008;
+    QByteArrayList keys;
+    for (const KeyRange &one : ranges) {
+        realm().link.keys().index().visit(one.begin, [&](QByteArrayView key, const KeyIndex::Row &) {
+            const bool counts = one.contains(key) && keys.size() < most;
+            if (counts)
+                keys += key.toByteArray();
+            return counts;
+        });
+    }
+    return keys.isEmpty()        ? tr("none of those that are loaded")
+           : keys.size() == most ? tr("%1, at least").arg(AccessText::names(keys))
+                                 : AccessText::names(keys);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/maintenance/alarmspage.h"
+
+#include "ui/cluster/membertext.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/groupedlist.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/keytext.h"
+
+#include <set>
+
+namespace etcdscope {
+
+namespace {
+
+Alarm alarmOfRow(const QByteArray &id)
+{
+    return {id.split(' ').last().toULongLong(), id.split(' ').first()};
+}
+
+} // namespace
+
+AlarmsPage::AlarmsPage(const ClusterMonitor &monitor, const ClusterActions &actions)
+    : ToolPage(QStringLiteral("alarms"), actions.showBoard)
+    , m_cluster(monitor.state())
+{
+    const auto cell = [this](const QByteArray &id, int column) -> ListCell {
+        const Alarm alarm = alarmOfRow(id);
+        if (column == 0)
+            return {.text = shortName(alarm.kind), .tone = Tone::Error, .glyph = Glyph::Bell, .isBold = true};
+        return {column == 1 ? MemberText::name(m_cluster, alarm.memberId) : effectOf(alarm.kind)};
+    };
+    m_list = new GroupedList({{tr("Alarm"), 18}, {tr("Member"), 24}, {tr("Effect")}}, GroupedList::Lines::One,
+                             cell, this);
+    m_list->setObjectName(QStringLiteral("alarmsList"));
+    m_list->setAccessibleName(tr("Alarms"));
+    m_list->setMenuActions({actions.disarm});
+    body().addWidget(m_list);
+    setFirstFocus(*this, m_list);
+    addButton(actions.raiseAlarm);
+    addButton(actions.disarm);
+    setButtonRole(*addButton(actions.recover), ButtonRole::Main);
+    connect(&monitor, &ClusterMonitor::changed, this, &AlarmsPage::refresh);
+    refresh();
+}
+
+std::optional<Alarm> AlarmsPage::selected() const
+{
+    return m_list->current().isEmpty() ? std::nullopt : std::optional(alarmOfRow(m_list->current()));
+}
+
+QString AlarmsPage::effectOf(const QByteArray &kind)
+{
+    return kind == "NOSPACE" ? tr("The whole cluster only reads and deletes.")
+                             : tr("The whole cluster refuses writes, and may refuse reads.");
+}
+
+void AlarmsPage::refresh()
+{
+    std::set<QByteArray> ids;
+    for (const Alarm &alarm : m_cluster.alarms)
+        ids.insert(alarm.kind + ' ' + QByteArray::number(alarm.memberId));
+    m_list->setRows({ids.begin(), ids.end()});
+    if (!selected() && !ids.empty())
+        m_list->select(*ids.begin());
+    say(!ids.empty()              ? tr("%n alarm(s)", nullptr, int(ids.size()))
+        : m_cluster.leaderId != 0 ? tr("No alarms")
+                                  : tr("The alarms are not known"),
+        tr("A member raises NOSPACE when its database reaches the quota, and CORRUPT when its data differs "
+           "from that of the others. An alarm stays until somebody disarms it."));
+}
+
+} // namespace etcdscope

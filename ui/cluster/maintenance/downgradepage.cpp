@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/maintenance/downgradepage.h"
+
+#include "ui/cluster/membertext.h"
+#include "ui/widgets/groupedlist.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+
+#include <QVersionNumber>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+DowngradePage::DowngradePage(const ClusterMonitor &monitor, Maintenance &maintenance,
+                             const ClusterActions &actions)
+    : ToolPage(QStringLiteral("downgrade"), actions.showBoard)
+    , m_cluster(monitor.state())
+    , m_maintenance(maintenance)
+{
+    const auto cell = [this](const QByteArray &id, int column) -> ListCell {
+        if (id.toUInt() >= m_cluster.members.size())
+            return {};
+        const MemberState &one = m_cluster.members[id.toUInt()];
+        if (column == 0)
+            return {MemberText::name(m_cluster, one.member.id)};
+        const QByteArray version = !one.answers() ? QByteArray()
+                                   : column == 1  ? one.status->version
+                                                  : one.status->storageVersion;
+        return {version.isEmpty() ? tr("not told") : shortName(version)};
+    };
+    m_list = new GroupedList({{tr("Member")}, {tr("Program version")}, {tr("Storage version")}},
+                             GroupedList::Lines::One, cell, this);
+    m_list->setObjectName(QStringLiteral("downgradeList"));
+    m_list->setAccessibleName(tr("Members"));
+    body().addWidget(m_list);
+    addButton(actions.snapshot);
+    addButton(actions.cancelDowngrade);
+    addButton(actions.enableDowngrade);
+    connect(&monitor, &ClusterMonitor::changed, this, [this] {
+        if (isVisible() && !m_validating.isActive())
+            validate();
+    });
+    refresh();
+}
+
+QByteArray DowngradePage::targetVersion() const
+{
+    const QVersionNumber newest = m_cluster.newestVersion();
+    return QVersionNumber(newest.majorVersion(), newest.minorVersion() - 1).toString().toLatin1();
+}
+
+/// etcd 3.5 tells this only by refusing the validation.
+bool DowngradePage::isUnderWay() const
+{
+    return (m_validated && !isPossible() && m_validated->error().kind == ErrorKind::Conflict) ||
+           std::ranges::any_of(m_cluster.members, [](const MemberState &one) {
+               return one.answers() && !one.status->downgradeTarget.isEmpty();
+           });
+}
+
+/// Seen with etcd 3.5.16.
+QString DowngradePage::warning() const
+{
+    return targetVersion() == "3.4"
+               ? u'\n' + tr("A member of etcd 3.5 refuses to start while a downgrade is enabled. Do not "
+                            "restart one with 3.5 before you have cancelled it.")
+               : QString();
+}
+
+void DowngradePage::validate()
+{
+    m_validating = m_maintenance.downgrade(DowngradeAction::Validate, targetVersion())
+                       .then(this, [this](const Result<void> &result) {
+                           m_validated = result;
+                           refresh();
+                           emit validated();
+                       });
+}
+
+void DowngradePage::refresh()
+{
+    m_list->setNumberedRows(m_cluster.members.size());
+    const QString version = QString::fromLatin1(targetVersion());
+    if (isUnderWay())
+        say(tr("A downgrade to %1 is enabled").arg(version),
+            tr("Wait until every member that tells its storage version has %1. Then replace the members with "
+               "etcd %1, one at a time. The downgrade ends by itself after the last one.")
+                    .arg(version) +
+                warning());
+    else if (!m_validated)
+        say(tr("Downgrade"), tr("Asking the cluster…"));
+    else if (isPossible())
+        say(tr("A downgrade to %1 is possible").arg(version),
+            tr("The cluster has validated it. No downgrade is enabled. Save a snapshot first."));
+    else
+        say(tr("A downgrade to %1 was not validated").arg(version), changeFailureText(m_validated->error()));
+}
+
+} // namespace etcdscope

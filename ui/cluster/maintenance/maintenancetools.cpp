@@ -1,0 +1,339 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/maintenance/maintenancetools.h"
+
+#include "core/base/chained.h"
+#include "core/session/session.h"
+#include "ui/cluster/maintenance/alarmspage.h"
+#include "ui/cluster/maintenance/downgradepage.h"
+#include "ui/cluster/maintenance/plantext.h"
+#include "ui/cluster/maintenance/runpage.h"
+#include "ui/cluster/maintenance/snapshotpage.h"
+#include "ui/cluster/maintenance/spacepage.h"
+#include "ui/cluster/membertext.h"
+#include "ui/values/valuefiles.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/sheetstack.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAction>
+#include <QComboBox>
+#include <QDateTime>
+#include <QPointer>
+#include <QUrl>
+#include <QVersionNumber>
+
+#include <algorithm>
+#include <optional>
+
+namespace etcdscope {
+
+MaintenanceTools::MaintenanceTools(Session &session, ClusterMonitor &monitor, WriteTarget &target,
+                                   SheetStack &sheets, ClusterActions &actions, ActionRegistry &registry)
+    : QObject(&sheets)
+    , m_session(session)
+    , m_monitor(monitor)
+    , m_state(monitor.state())
+    , m_target(target)
+    , m_sheets(sheets)
+    , m_actions(actions)
+{
+    using enum ActionRegistry::Effect;
+    using enum PlanSheet::Purpose;
+    const auto add = [&](const QByteArray &verb, const QString &text, ActionRegistry::Effect effect,
+                         const std::function<void()> &act) {
+        QAction *const action = registry.add(
+            sheets.parentWidget(),
+            {.id = "maintenance." + verb, .text = text, .group = tr("Maintenance"), .effect = effect});
+        connect(action, &QAction::triggered, this, act);
+        return action;
+    };
+    actions.snapshot = add("snapshot", tr("&Snapshot…"), Reads, [this] { askForSnapshot(); });
+    actions.compact = add("compact", tr("&Compact…"), Writes, [this] { askToRun(Compact); });
+    actions.defragment = add("defragment", tr("&Defragment…"), Writes, [this] { askToRun(Defragment); });
+    actions.defragmentMember = add("defragmentMember", tr("De&fragment Member…"), Writes,
+                                   [this] { askToRun(Defragment, m_selected); });
+    actions.space = add("space", tr("&What Takes the Space?"), Reads, [this] { showSpace(); });
+    actions.alarms = add("alarms", tr("&Alarms"), Reads, [this] { showAlarms(); });
+    actions.recover = add("recover", tr("E&nd NOSPACE…"), Writes, [this] { askToRun(Recover); });
+    actions.raiseAlarm = add("raiseAlarm", tr("&Raise an Alarm…"), Writes, [this] { askToRaise(); });
+    actions.disarm = add("disarm", tr("D&isarm…"), Writes, [this] { askToDisarm(); });
+    actions.downgrade = add("downgrade", tr("Down&grade"), Reads, [this] { showDowngrade(); });
+    actions.enableDowngrade = add("enableDowngrade", tr("&Enable Downgrade…"), Writes,
+                                  [this] { askToDowngrade(DowngradeAction::Enable); });
+    actions.cancelDowngrade = add("cancelDowngrade", tr("Cance&l Downgrade…"), Writes,
+                                  [this] { askToDowngrade(DowngradeAction::Cancel); });
+    actions.showWork = add("showWork", tr("Show &Progress"), Local, [this] {
+        m_isUnseen = false;
+        emit pageRequested(workPage());
+    });
+    actions.snapshot->setIcon(glyphIcon(Glyph::Download));
+    actions.compact->setIcon(glyphIcon(Glyph::Compact));
+    actions.defragment->setIcon(glyphIcon(Glyph::Defragment));
+}
+
+void MaintenanceTools::updateActions(quint64 selected)
+{
+    m_selected = selected;
+    const auto offer = &ActionRegistry::setUnavailableIf;
+    const std::pair v2{m_session.firstLink()->api() != Api::V3, tr("The v2 API cannot do this.")};
+    const std::pair proxy{m_state.isProxy, tr("A gRPC proxy hides the members. Connect to a member.")};
+    const std::pair busy{isRunning(), tr("Other maintenance is still running.")};
+    const std::pair unasked{!m_downgrade, tr("Open the page Downgrade first.")};
+    const QVersionNumber version = m_state.newestVersion();
+    const std::pair unknown{version.isNull(), tr("No member has answered in the Cluster workspace yet.")};
+    offer(m_actions.snapshot, {v2, {isSaving(), tr("A snapshot is being saved.")}});
+    offer(m_actions.compact, {v2, proxy, busy});
+    offer(m_actions.defragment, {v2, proxy, busy});
+    offer(m_actions.defragmentMember,
+          {v2, busy, {selected == 0, tr("Select a member in the Cluster workspace first.")}});
+    offer(m_actions.space, {v2});
+    offer(m_actions.alarms, {v2});
+    // Older servers would let this user discard the history, and then refuse the rest.
+    const auto &rights = m_session.firstLink()->rights().rights();
+    offer(m_actions.recover,
+          {v2,
+           unknown,
+           busy,
+           {std::ranges::count(m_state.alarms, QByteArray("NOSPACE"), &Alarm::kind) == 0,
+            tr("The alarm NOSPACE is not raised.")},
+           {rights && !rights->everything, tr("This needs the role root. Sign in as a user who has it.")}});
+    offer(m_actions.raiseAlarm, {v2, unknown});
+    offer(m_actions.disarm,
+          {v2, {!m_alarms || m_state.alarms.empty(), tr("Select an alarm on the page Alarms first.")}});
+    offer(m_actions.downgrade,
+          {v2, unknown, {version < QVersionNumber(3, 5), tr("A downgrade needs etcd 3.5 or newer.")}});
+    offer(m_actions.enableDowngrade,
+          {unasked,
+           {m_downgrade && !m_downgrade->isPossible(), tr("The cluster does not take a downgrade now.")}});
+    offer(m_actions.cancelDowngrade,
+          {unasked, {m_downgrade && m_downgrade->isPossible(), tr("No downgrade is enabled.")}});
+    offer(m_actions.showWork, {{!workPage(), tr("No maintenance has run in this tab.")}});
+
+    const bool isCalm = m_state.alarms.empty();
+    m_actions.alarms->setIcon(isCalm ? glyphIcon(Glyph::Bell) : glyphIcon(Glyph::Bell, Tone::Error));
+    m_actions.alarms->setIconText(isCalm ? ActionRegistry::plainTextOf(m_actions.alarms)
+                                         : tr("%n alarm(s)", nullptr, int(m_state.alarms.size())));
+}
+
+Maintenance &MaintenanceTools::maintenance() const
+{
+    return *m_session.firstLink()->maintenance();
+}
+
+// --- long work ---
+
+bool MaintenanceTools::isRunning() const
+{
+    return m_run && m_run->run().isActive();
+}
+
+bool MaintenanceTools::isSaving() const
+{
+    return m_snapshot && m_snapshot->save().isActive();
+}
+
+int MaintenanceTools::runCount() const
+{
+    return int(isRunning()) + int(isSaving());
+}
+
+QWidget *MaintenanceTools::workPage() const
+{
+    return isSaving() ? m_snapshot : isRunning() ? m_run : m_lastEnded;
+}
+
+QString MaintenanceTools::headline() const
+{
+    return runCount() == 0 && !m_isUnseen ? QString()
+           : workPage() == m_run          ? m_run->headline()
+                                          : m_snapshot->headline();
+}
+
+void MaintenanceTools::askToRun(PlanSheet::Purpose purpose, quint64 member)
+{
+    auto *const sheet = new PlanSheet(m_target, m_monitor, purpose, member);
+    connect(sheet, &PlanSheet::confirmed, this, [this, sheet] { run(*sheet); });
+    connect(sheet, &PlanSheet::copyRequested, this, [this, sheet] {
+        emit copyRequested(PlanText::commands(sheet->plan(), m_state, etcdctlAccess(m_session)));
+    });
+    m_sheets.present(sheet);
+}
+
+void MaintenanceTools::run(const PlanSheet &sheet)
+{
+    for (const QUrl &address : sheet.strangers())
+        m_monitor.trust(address);
+    if (m_run)
+        m_run->deleteLater();
+    m_run = new RunPage(std::make_unique<MaintenanceRun>(sheet.plan(), m_state, maintenance(),
+                                                         *m_session.firstLink()->leases()),
+                        m_state, m_actions);
+    connect(&m_run->run(), &MaintenanceRun::finished, this, [this] {
+        m_lastEnded = m_run;
+        m_isUnseen = !m_run->isVisible();
+        m_monitor.refresh();
+        emit messageRequested(m_run->headline());
+        emit changed();
+    });
+    emit pageRequested(m_run);
+}
+
+void MaintenanceTools::askForSnapshot()
+{
+    askForFile(&m_sheets, tr("Save a Snapshot of %1").arg(m_target.name()),
+               QDateTime::currentDateTime().toString(u"'snapshot-'yyyy-MM-dd-HHmm'.db'"),
+               std::bind_front(&MaintenanceTools::saveSnapshot, this));
+}
+
+void MaintenanceTools::saveSnapshot(const QString &path)
+{
+    Link &link = *m_session.firstLink();
+    QString source =
+        link.isLeaderless()
+            ? tr("It comes from %1. That member has no leader, so it may lack the latest writes.")
+            : tr("It comes from %1.");
+    if (std::ranges::count(m_state.alarms, QByteArray("CORRUPT"), &Alarm::kind) > 0)
+        source +=
+            u'\n' + tr("The alarm CORRUPT is raised, so its data may be wrong. The checksum only shows that "
+                       "the copy is exact. Take the snapshot from a member that the alarm does not name.");
+    if (!m_state.alarms.empty())
+        source += u'\n' + tr("The alarms are in the snapshot too. Disarm them after a restore.");
+    const QByteArray version = link.pulse().status().value_or(MemberStatus()).version;
+    if (m_snapshot)
+        m_snapshot->deleteLater();
+    m_snapshot = new SnapshotPage(
+        std::make_unique<SnapshotSave>(maintenance().snapshot(), path), source.arg(m_target.text()),
+        MemberText::restoreCommands(m_state, QVersionNumber::fromString(QLatin1String(version)), path),
+        m_actions);
+    connect(m_snapshot, &SnapshotPage::copyRequested, this, &MaintenanceTools::copyRequested);
+    connect(&m_snapshot->save(), &SnapshotSave::finished, this, [this] {
+        m_lastEnded = m_snapshot;
+        m_isUnseen = !m_snapshot->isVisible();
+        emit messageRequested(m_snapshot->headline());
+        emit changed();
+    });
+    emit pageRequested(m_snapshot);
+}
+
+void MaintenanceTools::showSpace()
+{
+    if (!m_space)
+        m_space = new SpacePage(*m_session.firstLink(), m_actions.showBoard);
+    m_space->count();
+    emit pageRequested(m_space);
+}
+
+// --- single calls ---
+
+void MaintenanceTools::present(EffectSheet *sheet, const QString &done,
+                               const std::function<Call<void>()> &send)
+{
+    const auto conclude = [this, done, open = QPointer(sheet)](const Result<void> &result) {
+        m_monitor.refresh();
+        if (open)
+            open->setSending(false);
+        if (result) {
+            if (open && open == m_sheets.sheet())
+                m_sheets.closeSheet();
+            return emit messageRequested(done);
+        }
+        const QString text = result.error().mayHaveHappened()
+                                 ? tr("No answer came, so it may have happened or not. %1")
+                                 : tr("Nothing was changed. %1");
+        m_sheets.message().showMessage(MessageBar::Severity::Error,
+                                       text.arg(changeFailureText(result.error())),
+                                       result.error().toString());
+    };
+    connect(sheet, &EffectSheet::confirmed, this, [this, sheet, send, conclude] {
+        sheet->setSending(true);
+        letFinish(send(), this, conclude);
+    });
+    m_sheets.present(sheet);
+}
+
+void MaintenanceTools::showAlarms()
+{
+    if (!m_alarms)
+        m_alarms = new AlarmsPage(m_monitor, m_actions);
+    emit pageRequested(m_alarms);
+}
+
+void MaintenanceTools::askToRaise()
+{
+    auto *const sheet = new EffectSheet(m_target, QStringLiteral("alarm"), Sheet::Kind::Question);
+    sheet->setWords(tr("Raise an alarm in %1?").arg(m_target.text()), tr("Raise"), true);
+    const QComboBox *const kind =
+        sheet->addChoice(tr("&Alarm"), "alarmKind", {QStringLiteral("NOSPACE"), QStringLiteral("CORRUPT")});
+    QComboBox *const member = sheet->addChoice(tr("&Member"), "alarmMember", {});
+    for (const MemberState &one : m_state.members)
+        member->addItem(MemberText::name(m_state, one.member.id), one.member.id);
+    sheet->showEffect([kind] {
+        return EffectSheet::Effect{
+            .text = tr("The alarm stays until somebody disarms it."),
+            .danger = tr("From then on: %1").arg(AlarmsPage::effectOf(kind->currentText().toLatin1()))};
+    });
+    present(sheet, tr("The alarm is raised"), [this, kind, member] {
+        return maintenance().setAlarm({member->currentData().toULongLong(), kind->currentText().toLatin1()},
+                                      true);
+    });
+}
+
+void MaintenanceTools::askToDisarm()
+{
+    const std::optional<Alarm> alarm = m_alarms->selected();
+    if (!alarm)
+        return;
+    auto *const sheet = new EffectSheet(m_target, QStringLiteral("alarm"), Sheet::Kind::Question);
+    sheet->setWords(
+        tr("Disarm the alarm %1 of %2 in %3?")
+            .arg(shortName(alarm->kind), MemberText::name(m_state, alarm->memberId), m_target.text()),
+        tr("Disarm"));
+    sheet->showEffect([alarm]() -> EffectSheet::Effect {
+        if (alarm->kind == "NOSPACE")
+            return {tr(
+                "Other alarms stay. If the database is still full, the next write raises this one again.")};
+        return {.text = tr("Other alarms stay."),
+                .danger = tr("If this member was not replaced, it will serve wrong data.")};
+    });
+    present(sheet, tr("The alarm is disarmed"),
+            [this, alarm] { return maintenance().setAlarm(*alarm, false); });
+}
+
+void MaintenanceTools::showDowngrade()
+{
+    if (!m_downgrade) {
+        m_downgrade = new DowngradePage(m_monitor, maintenance(), m_actions);
+        connect(m_downgrade, &DowngradePage::validated, this, &MaintenanceTools::changed);
+    }
+    m_downgrade->validate();
+    emit pageRequested(m_downgrade);
+}
+
+void MaintenanceTools::askToDowngrade(DowngradeAction action)
+{
+    const bool enables = action == DowngradeAction::Enable;
+    const QByteArray version = m_downgrade->targetVersion();
+    auto *const sheet = new EffectSheet(m_target, QStringLiteral("downgrading"), Sheet::Kind::Question);
+    sheet->setWords(
+        (enables ? tr("Enable the downgrade of %1 to %2?") : tr("Cancel the downgrade of %1 to %2?"))
+            .arg(m_target.text(), QLatin1String(version)),
+        enables ? tr("Enable Downgrade") : tr("Cancel Downgrade"), enables);
+    sheet->showEffect([enables, warning = m_downgrade->warning()]() -> EffectSheet::Effect {
+        if (!enables)
+            return {tr("Members that run the older version already have to be upgraded again.")};
+        return {
+            .text = tr(
+                "The cluster then accepts members of the older version. You replace the programs yourself."),
+            .danger = tr("Newer features stop working, and members may convert their data. Save a snapshot "
+                         "first.") +
+                      warning};
+    });
+    present(sheet, enables ? tr("The downgrade is enabled") : tr("The downgrade is cancelled"),
+            [this, action, version] { return maintenance().downgrade(action, version); });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/maintenance/plansheet.h"
+
+#include "ui/cluster/maintenance/plantext.h"
+#include "ui/cluster/membertext.h"
+#include "ui/widgets/format.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLineEdit>
+#include <QPushButton>
+
+namespace etcdscope {
+
+namespace {
+
+/// 0 = no member answers.
+qint64 newestRevision(const ClusterState &state)
+{
+    qint64 newest = 0;
+    for (const MemberState &one : state.members)
+        newest = std::max(newest, one.answers() ? one.status->position.value : 0);
+    return newest;
+}
+
+} // namespace
+
+PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Purpose purpose, quint64 member)
+    : EffectSheet(target, QStringLiteral("plan"), Kind::Question)
+    , m_monitor(monitor)
+    , m_state(monitor.state())
+    , m_purpose(purpose)
+    , m_member(member)
+    , m_steps(PlanText::newList(m_plan, m_state, this))
+{
+    if (purpose == Purpose::Compact) {
+        setWords(tr("Compact the history of %1?").arg(target.text()), tr("Compact"), true);
+        const qint64 newest = newestRevision(m_state);
+        m_meaning = addChoice(tr("Kee&p"), "planMeaning",
+                              {tr("The last revisions"), tr("Everything from a revision on")});
+        m_number = addLine(tr("&Number"), "planNumber",
+                           QString::number(newest > 0 && newest < 1'000 ? newest : 1'000));
+        m_physical =
+            addSwitch(tr("&Wait until it is removed from the databases (physical)"), "planPhysical", true);
+    } else if (purpose == Purpose::Recover) {
+        setWords(tr("Make room in %1, and end the alarm NOSPACE?").arg(target.text()), tr("Make Room"), true);
+        m_number = addLine(tr("&Revisions to keep"), "planNumber", QStringLiteral("1"));
+    } else {
+        setWords(tr("Defragment %1?").arg(target.text()), tr("Defragment"));
+    }
+    connect(addSideButton(tr("Copy as Commands"), QStringLiteral("planCopy")), &QPushButton::clicked, this,
+            &PlanSheet::copyRequested);
+    showEffect([this] { return makePlan(); }, m_steps);
+    connect(&monitor, &ClusterMonitor::changed, this, &PlanSheet::follow);
+}
+
+QList<QUrl> PlanSheet::strangers() const
+{
+    QList<QUrl> addresses;
+    for (const MemberState *one : m_state.runningVoters()) {
+        if (!m_monitor.isTrusted(one->endpoint) && (!m_physical || m_physical->isChecked()))
+            addresses += one->endpoint;
+    }
+    return addresses;
+}
+
+EffectSheet::Effect PlanSheet::makePlan()
+{
+    Effect effect;
+    if (m_purpose == Purpose::Recover)
+        effect.text = tr("A database has reached its quota, so the cluster only reads and deletes. Old "
+                         "revisions often take most of the space.") +
+                      u'\n';
+    const Position position = m_number ? choosePosition(effect) : Position();
+    if (!effect.problem.isEmpty()) {
+        m_plan = {};
+    } else if (m_purpose == Purpose::Compact) {
+        m_plan = MaintenancePlan::compaction(position, m_physical->isChecked());
+        effect.text += tr("The files get smaller only by a defragmentation.");
+    } else {
+        m_plan = m_number ? MaintenancePlan::recovery(m_state, position)
+                          : MaintenancePlan::defragmentation(m_state, m_member);
+        judgeMembers(effect);
+    }
+    if (!strangers().isEmpty())
+        effect.text += u'\n' + tr("Requests also go to %1, with the login of this tab if it has one.")
+                                   .arg(QUrl::toStringList(strangers()).join(tr(", ")));
+    if (m_state.leaderId == 0)
+        effect.problem = tr("The cluster has no leader.");
+    m_steps->setNumberedRows(m_plan.steps.size());
+    return effect;
+}
+
+Position PlanSheet::choosePosition(Effect &effect) const
+{
+    const qint64 newest = newestRevision(m_state);
+    const qint64 number = m_number->text().remove(u' ').remove(locale().groupSeparator()).toLongLong();
+    if (number < 1 || number > newest) {
+        effect.problem =
+            tr("The cluster is at revision %1. Enter a number from 1 to %1.").arg(formatNumber(newest));
+        return {};
+    }
+    const qint64 oldest = m_meaning && m_meaning->currentIndex() == 1 ? number : newest - number + 1;
+    effect.text +=
+        tr("The cluster is at revision %1. Every key keeps its present value.").arg(formatNumber(newest)) +
+        u'\n';
+    effect.warning = tr("The history before revision %1 is lost for good. Clients that watch from there have "
+                        "to read everything again.")
+                         .arg(formatNumber(oldest));
+    return {oldest};
+}
+
+void PlanSheet::judgeMembers(Effect &effect) const
+{
+    effect.text += m_state.quorum().voters < 3
+                       ? tr("A member serves nothing while it is defragmented. With fewer than three voters, "
+                            "expect the whole cluster to stand still meanwhile.")
+                       : tr("A member serves nothing while it is defragmented. So one works at a time, the "
+                            "leader last, and each has to be healthy again before the next.");
+    for (const MemberState &one : m_state.members) {
+        const QString name = MemberText::name(m_state, one.member.id);
+        if (one.member.isLearner)
+            effect.text += u'\n' + tr("%1 is left out, because a learner cannot be defragmented.").arg(name);
+        else if (one.reach == MemberState::Reach::Hidden && m_purpose == Purpose::Defragment)
+            effect.danger =
+                tr("%1 cannot be reached from here. It is left out, and only its peers say that it runs.")
+                    .arg(name);
+        else if (!one.isKnownToRun())
+            effect.problem = tr("%1 does not answer here. All voters have to be healthy first.").arg(name);
+    }
+    if (m_plan.steps.empty() && effect.problem.isEmpty())
+        effect.problem = tr("There is no member to defragment.");
+}
+
+} // namespace etcdscope

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/maintenance/plantext.h"
+
+#include "core/base/steadytime.h"
+#include "ui/cluster/membertext.h"
+#include "ui/widgets/format.h"
+
+#include <QStringList>
+
+namespace etcdscope {
+
+GroupedList *PlanText::newList(const MaintenancePlan &plan, const ClusterState &state, QWidget *parent)
+{
+    const auto cell = [&plan, &state](const QByteArray &id, int column) {
+        if (id.toUInt() >= plan.steps.size())
+            return ListCell();
+        const MaintenanceStep &step = plan.steps[id.toUInt()];
+        return column == 1 ? progress(step)
+                           : ListCell{column == 0 ? name(plan, step, state) : figures(step, state)};
+    };
+    auto *const list = new GroupedList({{tr("Step")}, {tr("State"), 26}, {tr("Space")}},
+                                       GroupedList::Lines::One, cell, parent);
+    list->setObjectName(QStringLiteral("maintenanceSteps"));
+    list->setAccessibleName(tr("Steps"));
+    return list;
+}
+
+QString PlanText::name(const MaintenancePlan &plan, const MaintenanceStep &step, const ClusterState &state)
+{
+    using enum MaintenanceStep::Kind;
+    switch (step.kind) {
+    case Compact:
+        return tr("Discard the history before revision %1").arg(formatNumber(plan.position.value));
+    case AwaitCompaction:
+        return tr("Wait until the members have removed it");
+    case Defragment:
+        return (step.memberId == state.leaderId ? tr("Defragment %1, the leader") : tr("Defragment %1"))
+            .arg(MemberText::name(state, step.memberId));
+    case CheckQuota:
+        return tr("Check that all are below 90 % of their quota");
+    case Disarm:
+        return tr("Disarm the alarm NOSPACE");
+    case TryWriting:
+        break;
+    }
+    return tr("Try a write: grant a lease and revoke it");
+}
+
+ListCell PlanText::progress(const MaintenanceStep &step)
+{
+    using enum MaintenanceStep::State;
+    const auto busy = [&step](const QString &words) {
+        return ListCell{.text = words.arg(
+                            formatDuration(std::chrono::seconds((steadyNow() - step.startedAt) / 1'000 + 1))),
+                        .tone = Tone::Information,
+                        .glyph = Glyph::Clock};
+    };
+    switch (step.state) {
+    case Waiting:
+        return {.text = tr("Not begun"), .tone = Tone::Muted};
+    case Checking:
+        return busy(tr("Checking health, %1"));
+    case Working:
+        return busy(tr("Working, %1"));
+    case Recovering:
+        return busy(tr("Catching up, %1"));
+    case Done:
+        return {.text = tr("Done"), .tone = Tone::Good, .glyph = Glyph::Check};
+    case Skipped:
+        return {.text = step.kind == MaintenanceStep::Kind::Compact ? tr("Was gone already")
+                                                                    : tr("Quota not known"),
+                .glyph = Glyph::Information};
+    case Failed:
+        break;
+    }
+    if (step.error && step.error->mayHaveHappened())
+        return {.text = tr("Outcome unknown"), .tone = Tone::Warning, .glyph = Glyph::Warning};
+    return {.text = tr("Failed"), .tone = Tone::Error, .glyph = Glyph::Error};
+}
+
+QString PlanText::figures(const MaintenanceStep &step, const ClusterState &state)
+{
+    if (step.quotaShare > 0)
+        return tr("%1 is the fullest, at %2 %")
+            .arg(MemberText::name(state, step.memberId), formatNumber(qint64(step.quotaShare * 100)));
+    if (step.sizeAfter > 0)
+        return tr("%1 → %2, gave back %3")
+            .arg(formatSize(step.sizeBefore), formatSize(step.sizeAfter),
+                 formatSize(std::max<qint64>(step.sizeBefore - step.sizeAfter, 0)));
+    const MemberState *const one = state.find(step.memberId);
+    if (!one || !one->status)
+        return {};
+    return tr("file %1, in use %2")
+        .arg(formatSize(one->status->databaseSize),
+             MemberText::figure(Figure::DatabaseInUse, one->now[Figure::DatabaseInUse]));
+}
+
+QString PlanText::commands(const MaintenancePlan &plan, const ClusterState &state,
+                           const EtcdctlAccess &access)
+{
+    using enum MaintenanceStep::Kind;
+    QStringList lines;
+    for (const MaintenanceStep &step : plan.steps) {
+        if (step.kind == Compact) {
+            const QByteArray verb = plan.steps.size() > 1 ? "compact --physical " : "compact ";
+            lines += etcdctlCommand(QByteArray(verb + QByteArray::number(plan.position.value)).constData(),
+                                    access);
+        } else if (const MemberState *one = state.find(step.memberId)) {
+            lines += etcdctlCommand("defrag --command-timeout=1h",
+                                    {one->endpoint.toString(), access.user, access.tls});
+        } else if (step.kind == Disarm) {
+            lines += etcdctlCommand("alarm disarm", access);
+        }
+    }
+    return lines.join(u" &&\n");
+}
+
+} // namespace etcdscope

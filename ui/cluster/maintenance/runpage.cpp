@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/maintenance/runpage.h"
+
+#include "ui/cluster/maintenance/plantext.h"
+#include "ui/cluster/membertext.h"
+#include "ui/widgets/format.h"
+#include "ui/workspace/errortext.h"
+
+#include <QPushButton>
+#include <QTimer>
+
+#include <optional>
+
+namespace etcdscope {
+
+RunPage::RunPage(std::unique_ptr<MaintenanceRun> run, const ClusterState &state,
+                 const ClusterActions &actions)
+    : ToolPage(QStringLiteral("run"), actions.showBoard)
+    , m_run(std::move(run))
+    , m_cluster(state)
+    , m_steps(PlanText::newList(m_run->plan(), state, this))
+{
+    body().addWidget(m_steps);
+    m_steps->setNumberedRows(m_run->plan().steps.size());
+    m_defragment = addButton(actions.defragment);
+    m_space = addButton(actions.space);
+    m_stopWaiting = addButton(tr("Stop Waiting"), "runStopWaiting", [this] { m_run->stop(); });
+    m_stop = addButton(tr("Stop After This Step"), "runStop", [this] { m_run->stop(); });
+
+    auto *const clock = new QTimer(this);
+    clock->start(500);
+    connect(clock, &QTimer::timeout, this, &RunPage::refresh);
+    connect(m_run.get(), &MaintenanceRun::changed, this, &RunPage::refresh);
+    connect(m_run.get(), &MaintenanceRun::finished, clock, &QTimer::stop);
+    refresh();
+}
+
+void RunPage::refresh()
+{
+    say(headline(), explanation());
+    m_steps->refresh();
+    m_stop->setVisible(m_run->isActive());
+    m_stop->setEnabled(m_run->state() == MaintenanceRun::State::Running);
+    m_stopWaiting->setVisible(m_run->state() == MaintenanceRun::State::Stopping);
+    m_defragment->setVisible(!m_run->isActive());
+    m_space->setVisible(!m_run->isActive());
+}
+
+QString RunPage::headline() const
+{
+    using enum MaintenanceRun::State;
+    switch (m_run->state()) {
+    case Running:
+        return tr("Maintenance is running");
+    case Stopping:
+        return tr("Maintenance stops after this step");
+    case Stopped:
+        return tr("Maintenance was stopped");
+    case Failed:
+        return tr("Maintenance did not finish");
+    case Done:
+        break;
+    }
+    return m_run->plan().steps.back().kind == MaintenanceStep::Kind::TryWriting
+               ? tr("NOSPACE was ended, and a write succeeded")
+               : tr("Maintenance is done");
+}
+
+QString RunPage::explanation() const
+{
+    if (m_run->awaitedMember() != 0)
+        return tr("Waiting until %1 answers and has caught up.")
+            .arg(MemberText::name(m_cluster, m_run->awaitedMember()));
+    if (m_run->isActive())
+        return tr("No step has a time limit. The work goes on if you leave this page.");
+    std::optional<qint64> gained;
+    for (const MaintenanceStep &step : m_run->plan().steps) {
+        if (step.sizeAfter > 0)
+            gained = gained.value_or(0) + std::max<qint64>(step.sizeBefore - step.sizeAfter, 0);
+        if (step.state != MaintenanceStep::State::Failed)
+            continue;
+        if (!step.error)
+            return tr("%1 is still too full, so the alarm stays. Delete keys that are not needed, or keep "
+                      "fewer revisions, and make room again. Or restart the members with a larger "
+                      "--quota-backend-bytes.")
+                .arg(MemberText::name(m_cluster, step.memberId));
+        const QString why =
+            m_run->state() == MaintenanceRun::State::Stopped ? QString() : changeFailureText(*step.error);
+        return (step.error->mayHaveHappened()
+                    ? tr("“%1” got no answer. The member may have done it, or may still be at it. %2")
+                    : tr("“%1” failed. %2"))
+            .arg(PlanText::name(m_run->plan(), step, m_cluster), why);
+    }
+    if (gained)
+        return tr("The members gave back %1.").arg(formatSize(*gained));
+    return m_run->state() == MaintenanceRun::State::Done
+               ? tr("Only a defragmentation makes the files smaller.")
+               : tr("No member was defragmented.");
+}
+
+} // namespace etcdscope

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/maintenance/snapshotsave.h"
+#include "ui/cluster/clusteractions.h"
+#include "ui/cluster/maintenance/toolpage.h"
+
+#include <QElapsedTimer>
+
+#include <memory>
+
+class QPlainTextEdit;
+class QProgressBar;
+class QPushButton;
+
+namespace etcdscope {
+
+/// Shows a SnapshotSave, which goes on while the page is hidden, and then how to restore the file.
+class SnapshotPage final : public ToolPage
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(SnapshotPage)
+
+public:
+    /// `source` is a sentence that says where the snapshot comes from.
+    SnapshotPage(std::unique_ptr<SnapshotSave> save, const QString &source, const QString &restoring,
+                 const ClusterActions &actions);
+
+    [[nodiscard]] const SnapshotSave &save() const { return *m_save; }
+    [[nodiscard]] QString headline() const;
+
+signals:
+    void copyRequested(const QString &command);
+
+private:
+    void refresh();
+    [[nodiscard]] QString explanation() const;
+
+    const std::unique_ptr<SnapshotSave> m_save;
+    const QString m_source;
+    QElapsedTimer m_clock;
+    QProgressBar *m_progress;
+    QPlainTextEdit *m_command;
+    QPushButton *m_again;
+    QPushButton *m_cancel;
+    QPushButton *m_copy;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/maintenance/toolpage.h"
+
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/itempage.h"
+
+#include <QAction>
+#include <QEvent>
+#include <QLabel>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QToolButton>
+
+namespace etcdscope {
+
+ToolPage::ToolPage(const QString &name, QAction *back)
+    : m_title(new CutLabel(this))
+    , m_state(makeSentences(name + QLatin1String("State"), this))
+    , m_top(new QVBoxLayout)
+    , m_body(new QVBoxLayout)
+    , m_buttons(new FrameRow(FrameRow::Kind::Actions, this))
+{
+    m_title->setObjectName(name + QLatin1String("Title"));
+    makeBold(m_title);
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    QToolButton *const backButton = newHeadButton(back, head);
+    head->parts().addWidget(m_title, 1);
+    head->parts().addWidget(backButton);
+    backButton->installEventFilter(this);
+    setFirstFocus(*this, backButton);
+    m_top->setContentsMargins(16, 12, 16, 12);
+    m_top->setSpacing(8);
+    m_top->addWidget(m_state);
+    m_buttons->parts().addStretch(1);
+
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(head);
+    layout->addLayout(m_top);
+    layout->addLayout(m_body, 1);
+    layout->addWidget(m_buttons);
+}
+
+void ToolPage::say(const QString &title, const QString &state)
+{
+    m_title->setText(title);
+    m_state->setText(state);
+}
+
+QProgressBar *ToolPage::addProgress()
+{
+    auto *const bar = new QProgressBar(this);
+    bar->setAccessibleName(tr("Progress"));
+    bar->setRange(0, 1'000);
+    bar->setTextVisible(false);
+    bar->setFixedHeight(8);
+    m_top->addWidget(bar);
+    return bar;
+}
+
+QPushButton *ToolPage::addButton(const QString &text, const char *name, const std::function<void()> &act)
+{
+    auto *const button = new QPushButton(text, this);
+    button->setObjectName(QLatin1String(name));
+    button->installEventFilter(this);
+    m_buttons->parts().addWidget(button);
+    connect(button, &QPushButton::clicked, this, [this, act] {
+        setFocus(Qt::OtherFocusReason); // the button may vanish
+        act();
+    });
+    return button;
+}
+
+QPushButton *ToolPage::addButton(QAction *action)
+{
+    QPushButton *const button = newActionButton(action, this);
+    button->installEventFilter(this);
+    m_buttons->parts().addWidget(button);
+    return button;
+}
+
+/// A button may appear just where the user has double-clicked to open the page.
+bool ToolPage::eventFilter(QObject *, QEvent *event)
+{
+    return event->type() == QEvent::MouseButtonDblClick;
+}
+
+} // namespace etcdscope

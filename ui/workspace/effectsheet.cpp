@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/workspace/effectsheet.h"
+
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/confirmationfield.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QGridLayout>
+#include <QLabel>
+#include <QLineEdit>
+
+namespace etcdscope {
+
+EffectSheet::EffectSheet(WriteTarget &target, const QString &name, Kind kind)
+    : Sheet(target, name, kind)
+    , m_name(name)
+    , m_form(new QGridLayout)
+{
+    m_form->setColumnStretch(1, 100);
+    m_form->setColumnStretch(2, 1); // takes what the fields leave
+    m_form->setSpacing(8);
+    add(m_form);
+    setFirstFocus(*this, &backButton());
+}
+
+void EffectSheet::setWords(const QString &question, const QString &button, bool destroys)
+{
+    title().setText(question);
+    confirmButton().setText(button);
+    setButtonRole(confirmButton(), destroys ? ButtonRole::Danger : ButtonRole::Main);
+}
+
+void EffectSheet::addRow(const QString &label, const char *name, QWidget *field)
+{
+    field->setObjectName(QLatin1String(name));
+    if (m_form->count() == 0)
+        setFirstFocus(*this, field);
+    field->setMaximumWidth(std::max(420, field->sizeHint().width()));
+    QLabel *const words = plainLabel(label, this);
+    words->setBuddy(field);
+    const int row = m_form->count() / 2;
+    m_form->addWidget(words, row, 0);
+    m_form->addWidget(field, row, 1);
+}
+
+QLineEdit *EffectSheet::addLine(const QString &label, const char *name, const QString &text,
+                                const QString &example)
+{
+    auto *const line = new QLineEdit(text, this);
+    line->setPlaceholderText(example);
+    addRow(label, name, line);
+    m_lines += line;
+    connect(line, &QLineEdit::textChanged, this, &EffectSheet::follow);
+    return line;
+}
+
+QComboBox *EffectSheet::addChoice(const QString &label, const char *name, const QStringList &choices)
+{
+    auto *const box = new QComboBox(this);
+    box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    box->setAccessibleName(QString(label).remove(u'&'));
+    box->addItems(choices);
+    addRow(label, name, box);
+    connect(box, &QComboBox::currentIndexChanged, this, &EffectSheet::follow);
+    return box;
+}
+
+QCheckBox *EffectSheet::addSwitch(const QString &label, const char *name, bool isOn)
+{
+    auto *const box = new QCheckBox(label, this);
+    box->setChecked(isOn);
+    addRow({}, name, box);
+    connect(box, &QCheckBox::toggled, this, &EffectSheet::follow);
+    return box;
+}
+
+void EffectSheet::setShown(QWidget *field, bool isShown)
+{
+    m_form->itemAt(m_form->indexOf(field) - 1)->widget()->setVisible(isShown);
+    field->setVisible(isShown);
+}
+
+void EffectSheet::showEffect(std::function<Effect()> effect, QWidget *preview)
+{
+    m_effect = std::move(effect);
+    m_text = makeSentences(m_name + QLatin1String("Effect"), this);
+    m_problem = makeSentences(m_name + QLatin1String("Problem"), this);
+    makeBold(m_problem);
+    m_danger = new MessageBar(this);
+    m_danger->setObjectName(m_name + QLatin1String("Danger"));
+    m_danger->setClosable(false);
+    m_typedName = new ConfirmationField(target(), m_name, this);
+    add(m_problem);
+    add(m_danger);
+    add(m_text);
+    add(m_typedName);
+    preview ? addWide(preview) : addSpace();
+    follow();
+}
+
+void EffectSheet::setSending(bool isSending)
+{
+    m_isSending = isSending;
+    backButton().setText(isSending ? tr("Back") : tr("Cancel")); // what was sent cannot be cancelled
+    if (isSending)
+        backButton().setFocus(Qt::OtherFocusReason);
+    follow();
+}
+
+void EffectSheet::follow()
+{
+    if (!m_effect)
+        return;
+    const Effect now = m_isSending ? Effect{m_text->text(), tr("Waiting for the cluster…")} : m_effect();
+    for (const auto &[label, text] : {std::pair{m_text, now.text}, {m_problem, now.problem}}) {
+        label->setText(text);
+        label->setVisible(!text.isEmpty());
+    }
+    const QString alert = QString(now.danger + u'\n' + now.warning).trimmed();
+    if (alert.isEmpty())
+        m_danger->dismiss();
+    else if (m_danger->isHidden() || m_danger->text() != alert)
+        m_danger->showMessage(
+            now.danger.isEmpty() ? MessageBar::Severity::Warning : MessageBar::Severity::Error, alert);
+    now.danger.isEmpty() ? m_typedName->ask(1, {}) : m_typedName->askForName();
+    check();
+}
+
+QString EffectSheet::objection() const
+{
+    return m_problem->text();
+}
+
+QString EffectSheet::typed() const
+{
+    for (const QLineEdit *line : m_lines) {
+        if (!m_isSending && line->isModified() && !line->text().isEmpty() &&
+            line->echoMode() == QLineEdit::Normal)
+            return tr("Your entry “%1” is kept.").arg(line->text());
+    }
+    return {};
+}
+
+} // namespace etcdscope

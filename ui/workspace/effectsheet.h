@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/workspace/sheet.h"
+
+#include <QList>
+#include <QStringList>
+#include <QWidget>
+
+#include <functional>
+
+class QCheckBox;
+class QComboBox;
+class QGridLayout;
+class QLabel;
+class QLineEdit;
+
+namespace etcdscope {
+
+/// A sheet that says what a change will do, and follows the fields and the cluster while it is open. It can
+/// stay open while the change is sent, so that nothing has to be typed again after a refusal.
+class EffectSheet : public Sheet
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(EffectSheet)
+
+public:
+    /// Plain text; each part may be empty.
+    struct Effect
+    {
+        QString text = {};
+        QString problem = {}; ///< why the change cannot be confirmed
+        QString danger = {};  ///< the user has to type the cluster's name; in production always
+        QString warning = {}; ///< stands out as a danger does, but needs no typing
+    };
+
+    /// Besides those of Sheet, the object names of its parts are `name` + "Effect", "Problem", "Danger" and
+    /// "Typed".
+    EffectSheet(WriteTarget &target, const QString &name, Kind kind);
+
+    void setWords(const QString &question, const QString &button, bool destroys = false);
+    /// Call this once, after all fields were added. `preview` takes the room that is left.
+    void showEffect(std::function<Effect()> effect, QWidget *preview = nullptr);
+    /// Shows the effect anew.
+    void follow();
+    /// While the change is under way, it cannot be confirmed again.
+    void setSending(bool isSending);
+
+    // These add a field that the effect follows. The first one gets the focus. `label` has a mnemonic.
+    QLineEdit *addLine(const QString &label, const char *name, const QString &text = {},
+                       const QString &example = {});
+    QComboBox *addChoice(const QString &label, const char *name, const QStringList &choices);
+    QCheckBox *addSwitch(const QString &label, const char *name, bool isOn);
+    /// Shows or hides a field with its label.
+    void setShown(QWidget *field, bool isShown);
+
+signals:
+    void confirmed();
+
+protected:
+    void confirm() override { emit confirmed(); }
+    [[nodiscard]] QString objection() const override;
+    [[nodiscard]] QString typed() const override;
+
+private:
+    void addRow(const QString &label, const char *name, QWidget *field);
+
+    const QString m_name;
+    std::function<Effect()> m_effect;
+    QGridLayout *m_form;
+    QList<QLineEdit *> m_lines;
+    QLabel *m_text = nullptr;
+    QLabel *m_problem = nullptr;
+    MessageBar *m_danger = nullptr;
+    ConfirmationField *m_typedName = nullptr;
+    bool m_isSending = false;
+};
+
+} // namespace etcdscope
