@@ -112,7 +112,7 @@ private slots:
         QVERIFY(w->trigger("cluster.add") && w->type("memberPeers", urls[0]) &&
                 w->type("memberName", "new one") && w->type("memberClient", urls[1]));
         QVERIFY(confirm() && w->click("memberStartLink"));
-        QVERIFY(listed().contains("unstarted, , " + urls[0] + ", , true"));
+        ETCDSCOPE_SOON(listed().contains("unstarted, , " + urls[0] + ", , true"));
 
         const QTemporaryDir folder;
         OtherClient member(

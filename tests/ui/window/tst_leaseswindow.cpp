@@ -150,7 +150,9 @@ private slots:
         QVERIFY(m_server.etcdctl({"txn"}, fenced).startsWith("SUCCESS"));
 
         QVERIFY(w->trigger("locks.join") && w->click("acquireConfirm") &&
-                w->select("locksList", "1 waiting") && w->trigger("locks.break"));
+                w->select("locksList", "1 waiting"));
+        ETCDSCOPE_SOON(w->says("lockClaims", "is waiting"));
+        QVERIFY(w->trigger("locks.break"));
         QVERIFY(w->says("breakFacts", "not told") && w->says("breakFacts", "Next is this window"));
         QVERIFY(w->click("breakRevokeLink") && w->select("revokeKeys", "/agents/agent-3") &&
                 w->click("revokeConfirm"));

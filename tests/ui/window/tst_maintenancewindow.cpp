@@ -129,8 +129,8 @@ private slots:
                     }
                 });
         QVERIFY(w->trigger("maintenance.defragment") && w->confirm("plan"));
-        QVERIFY(QTest::qWaitFor([this] { return w->row("maintenanceSteps", "Working").contains(", 41 s"); },
-                                90'000));
+        ETCDSCOPE_SOON(frozen);
+        QVERIFY(!QTest::qWaitFor([this] { return w->row("maintenanceSteps", "Working").isEmpty(); }, 40'000));
         QCOMPARE(order.size(), 1);
         QCOMPARE(ClosingLoss::of({w->view}).runs, 1);
         QVERIFY(w->click("runStop") && w->says("runTitle", "stops after"));
