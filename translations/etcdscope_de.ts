@@ -3612,10 +3612,6 @@ Connects only to your clusters.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>A request got no answer. It may have happened, or may still happen.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>This user was added without a password, and etcd accepts none for it. Delete it and add it again.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3645,6 +3641,10 @@ Connects only to your clusters.</source>
     </message>
     <message>
         <source>Nothing was sent, because somebody else has changed this user or role. Read again what your change would do now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The change may have happened, wholly or in part. Check the user or role.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -80,6 +80,11 @@ Call<AccountBook::Outcome> AccountBook::sendAll(const AccountChanges &changes)
             }
         }
         take(std::move(read));
+        // The answer to a new password of our own was lost, and the old one no longer works.
+        if (const AccountChange &last = changes.back();
+            outcome->error && outcome->error->mayHaveHappened() && !m_accounts.isComplete &&
+            last.kind == AccountChange::Kind::SetPassword && last.user == m_user())
+            emit loginChanged(last.user, last.password);
         return answered<Outcome>(*outcome);
     };
     return chained<Outcome>(forEachCall(changes.size(), 1, this, send), this,
@@ -98,10 +103,13 @@ Call<AccountBook::Outcome> AccountBook::sendAll(const AccountChanges &changes)
 void AccountBook::followLogin(const AccountChanges &changes, const Outcome &outcome)
 {
     using enum AccountChange::Kind;
+    const bool mayBeEnabled =
+        changes.back().kind == Enable &&
+        (!outcome.error || (outcome.done + 1 == changes.size() && outcome.error->mayHaveHappened()));
     for (size_t i = 0; i < outcome.done; ++i) {
         const AccountChange &change = changes[i];
         if ((change.kind == SetPassword && change.user == m_user()) ||
-            (change.kind == AddUser && changes.back().kind == Enable))
+            (change.kind == AddUser && mayBeEnabled))
             emit loginChanged(change.user, change.password);
     }
 }

@@ -132,7 +132,10 @@ void MaintenanceRun::askVoters()
                             [this, i](const MemberStatus &status) { m_voters[i].status = status; });
     };
     m_call = forEachCall(m_voters.size(), 1, this, ask).then(this, [this](const Result<void> &asked) {
-        if (!asked && asked.error().kind == ErrorKind::PermissionDenied)
+        // A new token can take half a minute.
+        const bool isSignedOut = !asked && asked.error().kind == ErrorKind::Unauthenticated &&
+                                 steadyNow() - step().startedAt > 35'000;
+        if (isSignedOut || (!asked && asked.error().kind == ErrorKind::PermissionDenied))
             return conclude(StepState::Failed, asked.error());
         if (asked)
             m_awaited = findUnhealthy();

@@ -72,3 +72,7 @@ etcdscope_room(
   store
   LIBRARIES
   Qt6::Network)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
+  # At -O2, GCC 12 loses track of what the variant in a moved Result<std::vector<User>> holds.
+  target_compile_options(etcdscope_v2 PRIVATE -Wno-maybe-uninitialized)
+endif()

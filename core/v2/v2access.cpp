@@ -88,10 +88,10 @@ Call<void> V2Access::setPermission(const v2::Role &role, const Permission &wante
             granted.*list += patternOfRange(wanted.range);
     }
     std::vector<std::function<Call<void>()>> steps;
-    if (revoked != v2::Permissions())
-        steps.emplace_back([this, role, revoked] { return m_auth.revoke(role.name, revoked); });
     if (granted != v2::Permissions())
         steps.emplace_back([this, role, granted] { return m_auth.grant(role.name, granted); });
+    if (revoked != v2::Permissions())
+        steps.emplace_back([this, role, revoked] { return m_auth.revoke(role.name, revoked); });
     return inSequence(&m_context, steps);
 }
 

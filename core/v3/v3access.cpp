@@ -201,9 +201,18 @@ Call<void> setPermission(Channel &channel, const AccountChange &change,
         steps.emplace_back(
             [=, &channel] { return tellAuth(channel, methods::roleRevokePermission, revoke, change.role); });
     }
+    // After the revocation, a grant that fails must not look as if nothing had changed.
+    const auto admit = [hasRevoked = !steps.empty()](const Result<void> &granted) -> Result<void> {
+        if (granted || !hasRevoked)
+            return granted;
+        Error error = granted.error();
+        error.fate = RequestFate::MaybeSent;
+        return error;
+    };
     if (grants)
-        steps.emplace_back(
-            [=, &channel] { return tellAuth(channel, methods::roleGrantPermission, grant, change.role); });
+        steps.emplace_back([=, &channel] {
+            return tellAuth(channel, methods::roleGrantPermission, grant, change.role).transform(admit);
+        });
     return inSequence(&channel, steps);
 }
 

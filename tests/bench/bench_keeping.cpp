@@ -90,8 +90,9 @@ QJsonObject measureAccess(WorkspaceBench &bench)
     workspace.resize(1'220, 720);
     auto *const list = workspace.findChild<GroupedList *>();
     bench.begin();
-    workspace.show();
+    QTimer::singleShot(0, &workspace, &QWidget::show);
     const double time = bench.waitFor([list] { return list->model()->rowCount() > 700; });
+    bench.live(200); // the first user is selected
     for (int row = 1; row < 700; row += 50) {
         list->setCurrentIndex(list->model()->index(row, 0));
         bench.live(50);

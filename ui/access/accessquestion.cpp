@@ -64,7 +64,7 @@ AccessQuestion::AccessQuestion(const Realm &realm, QWidget *parent)
     grid->setContentsMargins(16, 8, 8, 8);
     grid->setHorizontalSpacing(10);
     grid->setVerticalSpacing(4);
-    grid->addLayout(asking, 0, 0, 1, 5);
+    grid->addLayout(asking, 0, 0, 1, 4);
     grid->setColumnStretch(3, 1);
     for (Row &row : m_rows) {
         const QLatin1String name(row.use == KeyUse::Read ? "mayRead" : "mayWrite");
@@ -76,13 +76,16 @@ AccessQuestion::AccessQuestion(const Realm &realm, QWidget *parent)
         makeBold(use);
         makeBold(row.word);
         const int line = grid->rowCount();
-        for (int column = 0;
-             QWidget * part : std::initializer_list<QWidget *>{row.sign, use, row.word, row.why, row.give})
+        for (int column = 0; QWidget * part : std::initializer_list<QWidget *>{row.sign, use, row.word})
             grid->addWidget(part, line, column++);
+        auto *const rest = new QHBoxLayout;
+        rest->addWidget(row.why, 1);
+        rest->addWidget(row.give);
+        grid->addLayout(rest, line, 3);
         grid->setRowMinimumHeight(line, row.give->sizeHint().height());
         connect(row.give, &QPushButton::clicked, this, [this, &row] { emit roleWanted(row.remedy); });
     }
-    grid->addWidget(m_caveat, grid->rowCount(), 0, 1, 5);
+    grid->addWidget(m_caveat, grid->rowCount(), 0, 1, 4);
     connect(m_key, &QLineEdit::textChanged, this, &AccessQuestion::answer);
     connect(m_extent, &QComboBox::currentIndexChanged, this, &AccessQuestion::answer);
 }

@@ -215,8 +215,11 @@ void AccessWorkspace::updateRows()
         add({role.first, true});
     const QByteArray first = groups[0].rows.empty() ? QByteArray() : groups[0].rows[0];
     list().setGroups(std::move(groups));
-    if (list().current().isEmpty() && !sheets().sheet())
-        list().select(first);
+    // Painting the list and making the page are too much for one turn of the event loop.
+    QTimer::singleShot(20, this, [this, first] {
+        if (list().current().isEmpty() && !sheets().sheet())
+            list().select(first);
+    });
     explainList();
 }
 
@@ -371,7 +374,7 @@ void AccessWorkspace::sayFailed(const AccountBook::Outcome &outcome, size_t tota
     if (outcome.done > 0)
         sentences += tr("%1 of %2 steps were done.").arg(outcome.done).arg(total);
     if (error.mayHaveHappened())
-        sentences += tr("A request got no answer. It may have happened, or may still happen.");
+        sentences += tr("The change may have happened, wholly or in part. Check the user or role.");
     sentences += error.serverMessage.contains(u"no password user")
                      ? tr("This user was added without a password, and etcd accepts none for it. Delete it "
                           "and add it again.")

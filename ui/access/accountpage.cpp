@@ -60,7 +60,8 @@ AccountPage::AccountPage(Realm &realm, const AccountActions &actions)
     connect(m_question, &AccessQuestion::answered, view,
             [this, view](const std::vector<AccessVerdict::Reason> &reasons) {
                 m_matrix->setReasons(reasons);
-                view->scrollTo(m_matrix->firstDeciding());
+                if (m_question->isAncestorOf(focusWidget())) // else the row of ticks stays in view
+                    view->scrollTo(m_matrix->firstDeciding());
             });
     connect(m_question, &AccessQuestion::roleWanted, this, [this](const QByteArray &role) {
         emit sheetMade(AccountSheet::assignment(m_realm, m_account.name, role));

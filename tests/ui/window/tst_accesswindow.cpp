@@ -159,10 +159,11 @@ private slots:
         QVERIFY(w->trigger("access.enable") && confirmPassword("pw"));
         QVERIFY(w->says("accessState", "is on") && w->select("accessList", "root|root"));
         wire.loseAnswersTo("/user/changepw");
-        addAlice();
         QVERIFY(w->trigger("access.password") && w->type("accountPassword", "x") &&
                 w->type("accountRepeated", "x\r"));
         ETCDSCOPE_SOON(w->says("accessMessage", "may have happened"));
+        QCOMPARE(w->view->session().settings().login.password, u"x");
+        QVERIFY(w->select("accessList", "root|root"));
     }
 
     void v2HasItsOwnUsers()

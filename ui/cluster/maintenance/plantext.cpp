@@ -108,7 +108,9 @@ QString PlanText::commands(const MaintenancePlan &plan, const ClusterState &stat
         } else if (const MemberState *one = state.find(step.memberId)) {
             lines += etcdctlCommand("defrag --command-timeout=1h",
                                     {one->endpoint.toString(), access.user, access.tls});
-        } else if (step.kind == Disarm) {
+        } else if (step.kind == Disarm &&
+                   std::ranges::count(state.alarms, QByteArray("CORRUPT"), &Alarm::kind) == 0) {
+            // etcdctl can only disarm all alarms.
             lines += etcdctlCommand("alarm disarm", access);
         }
     }
