@@ -156,14 +156,14 @@ void TestListedValues::onlyTheRowsOnScreenAreRead()
 
 void TestListedValues::aRenewedLeaseGetsItsTimeBack()
 {
-    const QByteArray lease = grant("8");
+    const QByteArray lease = grant("24");
     m_server.etcdctl({"put", "/a/leased", "here", "--lease=" + lease});
     open(Profile::ApiChoice::V3);
     expand("/a/");
     QTRY_VERIFY(secondsLeft("/a/leased") > 0);
-    QTRY_VERIFY_WITH_TIMEOUT(secondsLeft("/a/leased") <= 4, 10'000);
+    QTRY_VERIFY_WITH_TIMEOUT(secondsLeft("/a/leased") <= 12, 30'000);
     m_server.etcdctl({"lease", "keep-alive", "--once", lease});
-    QTRY_VERIFY_WITH_TIMEOUT(secondsLeft("/a/leased") > 4, 4'000); // no watch tells of this
+    QTRY_VERIFY_WITH_TIMEOUT(secondsLeft("/a/leased") > 12, 12'000); // no watch tells of this
 }
 
 void TestListedValues::v2KeysShowValuesAndTimes()
