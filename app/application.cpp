@@ -10,6 +10,7 @@
 #include "core/net/etcdlink.h"
 #include "core/session/session.h"
 #include "ui/access/accessworkspace.h"
+#include "ui/changes/changesworkspace.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/connections/connectionfinder.h"
 #include "ui/connections/connectionspage.h"
@@ -57,9 +58,9 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     m_theme.apply(theme);
     m_profiles = std::make_unique<ProfileServices>(settings);
     m_loadProblem = m_profiles->loadProblem();
-    m_window = std::make_unique<MainWindow>(settings,
-                                            std::vector{keysWorkspace(), leasesWorkspace(), locksWorkspace(),
-                                                        clusterWorkspace(), accessWorkspace()});
+    m_window = std::make_unique<MainWindow>(settings, std::vector{keysWorkspace(), leasesWorkspace(),
+                                                                  locksWorkspace(), changesWorkspace(),
+                                                                  clusterWorkspace(), accessWorkspace()});
     m_window->setTheme(theme);
     m_finder = std::make_unique<ConnectionFinder>(m_profiles->store,
                                                   [this](const QUuid &id) { showConnection(id); });

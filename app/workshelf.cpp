@@ -3,6 +3,7 @@
 
 #include "core/base/background.h"
 #include "core/base/printable.h"
+#include "core/edit/savedwork.h"
 #include "core/session/session.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/plaintext.h"
@@ -56,10 +57,10 @@ void WorkShelf::clear()
         const QString path = shelf.filePath(file);
         inBackground(
             this, [path] { return WorkKeeper::removeJournal(path); },
-            [this, path](const std::optional<QList<Draft>> &left) {
+            [this, path](const std::optional<SavedWork> &left) {
                 if (!left)
                     m_clearing.start(); // another tab keeps its work there
-                else if (!left->isEmpty())
+                else if (left->hasUnwritten())
                     askAbout(*left, path);
             });
     }
@@ -108,7 +109,7 @@ QString WorkShelf::pathFor(Link &link) const
 }
 
 /// Once, and not before the cluster answers whose edits they are.
-void WorkShelf::askAbout(const QList<Draft> &left, const QString &path)
+void WorkShelf::askAbout(const SavedWork &left, const QString &path)
 {
     const auto links = m_view.session().links();
     const auto found = std::ranges::find_if(
@@ -118,15 +119,17 @@ void WorkShelf::askAbout(const QList<Draft> &left, const QString &path)
     m_asked.insert(path);
     KeySpace &space = (*found)->keys();
     QByteArrayList keys;
-    for (const Draft &draft : left)
+    for (const Draft &draft : left.drafts)
         keys += draft.key;
+    for (const SharedChange &change : left.staged)
+        keys += change->write.key;
     auto *const question = new QMessageBox(&m_view);
     question->setObjectName(QStringLiteral("keptEdits"));
     question->setAttribute(Qt::WA_DeleteOnClose);
     question->setIcon(QMessageBox::Question);
     question->setWindowTitle(tr("Unsaved Edits"));
     setPlainText(*question,
-                 tr("%n unsaved edit(s) from an earlier session with %1 found.", nullptr, int(left.size()))
+                 tr("%n unsaved edit(s) from an earlier session with %1 found.", nullptr, int(keys.size()))
                      .arg(m_view.session().name()),
                  tr("%1\n\nThis session does not keep edits on disk. Restore the edits to save them to the "
                     "cluster, or delete them.")
@@ -142,8 +145,8 @@ void WorkShelf::askAbout(const QList<Draft> &left, const QString &path)
     question->setEscapeButton(later);
     connect(restore, &QPushButton::clicked, this, [&space, path, left] {
         // A key that is edited here keeps this edit, and the other one stays on disk.
-        bool isAllBack = true;
-        for (const Draft &draft : left)
+        bool isAllBack = space.stage().restore(left.staged) == 0;
+        for (const Draft &draft : left.drafts)
             isAllBack = space.drafts().restore(draft) && isAllBack;
         if (isAllBack)
             (void)WorkKeeper::remove(path);

@@ -10,6 +10,7 @@ namespace etcdscope {
 class KeySpace;
 class Link;
 class SessionView;
+struct SavedWork;
 struct Draft;
 
 /// Saves the unsaved edits and the journal of a session on disk, as soon as it is known which cluster
@@ -30,7 +31,7 @@ private:
     void look();
     void keep(KeySpace &space, const QString &path);
     void clear();
-    void askAbout(const QList<Draft> &left, const QString &path);
+    void askAbout(const SavedWork &left, const QString &path);
     [[nodiscard]] QString baseName() const;
     [[nodiscard]] QString pathFor(Link &link) const;
 

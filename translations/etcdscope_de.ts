@@ -260,6 +260,224 @@
     </message>
 </context>
 <context>
+    <name>ChangeText</name>
+    <message>
+        <source>Sent a transaction</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Took back: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Did again: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Took back a change of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revoked the lease of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ran a transaction on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renamed %1 → %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Created %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deleted %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Applied staged changes to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changed %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changed the TTL of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no answer came</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>taken back at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>taken back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>partly taken back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be undone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 created</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 renamed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>renamed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>renamed, edited</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>new, %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n line(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 → %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>TTL %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>lease %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>TTL removed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>value and lease stay</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the value stays</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This key no longer exists.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The new name exists, since %1. A renaming never overwrites a key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This key exists now. It was written at %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This key got another lease at %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This key has changed meanwhile, at %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A lease has ended.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Others write the same values too often. Try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has changed meanwhile.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %Ln other key(s) have changed meanwhile.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was written, and everything stays staged.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 changes were written. The rest stays staged.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied %Ln change(s). An answer was lost, so the keys were read to find that out.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied %Ln change(s) at %1.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The transaction is too large for this server. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>No answer came. Outcome not known: %Ln change(s). Their keys are read as soon as the cluster answers. Applying again is safe.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>CommandLine</name>
     <message>
         <source>Shows the version.</source>
@@ -443,7 +661,7 @@ Try &apos;%1 --help&apos;.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Workspace to show: keys, leases, locks, cluster, access or log.</source>
+        <source>Workspace to show: keys, leases, locks, changes, cluster, access or log.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2566,6 +2784,22 @@ Lease %2, in decimal %3</source>
         <source>Delivery</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>put</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>transaction</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>compare failed</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>PlanText</name>
@@ -2701,6 +2935,13 @@ Lease %2, in decimal %3</source>
             <numerusform></numerusform>
             <numerusform></numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>ReviewRows</name>
+    <message>
+        <source>changed by others</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -3308,6 +3549,237 @@ Lease %2, in decimal %3</source>
     <message>
         <source>%1, matches the certificate</source>
         <comment>a key</comment>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>TxnWords</name>
+    <message>
+        <source>every key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>every key that starts with %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>every key from %1 on</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>every key from %1 to before %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this range is not empty: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this range is empty: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 exists</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not exist</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the value of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the version of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the lease of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the create revision of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the mod revision of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the index of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 exists and is not %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is less than %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is greater than %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>read %1 at revision %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>read %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>delete %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>write %1 with its present value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>set %1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, and keep its TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, with lease %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, and keep its lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, without a lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>and %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>do nothing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>then</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In any case</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>otherwise</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>and never, because nothing is compared</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nested transaction: its comparisons held</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nested transaction: a comparison failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 found</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>written</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is %2 (%3)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was %2 (%3)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 not shown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a comparison or an operation.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a key in every row.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is written twice in one branch. etcd refuses that.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The v2 API can compare and then write or delete one key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The v2 API can only compare the key that it writes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 operations, %3 of %4.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 The server refuses this unless its limits were raised.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A quote is not closed, or an escape is unknown.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A comparison looks like value(&quot;key&quot;) = &quot;text&quot;. Operations follow after an empty line.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An operation is get KEY [END], put KEY VALUE or del KEY [END].</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An option is unknown or does not fit the others.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A number is expected. Leases are hexadecimal.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A transaction has three lists, with one empty line between them. Each “txn {” needs its “}”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4137,6 +4609,126 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ApplyBar</name>
+    <message>
+        <source>Leave Them Out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The keys were read. Written after all: %Ln change(s).</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It is written only if the key has not changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The v2 API writes keys one by one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 changes do not fit in one transaction.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All %1 are written at once or not at all.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The changes are being applied.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing is staged.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Settle %Ln conflict(s) first.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The lease of %1 has ended. Choose a TTL first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Apply</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Apply in %Ln Part(s)…</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Apply %Ln Change(s)…</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Apply %Ln Change(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checking the keys… %1 of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Writing… %1 of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Apply %Ln change(s) to %1?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Try one transaction: this server has higher limits</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>One transaction writes all changes or none.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This deletes or renames %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>They are written in %Ln part(s). Other clients may see a partial result. If a part fails, the parts that were written stay, and the rest stays staged.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A transaction takes %1 operations and %2. All keys are checked before the first part, and each part compares its keys again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::AuthenticationGroup</name>
     <message>
         <source>User</source>
@@ -4309,6 +4901,193 @@ Not available: %2</source>
     </message>
     <message>
         <source>Skipped, created since the preview:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChangeNote</name>
+    <message>
+        <source>This is your staged value. The cluster does not have it yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A change of its TTL is staged.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This key is staged to be deleted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This key is staged to be renamed to %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 The change has a conflict.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>You deleted this key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChangesView</name>
+    <message>
+        <source>Changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Apply</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Leave Out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Open in Keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo La&amp;st</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Discard All</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Undo…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fo&amp;rget What I Changed…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Transaction…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Co&amp;mpare and Swap…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>F&amp;ind a Key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>More actions for the list</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The changes are being applied.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No staged change is selected.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was staged or left out.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing is staged.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a row in “What I changed”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo stages the opposite for %1. You review it first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Discarded %Ln staged change(s).</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Bring Back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove this list and all its former values from this computer? Nothing in it can be undone then.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Forget</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChangesWorkspace</name>
+    <message>
+        <source>API</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo Last C&amp;hange</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · %2 staged</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Redo…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The stage is as it was before: %Ln change(s).</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>To take back an earlier write, use “What I changed”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A key is still being written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changes</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5147,6 +5926,10 @@ Not available: %2</source>
         <source>Your unsaved edit is kept.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Not staged: another key is staged to get this name. Delete this key now, or leave that renaming out.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DeleteSheet</name>
@@ -5247,7 +6030,11 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>This cannot be undone.</source>
+        <source>You can undo this in Changes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This cannot be undone or staged: the values are too large to keep.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5638,6 +6425,14 @@ Not available: %2</source>
     </message>
     <message>
         <source>Set TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Collects a new or removed TTL in Changes instead of writing it</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6176,6 +6971,89 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::JournalPanel</name>
+    <message>
+        <source>Time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What I changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Find a key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Yesterday</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What you write appears here, and can be undone.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>You have changed no such key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This list and the stage are kept until you close this tab.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>i %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Redo…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The former values are not known</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>They were too large to keep, or they were not read.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No answer came. The transaction may have run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo This Key…</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::KeyActions</name>
     <message>
         <source>Keys</source>
@@ -6351,6 +7229,10 @@ Not available: %2</source>
     </message>
     <message>
         <source>&amp;Index</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sta&amp;ge</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6541,6 +7423,14 @@ Not available: %2</source>
     </message>
     <message>
         <source>%1 bytes changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stage</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6844,6 +7734,10 @@ Not available: %2</source>
         <source>Not found in %1 at %2.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>This value is staged. Apply it in Changes.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyPanel</name>
@@ -6891,6 +7785,17 @@ Not available: %2</source>
     <message>
         <source>You can copy, rename or delete them together.</source>
         <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not staged, because another change is staged already: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) staged. Review and apply in Changes.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6975,6 +7880,26 @@ Not available: %2</source>
     </message>
     <message>
         <source>lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>staged</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · staged changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>contains a staged change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is staged to be deleted or renamed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has a staged change</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7247,6 +8172,14 @@ Not available: %2</source>
     </message>
     <message>
         <source>Nothing was written. This window keeps its lease alive, but a new TTL is a new lease, which would expire. Stop keeping it alive first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Staged for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not staged for %1: another change is</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -8183,10 +9116,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copy as &amp;etcdctl Command</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>&amp;Filter Requests</source>
         <translation type="unfinished"></translation>
     </message>
@@ -8204,6 +9133,18 @@ Not available: %2</source>
     </message>
     <message>
         <source>The log does not keep everything this command needs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Writes only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Writes only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy as Co&amp;mmand</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -9140,6 +10081,14 @@ Not available: %2</source>
         <source>Nothing was written. The lease %1 does not exist. For a key that expires, enter a TTL instead.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Stage</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A change of this key is staged already. Your text is kept.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NoKeysNotice</name>
@@ -10037,6 +10986,10 @@ Not available: %2</source>
         <source>With a lease: %1. They keep it.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>This cannot be undone or staged: the values are too large to keep.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestoredPage</name>
@@ -10050,6 +11003,44 @@ Not available: %2</source>
     </message>
     <message>
         <source>It reconnects when you show this tab.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReviewPage</name>
+    <message>
+        <source>Previous</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unified</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Side by Side</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keys %1–%2 of %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReviewSection</name>
+    <message>
+        <source>Difference</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 Their change does not touch yours.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take Both</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10190,6 +11181,41 @@ Not available: %2</source>
     </message>
     <message>
         <source>No member was defragmented.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RunSheet</name>
+    <message>
+        <source>Run this transaction on %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In words</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It may delete %1. They could not be counted. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It may delete %1: now %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This cannot be undone: the former values are not kept.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Counting the keys…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Up to 64 MiB of former values are kept for Undo.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10554,9 +11580,44 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::SettleSheet</name>
+    <message>
+        <source>Merge by Hand…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take Theirs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 Your choice is staged, not written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete Theirs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep Mine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create Again</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::Sheet</name>
     <message>
         <source>Cancel</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Collects this in Changes. Nothing is written yet.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10747,6 +11808,120 @@ To restore it, stop all members. Run the command for each member on its host, an
     </message>
 </context>
 <context>
+    <name>etcdscope::StagePanel</name>
+    <message>
+        <source>Key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Staged changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use Stage instead of Save… to collect changes here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing is staged</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln staged change(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>What will change on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stage edits, new keys, deletions and renamings in Keys. Then review and apply them here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>conflict</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>lease ended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>may be written</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no permission</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Leave Out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lease of this key has ended.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose TTL…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This user may not write this key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lease of %1 has ended. What shall take its place?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A new lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Leave these keys out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keys will never expire.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keys share one new lease, which begins when you apply. Nobody renews it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a time such as “90 s” or “2 h”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::StartPage</name>
     <message>
         <source>&amp;Open</source>
@@ -10849,6 +12024,73 @@ To restore it, stop all members. Run the command for each member on its host, an
     <name>etcdscope::TargetHeader</name>
     <message>
         <source>Allow Writing…</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TemplateMenu</name>
+    <message>
+        <source>&amp;Delete Template</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Update Only If It Is Still…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Update Only If U&amp;nchanged</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Create Only If Missing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>De&amp;lete Only If It Is Still…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Empty</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The template “%1” was deleted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Keep as Template…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep as Template</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Name:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Template %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was kept: a template needs a name.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is kept with this connection.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is kept until you close this tab.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -11127,6 +12369,14 @@ The certificate claims, without proof: %3</source>
         <source>Refreshing stopped, so it will expire. %1</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Staged</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not staged: its deletion is</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TlsGroup</name>
@@ -11227,6 +12477,360 @@ The certificate claims, without proof: %3</source>
     <name>etcdscope::ToolPage</name>
     <message>
         <source>Progress</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TransactionPage</name>
+    <message>
+        <source>Keep former values</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Transaction on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare and swap on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Templates</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy As</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Back to Changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In words</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Responses of the last run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo needs them. This user must be allowed to read the keys.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was copied. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcdctl cannot nest transactions, and cannot compare ranges or leases.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcdctl &amp;Command</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Input for etcdctl txn</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Go</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Python</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>python-etcd3 cannot compare or keep a lease, keep a value, or get with options.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The template has replaced what you typed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Bring It Back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the cluster…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ctrl+Enter</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is not known whether it ran. Look at the keys before you run it again. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was written. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It ran at %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All comparisons held. “Then” ran at %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A comparison failed. “Else” ran at %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A comparison failed at %1. Nothing was written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TxnEditor</name>
+    <message>
+        <source>Text</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The input of etcdctl txn: comparisons, an empty line, operations for success, an empty line, operations for failure.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Form</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This transaction is too long for the form.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The form has no field for a part of this text.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TxnForm</name>
+    <message>
+        <source>If</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Then</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Else</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add Comparison</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add Operation</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TxnRow</name>
+    <message>
+        <source>Operation</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>prefix</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>range</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>from</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>End of the range</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Relation</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>keep lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose one, or type the ID of a lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove this row</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is missing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>version</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>create revision</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>mod revision</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>index</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>lease</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>put</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>get</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nested</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Any text. Other bytes: \x00 to \xff. A line break is \x0a.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lease ID</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The end of a range must come after its first key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a number to compare the %1 with.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a lease ID. Enter a hexadecimal number.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::Undoer</name>
+    <message>
+        <source>There is no write to undo.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keys are still being written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This cannot be undone: the former values are not known.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No answer came, so it is not known whether it was undone. The undo is staged. Applying it is safe.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was written, and the undo is staged. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key has changed meanwhile.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The undo is staged: %Ln change(s). Nothing is written until you apply.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was staged.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Apply also writes what was staged before.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Left out, because a change is staged already: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Left out, because the former value is not known: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keys of locks are not brought back: nobody would release them.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

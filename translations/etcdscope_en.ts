@@ -12,6 +12,44 @@
     </message>
 </context>
 <context>
+    <name>ChangeText</name>
+    <message numerus="yes">
+        <source>%n line(s)</source>
+        <translation>
+            <numerusform>%n line</numerusform>
+            <numerusform>%n lines</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %Ln other key(s) have changed meanwhile.</source>
+        <translation>
+            <numerusform>%1 and %Ln other key have changed meanwhile.</numerusform>
+            <numerusform>%1 and %Ln other keys have changed meanwhile.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied %Ln change(s). An answer was lost, so the keys were read to find that out.</source>
+        <translation>
+            <numerusform>Applied %Ln change. An answer was lost, so the keys were read to find that out.</numerusform>
+            <numerusform>Applied %Ln changes. An answer was lost, so the keys were read to find that out.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied %Ln change(s) at %1.</source>
+        <translation>
+            <numerusform>Applied %Ln change at %1.</numerusform>
+            <numerusform>Applied %Ln changes at %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No answer came. Outcome not known: %Ln change(s). Their keys are read as soon as the cluster answers. Applying again is safe.</source>
+        <translation>
+            <numerusform>No answer came. Outcome not known: %Ln change. Their keys are read as soon as the cluster answers. Applying again is safe.</numerusform>
+            <numerusform>No answer came. Outcome not known: %Ln changes. Their keys are read as soon as the cluster answers. Applying again is safe.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>KeyText</name>
     <message numerus="yes">
         <source>%1 key(s)</source>
@@ -226,6 +264,78 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::ApplyBar</name>
+    <message numerus="yes">
+        <source>The keys were read. Written after all: %Ln change(s).</source>
+        <translation>
+            <numerusform>The keys were read. Written after all: %Ln change.</numerusform>
+            <numerusform>The keys were read. Written after all: %Ln changes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Settle %Ln conflict(s) first.</source>
+        <translation>
+            <numerusform>Settle %Ln conflict first.</numerusform>
+            <numerusform>Settle %Ln conflicts first.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Apply in %Ln Part(s)…</source>
+        <translation>
+            <numerusform>&amp;Apply in %Ln Part…</numerusform>
+            <numerusform>&amp;Apply in %Ln Parts…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Apply %Ln Change(s)…</source>
+        <translation>
+            <numerusform>&amp;Apply %Ln Change…</numerusform>
+            <numerusform>&amp;Apply %Ln Changes…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Apply %Ln Change(s)</source>
+        <translation>
+            <numerusform>&amp;Apply %Ln Change</numerusform>
+            <numerusform>&amp;Apply %Ln Changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Apply %Ln change(s) to %1?</source>
+        <translation>
+            <numerusform>Apply %Ln change to %1?</numerusform>
+            <numerusform>Apply %Ln changes to %1?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>They are written in %Ln part(s). Other clients may see a partial result. If a part fails, the parts that were written stay, and the rest stays staged.</source>
+        <translation>
+            <numerusform>They are written in %Ln part. Other clients may see a partial result. If a part fails, the parts that were written stay, and the rest stays staged.</numerusform>
+            <numerusform>They are written in %Ln parts. Other clients may see a partial result. If a part fails, the parts that were written stay, and the rest stays staged.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChangesView</name>
+    <message numerus="yes">
+        <source>Discarded %Ln staged change(s).</source>
+        <translation>
+            <numerusform>Discarded %Ln staged change.</numerusform>
+            <numerusform>Discarded %Ln staged changes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChangesWorkspace</name>
+    <message numerus="yes">
+        <source>The stage is as it was before: %Ln change(s).</source>
+        <translation>
+            <numerusform>The stage is as it was before: %Ln change.</numerusform>
+            <numerusform>The stage is as it was before: %Ln changes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ClusterBoard</name>
     <message numerus="yes">
         <source>%n thing(s) need attention</source>
@@ -352,6 +462,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::KeyPanel</name>
+    <message numerus="yes">
+        <source>%Ln change(s) staged. Review and apply in Changes.</source>
+        <translation>
+            <numerusform>%Ln change staged. Review and apply in Changes.</numerusform>
+            <numerusform>%Ln changes staged. Review and apply in Changes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::LeasePanel</name>
     <message numerus="yes">
         <source>Its lease holds %Ln other key(s).</source>
@@ -439,6 +559,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::StagePanel</name>
+    <message numerus="yes">
+        <source>%Ln staged change(s)</source>
+        <translation>
+            <numerusform>%Ln staged change</numerusform>
+            <numerusform>%Ln staged changes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::TestDialog</name>
     <message numerus="yes">
         <source>%n endpoint(s) working.</source>
@@ -459,6 +589,16 @@
         <translation>
             <numerusform>%1 of %n endpoint working.</numerusform>
             <numerusform>%1 of %n endpoints working.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::Undoer</name>
+    <message numerus="yes">
+        <source>The undo is staged: %Ln change(s). Nothing is written until you apply.</source>
+        <translation>
+            <numerusform>The undo is staged: %Ln change. Nothing is written until you apply.</numerusform>
+            <numerusform>The undo is staged: %Ln changes. Nothing is written until you apply.</numerusform>
         </translation>
     </message>
 </context>

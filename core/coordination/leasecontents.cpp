@@ -90,12 +90,15 @@ Call<qint64> revokeAsSeen(LeaseBoard &board, KeySpace &keys, const LeaseContents
                     std::vector<Write> removals;
                     std::ranges::transform(contents.entries, std::back_inserter(removals), &Write::remove);
                     Journal &journal = keys.journal();
+                    const RunTag tag = journal.newRun(RunTag::Kind::Revocation);
                     if (!position) {
                         if (position.error().mayHaveHappened())
-                            journal.add(removals, journal.newGroup(), {}, JournalEntry::Outcome::Unknown);
+                            journal.add(removals, tag, {}, JournalEntry::Outcome::Unknown);
                         return answered<qint64>(position.error());
                     }
-                    journal.add(removals, journal.newGroup(), {*position});
+                    journal.add(removals, tag, {*position});
+                    if (contents.keys.size() > removals.size())
+                        journal.addMissing(tag, qint64(contents.keys.size() - removals.size()));
                     board.noteRevoked(contents.id, contents.keys, contents.position);
                     return answered<qint64>(qint64(contents.keys.size()));
                 });

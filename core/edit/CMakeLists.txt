@@ -36,6 +36,17 @@ etcdscope_room(
   renewal.h
   savedwork.cpp
   savedwork.h
+  stage/stage.cpp
+  stage/stage.h
+  stage/stageapply.cpp
+  stage/stageapply.h
+  stage/stagecheck.cpp
+  stage/stagecheck.h
+  stage/stagedchange.cpp
+  stage/stagedchange.h
+  stage/staging.cpp
+  stage/staging.h
+  templatestore.h
   workkeeper.cpp
   workkeeper.h
   write.cpp

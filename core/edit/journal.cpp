@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/journal.h"
 
+#include <QDateTime>
+
 #include <algorithm>
-#include <map>
+#include <utility>
 
 namespace etcdscope {
 
@@ -10,15 +12,39 @@ namespace {
 
 qsizetype bytesOf(const JournalEntry &entry)
 {
-    qsizetype bytes = qsizetype(sizeof(JournalEntry)) + entry.key.size();
-    if (entry.before)
-        bytes += entry.before->key.size() + entry.before->value.size();
-    if (entry.after)
-        bytes += entry.after->size();
-    return bytes;
+    return Journal::bytesFor(entry.key.size(), entry.before ? entry.before->value.size() : 0,
+                             entry.after ? entry.after->size() : 0);
+}
+
+void narrowPrefix(QByteArray &prefix, const QByteArray &key, bool isFirst)
+{
+    if (isFirst)
+        prefix = key;
+    else if (!key.startsWith(prefix))
+        prefix.truncate(std::ranges::mismatch(std::as_const(prefix), key).in2 - key.begin());
 }
 
 } // namespace
+
+void JournalRun::append(JournalEntry entry)
+{
+    Summary &sum = m_summary;
+    if (entry.after && !entry.partner.isEmpty()) {
+        narrowPrefix(sum.newPrefix, entry.key, m_size == sum.keys());
+    } else {
+        narrowPrefix(sum.prefix, entry.key, sum.keys() == 0);
+        ++(!entry.partner.isEmpty() ? sum.renamed
+           : !entry.after           ? sum.deleted
+           : entry.before           ? sum.changed
+                                    : sum.created);
+    }
+    sum.position = std::max(sum.position, entry.position);
+    sum.hasUnknown |= entry.outcome == JournalEntry::Outcome::Unknown;
+    sum.bytes += bytesOf(entry);
+    if (m_size++ % blockSize == 0)
+        m_blocks.emplaceBack();
+    m_blocks.last().append(std::move(entry));
+}
 
 Journal::Journal(qsizetype byteLimit, QObject *parent)
     : QObject(parent)
@@ -31,76 +57,106 @@ qsizetype Journal::bytesFor(qsizetype key, qsizetype before, qsizetype after)
     return qsizetype(sizeof(JournalEntry)) + 2 * key + before + after;
 }
 
-bool Journal::add(JournalEntry entry)
+RunTag Journal::newRun(RunTag::Kind kind, quint64 undoes)
 {
-    const qsizetype bytes = bytesOf(entry);
-    if (bytes > m_limit) {
-        ++m_dropped;
-        if (entry.group != 0)
-            m_broken.insert(entry.group);
-        return false;
-    }
-    while (m_bytes + bytes > m_limit) {
-        m_bytes -= bytesOf(m_entries.front());
-        if (m_entries.front().group != 0)
-            m_broken.insert(m_entries.front().group);
-        m_entries.pop_front();
-        ++m_dropped;
-    }
-    entry.id = m_nextId++;
-    m_bytes += bytes;
-    m_entries.push_back(std::move(entry));
-    emit added();
-    return true;
+    m_lastId = std::max(m_lastId + 1, quint64(QDateTime::currentMSecsSinceEpoch()) * 1'000);
+    return {m_lastId, kind, undoes};
 }
 
-void Journal::add(const std::vector<Write> &writes, quint64 group, Position position,
+const JournalRun *Journal::find(quint64 id) const
+{
+    const auto found = m_runs.find(id);
+    return found == m_runs.end() ? nullptr : &found->second;
+}
+
+JournalRun &Journal::runOf(const RunTag &tag)
+{
+    JournalRun &run = m_runs[tag.id];
+    run.tag = tag;
+    run.time = QDateTime::currentMSecsSinceEpoch();
+    if (const auto forgotten = m_forgotten.extract(tag.id))
+        run.missing = forgotten.mapped();
+    return run;
+}
+
+void Journal::add(const std::vector<Write> &writes, const RunTag &tag, Position position,
                   JournalEntry::Outcome outcome)
 {
-    const QDateTime now = QDateTime::currentDateTimeUtc();
-    for (auto write = writes.rbegin(); write != writes.rend(); ++write) {
-        if (write->quiet || write->guard == Write::Guard::Nothing || write->onlyCompares())
+    JournalRun *run = nullptr;
+    for (const Write &write : writes) {
+        if (write.quiet || write.onlyCompares())
             continue;
-        add({.id = 0,
-             .group = group,
-             .time = now,
-             .key = write->key,
-             .before = write->expected,
-             .after = write->valueAfter(),
-             .position = position,
-             .outcome = outcome});
+        run = run ? run : &runOf(tag);
+        JournalEntry entry{.key = write.key,
+                           .before = write.expected,
+                           .after = write.valueAfter(),
+                           .lease = write.leaseAfter(),
+                           .timeToLive = write.timeToLive,
+                           .partner = write.partner,
+                           .position = position,
+                           .outcome = outcome,
+                           .isDirectory = write.isDirectory()};
+        if (write.guard == Write::Guard::Nothing || run->summary().bytes + bytesOf(entry) > m_limit) {
+            ++run->missing;
+            continue;
+        }
+        m_bytes += bytesOf(entry);
+        run->append(std::move(entry));
+    }
+    if (run)
+        addMissing(tag, 0);
+}
+
+void Journal::addMissing(const RunTag &tag, qint64 keys)
+{
+    runOf(tag).missing += keys;
+    trim(tag.id);
+    emit added(tag.id);
+    emit changed();
+}
+
+void Journal::trim(quint64 spared)
+{
+    for (auto run = m_runs.begin(); run != m_runs.end() && (m_bytes > m_limit || m_runs.size() > mostRuns);) {
+        if (run->first == spared) {
+            ++run;
+            continue;
+        }
+        m_bytes -= run->second.summary().bytes;
+        m_forgotten[run->first] = run->second.summary().keys() + run->second.missing;
+        run = m_runs.erase(run);
     }
 }
 
-void Journal::restore(std::vector<JournalEntry> older, const std::vector<quint64> &broken)
+void Journal::noteTakenBack(quint64 id, qint64 entries, Position position)
 {
-    std::map<quint64, quint64> groups;
-    for (auto entry = older.rbegin(); entry != older.rend(); ++entry) {
-        const qsizetype bytes = bytesOf(*entry);
-        quint64 &group = entry->group;
-        if (group != 0) {
-            const auto [known, isNew] = groups.try_emplace(group, m_nextGroup);
-            if (isNew) {
-                ++m_nextGroup;
-                if (std::ranges::find(broken, group) != broken.end())
-                    m_broken.insert(known->second);
-            }
-            group = known->second;
-        }
-        if (m_bytes + bytes > m_limit) {
-            ++m_dropped;
-            if (group != 0)
-                m_broken.insert(group);
-            continue;
-        }
-        m_bytes += bytes;
-        m_entries.push_front(std::move(*entry));
+    // To take back an undo brings back what was undone.
+    for (auto found = m_runs.find(id); found != m_runs.end(); entries = -entries) {
+        JournalRun &run = found->second;
+        run.takenBack = std::clamp<qint64>(run.takenBack + entries, 0, run.size());
+        run.takenBackAt = position;
+        found = run.tag.undoes < run.tag.id ? m_runs.find(run.tag.undoes) : m_runs.end();
     }
-    m_nextId = 1;
-    for (JournalEntry &entry : m_entries)
-        entry.id = m_nextId++;
-    if (!m_entries.empty())
-        emit added();
+    emit changed();
+}
+
+void Journal::restore(const std::vector<JournalRun> &older)
+{
+    for (const JournalRun &run : older) {
+        if (m_runs.try_emplace(run.tag.id, run).second)
+            m_bytes += run.summary().bytes;
+        m_lastId = std::max(m_lastId, run.tag.id);
+    }
+    trim(0);
+    emit changed();
+}
+
+void Journal::clear()
+{
+    for (const auto &[id, run] : std::exchange(m_runs, {}))
+        m_forgotten[id] = run.summary().keys() + run.missing;
+    m_bytes = 0;
+    emit changed();
 }
 
 } // namespace etcdscope

@@ -3,12 +3,11 @@
 
 #include "core/edit/write.h"
 
-#include <QDateTime>
+#include <QList>
 #include <QObject>
 
-#include <deque>
+#include <map>
 #include <optional>
-#include <set>
 #include <vector>
 
 namespace etcdscope {
@@ -18,63 +17,114 @@ struct JournalEntry
 {
     enum class Outcome { Done, Unknown };
 
-    quint64 id = 0; ///< ascending in a journal; Journal::restore() numbers all entries anew
-    /// The id of the WriteRun that wrote the key. Entries of a group are undone together. 0 = no group.
-    quint64 group = 0;
-    QDateTime time; ///< UTC
-    QByteArray key;
-    std::optional<Entry> before;     ///< empty = the key did not exist
-    std::optional<QByteArray> after; ///< empty = the key was deleted
-    Position position;               ///< of the write; invalid = unknown
+    QByteArray key = {};
+    std::optional<Entry> before = {};     ///< empty = the key did not exist
+    std::optional<QByteArray> after = {}; ///< empty = the key was deleted
+    qint64 lease = 0;                     ///< afterwards; 0 = none
+    TimeToLive timeToLive = {};           ///< as it was written
+    QByteArray partner = {};              ///< as Write::partner
+    Position position = {};               ///< of the write; invalid = unknown
     Outcome outcome = Outcome::Done;
+    bool isDirectory = false;
 };
 
-/// What this program wrote, newest last, so that it can be undone. The journal has a size limit. If a new
-/// entry does not fit, the oldest entries are removed.
+/// Names the run to which a write belongs.
+struct RunTag
+{
+    enum class Kind { Write, Staged, Undo, Transaction, Revocation };
+
+    quint64 id = 0; ///< ascending, also from one start of the program to the next
+    Kind kind = Kind::Write;
+    quint64 undoes = 0; ///< for Undo: the id of the run that is taken back
+};
+
+/// What one act of the person wrote. The new name of a renamed key follows its old name. A copy shares the
+/// entries, so that a worker thread can own it cheaply.
+class JournalRun
+{
+public:
+    /// Follows from the entries. Each entry is counted once, and so is each renaming.
+    struct Summary
+    {
+        qint64 created = 0, changed = 0, deleted = 0, renamed = 0;
+        QByteArray prefix;    ///< what all keys begin with, apart from the new names of renamed keys
+        QByteArray newPrefix; ///< what these new names begin with
+        Position position;    ///< of the last write
+        bool hasUnknown = false;
+        qsizetype bytes = 0;
+
+        [[nodiscard]] qint64 keys() const { return created + changed + deleted + renamed; }
+    };
+
+    RunTag tag;
+    qint64 time = 0;      ///< of the last write, in milliseconds since 1970
+    qint64 missing = 0;   ///< keys that were written without keeping their former values
+    qint64 takenBack = 0; ///< how many of the entries were undone
+    Position takenBackAt;
+
+    void append(JournalEntry entry);
+    [[nodiscard]] qsizetype size() const { return m_size; }
+    [[nodiscard]] const JournalEntry &at(qsizetype i) const { return m_blocks[i / blockSize][i % blockSize]; }
+    [[nodiscard]] const Summary &summary() const { return m_summary; }
+    [[nodiscard]] bool isTakenBack() const { return takenBack > 0 && takenBack >= m_size; }
+
+private:
+    static constexpr qsizetype blockSize = 1'024;
+
+    QList<QList<JournalEntry>> m_blocks;
+    qsizetype m_size = 0;
+    Summary m_summary;
+};
+
+/// What this program wrote, so that it can be undone. Beyond its limits, the journal forgets the oldest runs.
 class Journal final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(Journal)
 
 public:
+    static constexpr size_t mostRuns = 5'000;
+
     explicit Journal(qsizetype byteLimit = 64 * 1024 * 1024, QObject *parent = nullptr);
 
-    /// Returns false if the entry alone exceeds the size limit. Such an entry is not kept.
-    bool add(JournalEntry entry);
-    /// Adds a group of writes that happened at `position`, or that may have happened. Leaves out quiet
-    /// renewals and writes of keys that the user may not read.
-    void add(const std::vector<Write> &writes, quint64 group, Position position,
+    /// Returns the tag for a new run. The run appears with its first write.
+    [[nodiscard]] RunTag newRun(RunTag::Kind kind = RunTag::Kind::Write, quint64 undoes = 0);
+    /// Adds writes that happened at `position`, or that may have happened. Leaves out quiet renewals. A write
+    /// counts as missing if the user may not read its key, or if its run alone exceeds the size limit.
+    void add(const std::vector<Write> &writes, const RunTag &tag, Position position,
              JournalEntry::Outcome outcome = JournalEntry::Outcome::Done);
+    /// Notes writes that cannot be undone.
+    void addMissing(const RunTag &tag, qint64 keys);
+    /// Notes that some entries of a run were undone.
+    void noteTakenBack(quint64 id, qint64 entries, Position position);
+    /// Adds the runs of an earlier start of the program.
+    void restore(const std::vector<JournalRun> &older);
+    void clear();
 
-    /// Inserts the entries of an earlier run of the program, oldest first, before the present ones. Their
-    /// groups get new numbers. `broken` lists the groups that already lack an entry. If not all entries fit,
-    /// the oldest ones are dropped.
-    void restore(std::vector<JournalEntry> older, const std::vector<quint64> &broken);
-
-    /// Returns a new id for a run.
-    [[nodiscard]] quint64 newGroup() { return m_nextGroup++; }
-    /// Whether the journal still has all entries of the group, so that all of them can be undone.
-    [[nodiscard]] bool isWhole(quint64 group) const { return !m_broken.contains(group); }
+    /// By id: the newest is the last.
+    [[nodiscard]] const std::map<quint64, JournalRun> &runs() const { return m_runs; }
+    /// Null if the run has written nothing, or is forgotten. Valid until changed().
+    [[nodiscard]] const JournalRun *find(quint64 id) const;
+    [[nodiscard]] qsizetype byteSize() const { return m_bytes; }
     [[nodiscard]] qsizetype byteLimit() const { return m_limit; }
     /// Returns how much of the size limit an entry takes. The arguments are the sizes of the key and of the
     /// values before and after the write.
     [[nodiscard]] static qsizetype bytesFor(qsizetype key, qsizetype before, qsizetype after);
 
-    [[nodiscard]] const std::deque<JournalEntry> &entries() const { return m_entries; }
-    [[nodiscard]] qsizetype byteSize() const { return m_bytes; }
-    [[nodiscard]] qint64 dropped() const { return m_dropped; } ///< entries that were removed or not kept
-
 signals:
-    void added();
+    /// A run has written something. A large run emits this very often.
+    void added(quint64 id);
+    void changed();
 
 private:
-    std::deque<JournalEntry> m_entries;
-    qsizetype m_limit;
+    [[nodiscard]] JournalRun &runOf(const RunTag &tag);
+    void trim(quint64 spared);
+
+    std::map<quint64, JournalRun> m_runs;
+    std::map<quint64, qint64> m_forgotten; // keys by run, in case a run goes on
+    const qsizetype m_limit;
     qsizetype m_bytes = 0;
-    qint64 m_dropped = 0;
-    quint64 m_nextId = 1;
-    quint64 m_nextGroup = 1;
-    std::set<quint64> m_broken; // groups that lost an entry
+    quint64 m_lastId = 0;
 };
 
 } // namespace etcdscope

@@ -2,6 +2,7 @@
 #include "core/edit/keyspace.h"
 
 #include "core/edit/bulk/bulkcopy.h"
+#include "core/edit/stage/stageapply.h"
 
 namespace etcdscope {
 
@@ -37,6 +38,7 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
     , m_feed(*m_store, m_index)
     , m_writer(*m_store, m_journal)
     , m_bulk(*m_store, m_journal)
+    , m_apply(std::make_unique<StageApply>(*this))
 {
     connect(&m_feed, &LiveFeed::historyReplaced, &m_bulk, &BulkRunner::forgetHistory);
     connect(&m_bulk, &BulkRunner::currentChanged, this, [this] {
@@ -51,8 +53,14 @@ KeySpace::~KeySpace() = default;
 WorkKeeper &KeySpace::keepWork(const QString &path)
 {
     Q_ASSERT(!m_work);
-    m_work = std::make_unique<WorkKeeper>(m_drafts, m_journal, path);
+    m_work = std::make_unique<WorkKeeper>(m_drafts, m_journal, m_stage, m_templates, path);
     return *m_work;
+}
+
+void KeySpace::useLeases(Leases *leases)
+{
+    m_leases = leases;
+    m_writer.useLeases(leases);
 }
 
 } // namespace etcdscope

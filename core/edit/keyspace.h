@@ -5,6 +5,8 @@
 #include "core/edit/draft.h"
 #include "core/edit/journal.h"
 #include "core/edit/keywriter.h"
+#include "core/edit/stage/stage.h"
+#include "core/edit/templatestore.h"
 #include "core/edit/workkeeper.h"
 #include "core/keys/keyindex.h"
 #include "core/keys/livefeed.h"
@@ -15,6 +17,8 @@
 #include <memory>
 
 namespace etcdscope {
+
+class StageApply;
 
 /// The keys of one API of a cluster, with everything that a window needs to show and change them.
 class KeySpace final : public QObject
@@ -34,9 +38,16 @@ public:
     [[nodiscard]] Journal &journal() { return m_journal; }
     [[nodiscard]] KeyWriter &writer() { return m_writer; }
     [[nodiscard]] BulkRunner &bulk() { return m_bulk; }
+    [[nodiscard]] Stage &stage() { return m_stage; }
+    [[nodiscard]] StageApply &apply() { return *m_apply; }
+    [[nodiscard]] TemplateStore &templates() { return m_templates; }
 
-    /// Keeps drafts and journal in the file `path` from now on. Call it at most once, and then
-    /// WorkKeeper::start().
+    /// `leases` is borrowed; null = the store has none. See KeyWriter::useLeases().
+    void useLeases(Leases *leases);
+    [[nodiscard]] Leases *leases() const { return m_leases; }
+
+    /// Keeps drafts, journal, stage and templates in the file `path` from now on. Call it at most once, and
+    /// then WorkKeeper::start().
     WorkKeeper &keepWork(const QString &path);
 
     /// The key that an OpenKey was given last. Other workspaces can propose it.
@@ -52,6 +63,10 @@ private:
     Journal m_journal;
     KeyWriter m_writer;
     BulkRunner m_bulk;
+    Stage m_stage;
+    TemplateStore m_templates;
+    Leases *m_leases = nullptr;
+    std::unique_ptr<StageApply> m_apply;
     std::unique_ptr<WorkKeeper> m_work; // destroyed first, because its destructor saves drafts and journal
 };
 

@@ -51,27 +51,40 @@ quint64 KeyWriter::start(const Write &write)
 
 quint64 KeyWriter::startAll(std::vector<Write> writes)
 {
-    const quint64 id = m_journal.newGroup();
+    return begin(m_journal.newRun(), std::move(writes));
+}
+
+quint64 KeyWriter::startUndo(const Write &write, quint64 undone)
+{
+    Write strict = write;
+    if (write.wanted == Write::Wanted::Gone) // the same value with another lease is somebody else's key
+        strict.lease = LeaseChoice::detach();
+    return begin(m_journal.newRun(RunTag::Kind::Undo, undone), {strict});
+}
+
+quint64 KeyWriter::begin(const RunTag &tag, std::vector<Write> writes)
+{
+    const quint64 id = tag.id;
     const QByteArray key = writes.front().key;
     const TimeToLive timeToLive = writes.front().timeToLive;
     m_runs.push_back({id, key, nullptr, {}});
     if (m_leases && timeToLive.kind == TimeToLive::Kind::Seconds) {
         m_runs.back().granting =
             m_leases->grant(timeToLive.seconds)
-                .then(this, [this, id, key, writes](const Result<LeaseState> &lease) {
+                .then(this, [this, tag, id, key, writes](const Result<LeaseState> &lease) {
                     if (lease)
-                        commit(id, writes, lease->id);
+                        commit(tag, writes, lease->id);
                     else
                         end(id, {.kind = WriteOutcome::Kind::Failed, .key = key, .error = lease.error()});
                 });
     } else {
-        commit(id, std::move(writes), 0);
+        commit(tag, std::move(writes), 0);
     }
     emit started(key);
     return id;
 }
 
-void KeyWriter::commit(quint64 id, std::vector<Write> writes, qint64 newLease)
+void KeyWriter::commit(const RunTag &tag, std::vector<Write> writes, qint64 newLease)
 {
     const QByteArray key = writes.front().key;
     std::vector<std::vector<Write>> groups;
@@ -85,25 +98,27 @@ void KeyWriter::commit(quint64 id, std::vector<Write> writes, qint64 newLease)
         }
         groups.push_back({std::move(write)});
     }
-    auto work = std::make_unique<WriteRun>(m_store, m_journal, std::make_unique<WriteList>(std::move(groups)),
-                                           writes.size() == 1 ? WriteRun::Persistence::Once
-                                                              : WriteRun::Persistence::UntilDone);
+    auto work = std::make_unique<WriteRun>(
+        m_store, m_journal, std::make_unique<WriteList>(std::move(groups)),
+        writes.size() == 1 ? WriteRun::Persistence::Once : WriteRun::Persistence::UntilDone, nullptr, tag);
     WriteRun *const run = work.get();
-    connect(run, &WriteRun::rested, this, [this, id, run, key, newLease] {
+    connect(run, &WriteRun::rested, this, [this, tag, run, key, newLease] {
         const WriteOutcome outcome = summaryOf(*run, key);
         // Revoking deletes keys. A single write is the only one that certainly has not used the lease.
         if (newLease != 0 && run->total() == 1 && outcome.written == 0 &&
             outcome.kind != WriteOutcome::Kind::Unknown)
             letFinish(m_leases->revoke(newLease), this);
-        end(id, outcome);
+        if (tag.undoes != 0 && outcome.written > 0)
+            m_journal.noteTakenBack(tag.undoes, outcome.written, outcome.position);
+        end(tag.id, outcome);
     });
-    std::ranges::find(m_runs, id, &Run::id)->work = std::move(work);
+    std::ranges::find(m_runs, tag.id, &Run::id)->work = std::move(work);
     run->start();
 }
 
 quint64 KeyWriter::createInOrder(const QByteArray &directory, const QByteArray &value, TimeToLive timeToLive)
 {
-    const quint64 id = m_journal.newGroup();
+    const quint64 id = m_journal.newRun().id;
     auto work = std::make_unique<OrderedCreation>(m_store, m_journal, directory, value, timeToLive);
     connect(work.get(), &OrderedCreation::finished, this,
             [this, id](const WriteOutcome &outcome) { end(id, outcome); });

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/edit/journal.h"
 #include "core/edit/write.h"
 #include "core/edit/writeoutcome.h"
 #include "core/store/keystore.h"
@@ -13,8 +14,6 @@
 #include <vector>
 
 namespace etcdscope {
-
-class Journal;
 
 /// Writes single keys for the panels of a window. Each write has a WriteRun of its own, which belongs to this
 /// object. So closing a panel never cancels a write.
@@ -33,6 +32,8 @@ public:
 
     /// Sends a write, and never sends it a second time. Returns the id of its run.
     quint64 start(const Write &write);
+    /// The same for the write that takes back the run `undone`.
+    quint64 startUndo(const Write &write, quint64 undone);
     /// Writes one key or more, all with the same time to live. A key that somebody else has changed is left
     /// alone. The outcome is that of the first key that was not written, if there is one; see
     /// WriteOutcome::written.
@@ -67,7 +68,8 @@ private:
         Call<LeaseState> granting = {};
     };
 
-    void commit(quint64 id, std::vector<Write> writes, qint64 newLease);
+    quint64 begin(const RunTag &tag, std::vector<Write> writes);
+    void commit(const RunTag &tag, std::vector<Write> writes, qint64 newLease);
     void end(quint64 run, WriteOutcome outcome);
 
     KeyStore &m_store;

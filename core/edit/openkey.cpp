@@ -12,6 +12,16 @@ namespace etcdscope {
 namespace {
 constexpr int restTime = 60; // milliseconds without another choice: longer than the repeat of a key held down
 constexpr int readingPause = 150; // milliseconds between two readings of a key that changes all the time
+/// What stays staged after the value of a key was saved: the change of its lease, or nothing.
+SharedChange restOf(Write staged, const QByteArray &saved)
+{
+    if (!staged.expected || !staged.changesExpiry())
+        return nullptr;
+    staged.wanted = Write::Wanted::Unchanged;
+    staged.expected->value = saved;
+    return sharedChange({staged});
+}
+
 } // namespace
 
 OpenKey::OpenKey(KeySpace &keys, QObject *parent)
@@ -40,6 +50,12 @@ OpenKey::OpenKey(KeySpace &keys, QObject *parent)
         followSameValue();
         emit opened();
     });
+    connect(&keys.stage(), &Stage::changed, this, [this] {
+        const SharedChange before = m_staged;
+        findStaged();
+        if (bool(before) != bool(m_staged) || (before && before->write.value != m_staged->write.value))
+            emit opened();
+    });
     // After a renaming the draft has another key, and nothing is left to show. Queued, because a save also
     // removes the draft, and only then changes the state.
     const auto draftChanged = [this](const QByteArray &changed) {
@@ -58,6 +74,7 @@ void OpenKey::open(const QByteArray &key)
     m_reading.cancel();
     m_again.stop();
     m_key = key;
+    findStaged();
     m_keys.noteOpened(key);
     m_current.reset();
     m_error.reset();
@@ -80,6 +97,7 @@ void OpenKey::close()
     m_settle.stop();
     m_again.stop();
     m_key.clear();
+    m_staged.reset();
     m_current.reset();
     setState(State::Nothing);
 }
@@ -91,6 +109,13 @@ void OpenKey::reload()
     if (m_state == State::Failed)
         setState(State::Reading);
     startReading();
+}
+
+void OpenKey::findStaged()
+{
+    m_staged = m_keys.stage().find(m_key);
+    if (m_staged && m_staged->write.wanted != Write::Wanted::Value)
+        m_staged.reset();
 }
 
 void OpenKey::startReading()
@@ -155,7 +180,7 @@ void OpenKey::take(const std::optional<Entry> &entry, Position at)
     }
     if (sameFacts)
         return;
-    if (sameValue || draft()) {
+    if (sameValue || draft() || staged()) {
         emit factsChanged();
         return;
     }
@@ -257,14 +282,14 @@ Entry OpenKey::base() const
 {
     if (const Draft *edited = draft())
         return edited->base;
-    return m_current.value_or(Entry{.key = m_key});
+    return (staged() ? staged()->expected : m_current).value_or(Entry{.key = m_key});
 }
 
 QByteArray OpenKey::value() const
 {
     if (const Draft *edited = draft())
         return edited->value;
-    return m_current ? m_current->value : QByteArray();
+    return staged() ? staged()->value : m_current ? m_current->value : QByteArray();
 }
 
 bool OpenKey::isOvertaken() const
@@ -310,21 +335,26 @@ void OpenKey::forgetTrouble()
 
 void OpenKey::startEdit()
 {
-    if (draft() || m_state != State::Present)
+    if (draft() || !hasValue())
         return;
-    m_keys.drafts().put({.key = m_key, .base = *m_current, .value = m_current->value});
+    m_keys.drafts().put({.key = m_key, .base = base(), .isNew = base().modRevision == 0, .value = value()});
     emit factsChanged();
 }
 
 void OpenKey::edit(const QByteArray &value)
 {
     const Draft *edited = draft();
-    if (!edited && m_state != State::Present)
+    if (!hasValue())
         return;
-    Draft next{.key = m_key, .base = base(), .isNew = edited && edited->isNew, .value = value};
+    Draft next{.key = m_key,
+               .base = base(),
+               .isNew = edited ? edited->isNew : base().modRevision == 0,
+               .value = value};
     // Without its draft, a value that is not in the cluster any more would be nowhere.
     const bool isSaved =
-        m_current ? value == m_current->value : !next.isNew && value == next.base.value && !isOvertaken();
+        staged() ? value == staged()->value && next.base == staged()->expected.value_or(Entry{.key = m_key})
+        : m_current ? value == m_current->value
+                    : !next.isNew && value == next.base.value && !isOvertaken();
     if (isSaved)
         m_keys.drafts().remove(m_key);
     else
@@ -373,7 +403,8 @@ void OpenKey::write(const Write &write)
 {
     KeyWriter &writer = m_keys.writer();
     Writing &writing = m_writing[write.key];
-    writing = {write.valueAfter(), writer.outcomeOf(writer.start(write))};
+    writing = {write.valueAfter(), writer.outcomeOf(writer.start(write)),
+               write.valueAfter() ? m_staged : nullptr};
     writing.outcome.then(this, [this](const Result<WriteOutcome> &result) {
         if (result)
             writeFinished(*result);
@@ -386,11 +417,25 @@ void OpenKey::save()
     if (!edited || isWriting())
         return;
     m_troubles.remove(m_key);
-    if (edited->isNew || edited->base.modRevision == 0)
-        write(Write::create(m_key, edited->value));
-    else
-        write(Write::save(edited->base, edited->value));
+    Write saving = edited->isNew || edited->base.modRevision == 0 ? Write::create(m_key, edited->value)
+                                                                  : Write::save(edited->base, edited->value);
+    if (staged() && !saving.expected) {
+        saving.lease = staged()->lease;
+        saving.timeToLive = staged()->timeToLive;
+    }
+    write(saving);
     emit factsChanged();
+}
+
+void OpenKey::stage()
+{
+    const Draft *edited = draft();
+    if (!edited || isWriting())
+        return;
+    m_keys.stage().put({Write::save(edited->base, edited->value)});
+    m_keys.drafts().remove(m_key);
+    m_troubles.remove(m_key);
+    emit opened();
 }
 
 void OpenKey::remove(const Entry &entry)
@@ -405,6 +450,7 @@ void OpenKey::writeFinished(const WriteOutcome &outcome)
 {
     const auto it = m_writing.find(outcome.key);
     const std::optional<QByteArray> wrote = std::move(it->second.value);
+    const SharedChange included = it->second.staged;
     m_writing.erase(it);
     if (outcome.kind != WriteOutcome::Kind::Done)
         m_troubles.insert(outcome.key, outcome);
@@ -412,6 +458,10 @@ void OpenKey::writeFinished(const WriteOutcome &outcome)
         settleDraft(outcome, *wrote);
     if (outcome.key == m_key && m_state != State::Nothing)
         takeOutcome(outcome, wrote);
+    const SharedChange left = m_keys.stage().find(outcome.key);
+    if (outcome.kind == WriteOutcome::Kind::Done && included && left &&
+        left->write.valueAfter() == included->write.value)
+        m_keys.stage().update({{left, restOf(left->write, *wrote)}});
     emit written(outcome, !wrote);
 }
 

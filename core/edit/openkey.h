@@ -4,6 +4,7 @@
 #include "core/base/call.h"
 #include "core/edit/draft.h"
 #include "core/edit/keywriter.h"
+#include "core/edit/stage/stagedchange.h"
 #include "core/store/accessrights.h"
 #include "core/store/keystore.h"
 
@@ -67,9 +68,13 @@ public:
 
     /// The unsaved edit, or null.
     [[nodiscard]] const Draft *draft() const;
+    /// The staged change of the key if it has a value, or null. Further edits begin with that value.
+    [[nodiscard]] const Write *staged() const { return m_staged ? &m_staged->write : nullptr; }
+    /// Whether value() is anything to show.
+    [[nodiscard]] bool hasValue() const { return m_state == State::Present || draft() || staged(); }
     /// The key as it was when the edit began, or else as it is now. save() compares the key with it.
     [[nodiscard]] Entry base() const;
-    /// The value of the draft, or else the value in the cluster.
+    /// The value of the draft, or else the staged value, or else the value in the cluster.
     [[nodiscard]] QByteArray value() const;
     /// Whether somebody else has changed the key since the draft began.
     [[nodiscard]] bool isOvertaken() const;
@@ -100,6 +105,8 @@ public:
 
     /// Writes the draft if the key in the cluster still equals base(). Creates the key if it did not exist.
     void save();
+    /// Moves the draft to the stage.
+    void stage();
     /// Deletes a key if the cluster still has it with the revision of `entry`.
     void remove(const Entry &entry);
     /// Deletes a key that the user may not read, whatever its value is.
@@ -123,8 +130,10 @@ private:
     {
         std::optional<QByteArray> value; ///< empty for a deletion
         Call<WriteOutcome> outcome;
+        SharedChange staged; ///< the write includes this change
     };
 
+    void findStaged();
     void startReading();
     void received(Result<ReadResult> result);
     [[nodiscard]] bool isOfAnotherHistory(const std::optional<Entry> &entry) const;
@@ -145,6 +154,7 @@ private:
     State m_state = State::Nothing;
     std::optional<Entry> m_current;
     std::optional<Error> m_error;
+    SharedChange m_staged;
     std::optional<Draft> m_discarded;
     Position m_readAt;
     qint64 m_readTime = 0;

@@ -68,7 +68,7 @@ void OrderedCreation::looked(const Error &loss, const std::optional<Error> &prob
 void OrderedCreation::end(const WriteOutcome &outcome)
 {
     if (outcome.kind != WriteOutcome::Kind::Failed)
-        m_journal.add({Write::create(outcome.key, m_value)}, 0, outcome.position,
+        m_journal.add({Write::create(outcome.key, m_value)}, m_journal.newRun(), outcome.position,
                       outcome.kind == WriteOutcome::Kind::Done ? JournalEntry::Outcome::Done
                                                                : JournalEntry::Outcome::Unknown);
     emit finished(outcome);

@@ -4,110 +4,96 @@
 #include <QCryptographicHash>
 #include <QDataStream>
 #include <QIODevice>
-#include <QTimeZone>
 
-#include <algorithm>
-#include <set>
+#include <functional>
+#include <optional>
 
 namespace etcdscope {
 
 namespace {
 
 constexpr auto magic = "etcdscope work\n";
-constexpr quint32 formatVersion = 1;
+constexpr quint32 formatVersion = 2;
 constexpr auto checksum = QCryptographicHash::Sha256;
 
-QDataStream &operator<<(QDataStream &stream, const Entry &entry)
+/// Reads or writes the fields of the file. One description serves both directions, so that they cannot
+/// differ.
+class WorkFields
 {
-    return stream << entry.key << entry.value << quint8(entry.kind) << entry.createRevision
-                  << entry.modRevision << entry.version << entry.lease;
-}
-
-QDataStream &operator>>(QDataStream &stream, Entry &entry)
-{
-    quint8 kind = 0;
-    stream >> entry.key >> entry.value >> kind >> entry.createRevision >> entry.modRevision >>
-        entry.version >> entry.lease;
-    entry.kind = kind == quint8(Entry::Kind::Directory) ? Entry::Kind::Directory : Entry::Kind::Value;
-    return stream;
-}
-
-template<class T> void writeOptional(QDataStream &stream, const std::optional<T> &value)
-{
-    stream << value.has_value();
-    if (value)
-        stream << *value;
-}
-
-template<class T> void readOptional(QDataStream &stream, std::optional<T> &value)
-{
-    bool present = false;
-    stream >> present;
-    if (!present)
-        return;
-    T read;
-    stream >> read;
-    value = std::move(read);
-}
-
-QDataStream &operator<<(QDataStream &stream, const Draft &draft)
-{
-    return stream << draft.key << draft.base << draft.isNew << draft.value;
-}
-
-QDataStream &operator>>(QDataStream &stream, Draft &draft)
-{
-    return stream >> draft.key >> draft.base >> draft.isNew >> draft.value;
-}
-
-QDataStream &operator<<(QDataStream &stream, const JournalEntry &entry)
-{
-    stream << entry.group << entry.time.toMSecsSinceEpoch() << entry.key;
-    writeOptional(stream, entry.before);
-    writeOptional(stream, entry.after);
-    return stream << entry.position.value << quint8(entry.outcome);
-}
-
-QDataStream &operator>>(QDataStream &stream, JournalEntry &entry)
-{
-    qint64 time = 0;
-    quint8 outcome = 0;
-    stream >> entry.group >> time >> entry.key;
-    readOptional(stream, entry.before);
-    readOptional(stream, entry.after);
-    stream >> entry.position.value >> outcome;
-    entry.time = QDateTime::fromMSecsSinceEpoch(time, QTimeZone::utc());
-    entry.outcome = outcome == quint8(JournalEntry::Outcome::Done) ? JournalEntry::Outcome::Done
-                                                                   : JournalEntry::Outcome::Unknown;
-    return stream;
-}
-
-/// Counts are claims: memory grows with what is really there.
-template<class List> void readList(QDataStream &stream, List &list)
-{
-    quint32 count = 0;
-    stream >> count;
-    for (quint32 i = 0; i < count && stream.status() == QDataStream::Ok; ++i) {
-        typename List::value_type item{};
-        stream >> item;
-        list.push_back(std::move(item));
+public:
+    WorkFields(QDataStream &stream, quint32 version)
+        : m_stream(stream)
+        , m_version(version)
+        , m_reads(stream.device()->isReadable())
+    {
     }
-}
+
+    template<class... T> void all(T &...fields) { (one(fields), ...); }
+
+private:
+    template<class T> void one(T &field) { m_reads ? m_stream >> field : m_stream << field; }
+    template<class T> void one(std::optional<T> &field)
+    {
+        bool isPresent = field.has_value();
+        one(isPresent);
+        if (isPresent)
+            one(m_reads ? field.emplace() : *field);
+    }
+    template<class T> void one(QList<T> &items) { list(items); }
+    template<class T> void one(std::vector<T> &items) { list(items); }
+    template<class List> void list(List &items)
+    {
+        each(quint32(items.size()), [&](quint32 i) { one(m_reads ? items.emplace_back() : items[i]); });
+    }
+    /// A count that is read is only a claim: memory grows with what is really there.
+    void each(quint32 count, const std::function<void(quint32)> &item)
+    {
+        one(count);
+        for (quint32 i = 0; i < count && m_stream.status() == QDataStream::Ok; ++i)
+            item(i);
+    }
+
+    void one(Entry &entry)
+    {
+        bool isDirectory = entry.kind == Entry::Kind::Directory;
+        all(entry.key, entry.value, isDirectory, entry.createRevision, entry.modRevision, entry.version,
+            entry.lease);
+        entry.kind = isDirectory ? Entry::Kind::Directory : Entry::Kind::Value;
+        if (m_version > 1)
+            one(entry.timeToLive);
+    }
+    void one(TimeToLive &time) { all(time.kind, time.seconds); }
+    void one(Draft &draft) { all(draft.key, draft.base, draft.isNew, draft.value); }
+    void one(JournalRun &run)
+    {
+        all(run.tag.id, run.tag.kind, run.tag.undoes, run.time, run.missing, run.takenBack,
+            run.takenBackAt.value);
+        each(quint32(run.size()), [&](quint32 i) {
+            JournalEntry entry = m_reads ? JournalEntry() : run.at(i);
+            all(entry.key, entry.before, entry.after, entry.lease, entry.timeToLive, entry.partner,
+                entry.position.value, entry.outcome, entry.isDirectory);
+            if (m_reads)
+                run.append(std::move(entry));
+        });
+    }
+    void one(SharedChange &shared)
+    {
+        StagedChange change = m_reads ? StagedChange() : *shared;
+        Write &write = change.write;
+        all(write.key, write.expected, write.wanted, write.value, write.lease.kind, write.lease.id,
+            write.timeToLive, write.partner, change.undoes, change.isUnsure);
+        if (m_reads)
+            shared = sharedChange(std::move(change));
+    }
+
+    QDataStream &m_stream;
+    const quint32 m_version;
+    const bool m_reads;
+};
 
 Error unreadable(const char *reason)
 {
     return Error::local(QLatin1String(reason));
-}
-
-qsizetype bytesWritten(const Draft &draft)
-{
-    return 2 * draft.key.size() + draft.base.value.size() + draft.value.size() + 128;
-}
-
-qsizetype bytesWritten(const JournalEntry &entry)
-{
-    return 2 * entry.key.size() + (entry.before ? entry.before->value.size() : 0) +
-           (entry.after ? entry.after->size() : 0) + 128;
 }
 
 } // namespace
@@ -117,15 +103,9 @@ QByteArray SavedWork::toBytes() const
     QByteArray body;
     QDataStream stream(&body, QIODevice::WriteOnly);
     stream.setVersion(QDataStream::Qt_6_4);
-    stream << formatVersion << quint32(drafts.size());
-    for (const Draft &draft : drafts)
-        stream << draft;
-    stream << quint32(entries.size());
-    for (const JournalEntry &entry : entries)
-        stream << entry;
-    stream << quint32(broken.size());
-    for (const quint64 group : broken)
-        stream << group;
+    stream << formatVersion;
+    SavedWork work = *this;
+    WorkFields(stream, formatVersion).all(work.drafts, work.runs, work.staged, work.templates);
     return magic + QCryptographicHash::hash(body, checksum) + body;
 }
 
@@ -138,55 +118,44 @@ Result<SavedWork> SavedWork::fromBytes(const QByteArray &bytes)
     const QByteArray body = bytes.mid(head + sum);
     if (QCryptographicHash::hash(body, checksum) != bytes.mid(head, sum))
         return unreadable("the file is damaged: its checksum is wrong");
+
     QDataStream stream(body);
     stream.setVersion(QDataStream::Qt_6_4);
     quint32 version = 0;
     stream >> version;
-    if (version != formatVersion)
+    if (version > formatVersion)
         return unreadable("the file was written by a later version of this program");
     SavedWork work;
-    readList(stream, work.drafts);
-    readList(stream, work.entries);
-    readList(stream, work.broken);
-    if (stream.status() != QDataStream::Ok || !stream.atEnd())
+    WorkFields fields(stream, version);
+    fields.all(work.drafts);
+    if (version > 1) // the journal of version 1 lacks the leases that undoing needs
+        fields.all(work.runs, work.staged, work.templates);
+    if (stream.status() != QDataStream::Ok || (version > 1 && !stream.atEnd()))
         return unreadable("the file is damaged");
+    work.staged = inOrder(std::move(work.staged));
     return work;
 }
 
-SavedWork workOf(const DraftStore &drafts, const Journal &journal)
+SavedWork workOf(const DraftStore &drafts, const Journal &journal, const Stage &stage,
+                 const TemplateStore &templates)
 {
     SavedWork work;
-    qsizetype room = SavedWork::mostBytes;
+    qsizetype room = SavedWork::mostDraftBytes;
     const auto keys = drafts.keys();
     for (const QByteArray &key : keys) {
-        const Draft *draft = drafts.find(key);
-        if (bytesWritten(*draft) > room) {
+        const Draft &draft = *drafts.find(key);
+        const qsizetype bytes = 2 * key.size() + draft.base.value.size() + draft.value.size();
+        if (bytes > room) {
             ++work.draftsLeftOut;
             continue;
         }
-        room -= bytesWritten(*draft);
-        work.drafts.append(*draft);
+        room -= bytes;
+        work.drafts.append(draft);
     }
-    const auto &entries = journal.entries();
-    auto first = entries.end();
-    while (first != entries.begin() && size_t(entries.end() - first) < SavedWork::mostEntries &&
-           bytesWritten(*std::prev(first)) <= room) {
-        --first;
-        room -= bytesWritten(*first);
-    }
-    work.entries.assign(first, entries.end());
-    std::set<quint64> broken;
-    for (const JournalEntry &entry : work.entries) {
-        if (entry.group != 0 && !journal.isWhole(entry.group))
-            broken.insert(entry.group);
-    }
-    // One operation runs at a time: only the first of them can have been cut through.
-    const auto hasGroup = [](const JournalEntry &entry) { return entry.group != 0; };
-    const auto firstKept = std::find_if(first, entries.end(), hasGroup);
-    const auto lastCut = std::find_if(std::make_reverse_iterator(first), entries.rend(), hasGroup);
-    if (firstKept != entries.end() && lastCut != entries.rend() && lastCut->group == firstKept->group)
-        broken.insert(firstKept->group);
-    work.broken.assign(broken.begin(), broken.end());
+    for (const auto &[id, run] : journal.runs())
+        work.runs.push_back(run);
+    work.staged = stage.changes();
+    work.templates = templates.texts();
     return work;
 }
 

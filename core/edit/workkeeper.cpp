@@ -80,10 +80,13 @@ struct WorkKeeper::Reading
     bool isInTheWay = false; ///< it can neither be read nor be renamed
 };
 
-WorkKeeper::WorkKeeper(DraftStore &drafts, Journal &journal, const QString &path, QObject *parent)
+WorkKeeper::WorkKeeper(DraftStore &drafts, Journal &journal, Stage &stage, TemplateStore &templates,
+                       const QString &path, QObject *parent)
     : QObject(parent)
     , m_drafts(drafts)
     , m_journal(journal)
+    , m_stage(stage)
+    , m_templates(templates)
     , m_path(path)
     , m_firstWait(firstWait)
     , m_file(std::make_shared<File>(path))
@@ -94,7 +97,9 @@ WorkKeeper::WorkKeeper(DraftStore &drafts, Journal &journal, const QString &path
     m_turn.setSingleShot(true);
     connect(&m_turn, &QTimer::timeout, this, &WorkKeeper::read);
     connect(&drafts, &DraftStore::changed, this, &WorkKeeper::changed);
-    connect(&journal, &Journal::added, this, &WorkKeeper::changed);
+    connect(&journal, &Journal::changed, this, &WorkKeeper::changed);
+    connect(&stage, &Stage::changed, this, &WorkKeeper::changed);
+    connect(&templates, &TemplateStore::changed, this, &WorkKeeper::changed);
 }
 
 WorkKeeper::~WorkKeeper()
@@ -118,16 +123,16 @@ bool WorkKeeper::remove(const QString &path)
     return true;
 }
 
-std::optional<QList<Draft>> WorkKeeper::removeJournal(const QString &path)
+std::optional<SavedWork> WorkKeeper::removeJournal(const QString &path)
 {
     FileClaim claim(path);
     if (claim.take() == FileClaim::Outcome::Others)
         return std::nullopt;
     QFile file(path);
     const auto work = readWork(file);
-    if (work && work->drafts.isEmpty())
+    if (work && !work->hasUnwritten())
         file.remove();
-    return work ? work->drafts : QList<Draft>();
+    return work ? *work : SavedWork();
 }
 
 WorkKeeper::Reading WorkKeeper::readFile(const QString &path, File &file)
@@ -179,6 +184,9 @@ void WorkKeeper::wait()
 /// What is edited here would take the place of what was left there.
 bool WorkKeeper::wouldLose(const SavedWork &work) const
 {
+    if (std::ranges::any_of(work.staged,
+                            [this](const SharedChange &left) { return bool(m_stage.find(left->write.key)); }))
+        return true;
     return std::ranges::any_of(work.drafts, [this](const Draft &left) {
         const Draft *const here = m_drafts.find(left.key);
         return here && here->value != left.value;
@@ -197,7 +205,11 @@ void WorkKeeper::take(const Reading &reading)
         if (m_drafts.restore(draft))
             keys += draft.key;
     }
-    m_journal.restore(reading.work.entries, reading.work.broken);
+    m_journal.restore(reading.work.runs);
+    m_stage.restore(reading.work.staged);
+    TemplateStore::Texts templates = reading.work.templates;
+    templates.insert(m_templates.texts());
+    m_templates.setTexts(templates);
     m_pause.stop();
     m_dirty = false; // what was just read need not be written
     if (hadWork)
@@ -216,7 +228,7 @@ void WorkKeeper::write()
 {
     m_pause.stop();
     m_dirty = false;
-    SavedWork work = workOf(m_drafts, m_journal);
+    SavedWork work = workOf(m_drafts, m_journal, m_stage, m_templates);
     m_drafts.setKept(work.draftsLeftOut == 0);
     if (work.draftsLeftOut > 0)
         emit failed(QStringLiteral("%1 drafts are too large to be kept").arg(work.draftsLeftOut));

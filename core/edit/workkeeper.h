@@ -13,11 +13,13 @@
 namespace etcdscope {
 
 class Journal;
+class Stage;
+class TemplateStore;
 struct SavedWork;
 
-/// Saves the drafts and the journal of one key space in a file, and restores them at the next start. Only
-/// this user can read the file (0600). It is written a short time after each change and when this object is
-/// destroyed. If there are no drafts and no journal entries, there is no file.
+/// Saves drafts, journal, stage and templates of one key space in a file, and restores them at the next
+/// start. Only this user can read the file (0600). It is written a short time after each change and when this
+/// object is destroyed. If there is nothing to save, there is no file.
 ///
 /// Worker threads read and write the file. The program does not end before an open write has ended. A file
 /// that cannot be read is never overwritten: it is renamed with the suffix ".unreadable". If the renaming
@@ -32,9 +34,10 @@ class WorkKeeper final : public QObject
     Q_DISABLE_COPY_MOVE(WorkKeeper)
 
 public:
-    /// `drafts` and `journal` are borrowed and must outlive this object. Missing folders of `path` are
+    /// All are borrowed and must outlive this object. Missing folders of `path` are
     /// created (0700).
-    WorkKeeper(DraftStore &drafts, Journal &journal, const QString &path, QObject *parent = nullptr);
+    WorkKeeper(DraftStore &drafts, Journal &journal, Stage &stage, TemplateStore &templates,
+               const QString &path, QObject *parent = nullptr);
     ~WorkKeeper() override;
 
     /// Restores the contents of the file. Call it once. A draft that exists already is not replaced.
@@ -42,9 +45,9 @@ public:
     /// Removes the file. Returns false, and removes nothing, if the file has a keeper. Blocks.
     [[nodiscard]] static bool remove(const QString &path);
     /// Removes a file that has only a journal, when the user no longer wants work to be saved. A file with
-    /// drafts stays as it is, and so does a file that cannot be read. Returns the drafts in the file, or
-    /// nothing if the file has a keeper. Blocks.
-    [[nodiscard]] static std::optional<QList<Draft>> removeJournal(const QString &path);
+    /// drafts or staged changes stays as it is, and so does a file that cannot be read. Returns the work in
+    /// the file, or nothing if the file has a keeper. Blocks.
+    [[nodiscard]] static std::optional<SavedWork> removeJournal(const QString &path);
     /// Sets the time from a change until the file is written.
     void setPause(int milliseconds) { m_pause.setInterval(milliseconds); }
     /// Sets the first pause before this keeper tries again to get a file that has another keeper. The pause
@@ -74,6 +77,8 @@ private:
 
     DraftStore &m_drafts;
     Journal &m_journal;
+    Stage &m_stage;
+    TemplateStore &m_templates;
     const QString m_path;
     QTimer m_pause;
     QTimer m_turn;

@@ -53,8 +53,7 @@ Write Write::makeDirectory(const QByteArray &directory, TimeToLive timeToLive)
 
 bool Write::onlyCompares() const
 {
-    return wanted == Wanted::Unchanged && lease.kind == LeaseChoice::Kind::Keep &&
-           timeToLive.kind == TimeToLive::Kind::Keep;
+    return wanted == Wanted::Unchanged && !changesExpiry();
 }
 
 std::optional<QByteArray> Write::valueAfter() const
@@ -62,6 +61,21 @@ std::optional<QByteArray> Write::valueAfter() const
     if (wanted == Wanted::Gone)
         return std::nullopt;
     return wanted == Wanted::Unchanged && expected ? expected->value : value;
+}
+
+bool Write::isDirectory() const
+{
+    return wanted == Wanted::Directory || (expected && expected->kind == Entry::Kind::Directory);
+}
+
+bool Write::changesExpiry() const
+{
+    return lease.kind != LeaseChoice::Kind::Keep || timeToLive.kind != TimeToLive::Kind::Keep;
+}
+
+qint64 Write::leaseAfter() const
+{
+    return lease.kind == LeaseChoice::Kind::Keep && expected ? expected->lease : lease.id;
 }
 
 } // namespace etcdscope

@@ -39,6 +39,9 @@ struct Write
     bool quiet = false; ///< do not notify watchers, see PutStep::quiet
     Guard guard = Guard::Revision;
     Position seenAt = {}; ///< the position at which the key did not exist; invalid = unknown
+    /// A renaming is two writes: one deletes the old key, one creates the new key. Each names the other key
+    /// here.
+    QByteArray partner = {};
 
     /// Changes the value of a key. The key keeps its lease and its time to live.
     [[nodiscard]] static Write save(const Entry &base, const QByteArray &value);
@@ -66,6 +69,12 @@ struct Write
     /// Whether the write compares the key but does not change it. A copy needs this: the new key is written
     /// only if its original still is as the person saw it.
     [[nodiscard]] bool onlyCompares() const;
+    /// Whether the key is an explicit directory.
+    [[nodiscard]] bool isDirectory() const;
+    /// Whether the write gives the key another lease or time to live, or none.
+    [[nodiscard]] bool changesExpiry() const;
+    /// Returns the lease that the key has afterwards; 0 = none.
+    [[nodiscard]] qint64 leaseAfter() const;
     /// Returns the value that the key has afterwards; empty = the key is gone.
     [[nodiscard]] std::optional<QByteArray> valueAfter() const;
 };

@@ -17,12 +17,6 @@ constexpr qint64 stepFraming = 80;
 constexpr qsizetype longestRead = 64 * 1024; // bytes of a value when many keys come in one answer
 constexpr int mostRenewals = 5;              // of one key that a write follows
 
-bool isDirectory(const Write &write)
-{
-    return write.wanted == Wanted::Directory ||
-           (write.expected && write.expected->kind == Entry::Kind::Directory);
-}
-
 /// Whether v2 can compare the value beside the index. It cannot compare an empty value, and it sends U+FFFD
 /// in place of bytes that are not UTF-8. A deletion would carry the value in its URL, which proxies log.
 bool canCompareWithoutTransaction(const Write &write)
@@ -39,7 +33,7 @@ void addConditions(std::vector<Condition> &conditions, const Write &write, bool 
         conditions.push_back(Condition::absent(write.key));
         return;
     }
-    if (isDirectory(write)) {
+    if (write.isDirectory()) {
         conditions.push_back(Condition::exists(write.key));
         return;
     }
@@ -97,7 +91,7 @@ bool isAsWanted(const Write &write, const Entry *now, qint64 seconds)
     if (write.wanted == Wanted::Gone)
         return write.expected && !now;
     // The revision of a directory does not move with its time to live.
-    const bool hasMoved = !isAsSeen(write, now) || (write.wanted == Wanted::Unchanged && isDirectory(write));
+    const bool hasMoved = !isAsSeen(write, now) || (write.wanted == Wanted::Unchanged && write.isDirectory());
     return now && hasMoved && isNextVersion(write, *now) && now->value == write.valueAfter() &&
            holdsLease(*now, write.lease) && holdsTimeToLive(*now, write.timeToLive, seconds);
 }
@@ -126,7 +120,7 @@ void addTo(Transaction &transaction, const std::vector<Write> &group, bool mayCo
                                                   .keepValue = write->wanted == Wanted::Unchanged,
                                                   .isNew = !write->expected && write->guard != Guard::Nothing,
                                                   .timeToLive = write->timeToLive,
-                                                  .isDirectory = isDirectory(*write),
+                                                  .isDirectory = write->isDirectory(),
                                                   .quiet = write->quiet});
     }
 }
@@ -153,8 +147,9 @@ Finding findingOf(const std::vector<Write> &group, std::span<const StepResult> n
     for (size_t i = 0; i < group.size(); ++i) {
         const Write &write = group[i];
         const Entry *const key = now[i].entries.empty() ? nullptr : &now[i].entries.front();
-        isDone = isDone && isAsWanted(write, key, *secondsSinceSent);
-        found.isCertain = found.isCertain || isOvertaken(write, key);
+        const bool mayBeOurs = secondsSinceSent && isAsWanted(write, key, *secondsSinceSent);
+        isDone = isDone && mayBeOurs;
+        found.isCertain = found.isCertain || (!mayBeOurs && isOvertaken(write, key));
         if (found.outcome == KeyOutcome::Pending && !isAsSeen(write, key))
             found.outcome = !key             ? KeyOutcome::Gone
                             : write.expected ? KeyOutcome::Changed
@@ -259,6 +254,8 @@ bool WriteBatch::follow(Item &item, const StepResult &now) const
     if (theirs.kind != Entry::Kind::Value || write.expected->kind != Entry::Kind::Value ||
         theirs.value != write.expected->value || theirs.modRevision == write.expected->modRevision)
         return false;
+    if (write.changesExpiry() && theirs.lease != write.expected->lease)
+        return false; // the write would replace a lease that the person has not seen
     ++item.renewals;
     write.expected = theirs;
     return true;
@@ -270,7 +267,7 @@ TransactionRoom::TransactionRoom(const StoreFeatures &features)
 {
 }
 
-bool TransactionRoom::add(const std::vector<Write> &group)
+bool TransactionRoom::add(std::span<const Write> group)
 {
     int steps = 0;
     qint64 bytes = 0;

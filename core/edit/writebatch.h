@@ -62,7 +62,7 @@ public:
     /// Adds a group. Returns false if the transaction has no room for it; then the group is counted as the
     /// first one of the next transaction. A group that is too large even for an empty transaction is
     /// accepted, so that the server decides.
-    [[nodiscard]] bool add(const std::vector<Write> &group);
+    [[nodiscard]] bool add(std::span<const Write> group);
 
 private:
     const int m_mostSteps;

@@ -13,7 +13,6 @@ namespace etcdscope {
 
 namespace {
 
-constexpr size_t mostFlights = 8;
 constexpr size_t mostCopied = 16; // originals that are read in one answer
 constexpr int mostPauses = 4;     // in a row, until the run gives up by itself
 constexpr int mostRefusals = 20;  // while nothing at all has worked
@@ -29,13 +28,13 @@ struct WriteRun::Flight
 };
 
 WriteRun::WriteRun(KeyStore &store, Journal &journal, std::unique_ptr<const Writes> writes,
-                   Persistence persistence, QObject *parent)
+                   Persistence persistence, QObject *parent, const RunTag &tag)
     : QObject(parent)
     , m_store(store)
     , m_journal(journal)
     , m_writes(std::move(writes))
     , m_persistence(persistence)
-    , m_id(journal.newGroup())
+    , m_tag(tag.id != 0 ? tag : journal.newRun())
     , m_outcomes(m_writes->size(), quint8(Outcome::Pending))
     , m_largestBatch(std::numeric_limits<size_t>::max())
 {
@@ -64,13 +63,6 @@ bool WriteRun::isResting() const
 {
     return m_state == State::Ready || m_state == State::Stopped || m_state == State::Failed ||
            m_state == State::Finished;
-}
-
-quint64 WriteRun::journalGroup() const
-{
-    const bool standsAlone =
-        m_persistence == Persistence::Once && total() == 1 && m_writes->at(0).size() == 1;
-    return m_writes->hasValues() && !standsAlone ? m_id : 0;
 }
 
 void WriteRun::start()
@@ -130,7 +122,7 @@ void WriteRun::pump()
     }
     if (runFirst())
         return;
-    while (m_flights.size() < mostFlights) {
+    while (m_flights.size() < m_mostFlights) {
         auto batch = nextBatch();
         if (!batch)
             break;
@@ -363,7 +355,9 @@ void WriteRun::done(quint32 group, const std::vector<Write> &writes, Position po
     setOutcome(group, Outcome::Done);
     m_settledByReading += byReading ? 1 : 0;
     if (m_writes->hasValues())
-        m_journal.add(writes, journalGroup(), position);
+        m_journal.add(writes, m_tag, position);
+    else
+        m_journal.addMissing(m_tag, 1);
 }
 
 void WriteRun::answeredAt(Position position)
@@ -420,7 +414,7 @@ void WriteRun::rest(State state)
         abandonFlights(); // settled by reading when the run goes on
     for (quint32 i = 0; m_persistence == Persistence::Once && i < m_outcomes.size(); ++i) {
         if (outcomeOf(i) == Outcome::Unknown)
-            m_journal.add(m_writes->at(i), journalGroup(), {}, JournalEntry::Outcome::Unknown);
+            m_journal.add(m_writes->at(i), m_tag, {}, JournalEntry::Outcome::Unknown);
     }
     const QPointer<WriteRun> alive(this);
     setState(state);

@@ -69,10 +69,15 @@ public:
     };
     static constexpr size_t mostExceptions = 1'000; ///< in exceptions(); count() has no such limit
 
+    /// `tag` names the run in the journal. Without one, the run takes a new one.
     WriteRun(KeyStore &store, Journal &journal, std::unique_ptr<const Writes> writes, Persistence persistence,
-             QObject *parent = nullptr);
+             QObject *parent = nullptr, const RunTag &tag = {});
     ~WriteRun() override;
 
+    /// Sends a transaction only after the one before has ended. Call it before start().
+    void keepOrder() { m_mostFlights = 1; }
+    /// Sends each group in a transaction of its own. Call it before start().
+    void keepGroupsApart() { m_largestBatch = 1; }
     /// Sends the first writes before it returns.
     void start();
     /// Sends nothing more. The run comes to rest when all open transactions have ended, or after a second.
@@ -87,7 +92,7 @@ public:
     [[nodiscard]] bool isOfAnotherHistory() const { return m_isOfAnotherHistory; }
 
     /// Unique among all runs with the same journal.
-    [[nodiscard]] quint64 id() const { return m_id; }
+    [[nodiscard]] quint64 id() const { return m_tag.id; }
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] bool isResting() const;
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
@@ -105,9 +110,6 @@ public:
     [[nodiscard]] qint64 settledByReading() const { return m_settledByReading; }
     /// The store's position at the last answer.
     [[nodiscard]] Position position() const { return m_position; }
-    /// The group of this run's entries in the journal (JournalEntry::group). 0 if the journal keeps nothing
-    /// of this run, or if a single write stands alone.
-    [[nodiscard]] quint64 journalGroup() const;
 
 signals:
     /// At most about 20 times a second.
@@ -175,7 +177,7 @@ private:
     Journal &m_journal;
     const std::unique_ptr<const Writes> m_writes;
     const Persistence m_persistence;
-    const quint64 m_id;
+    const RunTag m_tag;
     std::vector<quint8> m_outcomes;
     std::array<qint64, outcomeCount> m_counts{};
     std::vector<Exception> m_exceptions;
@@ -189,6 +191,7 @@ private:
     QTimer m_progress;
     QTimer m_retry;
     QTimer m_patience; // until a cancelled run stops waiting
+    size_t m_mostFlights = 8;
     size_t m_largestBatch;
     Backoff m_backoff{1'000, 2'000}; // of m_retry
     int m_refusals = 0;              // while nothing is Done

@@ -17,6 +17,7 @@ namespace etcdscope {
 class KeyStore;
 class Leases;
 class RowDetails;
+class Stage;
 
 /// Shows a KeyIndex as a tree. The model stores no keys itself.
 ///
@@ -54,6 +55,7 @@ public:
         RecentRole,                  ///< bool: changed after recentSince()
         GoingRole,                   ///< bool: deleted, but still shown
         DraftRole,                   ///< bool: the key, or a key in the directory, has an unsaved draft
+        StagedRole,                  ///< int: a Staged
         ValueRole,                   ///< QByteArray: the beginning of the value; invalid until it was read
         SizeRole,                    ///< qlonglong: bytes of the value; invalid until it was read
         LifetimeRole,                ///< qlonglong: the TTL of the lease in milliseconds; 0 = not known
@@ -101,6 +103,11 @@ public:
     /// Rows with a later modification count as recent. Before the first call no row does.
     void setRecentSince(qint64 revision);
     [[nodiscard]] qint64 recentSince() const { return m_recentSince; }
+    /// What is staged for a key, or for keys in a directory.
+    enum Staged { NotStaged, StagedWrite, StagedDeletion };
+    [[nodiscard]] static Staged stagedIn(const Stage &stage, const QByteArray &key, bool isDirectory);
+    /// Sets the stage that answers StagedRole. It is borrowed. Repaint the view when the stage changes.
+    void setStage(const Stage *stage) { m_stage = stage; }
     /// Sets the function that answers DraftRole for a full key.
     void setDraftTest(std::function<bool(const QByteArray &key)> hasDraft);
     /// Sets the function that answers DraftRole for the full prefix of a directory.
@@ -152,6 +159,7 @@ private:
     qint64 m_recentSince = std::numeric_limits<qint64>::max();
     std::function<bool(const QByteArray &)> m_hasDraft;
     std::function<bool(const QByteArray &)> m_hasDraftBelow;
+    const Stage *m_stage = nullptr;
     RowDetails *m_details = nullptr;
     std::array<QVariant, ColumnCount> m_headers;
 

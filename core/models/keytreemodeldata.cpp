@@ -2,6 +2,7 @@
 //
 // What the cells and heads of KeyTreeModel say. Its rows and their changes are in keytreemodel.cpp.
 #include "core/base/printable.h"
+#include "core/edit/stage/stage.h"
 #include "core/keys/rowdetails.h"
 #include "core/models/keytreemodel.h"
 
@@ -110,6 +111,10 @@ QVariant KeyTreeModel::data(const QModelIndex &index, int role) const
         return row.modRevision > m_recentSince;
     case GoingRole:
         return row.isGoing;
+    case StagedRole:
+        return int(m_stage && !m_stage->changes().isEmpty()
+                       ? stagedIn(*m_stage, m_index.key(at), row.isDirectory())
+                       : NotStaged);
     case DraftRole:
         if (row.isDirectory())
             return m_hasDraftBelow && m_hasDraftBelow(m_index.key(at));
@@ -145,6 +150,14 @@ bool KeyTreeModel::setHeaderData(int section, Qt::Orientation orientation, const
     m_headers[size_t(section)] = value;
     emit headerDataChanged(orientation, section, section);
     return true;
+}
+
+KeyTreeModel::Staged KeyTreeModel::stagedIn(const Stage &stage, const QByteArray &key, bool isDirectory)
+{
+    if (isDirectory)
+        return stage.hasBelow(key) ? StagedWrite : NotStaged;
+    const SharedChange change = stage.find(key);
+    return !change ? NotStaged : change->write.wanted == Write::Wanted::Gone ? StagedDeletion : StagedWrite;
 }
 
 } // namespace etcdscope

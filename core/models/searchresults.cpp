@@ -245,6 +245,8 @@ QVariant SearchResults::data(const QModelIndex &index, int role) const
         return keyAt(row);
     case Qt::TextAlignmentRole:
         return int((isName ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter);
+    case KeyTreeModel::StagedRole:
+        return int(KeyTreeModel::stagedIn(m_space.stage(), keyAt(row), false));
     case KeyTreeModel::DraftRole:
         return m_space.drafts().contains(keyAt(row));
     case KeyTreeModel::IsDirectoryRole:

@@ -53,6 +53,7 @@ etcdscope_room(
   transport.h
   transporterror.cpp
   transporterror.h
+  txnnote.h
   USES
   base
   LIBRARIES

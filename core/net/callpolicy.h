@@ -3,6 +3,7 @@
 
 #include "core/net/callpermit.h"
 #include "core/net/connectiontiming.h"
+#include "core/net/txnnote.h"
 
 #include <QByteArray>
 #include <QMetaType>
@@ -26,6 +27,7 @@ struct CallInfo
     std::shared_ptr<const CallPermit> permit = {}; ///< see CallPermit; usually null
     qint64 lease = 0;                              ///< the lease that is renewed or revoked; 0 = none
     bool onlyRemovesKey = false;                   ///< a Txn whose only step deletes `key`
+    std::shared_ptr<const TxnNote> txn = {};       ///< null for other methods
     ConnectionKind connection = ConnectionKind::Usual;
 
     /// Stores this in a request, or reads it from one. A request without CallInfo counts as mutating and has

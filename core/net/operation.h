@@ -2,11 +2,13 @@
 #pragma once
 
 #include "core/base/error.h"
+#include "core/net/txnnote.h"
 
 #include <QByteArray>
 #include <QDateTime>
 #include <QMetaType>
 
+#include <memory>
 #include <optional>
 
 namespace etcdscope {
@@ -25,7 +27,9 @@ struct Operation
     qint64 duration = 0; ///< microseconds; valid once `running` is false
     qint64 revision = 0; ///< revision in the answer's header; 0 = unknown
     std::optional<Error> error;
-    bool cancelled = false; ///< this program ended the request
+    bool cancelled = false;                  ///< this program ended the request
+    qint64 lease = 0;                        ///< as CallInfo::lease
+    std::shared_ptr<const TxnNote> txn = {}; ///< as CallInfo::txn
 };
 
 } // namespace etcdscope

@@ -38,6 +38,8 @@ void OperationTap::follow(QNetworkReply *reply, const CallInfo &call)
     running.operation.endpoint = EndpointSet::hostAndPort(reply->url());
     running.operation.mutates = call.mutates;
     running.operation.isAutomatic = call.isAutomatic;
+    running.operation.lease = call.lease;
+    running.operation.txn = call.txn;
     running.clock.start();
     tell(reply, running.operation);
     m_running.insert(reply, running);

@@ -3,6 +3,7 @@
 
 #include "core/base/call.h"
 #include "core/net/connectiontiming.h"
+#include "core/net/txnnote.h"
 #include "core/rpc/method.h"
 
 #include <QByteArray>
@@ -31,6 +32,7 @@ struct CallOptions
     std::shared_ptr<const CallPermit> permit = {};
     qint64 lease = 0;
     bool onlyRemovesKey = false;
+    std::shared_ptr<const TxnNote> txn = {}; ///< null for other methods
 
     ConnectionKind connection = ConnectionKind::Usual;
     /// The call goes to this address and to no other, with credentials as for Channel::at(). Empty = to the

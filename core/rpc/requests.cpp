@@ -15,6 +15,7 @@ CallInfo callInfo(const Method &method, const CallOptions &options)
             .permit = options.permit,
             .lease = options.lease,
             .onlyRemovesKey = options.onlyRemovesKey,
+            .txn = options.txn,
             .connection = options.connection};
 }
 

@@ -22,7 +22,7 @@ Link::Link(Services services, const Scope &scope, QObject *parent)
                                                     : Call<AccessRights>();
     })
 {
-    m_keys.writer().useLeases(leases());
+    m_keys.useLeases(leases());
     if (leases())
         m_leaseBoard = std::make_unique<LeaseBoard>(*leases(), m_keys.store(), m_keys.index());
     if (locks())

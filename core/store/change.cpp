@@ -7,7 +7,10 @@ namespace etcdscope {
 
 bool Transaction::mutates() const
 {
-    const auto writes = [](const Step &step) { return !std::holds_alternative<ReadStep>(step); };
+    const auto writes = [](const Step &step) {
+        const auto *const nested = std::get_if<NestedStep>(&step);
+        return nested ? nested->transaction->mutates() : !std::holds_alternative<ReadStep>(step);
+    };
     return std::ranges::any_of(success, writes) || std::ranges::any_of(failure, writes);
 }
 

@@ -7,6 +7,7 @@
 
 #include <QByteArray>
 
+#include <memory>
 #include <optional>
 #include <variant>
 #include <vector>
@@ -27,6 +28,8 @@ struct LeaseChoice
     [[nodiscard]] static LeaseChoice keep() { return {}; }
     [[nodiscard]] static LeaseChoice detach() { return {Kind::Detach, 0}; }
     [[nodiscard]] static LeaseChoice attach(qint64 id) { return {Kind::Attach, id}; }
+    /// The lease `id`, or none for 0.
+    [[nodiscard]] static LeaseChoice of(qint64 id) { return id != 0 ? attach(id) : detach(); }
 };
 
 /// Which time to live a key has after a write. For stores with a time to live for each key (v2).
@@ -78,7 +81,16 @@ struct ReadStep
     Position at = {}; ///< invalid = newest; otherwise it requires features().history
 };
 
-using Step = std::variant<PutStep, RemoveStep, ReadStep>;
+struct Transaction;
+
+/// A transaction inside another one (etcd 3.3). Its conditions see the keys as they were before the outermost
+/// transaction.
+struct NestedStep
+{
+    std::shared_ptr<const Transaction> transaction; ///< never null
+};
+
+using Step = std::variant<PutStep, RemoveStep, ReadStep, NestedStep>;
 
 /// If all conditions hold, the steps of `success` run, otherwise those of `failure`. All steps are one change
 /// with one revision.
@@ -96,6 +108,9 @@ struct StepResult
 {
     std::vector<Entry> entries; ///< of a ReadStep, or the previous entries if the step wanted them
     qint64 removed = 0;         ///< how many keys a RemoveStep deleted
+    qint64 count = 0; ///< how many keys the range of a ReadStep has, whatever its limit; 0 = not counted
+    bool succeeded = false;             ///< of a NestedStep, as in TransactionResult
+    std::vector<StepResult> steps = {}; ///< of a NestedStep
 };
 
 struct TransactionResult

@@ -24,7 +24,10 @@ CallOptions optionsFor(const QByteArray &key, int deadline)
 bool changesNothing(const google::protobuf::RepeatedPtrField<etcdserverpb::RequestOp> &operations)
 {
     for (const auto &operation : operations) {
-        if (operation.request_case() != etcdserverpb::RequestOp::kRequestRange)
+        const bool reads = operation.has_request_txn() ? changesNothing(operation.request_txn().success()) &&
+                                                             changesNothing(operation.request_txn().failure())
+                                                       : operation.has_request_range();
+        if (!reads)
             return false;
     }
     return true;
@@ -118,6 +121,18 @@ Txn &Txn::then(const PutQuery &query)
 Txn &Txn::then(const DeleteQuery &query)
 {
     *m_message.add_success()->mutable_request_delete_range() = toMessage(query);
+    return *this;
+}
+
+Txn &Txn::then(const Txn &nested)
+{
+    *m_message.add_success()->mutable_request_txn() = nested.message();
+    return *this;
+}
+
+Txn &Txn::otherwise(const Txn &nested)
+{
+    *m_message.add_failure()->mutable_request_txn() = nested.message();
     return *this;
 }
 
@@ -216,7 +231,17 @@ Call<etcdserverpb::TxnResponse> Kv::txn(const Txn &txn, CallOptions options)
                              steps[0].has_request_delete_range() &&
                              steps[0].request_delete_range().range_end().empty();
     options.readOnly = txn.onlyReads();
-    return m_channel.call<etcdserverpb::TxnResponse>(methods::txn, txn.message(), options);
+    const auto note = std::make_shared<TxnNote>();
+    if (steps.size() == 1 && changesNothing(txn.message().failure()))
+        note->kind = steps[0].has_request_put()            ? TxnNote::Kind::Put
+                     : steps[0].has_request_delete_range() ? TxnNote::Kind::Delete
+                                                           : TxnNote::Kind::Other;
+    options.txn = note;
+    return m_channel.call<etcdserverpb::TxnResponse>(methods::txn, txn.message(), options)
+        .transform([note](Result<etcdserverpb::TxnResponse> response) {
+            note->compareFailed = response && !response->succeeded();
+            return response;
+        });
 }
 
 Call<etcdserverpb::CompactionResponse> Kv::compact(qint64 revision, bool physical, int deadline)

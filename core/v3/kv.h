@@ -62,6 +62,8 @@ public:
     Txn &then(const RangeQuery &query);
     Txn &then(const PutQuery &query);
     Txn &then(const DeleteQuery &query);
+    Txn &then(const Txn &nested);
+    Txn &otherwise(const Txn &nested);
     Txn &otherwise(const RangeQuery &query);
     Txn &otherwise(const PutQuery &query);
     Txn &otherwise(const DeleteQuery &query);

@@ -48,6 +48,43 @@ v3::RangeQuery query(const ReadStep &step)
     return read;
 }
 
+v3::Txn query(const NestedStep &step)
+{
+    return txn(*step.transaction);
+}
+
+/// Returns false if the response does not answer each step of the branch that ran.
+bool readResponses(const etcdserverpb::TxnResponse &response, const Transaction &transaction,
+                   std::vector<StepResult> &results)
+{
+    const std::vector<Step> &steps = response.succeeded() ? transaction.success : transaction.failure;
+    if (size_t(response.responses_size()) != steps.size())
+        return false;
+    for (const etcdserverpb::ResponseOp &op : response.responses()) {
+        const Step &asked = steps[results.size()];
+        StepResult &step = results.emplace_back();
+        if (op.has_response_range() && std::holds_alternative<ReadStep>(asked)) {
+            step.count = op.response_range().count();
+            for (const auto &keyValue : op.response_range().kvs())
+                step.entries.push_back(entry(keyValue));
+        } else if (op.has_response_put() && std::holds_alternative<PutStep>(asked)) {
+            if (op.response_put().has_prev_kv())
+                step.entries.push_back(entry(op.response_put().prev_kv()));
+        } else if (op.has_response_delete_range() && std::holds_alternative<RemoveStep>(asked)) {
+            step.removed = op.response_delete_range().deleted();
+            for (const auto &keyValue : op.response_delete_range().prev_kvs())
+                step.entries.push_back(entry(keyValue));
+        } else if (op.has_response_txn() && std::holds_alternative<NestedStep>(asked)) {
+            step.succeeded = op.response_txn().succeeded();
+            if (!readResponses(op.response_txn(), *std::get<NestedStep>(asked).transaction, step.steps))
+                return false;
+        } else {
+            return false;
+        }
+    }
+    return true;
+}
+
 } // namespace
 
 v3::Range range(const KeyRange &range)
@@ -217,33 +254,10 @@ Error incomplete(RequestFate fate)
 
 Result<TransactionResult> result(const etcdserverpb::TxnResponse &response, const Transaction &transaction)
 {
-    const std::vector<Step> &steps = response.succeeded() ? transaction.success : transaction.failure;
-    const auto answers = [](const etcdserverpb::ResponseOp &op, const Step &step) {
-        return std::holds_alternative<ReadStep>(step)  ? op.has_response_range()
-               : std::holds_alternative<PutStep>(step) ? op.has_response_put()
-                                                       : op.has_response_delete_range();
-    };
-    const auto &ops = response.responses();
-    if (!response.has_header() || !std::equal(ops.begin(), ops.end(), steps.begin(), steps.end(), answers))
+    TransactionResult result{
+        .succeeded = response.succeeded(), .position = {response.header().revision()}, .steps = {}};
+    if (!response.has_header() || !readResponses(response, transaction, result.steps))
         return incomplete(transaction.mutates() ? RequestFate::MaybeSent : RequestFate::Answered);
-    TransactionResult result;
-    result.succeeded = response.succeeded();
-    result.position = {response.header().revision()};
-    for (const etcdserverpb::ResponseOp &op : response.responses()) {
-        StepResult step;
-        if (op.has_response_range()) {
-            for (const auto &keyValue : op.response_range().kvs())
-                step.entries.push_back(entry(keyValue));
-        } else if (op.has_response_put()) {
-            if (op.response_put().has_prev_kv())
-                step.entries.push_back(entry(op.response_put().prev_kv()));
-        } else if (op.has_response_delete_range()) {
-            step.removed = op.response_delete_range().deleted();
-            for (const auto &keyValue : op.response_delete_range().prev_kvs())
-                step.entries.push_back(entry(keyValue));
-        }
-        result.steps.push_back(std::move(step));
-    }
     return result;
 }
 

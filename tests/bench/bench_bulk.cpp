@@ -4,6 +4,7 @@
 #include "core/edit/bulk/bulkrunner.h"
 #include "core/edit/journal.h"
 #include "tests/bench/benchsupport.h"
+#include "tests/support/journalentries.h"
 
 using namespace etcdscope;
 
@@ -50,7 +51,7 @@ struct Deletion
         report({{QStringLiteral("bench"), QStringLiteral("bulk_delete")},
                 {QStringLiteral("keys"), run.total()},
                 {QStringLiteral("deleted"), run.count(BulkRun::Outcome::Done)},
-                {QStringLiteral("journal_entries"), qint64(journal.entries().size())},
+                {QStringLiteral("journal_entries"), qint64(entriesOf(journal).size())},
                 {QStringLiteral("preview_ms"), double(previewTime) / 1'000},
                 {QStringLiteral("preview_longest_gap_ms"), double(previewGap) / 1'000},
                 {QStringLiteral("ms"), double(took) / 1'000},

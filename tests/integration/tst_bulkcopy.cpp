@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/store/leases.h"
 #include "tests/integration/bulkfixture.h"
+#include "tests/support/journalentries.h"
 
 #include <QCoreApplication>
 
@@ -85,9 +86,8 @@ void TestBulkCopy::aSmallDirectoryIsRenamedAtOnceWithItsLeases()
     QCOMPARE(renamed.at("/new/000007").lease, 0);
     QCOMPARE(renamed.at("/new/000007").value, "value 000007");
     QCOMPARE(f.read(KeyRange::single("/older")).size(), size_t(1));
-    QCOMPARE(m_journal->entries().size(), size_t(122));
-    for (const JournalEntry &entry : m_journal->entries())
-        QCOMPARE(entry.group, run->journalGroup());
+    QCOMPARE(entriesOf(*m_journal).size(), size_t(122));
+    QCOMPARE(m_journal->find(run->id())->summary().renamed, 61);
 }
 
 void TestBulkCopy::duplicatesLeaveTheOldOnes()
@@ -192,7 +192,7 @@ void TestBulkCopy::valuesThatAreNotKeptAreReadAgain()
     const auto renamed = f.read(KeyRange::prefix("/new/"));
     QCOMPARE(renamed.size(), size_t(499));
     QCOMPARE(renamed.at("/new/000499").value, "value 000499");
-    QVERIFY(small.entries().empty());
+    QVERIFY(entriesOf(small).empty());
 }
 
 void TestBulkCopy::aKilledServerLosesAndDoublesNothing()
@@ -224,7 +224,7 @@ void TestBulkCopy::aKilledServerLosesAndDoublesNothing()
         QCOMPARE(entry.version, 1);
         QCOMPARE(entry.value, "value " + key.last(6));
     }
-    QCOMPARE(m_journal->entries().size(), size_t(2 * keys));
+    QCOMPARE(entriesOf(*m_journal).size(), size_t(2 * keys));
 }
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestBulkCopy, QCoreApplication)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/integration/bulkfixture.h"
+#include "tests/support/journalentries.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -90,10 +91,9 @@ void TestBulkDelete::aQuietDirectoryGoesInOneTransaction()
     QCOMPARE(f.now().value, before.value + 1);
     QCOMPARE(run->position().value, before.value + 1);
     QCOMPARE(f.read(KeyRange::all()).size(), size_t(2)); // /apple and /app
-    QCOMPARE(m_journal->entries().size(), size_t(keys));
-    const JournalEntry &last = m_journal->entries().back();
-    QCOMPARE(last.group, run->journalGroup());
-    QVERIFY(m_journal->isWhole(run->journalGroup()));
+    QCOMPARE(entriesOf(*m_journal).size(), size_t(keys));
+    const JournalEntry last = entriesOf(*m_journal).back();
+    QCOMPARE(m_journal->find(run->id())->missing, 0);
     QCOMPARE(last.before->value, "value 019999");
     QVERIFY(!last.after);
 }
@@ -121,8 +121,8 @@ void TestBulkDelete::whatWasChangedOrCreatedSinceSurvives()
     QCOMPARE(left.at("/app/000010").value, "changed");
     QCOMPARE(left.at("/app/000020").value, "created again");
     // What others deleted is not ours to take back.
-    QCOMPARE(m_journal->entries().size(), size_t(995));
-    for (const JournalEntry &entry : m_journal->entries())
+    QCOMPARE(entriesOf(*m_journal).size(), size_t(995));
+    for (const JournalEntry &entry : entriesOf(*m_journal))
         QVERIFY(entry.key != "/app/000031");
 }
 
@@ -168,7 +168,7 @@ void TestBulkDelete::whoeverWritesMeanwhileKeepsHisKeys()
     QVERIFY(run->count(Outcome::Changed) > 0);
     QCOMPARE(run->count(Outcome::Done) + run->count(Outcome::Changed) + run->count(Outcome::Gone), keys);
     QVERIFY(run->createdMeanwhile() > 0);
-    QCOMPARE(qint64(m_journal->entries().size()), run->count(Outcome::Done));
+    QCOMPARE(qint64(entriesOf(*m_journal).size()), run->count(Outcome::Done));
 }
 
 void TestBulkDelete::manyKeysAndDirectoriesTogether()
@@ -242,7 +242,7 @@ void TestBulkDelete::aKilledServerLosesNothing()
     QCOMPARE(run->count(Outcome::Done), keys - 1);
     QCOMPARE(run->createdMeanwhile(), 1);
     QCOMPARE(f.read(KeyRange::prefix("/app/")).size(), size_t(2));
-    QCOMPARE(m_journal->entries().size(), size_t(keys - 1));
+    QCOMPARE(entriesOf(*m_journal).size(), size_t(keys - 1));
 }
 
 void TestBulkDelete::whatDoesNotFitTheJournalIsSaidBefore()
@@ -257,9 +257,8 @@ void TestBulkDelete::whatDoesNotFitTheJournalIsSaidBefore()
     BulkRun *run = runner.remove(preview->plan());
     QVERIFY(f.rests(*run));
     QCOMPARE(run->count(Outcome::Done), 500);
-    QCOMPARE(run->journalGroup(), quint64(0));
-    QVERIFY(small.entries().empty());
-    QCOMPARE(small.dropped(), 0); // nothing older had to make room
+    QCOMPARE(small.find(run->id())->missing, 500);
+    QCOMPARE(small.byteSize(), 0); // nothing older had to make room
 }
 
 /// As services do that renew a lease.

@@ -15,7 +15,7 @@
 
 using namespace etcdscope;
 using Cause = ConnectionTest::Cause;
-using Stage = ConnectionTest::Stage;
+using TestStage = ConnectionTest::Stage;
 
 namespace {
 
@@ -87,8 +87,8 @@ void TestConnection::plain()
     QCOMPARE(outcome(result), QStringLiteral("works"));
     QCOMPARE(result.transport, QStringLiteral("gRPC"));
     QVERIFY(result.serverVersion.startsWith("3."));
-    QCOMPARE(result.stage(Stage::Tls).state, ConnectionTest::State::Skipped);
-    QVERIFY(result.stage(Stage::Read).microseconds > 0);
+    QCOMPARE(result.stage(TestStage::Tls).state, ConnectionTest::State::Skipped);
+    QVERIFY(result.stage(TestStage::Read).microseconds > 0);
     QCOMPARE(test->firstWorking(), 0);
     QCOMPARE(test->firstFailing(), -1);
 }
@@ -273,7 +273,7 @@ void TestConnection::refusedRedirect()
     settings.api = api;
     const auto test = tested(settings);
     QCOMPARE(outcome(test->results().front()), QStringLiteral("Http Redirected"));
-    const Error error = *test->results().front().stage(Stage::Http).error;
+    const Error error = *test->results().front().stage(TestStage::Http).error;
     QVERIFY2(error.detail.contains(QLatin1String("leader.example")), qPrintable(error.detail));
 
     Session session(settings);
@@ -344,7 +344,7 @@ void TestConnection::users()
     settings.login.password = QStringLiteral("closed");
     const auto wrong = tested(settings);
     QCOMPARE(outcome(wrong->results().front()), QStringLiteral("Authentication WrongPassword"));
-    const Error error = *wrong->results().front().stage(Stage::Authentication).error;
+    const Error error = *wrong->results().front().stage(TestStage::Authentication).error;
     QVERIFY(!error.toString().contains(QLatin1String("closed")));
     settings.login = {};
     QCOMPARE(outcome(settings), QStringLiteral("Authentication LoginRequired"));
@@ -430,7 +430,7 @@ void TestConnection::cancelEndsAtOnce()
     ConnectionTest test(settingsFor({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(silent.serverPort()))}));
     QSignalSpy finished(&test, &ConnectionTest::finished);
     test.start();
-    QTRY_COMPARE(test.results().front().stage(Stage::Http).state, ConnectionTest::State::Running);
+    QTRY_COMPARE(test.results().front().stage(TestStage::Http).state, ConnectionTest::State::Running);
     test.cancel();
     QTRY_COMPARE(finished.size(), 1);
     QCOMPARE(outcome(test.results().front()), QStringLiteral("undecided"));

@@ -2,6 +2,7 @@
 #include "core/edit/journal.h"
 #include "tests/integration/storefixture.h"
 #include "tests/integration/written.h"
+#include "tests/support/journalentries.h"
 #include "tests/support/tcprelay.h"
 
 #include <QCoreApplication>
@@ -53,16 +54,16 @@ void TestKeyWriter::saveComparesAndKeepsTheBeforeImage()
 {
     m_server.etcdctl({"put", "k", "before"});
     const Entry base = read("k");
-    const size_t entries = m_journal.entries().size();
+    const size_t entries = entriesOf(m_journal).size();
     const auto outcome = m_fixture.wait(written(*m_writer, Write::save(base, "after")));
     QVERIFY(outcome && outcome->ok());
     QCOMPARE(outcome->value().kind, Kind::Done);
     QVERIFY(!outcome->value().settledByReading);
     QCOMPARE(read("k").value, "after");
     QCOMPARE(read("k").modRevision, outcome->value().position.value);
-    QCOMPARE(m_journal.entries().size(), entries + 1);
-    QCOMPARE(m_journal.entries().back().before->value, "before");
-    QCOMPARE(*m_journal.entries().back().after, "after");
+    QCOMPARE(entriesOf(m_journal).size(), entries + 1);
+    QCOMPARE(entriesOf(m_journal).back().before->value, "before");
+    QCOMPARE(*entriesOf(m_journal).back().after, "after");
 }
 
 void TestKeyWriter::saveOverNewerRevisionIsAConflict()
@@ -106,8 +107,8 @@ void TestKeyWriter::removeComparesTheRevisionSeen()
     outcome = m_fixture.wait(written(*m_writer, Write::remove(read("r"))));
     QCOMPARE(outcome->value().kind, Kind::Done);
     QCOMPARE(read("r").modRevision, 0);
-    QCOMPARE(m_journal.entries().back().before->value, "2");
-    QVERIFY(!m_journal.entries().back().after);
+    QCOMPARE(entriesOf(m_journal).back().before->value, "2");
+    QVERIFY(!entriesOf(m_journal).back().after);
 }
 
 void TestKeyWriter::droppedCallStillWrites()
@@ -162,7 +163,7 @@ void TestKeyWriter::lostRequestIsReportedUnknownOrDone()
     QCOMPARE(outcome->value().kind, Kind::Unknown);
     QVERIFY(outcome->value().theirs);
     QCOMPARE(outcome->value().theirs->value, "old");
-    QCOMPARE(journal.entries().back().outcome, JournalEntry::Outcome::Unknown);
+    QCOMPARE(entriesOf(journal).back().outcome, JournalEntry::Outcome::Unknown);
 }
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestKeyWriter, QCoreApplication)

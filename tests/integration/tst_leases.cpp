@@ -2,6 +2,7 @@
 #include "core/base/steadytime.h"
 #include "core/coordination/leasecontents.h"
 #include "tests/integration/sessionfixture.h"
+#include "tests/support/journalentries.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/testclass.h"
 
@@ -106,7 +107,7 @@ private slots:
         QCOMPARE(fieldOfKey(m_server, "/a", "Lease"), id);
         QCOMPARE(*awaited(revokeAsSeen(board(), link().keys(), read())), 2);
         QCOMPARE(fieldOfKey(m_server, "/late", "Lease"), -1);
-        QCOMPARE(link().keys().journal().entries().back().before->value, "of /a");
+        QCOMPARE(entriesOf(link().keys().journal()).front().before->value, "of /a");
     }
 
     void aTimeToLiveMakesOneLeaseForAllKeys()

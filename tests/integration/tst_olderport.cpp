@@ -8,7 +8,7 @@
 #include <QTcpServer>
 
 using namespace etcdscope;
-using Stage = ConnectionTest::Stage;
+using TestStage = ConnectionTest::Stage;
 using StageState = ConnectionTest::State;
 
 namespace {
@@ -114,8 +114,8 @@ void TestOlderPort::whoCancelsWaitsForNeither()
         ConnectionTest test(settingsOf(inTheSecond ? unusedUrl() : url, url));
         QSignalSpy finished(&test, &ConnectionTest::finished);
         test.start();
-        QTRY_COMPARE_WITH_TIMEOUT(test.results()[inTheSecond].stage(Stage::Http).state, StageState::Running,
-                                  30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(test.results()[inTheSecond].stage(TestStage::Http).state,
+                                  StageState::Running, 30'000);
         test.cancel();
         QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 1'000);
         QVERIFY(test.results()[1].isDone());

@@ -21,7 +21,7 @@
 using namespace etcdscope;
 using SessionState = Session::State;
 using Cause = ConnectionTest::Cause;
-using Stage = ConnectionTest::Stage;
+using TestStage = ConnectionTest::Stage;
 
 namespace {
 
@@ -532,7 +532,7 @@ void TestV2Session::connectionTestOfV2()
         QCOMPARE(outcome(result), QStringLiteral("works"));
         QCOMPARE(result.transport, QStringLiteral("HTTP"));
         QVERIFY(result.serverVersion.startsWith("3."));
-        QVERIFY(result.stage(Stage::Read).microseconds > 0);
+        QVERIFY(result.stage(TestStage::Read).microseconds > 0);
     }
     SessionSettings named = settingsOf({front.url()}, Profile::ApiChoice::V2);
     named.login = {QStringLiteral("root"), QStringLiteral("x")};

@@ -10,6 +10,7 @@
 #include "core/v2/v2keystore.h"
 #include "tests/integration/written.h"
 #include "tests/support/etcdserver.h"
+#include "tests/support/journalentries.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>
@@ -263,7 +264,7 @@ void TestV2Writing::keysInOrderAscend()
         last = outcome->key;
     }
     QVERIFY(read(last)->timeToLive);
-    QCOMPARE(m_journal->entries().back().key, last);
+    QCOMPARE(entriesOf(*m_journal).back().key, last);
 }
 
 void TestV2Writing::aDirectoryIsDeletedKeyByKey()

@@ -41,6 +41,7 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/v2"), rooms("base net store")},
         {QStringLiteral("core/keys"), rooms("base store")},
         {QStringLiteral("core/edit"), rooms("base store keys")},
+        {QStringLiteral("core/transactions"), rooms("base store keys edit")},
         {QStringLiteral("core/coordination"), rooms("base store keys edit")},
         {QStringLiteral("core/cluster"), rooms("base store")},
         {QStringLiteral("core/maintenance"), rooms("base store keys cluster")},
@@ -67,6 +68,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/profiles"),     QStringLiteral("core/session"),
         QStringLiteral("core/diagnosis"),    QStringLiteral("core/models"),
         QStringLiteral("core/maintenance"),  QStringLiteral("core/access"),
+        QStringLiteral("core/transactions"),
     };
     return rooms;
 }

@@ -26,7 +26,7 @@
 
 namespace etcdscope {
 
-using Stage = ConnectionTest::Stage;
+using TestStage = ConnectionTest::Stage;
 using State = ConnectionTest::State;
 
 namespace {
@@ -155,7 +155,7 @@ void TestDialog::begin()
         auto *row = new QTreeWidgetItem(m_tree, {nameOf(result)});
         row->setFirstColumnSpanned(true);
         for (int stage = 0; stage < ConnectionTest::stageCount; ++stage)
-            new QTreeWidgetItem(row, {stageName(Stage(stage))});
+            new QTreeWidgetItem(row, {stageName(TestStage(stage))});
         m_rows.push_back(row);
     }
     m_tree->expandAll();
@@ -176,11 +176,12 @@ void TestDialog::refresh()
     for (size_t i = 0; i < results.size() && i < m_rows.size(); ++i) {
         m_rows[i]->setText(NameColumn, nameOf(results[i]));
         for (int stage = 0; stage < ConnectionTest::stageCount; ++stage)
-            showStage(m_rows[i]->child(stage), results[i], Stage(stage));
+            showStage(m_rows[i]->child(stage), results[i], TestStage(stage));
     }
 }
 
-void TestDialog::showStage(QTreeWidgetItem *row, const ConnectionTest::EndpointResult &result, Stage stage)
+void TestDialog::showStage(QTreeWidgetItem *row, const ConnectionTest::EndpointResult &result,
+                           TestStage stage)
 {
     const ConnectionTest::StageResult &now = result.stage(stage);
     row->setIcon(StateColumn, StatusDot::icon(dotOf(now.state), *this));
@@ -199,12 +200,12 @@ void TestDialog::showStage(QTreeWidgetItem *row, const ConnectionTest::EndpointR
             words += now.error->serverMessage;
     }
     row->setText(FindingColumn, troubled ? words.first() : findingText(result, stage));
-    if (stage == Stage::Tls && troubled && !result.chain.isEmpty()) // before names, which may imitate one
+    if (stage == TestStage::Tls && troubled && !result.chain.isEmpty()) // before names, which may imitate one
         words.prepend(
             tr("SHA-256: %1", "fingerprint").arg(fingerprintText(fingerprintOf(result.chain.first()))));
     row->setData(NameColumn, Qt::UserRole, words.join(QLatin1Char('\n')));
     row->setToolTip(FindingColumn, plainToolTip(row->text(FindingColumn)));
-    if (stage == Stage::Tls && row->childCount() == 0 && !result.chain.isEmpty())
+    if (stage == TestStage::Tls && row->childCount() == 0 && !result.chain.isEmpty())
         showChain(row, result);
 }
 
@@ -272,7 +273,7 @@ void TestDialog::showVerdict()
         return;
     }
     const auto &failing = m_test->results()[size_t(std::max(0, m_test->firstFailing()))];
-    const Stage stage = failing.failedStage().value_or(Stage::Name);
+    const TestStage stage = failing.failedStage().value_or(TestStage::Name);
     const ConnectionTest::StageResult &result = failing.stage(stage);
     QString why =
         tr("%1, %2: %3 %4", "an endpoint, a stage, what is wrong, what helps")
@@ -303,7 +304,7 @@ const ConnectionTest::StageResult *TestDialog::firstWarning() const
 const ConnectionTest::EndpointResult *TestDialog::acceptable() const
 {
     for (const ConnectionTest::EndpointResult &result : m_test->results()) {
-        if (!result.chain.isEmpty() && canAccept(result.stage(Stage::Tls).cause))
+        if (!result.chain.isEmpty() && canAccept(result.stage(TestStage::Tls).cause))
             return &result;
     }
     return nullptr;
@@ -341,7 +342,7 @@ void TestDialog::askToAccept()
         *box, box->text(),
         tr("SHA-256: %1\n\nCheck this fingerprint with the cluster's administrator. Otherwise an attacker "
            "could read and change everything.\n\n%2\n\nThe certificate claims, without proof: %3")
-            .arg(fingerprintText(fingerprint), causeText(result->stage(Stage::Tls)),
+            .arg(fingerprintText(fingerprint), causeText(result->stage(TestStage::Tls)),
                  certificateText(result->chain.first())));
     QPushButton *accepts = box->addButton(tr("&Accept"), QMessageBox::DestructiveRole);
     accepts->setObjectName(QStringLiteral("test.accepts"));
@@ -362,11 +363,11 @@ void TestDialog::copyReport()
     for (const ConnectionTest::EndpointResult &result : m_test->results()) {
         lines += nameOf(result);
         for (int i = 0; i < ConnectionTest::stageCount; ++i) {
-            const ConnectionTest::StageResult &stage = result.stage(Stage(i));
-            QStringList parts{QStringLiteral("  ") + stageName(Stage(i)), stateText(stage.state),
+            const ConnectionTest::StageResult &stage = result.stage(TestStage(i));
+            QStringList parts{QStringLiteral("  ") + stageName(TestStage(i)), stateText(stage.state),
                               timeText(stage.microseconds)};
-            parts +=
-                stage.cause == ConnectionTest::Cause::None ? findingText(result, Stage(i)) : causeText(stage);
+            parts += stage.cause == ConnectionTest::Cause::None ? findingText(result, TestStage(i))
+                                                                : causeText(stage);
             if (stage.error)
                 parts += stage.error->toString();
             parts.removeAll(QString());

@@ -10,7 +10,7 @@
 namespace etcdscope {
 
 using Cause = ConnectionTest::Cause;
-using Stage = ConnectionTest::Stage;
+using TestStage = ConnectionTest::Stage;
 using State = ConnectionTest::State;
 
 namespace {
@@ -186,24 +186,24 @@ QString TestText::remedy(Cause cause)
 
 } // namespace
 
-QString stageName(Stage stage)
+QString stageName(TestStage stage)
 {
     switch (stage) {
-    case Stage::Name:
+    case TestStage::Name:
         return TestText::tr("Name");
-    case Stage::Tcp:
+    case TestStage::Tcp:
         return TestText::tr("TCP connection");
-    case Stage::Tls:
+    case TestStage::Tls:
         return TestText::tr("TLS");
-    case Stage::Http:
+    case TestStage::Http:
         return TestText::tr("HTTP");
-    case Stage::Version:
+    case TestStage::Version:
         return TestText::tr("Version");
-    case Stage::Authentication:
+    case TestStage::Authentication:
         return TestText::tr("Authentication");
-    case Stage::Read:
+    case TestStage::Read:
         return TestText::tr("Read");
-    case Stage::Watch:
+    case TestStage::Watch:
         return TestText::tr("Live changes");
     }
     return {};
@@ -228,24 +228,24 @@ QString stateText(State state)
     return {};
 }
 
-QString findingText(const ConnectionTest::EndpointResult &result, Stage stage)
+QString findingText(const ConnectionTest::EndpointResult &result, TestStage stage)
 {
     switch (stage) {
-    case Stage::Name: {
+    case TestStage::Name: {
         QStringList addresses;
         for (const QHostAddress &address : result.addresses)
             addresses += address.toString();
         return addresses.mid(0, 3).join(TestText::tr(", "));
     }
-    case Stage::Tls:
+    case TestStage::Tls:
         return result.tlsProtocol;
-    case Stage::Http:
+    case TestStage::Http:
         if (!result.servesV2)
             return result.transport;
         return result.transport == QLatin1String("HTTP")
                    ? TestText::tr("v2 API")
                    : TestText::tr("%1 and v2 API", "a way to speak with the v3 API").arg(result.transport);
-    case Stage::Version:
+    case TestStage::Version:
         return result.serverVersion.isEmpty()
                    ? QString()
                    : TestText::tr("etcd %1").arg(QString::fromUtf8(result.serverVersion));

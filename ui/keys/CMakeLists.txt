@@ -9,6 +9,8 @@ etcdscope_room(
   bulk/deletesheet.h
   bulk/renamesheet.cpp
   bulk/renamesheet.h
+  key/changenote.cpp
+  key/changenote.h
   key/conflictsheet.cpp
   key/conflictsheet.h
   key/deletekeysheet.cpp

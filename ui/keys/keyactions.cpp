@@ -36,6 +36,8 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
 
     section = MenuSection::SaveKey;
     save = add(workspace, "keys.save", tr("&Save…"), Effect::Writes, {ctrl(Qt::Key_S)});
+    stage = add(workspace, "keys.stage", tr("Sta&ge"), Effect::Local,
+                {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S)});
     revert = add(workspace, "keys.revert", tr("Re&vert Edit"), Effect::Local);
 
     section = MenuSection::ChangeKey;

@@ -42,6 +42,7 @@ public:
     [[nodiscard]] QMenu *makeMenu(QWidget *parent) const;
 
     QAction *save;
+    QAction *stage;
     QAction *revert;
     QAction *goTo;
     QAction *filter;

@@ -191,6 +191,11 @@ void KeyBrowser::connectFeed()
         m_model->noteDraft(key);
         m_results->updateRows();
     });
+    m_model->setStage(&m_keys.stage());
+    connect(&m_keys.stage(), &Stage::changed, this, [this] {
+        tree().viewport()->update();
+        m_results->updateRows();
+    });
     m_purge.setSingleShot(true);
     m_purge.setInterval(goingTime);
     connect(&m_purge, &QTimer::timeout, this, [this] {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/keypanel.h"
 
+#include "core/base/background.h"
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
@@ -18,6 +19,8 @@
 #include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QPushButton>
@@ -191,6 +194,7 @@ void KeyPanel::showDelete(const SelectedKeys &selection)
     if (!m_delete) {
         m_delete = new DeleteSheet(m_keys.bulk(), m_target, this);
         m_stack->addWidget(m_delete);
+        connect(m_delete, &DeleteSheet::staged, this, &KeyPanel::stage);
         connect(m_delete, &DeleteSheet::started, this, &KeyPanel::showRun);
         connect(m_delete, &DeleteSheet::cancelled, this, &KeyPanel::sheetLeft);
         connect(m_delete, &DeleteSheet::unreadChosen, this, [this](const QByteArray &key) {
@@ -212,6 +216,7 @@ void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind)
             showRun();
             emit renaming(newName);
         });
+        connect(m_rename, &RenameSheet::staged, this, &KeyPanel::stage);
         connect(m_rename, &RenameSheet::cancelled, this, &KeyPanel::sheetLeft);
         connect(m_rename, &RenameSheet::setAside, this, [this](const QString &kept) {
             emit sheetLeft();
@@ -227,11 +232,27 @@ void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind)
     m_rename->focusFirst();
 }
 
+void KeyPanel::stage(const std::function<StagedChanges()> &changes)
+{
+    inBackground(this, changes, [this](const StagedChanges &made) {
+        if (const qint64 leftOut = m_keys.stage().add(made); leftOut > 0)
+            m_kept->showMessage(
+                MessageBar::Severity::Warning,
+                tr("Not staged, because another change is staged already: %1.").arg(keysText(leftOut)));
+        emit noted(tr("%Ln change(s) staged. Review and apply in Changes.", nullptr,
+                      int(m_keys.stage().counts().changes)));
+    });
+    emit sheetLeft();
+}
+
 void KeyPanel::showRun()
 {
     if (!m_run) {
         m_run = new BulkRunView(m_keys.bulk(), m_target, this);
         m_stack->addWidget(m_run);
+        connect(m_run, &BulkRunView::undoRequested, this, [this](quint64 run) {
+            Workspace::lead(this, {"changes", {}, m_keys.store().api(), run});
+        });
         connect(m_run, &BulkRunView::left, this, &KeyPanel::sheetLeft);
     }
     show(m_run);
@@ -297,7 +318,7 @@ void KeyPanel::focusValue()
 
 void KeyPanel::makeNewKeyPage()
 {
-    m_newKey = new NewKeyPage(m_keys.writer(), m_target, m_keys.store().features(), this);
+    m_newKey = new NewKeyPage(m_keys.writer(), m_keys.stage(), m_target, m_keys.store().features(), this);
     m_stack->addWidget(m_newKey);
     connect(m_newKey, &NewKeyPage::created, this, &KeyPanel::created);
     connect(m_newKey, &NewKeyPage::openRequested, this, &KeyPanel::openRequested);

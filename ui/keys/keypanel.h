@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/edit/bulk/bulkpreview.h"
+#include "core/edit/stage/stagedchange.h"
 #include "ui/keys/key/newkeypage.h"
 #include "ui/keys/tree/keytarget.h"
 #include "ui/keys/tree/selectedkeys.h"
@@ -65,6 +66,8 @@ public:
     [[nodiscard]] bool hasNewKey() const { return m_newKey && !m_newKey->isEmpty(); }
 
 signals:
+    /// For the status line.
+    void noted(const QString &text);
     /// Escape: back to the list.
     void left();
     void newKeyRequested(const QByteArray &key);
@@ -83,6 +86,7 @@ private:
     void showKept(const QString &kept, const std::function<void()> &resume);
     [[nodiscard]] QString writeOffer(const QString &button) const;
     void leaveNewKey();
+    void stage(const std::function<StagedChanges()> &changes);
     void showRun();
     void watchRun();
     void updateNote();

@@ -133,6 +133,7 @@ void KeySpaceView::connectParts()
     connect(m_panel, &KeyPanel::renaming, this, [this](const QByteArray &newName) { m_renamed = newName; });
     connect(m_panel, &KeyPanel::newKeyRequested, this, [this](const QByteArray &key) { startNewKey(key); });
     connect(m_panel, &KeyPanel::created, this, &KeySpaceView::keyCreated);
+    connect(m_panel, &KeyPanel::noted, this, &KeySpaceView::messageRequested);
     connect(m_panel, &KeyPanel::openRequested, this, &KeySpaceView::goToKey);
     connect(m_openKey, &OpenKey::written, this, [this](const WriteOutcome &outcome, bool isDeletion) {
         if (const QString text = KeyMessages::statusText(outcome, isDeletion, *m_openKey); !text.isEmpty())
@@ -173,6 +174,7 @@ void KeySpaceView::connectActions()
         m_panel->showKey(); // something else can be in its place
         m_panel->page().startSave();
     });
+    on(m_actions->stage, [this] { m_panel->page().stage(); });
     on(m_actions->revert, [this] { m_panel->page().revert(); });
     on(m_actions->goTo, [this] {
         m_parts->turnToList();
@@ -373,7 +375,7 @@ void KeySpaceView::openTyped(const QByteArray &key, bool exactly)
 void KeySpaceView::openFolderInstead()
 {
     const QByteArray &key = m_openKey->key();
-    if (m_openKey->state() != OpenKey::State::Absent || m_openKey->draft())
+    if (m_openKey->state() != OpenKey::State::Absent || m_openKey->hasValue())
         return;
     const char separator = m_keys.index().separator();
     const QByteArray folder = key.endsWith(separator) ? key : key + separator;

@@ -9,9 +9,15 @@ etcdscope_room(
   logworkspace.h
   operationtext.cpp
   operationtext.h
+  writecommand.cpp
+  writecommand.h
   USES
   base
   net
+  store
+  edit
+  transactions
+  session
   models
   widgets
   ui_workspace

@@ -29,6 +29,12 @@ void LogFilterModel::setShowBackground(bool show)
     invalidateFilter();
 }
 
+void LogFilterModel::setWritesOnly(bool only)
+{
+    m_writesOnly = only;
+    invalidateFilter();
+}
+
 void LogFilterModel::setText(const QString &text)
 {
     if (m_text == text)
@@ -95,11 +101,14 @@ bool LogFilterModel::filterAcceptsRow(int sourceRow, const QModelIndex &) const
     const Operation &operation = m_log.operation(sourceRow);
     if (!m_showBackground && OperationLogModel::isBackground(operation))
         return false;
+    if (m_writesOnly && (!operation.mutates || operation.isAutomatic))
+        return false;
     if (m_text.isEmpty())
         return true;
     const auto has = [this](const QString &text) { return text.contains(m_text, Qt::CaseInsensitive); };
-    return has(QString::fromLatin1(operation.method)) || has(printable(operation.key)) ||
-           has(QString::fromUtf8(operation.endpoint)) || has(resultText(operation)) ||
+    return has(shortCall(operation)) || has(QString::fromLatin1(operation.method)) ||
+           has(printable(operation.key)) || has(QString::fromUtf8(operation.endpoint)) ||
+           has(resultText(operation)) ||
            (operation.revision > 0 &&
             (has(QString::number(operation.revision)) || has(formatNumber(operation.revision)))) ||
            (operation.error && has(operation.error->toString()));

@@ -21,6 +21,8 @@ public:
     void setShowBackground(bool show);
     [[nodiscard]] bool showBackground() const { return m_showBackground; }
 
+    /// Shows only requests that may change the cluster.
+    void setWritesOnly(bool only);
     /// Shows only rows with this text in call, key, endpoint or result. Ignores case. An empty text shows all
     /// rows.
     void setText(const QString &text);
@@ -37,6 +39,7 @@ private:
 
     OperationLogModel &m_log;
     QString m_text;
+    bool m_writesOnly = false;
     bool m_showBackground = false;
 };
 

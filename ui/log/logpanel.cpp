@@ -62,11 +62,11 @@ protected:
 
 } // namespace
 
-LogPanel::LogPanel(OperationLogModel &log, std::function<EtcdctlAccess()> access, ActionRegistry &actions,
+LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistry &actions,
                    Qt::Orientation arrangement, QWidget *parent)
     : QWidget(parent)
     , m_log(log)
-    , m_access(std::move(access))
+    , m_commands(std::move(commands))
     , m_filtered(new LogFilterModel(log, this))
     , m_filter(new FilterField(this))
     , m_heartbeats(new QCheckBox(tr("Show &heartbeats"), this))
@@ -112,6 +112,11 @@ LogPanel::LogPanel(OperationLogModel &log, std::function<EtcdctlAccess()> access
     bar.setContentsMargins(8, 0, 8, 1);
     bar.addWidget(m_filter, 1);
     bar.addSpacing(8);
+    auto *const writes = new QCheckBox(tr("&Writes only"), this);
+    writes->setObjectName(QStringLiteral("log.writes"));
+    writes->setAccessibleName(tr("Writes only"));
+    connect(writes, &QCheckBox::toggled, m_filtered, &LogFilterModel::setWritesOnly);
+    bar.addWidget(writes);
     bar.addWidget(m_heartbeats);
     bar.addStretch();
     for (QAction *action : {m_copy, m_copyCommand, m_clear})
@@ -121,7 +126,8 @@ LogPanel::LogPanel(OperationLogModel &log, std::function<EtcdctlAccess()> access
     layout->setSpacing(0);
     layout->addWidget(head);
     layout->addWidget(m_splitter, 1);
-    setTabOrder(m_filter, m_heartbeats);
+    setTabOrder(m_filter, writes);
+    setTabOrder(writes, m_heartbeats);
     setTabOrder(m_heartbeats, m_table);
     setTabOrder(m_table, m_details);
 
@@ -143,7 +149,7 @@ void LogPanel::buildActions(ActionRegistry &actions)
     // The text of the details is copied with the same keys; they belong to whatever has the focus.
     m_copy->setShortcutContext(Qt::WidgetShortcut);
     m_copyCommand =
-        actions.add(this, {.id = "log.copyCommand", .text = tr("Copy as &etcdctl Command"), .group = group});
+        actions.add(this, {.id = "log.copyCommand", .text = tr("Copy as Co&mmand"), .group = group});
     m_clear = actions.add(this, {.id = "log.clear", .text = tr("C&lear"), .group = group});
     QAction *filter = actions.add(this, {.id = "log.filter",
                                          .text = tr("&Filter Requests"),
@@ -245,7 +251,7 @@ void LogPanel::updateActions()
 
 std::optional<QString> LogPanel::commandOf(const QModelIndex &row) const
 {
-    return operationCommand(m_log.operation(m_filtered->mapToSource(row).row()), m_access());
+    return m_commands(m_log.operation(m_filtered->mapToSource(row).row()));
 }
 
 void LogPanel::copyRows()

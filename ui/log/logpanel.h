@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/workspace/shellcommand.h"
+#include "ui/log/writecommand.h"
 
 #include <QWidget>
 
@@ -30,10 +30,10 @@ class LogPanel final : public QWidget
     Q_DISABLE_COPY_MOVE(LogPanel)
 
 public:
-    /// `log` is borrowed and must outlive the panel. `access` is called for each command that the user
+    /// `log` is borrowed and must outlive the panel. `commands` is called for each command that the user
     /// copies. With Qt::Vertical the details are below the list; with Qt::Horizontal they are beside it, for
     /// panels of little height.
-    LogPanel(OperationLogModel &log, std::function<EtcdctlAccess()> access, ActionRegistry &actions,
+    LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistry &actions,
              Qt::Orientation arrangement = Qt::Vertical, QWidget *parent = nullptr);
 
     void focusFirst();
@@ -50,7 +50,7 @@ private:
     [[nodiscard]] std::optional<QString> commandOf(const QModelIndex &row) const;
 
     OperationLogModel &m_log;
-    const std::function<EtcdctlAccess()> m_access;
+    const CommandSource m_commands;
     LogFilterModel *m_filtered;
     FilterField *m_filter;
     QCheckBox *m_heartbeats;

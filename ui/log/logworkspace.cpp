@@ -10,10 +10,10 @@
 
 namespace etcdscope {
 
-LogWorkspace::LogWorkspace(OperationLogModel &log, std::function<EtcdctlAccess()> access,
-                           ActionRegistry &actions, QWidget *parent)
+LogWorkspace::LogWorkspace(OperationLogModel &log, CommandSource commands, ActionRegistry &actions,
+                           QWidget *parent)
     : Workspace(parent)
-    , m_panel(new LogPanel(log, std::move(access), actions, Qt::Vertical, this))
+    , m_panel(new LogPanel(log, std::move(commands), actions, Qt::Vertical, this))
 {
     setObjectName(QStringLiteral("log.workspace"));
     auto *layout = new QVBoxLayout(this);

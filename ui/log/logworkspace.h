@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/workspace/shellcommand.h"
+#include "ui/log/writecommand.h"
 #include "ui/workspace/workspace.h"
 
 #include <functional>
@@ -20,7 +20,7 @@ class LogWorkspace final : public Workspace
 
 public:
     /// The parameters are those of LogPanel.
-    LogWorkspace(OperationLogModel &log, std::function<EtcdctlAccess()> access, ActionRegistry &actions,
+    LogWorkspace(OperationLogModel &log, CommandSource commands, ActionRegistry &actions,
                  QWidget *parent = nullptr);
 
     [[nodiscard]] QString title() const override;

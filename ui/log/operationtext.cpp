@@ -86,6 +86,10 @@ constexpr std::array<std::pair<const char *, const char *>, 3> plainCommands{{
 
 QString shortCall(const Operation &operation)
 {
+    if (operation.txn && operation.mutates)
+        return operation.txn->kind == TxnNote::Kind::Put      ? OperationText::tr("put")
+               : operation.txn->kind == TxnNote::Kind::Delete ? OperationText::tr("delete")
+                                                              : OperationText::tr("transaction");
     const QString method = QString::fromLatin1(operation.method);
     const qsizetype slash = method.lastIndexOf(u'/');
     const qsizetype dot = slash > 0 ? method.lastIndexOf(u'.', slash) : -1;
@@ -111,7 +115,8 @@ QString resultText(const Operation &operation)
         return OperationText::tr("cancelled");
     if (operation.error)
         return OperationText::failure(operation.error->kind);
-    return OperationText::tr("OK");
+    return operation.txn && operation.txn->compareFailed ? OperationText::tr("compare failed")
+                                                         : OperationText::tr("OK");
 }
 
 QString operationDetails(const Operation &operation)
@@ -157,8 +162,10 @@ QString operationRow(const Operation &operation)
 
 std::optional<QString> operationCommand(const Operation &operation, EtcdctlAccess access)
 {
+    if (operation.method.endsWith("/LeaseRevoke") && operation.lease != 0)
+        return etcdctlCommand("lease revoke ", access) + QString::number(quint64(operation.lease), 16);
     for (const auto &[method, command] : plainCommands) {
-        if (operation.method != method)
+        if (operation.method != method || operation.mutates)
             continue;
         access.endpoint =
             QUrl(access.endpoint).scheme() + QLatin1String("://") + QString::fromUtf8(operation.endpoint);

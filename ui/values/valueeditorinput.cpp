@@ -46,7 +46,9 @@ bool ValueEditor::handleUndo(const QKeyEvent &event)
 /// In the value these keys find in the value, whatever they are shortcuts of elsewhere.
 bool ValueEditor::handleKey(QKeyEvent &event)
 {
-    if (handleUndo(event)) {
+    // Outside of an editor, Ctrl+Z takes back a write. One press too many must not do that.
+    if (handleUndo(event) ||
+        (event.type() == QEvent::ShortcutOverride && event.matches(QKeySequence::Undo))) {
         event.accept();
         return true;
     }

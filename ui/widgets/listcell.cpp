@@ -53,7 +53,7 @@ void paintListCell(QPainter &painter, const QStyleOptionViewItem &option, const 
     painter.save();
     if (cell.glyph) {
         paintGlyph(painter, placed({area.left(), area.top(), cellGlyphSize, area.height()}), *cell.glyph,
-                   colourOf(cell.tone.value_or(Tone::Muted)));
+                   colourOf(cell.glyphTone.value_or(cell.tone.value_or(Tone::Muted))));
         area.setLeft(area.left() + cellGlyphSize + 10);
     }
     const auto write = [&](const QRect &line, const QString &text, const QFont &font,

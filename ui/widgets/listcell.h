@@ -29,6 +29,7 @@ struct ListCell
     QString toolTip = {}; ///< empty = both lines
     std::optional<Tone> tone = {};
     std::optional<Glyph> glyph = {};
+    std::optional<Tone> glyphTone = {}; ///< empty = `tone`
     bool isBold = false;
     bool isFixed = false; ///< in monospace, and cut in the middle
     bool isStruck = false;

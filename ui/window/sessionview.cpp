@@ -5,6 +5,7 @@
 #include "core/session/session.h"
 #include "ui/log/logpanel.h"
 #include "ui/log/logworkspace.h"
+#include "ui/log/writecommand.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
@@ -302,8 +303,7 @@ void SessionView::buildEntries(std::vector<WorkspaceSpec> workspaces, ActionRegi
                          action->shortcut().toString(QKeySequence::NativeText));
         m_entries.push_back({.spec = std::move(spec), .workspace = nullptr, .action = action});
     }
-    adopt(m_entries.back(), new LogWorkspace(
-                                *m_log, [this] { return etcdctlAccess(*m_session); }, actions, this));
+    adopt(m_entries.back(), new LogWorkspace(*m_log, commandsOf(*m_session), actions, this));
 }
 
 void SessionView::buildSessionActions(ActionRegistry &actions)
@@ -370,9 +370,16 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
     connect(workspace, &Workspace::unlockRequested, m_readOnly, &ReadOnlySwitch::requestUnlock);
     connect(workspace, &Workspace::signInRequested, this, &SessionView::loginRequested);
     connect(workspace, &Workspace::messageRequested, m_status, &StatusLine::showNote);
+    connect(workspace, &Workspace::offerRequested, m_status, &StatusLine::showOffer);
+    const auto showBadge = [this, &entry] {
+        m_rail->setBadge(int(&entry - m_entries.data()), entry.workspace->badge());
+    };
+    connect(workspace, &Workspace::badgeChanged, this, showBadge);
+    showBadge();
     connect(workspace, &Workspace::frontChanged, this, &SessionView::actionsChanged);
     connect(workspace, &Workspace::itemRequested, this, [this](const Destination &destination) {
-        if (Workspace *other = this->workspace(destination.workspace)) {
+        if (Workspace *other = this->workspace(destination.workspace);
+            other && !other->actUnseen(destination)) {
             reveal(other);
             other->showItem(destination);
         }
@@ -463,8 +470,7 @@ void SessionView::setCurrent(int index)
 void SessionView::setLogPinned(bool pinned)
 {
     if (pinned && !m_pinnedLog) {
-        m_pinnedLog = new LogPanel(
-            *m_log, [this] { return etcdctlAccess(*m_session); }, m_actions, Qt::Horizontal, this);
+        m_pinnedLog = new LogPanel(*m_log, commandsOf(*m_session), m_actions, Qt::Horizontal, this);
         m_splitter->addWidget(m_pinnedLog);
         m_splitter->setSizes({height() * 2 / 3, height() / 3});
         const QByteArray state = m_settings.value(QStringLiteral("layout/session.splitter")).toByteArray();

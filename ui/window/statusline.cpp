@@ -2,10 +2,13 @@
 #include "ui/window/statusline.h"
 
 #include "ui/widgets/cutlabel.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/plaintext.h"
 
+#include <QAction>
 #include <QBoxLayout>
 #include <QLabel>
+#include <QPushButton>
 
 #include <chrono>
 
@@ -14,6 +17,7 @@ namespace etcdscope {
 namespace {
 
 constexpr std::chrono::seconds noteTime(6);
+constexpr std::chrono::seconds offerTime(30);
 
 QLabel *label(const char *name, QWidget *parent)
 {
@@ -59,6 +63,7 @@ StatusLine::StatusLine(QWidget *parent)
     , m_roundTrip(label("status.roundTrip", this))
     , m_user(label("status.user", this))
     , m_note(new CutLabel(this))
+    , m_offer(new QPushButton(this))
 {
     setObjectName(QStringLiteral("status"));
     setAccessibleName(tr("Session status"));
@@ -73,10 +78,18 @@ StatusLine::StatusLine(QWidget *parent)
     for (QLabel *fact : {m_endpoint, m_keys, m_unsaved, m_roundTrip, m_user})
         layout->addWidget(fact);
     layout->addWidget(m_note, 1);
+    layout->addWidget(m_offer);
+    m_offer->setObjectName(QStringLiteral("status.offer"));
+    m_offer->setFixedHeight(fontMetrics().height());
+    m_offer->setFocusPolicy(Qt::TabFocus);
+    m_offer->hide();
+    setButtonRole(*m_offer, ButtonRole::Link);
+    m_noteTimer.setTimerType(Qt::PreciseTimer);
 
     m_noteTimer.setSingleShot(true);
     connect(&m_noteTimer, &QTimer::timeout, this, [this] {
         m_note->clear();
+        m_offer->hide();
         makeRoom();
     });
 }
@@ -123,8 +136,28 @@ void StatusLine::showSummary(const SessionSummary &summary)
 void StatusLine::showNote(const QString &text)
 {
     m_note->setText(text);
+    m_offer->hide();
     makeRoom();
     m_noteTimer.start(noteTime);
+}
+
+void StatusLine::showOffer(const QString &text, QAction *action)
+{
+    if (!action)
+        return m_offer->hide();
+    const bool hasJustCome =
+        m_noteTimer.intervalAsDuration() == noteTime &&
+        noteTime - m_noteTimer.remainingTimeAsDuration() < std::chrono::milliseconds(300);
+    if (!hasJustCome)
+        m_note->setText(text);
+    m_offer->setText(action->text());
+    m_offer->setToolTip(plainToolTip(text));
+    disconnect(m_offer, &QPushButton::clicked, nullptr, nullptr);
+    connect(m_offer, &QPushButton::clicked, m_offer, &QWidget::hide);
+    connect(m_offer, &QPushButton::clicked, action, &QAction::trigger);
+    m_offer->show();
+    makeRoom();
+    m_noteTimer.start(offerTime);
 }
 
 } // namespace etcdscope

@@ -8,6 +8,7 @@
 #include <QWidget>
 
 class QLabel;
+class QPushButton;
 
 namespace etcdscope {
 
@@ -28,6 +29,9 @@ public:
 
     /// Shows a note that disappears after some seconds.
     void showNote(const QString &text);
+    /// Shows `action` beside the note, for a longer time. `text` becomes the note, unless one has just come.
+    /// Null ends the offer, and so does the next note.
+    void showOffer(const QString &text, QAction *action);
 
     [[nodiscard]] QSize minimumSizeHint() const override;
 
@@ -44,6 +48,7 @@ private:
     QLabel *m_roundTrip;
     QLabel *m_user;
     QLabel *m_note;
+    QPushButton *m_offer;
     QTimer m_noteTimer;
 };
 

@@ -36,7 +36,31 @@ public:
                 std::max(entryHeight, iconSide + fontMetrics().height() + 12)};
     }
 
-protected:
+    void setBadge(qint64 number)
+    {
+        m_badge = number == 0 ? QString() : number > 999 ? QStringLiteral("999+") : QString::number(number);
+        setAccessibleDescription(m_badge);
+        update();
+    }
+
+private:
+    void paintBadge(QPainter &painter) const
+    {
+        if (m_badge.isEmpty())
+            return;
+        const int side = fontMetrics().height();
+        const QRect place =
+            QStyle::alignedRect(layoutDirection(), Qt::AlignTop | Qt::AlignRight,
+                                {std::max(side, fontMetrics().horizontalAdvance(m_badge) + 6), side}, rect());
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(palette().brush(QPalette::Active, QPalette::Highlight));
+        painter.drawRoundedRect(place, side / 2.0, side / 2.0);
+        painter.setBrush(Qt::NoBrush);
+        painter.setPen(palette().color(QPalette::Active, QPalette::HighlightedText));
+        painter.drawText(place, Qt::AlignCenter, m_badge);
+    }
+
     void paintEvent(QPaintEvent *) override
     {
         QPainter painter(this);
@@ -60,6 +84,7 @@ protected:
         if (hasTitle)
             painter.drawText(QRect(0, top + iconSide + 4, width(), fontMetrics().height()), Qt::AlignCenter,
                              text());
+        paintBadge(painter);
         if (hasFocus()) {
             QStyleOptionFocusRect focus;
             focus.initFrom(this);
@@ -67,6 +92,8 @@ protected:
             style()->drawPrimitive(QStyle::PE_FrameFocusRect, &focus, &painter, this);
         }
     }
+
+    QString m_badge;
 };
 
 } // namespace
@@ -135,6 +162,11 @@ void WorkspaceRail::setUnavailable(int index, const QString &reason)
     button->setEnabled(reason.isEmpty());
     button->setToolTip(plainToolTip(
         reason.isEmpty() ? m_toolTips[index] : tr("%1\nNot available: %2").arg(m_toolTips[index], reason)));
+}
+
+void WorkspaceRail::setBadge(int index, qint64 number)
+{
+    static_cast<RailButton *>(m_group->button(index))->setBadge(number);
 }
 
 } // namespace etcdscope

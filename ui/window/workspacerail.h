@@ -30,6 +30,8 @@ public:
     /// Without titles, where there is little room.
     void setNarrow(bool narrow);
 
+    /// Shows a number on an entry; 0 = none.
+    void setBadge(int index, qint64 number);
     /// Greys out an entry and shows the reason in its tooltip. An empty reason makes the entry available.
     void setUnavailable(int index, const QString &reason);
 

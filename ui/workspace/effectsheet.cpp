@@ -126,7 +126,7 @@ void EffectSheet::follow()
     else if (m_danger->isHidden() || m_danger->text() != alert)
         m_danger->showMessage(
             now.danger.isEmpty() ? MessageBar::Severity::Warning : MessageBar::Severity::Error, alert);
-    now.danger.isEmpty() ? m_typedName->ask(1, {}) : m_typedName->askForName();
+    now.danger.isEmpty() ? m_typedName->ask(writes() ? 1 : 0, {}) : m_typedName->askForName();
     check();
 }
 

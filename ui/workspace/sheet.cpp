@@ -127,9 +127,16 @@ QPushButton *Sheet::addSideButton(const QString &text, const QString &name)
     return button;
 }
 
+QPushButton *Sheet::addStageButton(const QString &name)
+{
+    QPushButton *const button = addSideButton(tr("Stage"), name + QStringLiteral("Stage"));
+    button->setToolTip(tr("Collects this in Changes. Nothing is written yet."));
+    return button;
+}
+
 void Sheet::check()
 {
-    QString why = m_target.refusal();
+    QString why = m_writes ? m_target.refusal() : QString();
     if (why.isEmpty())
         why = objection();
     if (why.isEmpty() && m_confirmation && !m_confirmation->isSatisfied())

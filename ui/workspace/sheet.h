@@ -43,6 +43,9 @@ public:
     void putAside();
     /// Lets the parts scroll where they do not fit. The buttons stay in view. Call it once.
     void makeScrollable();
+    /// Says that confirming writes nothing. Then it works in a read-only session, and needs no typing.
+    void setWritesNothing() { m_writes = false; }
+    [[nodiscard]] bool writes() const { return m_writes; }
 
 signals:
     /// The user cancelled, and nothing was changed.
@@ -65,6 +68,9 @@ protected:
     void addSpace();
     /// Adds a button at the other end of the row of buttons.
     QPushButton *addSideButton(const QString &text, const QString &name);
+
+    /// Adds the button that stages the change instead of writing it. Its object name is `name` + "Stage".
+    QPushButton *addStageButton(const QString &name);
 
     [[nodiscard]] WriteTarget &target() const { return m_target; }
     [[nodiscard]] QLabel &title() const { return *m_title; }
@@ -93,6 +99,7 @@ private:
 
     WriteTarget &m_target;
     const Kind m_kind;
+    bool m_writes = true;
     QLabel *m_title;
     MessageBar *m_loss; // asks before something typed is lost
     QVBoxLayout *m_page;

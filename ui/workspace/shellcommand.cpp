@@ -219,4 +219,9 @@ QString shellWord(const QString &text)
     return isPasteable(bytes) ? quoted(bytes) : QLatin1String("\"$(") + printfs(bytes) + QLatin1String(")\"");
 }
 
+QString etcdctlTxn(const QString &input, const EtcdctlAccess &access)
+{
+    return QStringLiteral("%1 <<'END'\n%2END").arg(etcdctlCommand("txn", access), input);
+}
+
 } // namespace etcdscope

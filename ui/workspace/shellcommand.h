@@ -41,6 +41,8 @@ struct EtcdctlAccess
 /// Returns an etcdctl command such as "member list". `words` must not need quotes.
 [[nodiscard]] QString etcdctlCommand(const char *words, const EtcdctlAccess &access);
 
+/// Returns `etcdctl txn` with this input, see txnText(). etcdctl cannot ask for a password then.
+[[nodiscard]] QString etcdctlTxn(const QString &input, const EtcdctlAccess &access);
 /// Returns a comparison for `etcdctl txn` that holds as long as the key is the one created at this revision.
 [[nodiscard]] QString etcdctlCompare(QByteArrayView key, qint64 createRevision);
 

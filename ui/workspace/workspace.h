@@ -17,6 +17,7 @@ struct Destination
     QByteArray workspace; ///< as WorkspaceSpec::id
     QByteArray item;      ///< a key, a lease in decimal, or the id of a lock
     Api api = Api::V3;
+    quint64 undoes = 0; ///< for Changes: the run of the journal to take back; 0 = none
 };
 
 /// One entry of a session's rail, with its page. Usually a list on the left and the selected item on the
@@ -49,6 +50,10 @@ public:
 
     /// Selects the item, as soon as it is known.
     virtual void showItem(const Destination &) {}
+    /// Returns true if the workspace has taken the request and need not come to the front for it.
+    virtual bool actUnseen(const Destination &) { return false; }
+    /// The number on the rail; 0 = none.
+    [[nodiscard]] virtual qint64 badge() const { return 0; }
     /// Leads the user from the workspace that contains `part` to another one.
     static void lead(QWidget *part, const Destination &destination)
     {
@@ -89,6 +94,10 @@ signals:
     /// A short message for the status line, which disappears by itself. Not for anything important.
     void messageRequested(const QString &text);
 
+    void badgeChanged();
+    /// Something was written. The status line says `text`, unless it has just said so, and offers `action`
+    /// beside it.
+    void offerRequested(const QString &text, QAction *action);
     /// The user wants to write, but the session is read-only.
     void unlockRequested();
     /// The user wants to enter a user name and password.

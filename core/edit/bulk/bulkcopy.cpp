@@ -6,14 +6,17 @@ namespace etcdscope {
 std::vector<Write> CopyWrites::at(quint32 key) const
 {
     const Entry old = m_plan->entry(key);
+    const QByteArray name = m_mapping.nameFor(*m_plan, key);
     return {{.key = old.key,
              .expected = old,
-             .wanted = m_removesOld ? Write::Wanted::Gone : Write::Wanted::Unchanged},
-            {.key = m_mapping.nameFor(*m_plan, key),
+             .wanted = m_removesOld ? Write::Wanted::Gone : Write::Wanted::Unchanged,
+             .partner = m_removesOld ? name : QByteArray()},
+            {.key = name,
              .wanted = m_plan->hasValues() ? Write::Wanted::Value : Write::Wanted::Copy,
              .value = old.value,
-             .lease = old.lease != 0 ? LeaseChoice::attach(old.lease) : LeaseChoice::detach(),
-             .seenAt = m_plan->position()}};
+             .lease = LeaseChoice::of(old.lease),
+             .seenAt = m_plan->position(),
+             .partner = m_removesOld ? old.key : QByteArray()}};
 }
 
 BulkCopy::BulkCopy(KeyStore &store, Journal &journal, const std::shared_ptr<const BulkPlan> &plan,

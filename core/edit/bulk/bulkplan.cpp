@@ -50,7 +50,8 @@ void BulkPlan::append(QByteArrayView key, QByteArrayView value, const EntryBatch
                                               .createRevision = item.createRevision,
                                               .modRevision = item.modRevision,
                                               .version = item.version,
-                                              .lease = item.lease};
+                                              .lease = item.lease,
+                                              .expires = item.expires};
     ++m_size;
     m_directories += item.kind == Entry::Kind::Directory ? 1 : 0;
     m_hasValues = m_hasValues && keepValue;
@@ -77,7 +78,9 @@ Entry BulkPlan::entry(quint32 i) const
             .modRevision = known.modRevision,
             .version = known.version,
             .lease = known.lease,
-            .timeToLive = std::nullopt};
+            .timeToLive = known.expires != 0
+                              ? std::optional(std::max<qint64>((known.expires - m_begun) / 1'000, 1))
+                              : std::nullopt};
 }
 
 quint32 BulkPlan::lowerBound(QByteArrayView wanted, quint32 from) const

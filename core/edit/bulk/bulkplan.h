@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/steadytime.h"
 #include "core/edit/bulk/bulkscope.h"
 #include "core/store/entry.h"
 
@@ -35,6 +36,7 @@ public:
         qint64 modRevision = 0;
         qint64 version = 0;
         qint64 lease = 0;
+        qint64 expires = 0; ///< as EntryBatch::Item::expires
     };
 
     explicit BulkPlan(BulkScope scope);
@@ -90,6 +92,7 @@ private:
     };
 
     const BulkScope m_scope;
+    const qint64 m_begun = steadyNow();
     Position m_position;
     std::vector<std::unique_ptr<Piece>> m_pieces;
     quint32 m_size = 0;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/bulk/bulkrun.h"
 #include "core/edit/openkey.h"
+#include "tests/support/journalentries.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/widgets/codeeditor.h"
@@ -103,7 +104,7 @@ void TestBulkOperations::aDirectoryIsDeletedAfterItsPreview()
     QCOMPARE(sample.first(), QStringLiteral("/app/10"));
     QVERIFY(!f->isShown("bulkDeleteTyped"));
     // The window cannot bring them back, so the sheet does not speak of a journal.
-    QVERIFY(label("bulkDeleteFacts").contains(QLatin1String("This cannot be undone.")));
+    QVERIFY(label("bulkDeleteFacts").contains(QLatin1String("You can undo this")));
     QVERIFY(!label("bulkDeleteFacts").contains(QLatin1String("journal")));
     QVERIFY(f->store->commits().empty());
     f->click("bulkDeleteConfirm");
@@ -112,7 +113,7 @@ void TestBulkOperations::aDirectoryIsDeletedAfterItsPreview()
     QVERIFY(label("bulkRunText").contains(QLatin1String("30")));
     QVERIFY(f->store->entry("/app"));
     QVERIFY(f->store->entry("/apple"));
-    QCOMPARE(f->keys->journal().entries().size(), size_t(30));
+    QCOMPARE(entriesOf(f->keys->journal()).size(), size_t(30));
     QTRY_VERIFY(!f->messages.isEmpty());
     f->click("bulkRunClose");
     QVERIFY(!f->isShown("bulkRunView"));

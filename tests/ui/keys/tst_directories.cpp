@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/openkey.h"
 #include "core/models/keytreemodel.h"
+#include "tests/support/journalentries.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/keys/key/timetolivepanel.h"
@@ -254,7 +255,7 @@ void TestDirectories::refreshingTellsNobody()
     f->click("timeToLiveRefresh");
     QTRY_COMPARE(writes(), 1);
     QVERIFY(lastPut().quiet);
-    QVERIFY(f->keys->journal().entries().empty());
+    QVERIFY(entriesOf(f->keys->journal()).empty());
     QTRY_VERIFY(text("timeToLiveNote").startsWith(QLatin1String("Refreshed at index")));
 }
 
@@ -405,7 +406,7 @@ void TestDirectories::theServerCanChooseTheName()
     f->click("newKeyCreate");
     QTRY_VERIFY(f->workspace->current().key().startsWith("/queue/000000000"));
     QTRY_COMPARE(f->workspace->current().state(), OpenKey::State::Present);
-    QVERIFY(f->keys->journal().entries().back().key.startsWith("/queue/"));
+    QVERIFY(entriesOf(f->keys->journal()).back().key.startsWith("/queue/"));
 }
 
 void TestDirectories::aLostKeyInOrderIsNotCalledLost()
@@ -495,7 +496,7 @@ void TestDirectories::aDirectoryCanGoInOneStep()
     for (const char *key : {"/app/", "/app/a", "/app/new", "/app/sub/_hidden"})
         QVERIFY2(!f->store->entry(key), key);
     QVERIFY(f->store->entry("/empty/"));
-    QVERIFY(!f->keys->journal().entries().empty());
+    QVERIFY(!entriesOf(f->keys->journal()).empty());
 }
 
 void TestDirectories::aKeyThatIsRegisteredAgainAndAgainIsDeleted()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/openkey.h"
+#include "tests/support/journalentries.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/widgets/codeeditor.h"
@@ -110,7 +111,7 @@ void TestKeyCreation::whoMayOnlyWriteIsAsked()
     f->click("writeUnreadButton");
     QTRY_COMPARE(f->store->entry("/app/a")->value, QByteArray("mine"));
     QVERIFY(f->store->commits().back().conditions.empty());
-    QVERIFY(f->keys->journal().entries().empty()); // what was there is not known
+    QVERIFY(entriesOf(f->keys->journal()).empty()); // what was there is not known
 }
 
 void TestKeyCreation::whatCannotBeAKeyIsSaid_data()

@@ -63,7 +63,8 @@ void TestLogPanel::init()
     m_actions = std::make_unique<ActionRegistry>();
     m_access.endpoint = QStringLiteral("http://127.0.0.1:2380");
     m_panel = std::make_unique<LogPanel>(
-        *m_log, [this] { return m_access; }, *m_actions);
+        *m_log, [this](const Operation &operation) { return operationCommand(operation, m_access); },
+        *m_actions);
     m_panel->resize(900, 500);
     m_panel->show();
     QVERIFY(QTest::qWaitForWindowExposed(m_panel.get()));

@@ -18,6 +18,8 @@ etcdscope_tests(
   ui_log
   ui_leases
   ui_locks
+  ui_changes
+  transactions
   ui_cluster
   ui_access
   ui_connections
@@ -74,4 +76,4 @@ etcdscope_test_classes(
   ui
   integration)
 etcdscope_test_classes(ui_window CLASSES frame LABELS ui integration)
-etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow transactionwindow stagewindow undowindow LABELS ui integration TIMEOUT 400)

@@ -9,6 +9,7 @@
 #include "tests/ui/connections/connectionsfixture.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/access/accessworkspace.h"
+#include "ui/changes/changesworkspace.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/connections/connectionspage.h"
 #include "ui/keys/keysworkspace.h"
@@ -29,8 +30,9 @@ using namespace etcdscope;
 namespace {
 
 /// What every action of the window does to the cluster. One that stands nowhere fails the sweep.
-const QSet<QByteArray> actionsThatWrite{"keys.save",   "keys.new",    "keys.newHere",  "keys.newDirectory",
-                                        "keys.delete", "keys.rename", "keys.duplicate"};
+const QSet<QByteArray> actionsThatWrite{"keys.save",         "keys.new",      "keys.newHere",
+                                        "keys.newDirectory", "keys.delete",   "keys.rename",
+                                        "keys.duplicate",    "changes.apply", "changes.undoWrite"};
 const QSet<QByteArray> actionsThatDoNot{"file.open",
                                         "file.playground",
                                         "file.restoreSessions",
@@ -64,6 +66,16 @@ const QSet<QByteArray> actionsThatDoNot{"file.open",
                                         "session.relock.30",
                                         "session.relock.60",
                                         "keys.revert",
+                                        "keys.stage",
+                                        "view.changes",
+                                        "changes.drop",
+                                        "changes.open",
+                                        "changes.undoLast",
+                                        "changes.discard",
+                                        "changes.undo",
+                                        "changes.forget",
+                                        "changes.transaction",
+                                        "changes.filter",
                                         "keys.goto",
                                         "keys.filter",
                                         "keys.stopReading",
@@ -219,9 +231,9 @@ void TestReadOnlySweep::init()
 {
     m_connections = std::make_unique<ConnectionsFixture>();
     m_connections->add(QStringLiteral("payments"), QString::fromLatin1(m_server.endpoint()));
-    m_window = std::make_unique<MainWindow>(*m_settings,
-                                            std::vector{keysWorkspace(), leasesWorkspace(), locksWorkspace(),
-                                                        clusterWorkspace(), accessWorkspace()});
+    m_window = std::make_unique<MainWindow>(*m_settings, std::vector{keysWorkspace(), leasesWorkspace(),
+                                                                     locksWorkspace(), changesWorkspace(),
+                                                                     clusterWorkspace(), accessWorkspace()});
     connect(m_window.get(), &MainWindow::startPageMade, this, &TestReadOnlySweep::addConnections);
     m_window->show();
     m_window->activateWindow();

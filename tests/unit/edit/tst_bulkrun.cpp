@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/bulk/bulkcopy.h"
 #include "core/edit/bulk/bulkdelete.h"
+#include "tests/support/journalentries.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 
@@ -131,7 +132,7 @@ void TestBulkRun::theRangeIsGuardedByTheNewestKeyOfThePreview()
     answer(1, true, {removed(3)});
     QTRY_COMPARE(run.state(), State::Finished);
     QCOMPARE(run.count(Outcome::Done), 3);
-    QCOMPARE(m_journal->entries().size(), size_t(3));
+    QCOMPARE(entriesOf(*m_journal).size(), size_t(3));
     QCOMPARE(m_store->transactions.size(), size_t(1));
 }
 
@@ -175,7 +176,7 @@ void TestBulkRun::whatOthersDeletedIsNotOurs()
     QTRY_COMPARE(run.state(), State::Finished);
     QCOMPARE(run.count(Outcome::Done), 2);
     QCOMPARE(run.count(Outcome::Gone), 1);
-    QCOMPARE(m_journal->entries().size(), size_t(2));
+    QCOMPARE(entriesOf(*m_journal).size(), size_t(2));
 }
 
 void TestBulkRun::whatIsNotLookedIntoIsNotCalledUntouched()
@@ -193,7 +194,7 @@ void TestBulkRun::whatIsNotLookedIntoIsNotCalledUntouched()
     m_store->listing()->end(2);
     QTRY_COMPARE(run.state(), State::Finished);
     QCOMPARE(run.count(Outcome::Done), 2);
-    QCOMPARE(m_journal->entries().size(), size_t(2));
+    QCOMPARE(entriesOf(*m_journal).size(), size_t(2));
 }
 
 void TestBulkRun::aServerThatComparesNoRangesIsAskedByKey()
@@ -391,14 +392,14 @@ void TestBulkRun::cancelDoesNotWaitForever()
 void TestBulkRun::journalTellsWhenAGroupIsNotWhole()
 {
     Journal journal(2'000);
-    const quint64 group = journal.newGroup();
-    QVERIFY(journal.isWhole(group));
-    JournalEntry entry;
-    entry.group = group;
+    const RunTag tag = journal.newRun();
     for (int i = 0; i < 50; ++i)
-        QVERIFY(journal.add(entry));
-    QVERIFY(!journal.isWhole(group));
-    QVERIFY(journal.isWhole(journal.newGroup()));
+        journal.add({Write::create(QByteArray::number(i), "1")}, tag, {5});
+    QVERIFY(journal.find(tag.id)->missing > 0);
+    QCOMPARE(journal.find(tag.id)->missing + journal.find(tag.id)->size(), 50);
+    journal.clear();
+    journal.add({Write::create("late", "1")}, tag, {6});
+    QCOMPARE(journal.find(tag.id)->missing, 50);
 }
 
 ETCDSCOPE_TEST_MAIN(TestBulkRun, QCoreApplication)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/journal.h"
 #include "core/edit/keywriter.h"
+#include "tests/support/journalentries.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 
@@ -100,8 +101,8 @@ void TestDirectoryWrites::aTimeToLiveIsWrittenWithoutTheValue()
     QCOMPARE(put().timeToLive.seconds, 60);
     m_store->commits.back().finish(answer(true, 9));
     QCOMPARE(m_outcomes.at(0).kind, Kind::Done);
-    QCOMPARE(m_journal->entries().size(), size_t(1));
-    QCOMPARE(m_journal->entries()[0].before, std::optional(base));
+    QCOMPARE(entriesOf(*m_journal).size(), size_t(1));
+    QCOMPARE(entriesOf(*m_journal)[0].before, std::optional(base));
 }
 
 void TestDirectoryWrites::aQuietRenewalIsNotJournaled()
@@ -110,7 +111,7 @@ void TestDirectoryWrites::aQuietRenewalIsNotJournaled()
     QVERIFY(put().quiet);
     m_store->commits.back().finish(answer(true, 9));
     QCOMPARE(m_outcomes.at(0).kind, Kind::Done);
-    QVERIFY(m_journal->entries().empty());
+    QVERIFY(entriesOf(*m_journal).empty());
 }
 
 void TestDirectoryWrites::aDirectoryIsNotCompared()
@@ -130,7 +131,7 @@ void TestDirectoryWrites::directoriesAreMade()
     QVERIFY(put().isDirectory);
     QCOMPARE(put().timeToLive.seconds, 3'600);
     m_store->commits.back().finish(answer(true, 9));
-    QVERIFY(!m_journal->entries().at(0).before);
+    QVERIFY(!entriesOf(*m_journal).at(0).before);
 }
 
 void TestDirectoryWrites::aLostAnswerIsSettledByReading_data()
@@ -175,7 +176,7 @@ void TestDirectoryWrites::aLostAnswerIsSettledByReading()
     QCOMPARE(int(m_outcomes[0].kind), kind);
     QCOMPARE(m_outcomes[0].settledByReading, Kind(kind) == Kind::Done);
     QCOMPARE(m_store->commits.size(), size_t(1)); // sent once
-    QCOMPARE(m_journal->entries().size(), size_t(1));
+    QCOMPARE(entriesOf(*m_journal).size(), size_t(1));
 }
 
 void TestDirectoryWrites::keysInOrderAreNamedByTheServer()
@@ -191,7 +192,7 @@ void TestDirectoryWrites::keysInOrderAreNamedByTheServer()
     QCOMPARE(m_outcomes.at(0).kind, Kind::Done);
     QCOMPARE(m_outcomes.at(0).key, made.key);
     QCOMPARE(m_outcomes.at(0).position, Position{21});
-    QCOMPARE(m_journal->entries().at(0).key, made.key);
+    QCOMPARE(entriesOf(*m_journal).at(0).key, made.key);
     QCOMPARE(m_writer->writesUnderWay(), 0);
 }
 
@@ -201,7 +202,7 @@ void TestDirectoryWrites::aRefusedKeyInOrderIsFailed()
     m_store->reads.back().finish(ReadResult{.entry = {}, .position = {20}});
     m_store->creations.back().finish(refused());
     QCOMPARE(m_outcomes.at(0).kind, Kind::Failed);
-    QVERIFY(m_journal->entries().empty());
+    QVERIFY(entriesOf(*m_journal).empty());
 }
 
 void TestDirectoryWrites::aLostKeyInOrderIsUnknownAndSentOnce_data()
@@ -232,7 +233,7 @@ void TestDirectoryWrites::aLostKeyInOrderIsUnknownAndSentOnce()
     QCOMPARE(m_outcomes[0].kind, Kind::Unknown);
     QCOMPARE(m_outcomes[0].theirs.has_value(), isNamed);
     QCOMPARE(m_store->creations.size(), size_t(1));
-    QCOMPARE(m_journal->entries().at(0).outcome, JournalEntry::Outcome::Unknown);
+    QCOMPARE(entriesOf(*m_journal).at(0).outcome, JournalEntry::Outcome::Unknown);
 }
 
 void TestDirectoryWrites::aKeyInOrderIsSentWhenItsDirectoryMayNotBeRead()

@@ -2,6 +2,7 @@
 #include "core/edit/draft.h"
 #include "core/edit/journal.h"
 #include "core/edit/keywriter.h"
+#include "tests/support/journalentries.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 
@@ -93,8 +94,8 @@ void TestKeyWriterOutcomes::savesByCompareAndSwap()
     QVERIFY((*got)->kind == Kind::Done);
     QCOMPARE((*got)->position, Position{9});
     QVERIFY(!m_writer->isWriting("k"));
-    QCOMPARE(m_journal->entries().size(), size_t(1));
-    QCOMPARE(m_journal->entries()[0].before, std::optional(base));
+    QCOMPARE(entriesOf(*m_journal).size(), size_t(1));
+    QCOMPARE(entriesOf(*m_journal)[0].before, std::optional(base));
 }
 
 void TestKeyWriterOutcomes::conflictShowsTheirs()
@@ -104,7 +105,7 @@ void TestKeyWriterOutcomes::conflictShowsTheirs()
     QCOMPARE(m_outcomes.size(), size_t(1));
     QVERIFY(m_outcomes[0].kind == Kind::Conflict);
     QCOMPARE(m_outcomes[0].theirs->value, "theirs");
-    QVERIFY(m_journal->entries().empty());
+    QVERIFY(entriesOf(*m_journal).empty());
 }
 
 void TestKeyWriterOutcomes::refusalIsFailedAndNotJournaled()
@@ -112,7 +113,7 @@ void TestKeyWriterOutcomes::refusalIsFailedAndNotJournaled()
     m_writer->start(Write::create("k", "v"));
     m_store->commits.back().finish(Error{.kind = ErrorKind::NoSpace, .fate = RequestFate::Answered});
     QVERIFY(m_outcomes.at(0).kind == Kind::Failed);
-    QVERIFY(m_journal->entries().empty());
+    QVERIFY(entriesOf(*m_journal).empty());
     QVERIFY(m_store->reads.empty());
 }
 
@@ -155,10 +156,10 @@ void TestKeyWriterOutcomes::lostAnswerIsSettledByReading()
     QCOMPARE(m_outcomes[0].run, run);
     QCOMPARE(int(m_outcomes[0].kind), kind);
     QCOMPARE(m_store->commits.size(), size_t(1)); // a write is never sent twice
-    QCOMPARE(m_journal->entries().size(), size_t(Kind(kind) == Kind::Conflict ? 0 : 1));
+    QCOMPARE(entriesOf(*m_journal).size(), size_t(Kind(kind) == Kind::Conflict ? 0 : 1));
     if (Kind(kind) == Kind::Done) {
         QVERIFY(m_outcomes[0].settledByReading);
-        QCOMPARE(m_journal->entries()[0].position, write == 2 ? Position() : Position{8});
+        QCOMPARE(entriesOf(*m_journal)[0].position, write == 2 ? Position() : Position{8});
     }
 }
 
@@ -203,19 +204,13 @@ void TestKeyWriterOutcomes::ownerMayGoWhileWriting()
 void TestKeyWriterOutcomes::journalKeepsItsBound()
 {
     Journal journal(10'000);
-    JournalEntry entry;
-    entry.after = QByteArray(20'000, 'x');
-    QVERIFY(!journal.add(entry));
-    QCOMPARE(journal.dropped(), 1);
-    entry.after = QByteArray(1'000, 'x');
-    for (int i = 0; i < 30; ++i) {
-        entry.key = QByteArray::number(i);
-        QVERIFY(journal.add(entry));
-    }
+    journal.add({Write::create("large", QByteArray(20'000, 'x'))}, journal.newRun(), {1});
+    QCOMPARE(journal.runs().begin()->second.missing, 1);
+    for (int i = 0; i < 30; ++i)
+        journal.add({Write::create(QByteArray::number(i), QByteArray(1'000, 'x'))}, journal.newRun(), {2});
     QVERIFY(journal.byteSize() <= 10'000);
-    QVERIFY(journal.entries().size() >= 5);
-    QCOMPARE(journal.entries().back().key, "29");
-    QCOMPARE(journal.dropped() + qint64(journal.entries().size()), 31);
+    QVERIFY(journal.runs().size() >= 5);
+    QCOMPARE(entriesOf(journal).back().key, "29");
 }
 
 void TestKeyWriterOutcomes::draftMayBeNamedByItself()

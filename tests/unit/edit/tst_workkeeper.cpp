@@ -4,8 +4,10 @@
 #include "core/edit/savedwork.h"
 #include "core/edit/workkeeper.h"
 #include "tests/support/fulldisk.h"
+#include "tests/support/journalentries.h"
 #include "tests/support/testclass.h"
 
+#include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -42,23 +44,16 @@ Draft draftOf(const QByteArray &key, qint64 revision)
             .value = allBytes()};
 }
 
-JournalEntry entryOf(const QByteArray &key, quint64 group = 0)
+void addEntry(Journal &journal, const QByteArray &key)
 {
-    return {.id = 0,
-            .group = group,
-            .time = QDateTime::fromMSecsSinceEpoch(1'700'000'000'000, QTimeZone::utc()),
-            .key = key,
-            .before = std::nullopt,
-            .after = allBytes(),
-            .position = {12},
-            .outcome = JournalEntry::Outcome::Unknown};
+    journal.add({Write::create(key, allBytes())}, journal.newRun(), {12}, JournalEntry::Outcome::Unknown);
 }
 
 /// A key space as far as a keeper knows it.
 struct Work
 {
     explicit Work(const QString &path)
-        : keeper(std::make_unique<WorkKeeper>(drafts, journal, path))
+        : keeper(std::make_unique<WorkKeeper>(drafts, journal, stage, templates, path))
         , waiting(keeper.get(), &WorkKeeper::waiting)
         , restored(keeper.get(), &WorkKeeper::restored)
         , failed(keeper.get(), &WorkKeeper::failed)
@@ -73,6 +68,8 @@ struct Work
 
     DraftStore drafts;
     Journal journal;
+    Stage stage;
+    TemplateStore templates;
     std::unique_ptr<WorkKeeper> keeper;
     QSignalSpy waiting;
     QSignalSpy restored;
@@ -111,7 +108,7 @@ private slots:
     void whoComesBackAtOnceFindsTheLastChange();
     void workIsRemovedUnlessItHasAKeeper();
     void onlyTheNewestOfTheJournalStays();
-    void groupsGetNumbersOfTheirOwn();
+    void draftsOfTheFirstFormatAreRead();
 
 private:
     [[nodiscard]] bool waitForFile() const
@@ -130,7 +127,7 @@ void TestWorkKeeper::bytesComeBackExactly()
         Work work(m_path);
         QVERIFY(work.start());
         work.drafts.put(draft);
-        QVERIFY(work.journal.add(entryOf("/a")));
+        addEntry(work.journal, "/a");
     }
     QVERIFY(waitForFile());
     Work again(m_path);
@@ -141,12 +138,11 @@ void TestWorkKeeper::bytesComeBackExactly()
     QCOMPARE(back->value, draft.value);
     QVERIFY(back->base == draft.base);
     QVERIFY(again.drafts.isKept());
-    QCOMPARE(again.journal.entries().size(), size_t(1));
-    const JournalEntry &entry = again.journal.entries().front();
+    QCOMPARE(entriesOf(again.journal).size(), size_t(1));
+    const JournalEntry entry = entriesOf(again.journal).front();
     QCOMPARE(entry.key, QByteArray("/a"));
     QVERIFY(!entry.before);
     QCOMPARE(*entry.after, allBytes());
-    QCOMPARE(entry.time, entryOf("/a").time);
     QCOMPARE(entry.position.value, 12);
     QCOMPARE(int(entry.outcome), int(JournalEntry::Outcome::Unknown));
 }
@@ -278,7 +274,7 @@ void TestWorkKeeper::theJournalAloneIsRemoved()
     const auto fill = [this](bool withDraft) {
         Work work(m_path);
         QVERIFY(work.start());
-        work.journal.add(entryOf("/a"));
+        addEntry(work.journal, "/a");
         if (withDraft)
             work.drafts.put(draftOf("/a", 1));
         QTRY_VERIFY(QFile::exists(m_path));
@@ -286,11 +282,11 @@ void TestWorkKeeper::theJournalAloneIsRemoved()
     };
     fill(false);
     QVERIFY(QThreadPool::globalInstance()->waitForDone(30'000));
-    QCOMPARE(WorkKeeper::removeJournal(m_path)->size(), 0);
+    QCOMPARE(WorkKeeper::removeJournal(m_path)->drafts.size(), 0);
     QVERIFY(!QFile::exists(m_path));
     fill(true);
     QVERIFY(QThreadPool::globalInstance()->waitForDone(30'000));
-    QCOMPARE(WorkKeeper::removeJournal(m_path)->size(), 1);
+    QCOMPARE(WorkKeeper::removeJournal(m_path)->drafts.size(), 1);
     QVERIFY(QFile::exists(m_path));
 }
 
@@ -359,19 +355,19 @@ void TestWorkKeeper::oneFileHasOneKeeper()
         second.keeper->setWait(5);
         second.keeper->start();
         second.drafts.put(draftOf("/b", 1));
-        QVERIFY(second.journal.add(entryOf("/b")));
+        addEntry(second.journal, "/b");
         QTRY_COMPARE(second.waiting.size(), 1);
         QVERIFY(first.drafts.isKept());
         QVERIFY(!second.drafts.isKept()); // who closes it is asked
         QCOMPARE(second.restored.size() + second.failed.size(), 0);
         first.drafts.put(draftOf("/a", 1));
-        QVERIFY(first.journal.add(entryOf("/a")));
+        addEntry(first.journal, "/a");
     } // the second goes first
     QVERIFY(waitForFile());
     Work again(m_path);
     QVERIFY(again.start());
     QCOMPARE(again.drafts.keys(), QList<QByteArray>{"/a"});
-    QCOMPARE(again.journal.entries().size(), size_t(1));
+    QCOMPARE(entriesOf(again.journal).size(), size_t(1));
 }
 
 void TestWorkKeeper::theNextKeeperGoesOnWithTheWork()
@@ -452,36 +448,27 @@ void TestWorkKeeper::workIsRemovedUnlessItHasAKeeper()
 
 void TestWorkKeeper::onlyTheNewestOfTheJournalStays()
 {
-    DraftStore drafts;
     Journal journal;
-    const quint64 group = journal.newGroup();
-    const int all = int(SavedWork::mostEntries) + 10;
-    for (int i = 0; i < all; ++i)
-        journal.add(entryOf(QByteArray::number(i), group));
-    const SavedWork work = workOf(drafts, journal);
-    QCOMPARE(work.entries.size(), SavedWork::mostEntries);
-    QCOMPARE(work.entries.back().key, QByteArray::number(all - 1));
-    QCOMPARE(work.broken, std::vector<quint64>{group});
-    Journal again;
-    again.restore(work.entries, work.broken);
-    QVERIFY(!again.isWhole(again.entries().front().group));
+    for (size_t i = 0; i < Journal::mostRuns + 10; ++i)
+        addEntry(journal, QByteArray::number(i));
+    const auto work = SavedWork::fromBytes(workOf(DraftStore(), journal, Stage(), TemplateStore()).toBytes());
+    QCOMPARE(work->runs.size(), Journal::mostRuns);
+    QCOMPARE(work->runs.front().at(0).key, "10");
+    QCOMPARE(work->runs.front().time, journal.runs().begin()->second.time);
 }
 
-void TestWorkKeeper::groupsGetNumbersOfTheirOwn()
+void TestWorkKeeper::draftsOfTheFirstFormatAreRead()
 {
-    Journal journal;
-    const quint64 now = journal.newGroup();
-    journal.add(entryOf("/now", now));
-    journal.restore({entryOf("/old", now), entryOf("/alone")}, {});
-    QCOMPARE(journal.entries().size(), size_t(3));
-    QCOMPARE(journal.entries()[0].key, QByteArray("/old"));
-    QVERIFY(journal.entries()[0].group != 0);
-    QVERIFY(journal.entries()[0].group != now);
-    QCOMPARE(journal.entries()[1].group, quint64(0));
-    QCOMPARE(journal.entries()[2].group, now);
-    QVERIFY(journal.isWhole(journal.entries()[0].group));
-    for (size_t i = 0; i < 3; ++i)
-        QCOMPARE(journal.entries()[i].id, i + 1);
+    QByteArray body;
+    QDataStream(&body, QIODevice::WriteOnly)
+        << quint32(1) << quint32(1) << QByteArray("/a") << QByteArray("/a") << QByteArray("old") << quint8(0)
+        << qint64(3) << qint64(4) << qint64(2) << qint64(0) << false << QByteArray("new") << quint32(0)
+        << quint32(0);
+    const auto work = SavedWork::fromBytes("etcdscope work\n" +
+                                           QCryptographicHash::hash(body, QCryptographicHash::Sha256) + body);
+    QVERIFY(work);
+    QCOMPARE(work->drafts.first().value, "new");
+    QCOMPARE(work->drafts.first().base.modRevision, 4);
 }
 
 ETCDSCOPE_TEST_MAIN(TestWorkKeeper, QCoreApplication)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/writerun.h"
+#include "tests/support/journalentries.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 
@@ -63,14 +64,13 @@ void TestWriteRun::aGroupGoesInOneTransaction()
     m_store.commits.back().finish(answerWith(true));
     QCOMPARE(run.state(), RunState::Finished);
     QCOMPARE(run.outcomeOf(0), KeyOutcome::Done);
-    QCOMPARE(m_journal.entries().size(), size_t(3));
-    for (const JournalEntry &kept : m_journal.entries())
-        QCOMPARE(kept.group, run.id());
+    QCOMPARE(entriesOf(m_journal).size(), size_t(3));
+    QCOMPARE(m_journal.find(run.id())->size(), 3);
 }
 
 void TestWriteRun::lostSavesAreSettledByOneReading()
 {
-    const size_t before = m_journal.entries().size();
+    const size_t before = entriesOf(m_journal).size();
     const size_t sent = m_store.transactions.size();
     const WriteRun &run =
         start({{Write::save(entryAt("a", "1", 3, 2), "2")}, {Write::save(entryAt("b", "1", 4, 2), "2")}},
@@ -88,7 +88,7 @@ void TestWriteRun::lostSavesAreSettledByOneReading()
     QCOMPARE(std::get<PutStep>(again.success[0]).key, "b");
     m_store.commits.back().finish(answerWith(true));
     QCOMPARE(run.state(), RunState::Finished);
-    QCOMPARE(m_journal.entries().size(), before + 2);
+    QCOMPARE(entriesOf(m_journal).size(), before + 2);
 }
 
 void TestWriteRun::aConflictTellsWhatIsThereOfEachKey()

@@ -36,6 +36,7 @@ BulkRunView::BulkRunView(BulkRunner &runner, WriteTarget &target, QWidget *paren
     , m_exceptions(new RowTextView(this))
     , m_action(new QPushButton(this))
     , m_close(new QPushButton(tr("Close"), this))
+    , m_undo(new QPushButton(tr("Undo"), this))
 {
     setObjectName(QStringLiteral("bulkRunView"));
     makeBold(m_title);
@@ -53,6 +54,9 @@ BulkRunView::BulkRunView(BulkRunner &runner, WriteTarget &target, QWidget *paren
     m_close->setAutoDefault(false);
 
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
+    m_undo->setObjectName(QStringLiteral("bulkRunUndo"));
+    m_undo->setAutoDefault(true); // Enter presses it while it has the focus
+    buttons->parts().addWidget(m_undo);
     buttons->parts().addStretch(1);
     buttons->parts().addWidget(m_close);
     buttons->parts().addWidget(m_action);
@@ -72,6 +76,11 @@ BulkRunView::BulkRunView(BulkRunner &runner, WriteTarget &target, QWidget *paren
     layout->addLayout(page, 1);
     layout->addWidget(buttons);
 
+    connect(m_undo, &QPushButton::clicked, this, [this] {
+        const quint64 run = m_run ? m_run->id() : 0;
+        m_close->click();
+        emit undoRequested(run);
+    });
     connect(m_action, &QPushButton::clicked, this, &BulkRunView::act);
     connect(m_close, &QPushButton::clicked, this, [this] {
         m_runner.dismiss(); // does nothing while it is under way
@@ -116,6 +125,7 @@ void BulkRunView::update()
         m_message->dismiss();
     else if (!m_message->isVisibleTo(this) || m_message->text() != text || m_message->severity() != severity)
         m_message->showMessage(severity, text);
+    m_undo->setVisible(resting && m_run->count(Outcome::Done) > 0 && m_run->plan().hasValues());
     const bool resumes = m_run->canResume();
     m_action->setVisible(!resting || resumes);
     m_action->setText(resumes ? tr("Continue") : tr("Stop"));

@@ -30,6 +30,7 @@ public:
     void focusFirst();
 
 signals:
+    void undoRequested(quint64 run);
     /// The outcome was read, or Escape: back to the list.
     void left();
 
@@ -52,6 +53,7 @@ private:
     RowTextView *m_exceptions;
     QPushButton *m_action; // Stop or Go On
     QPushButton *m_close;
+    QPushButton *m_undo;
 };
 
 } // namespace etcdscope

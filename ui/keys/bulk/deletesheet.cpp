@@ -35,6 +35,7 @@ DeleteSheet::DeleteSheet(BulkRunner &runner, WriteTarget &target, QWidget *paren
     , m_facts(makeSentences(QStringLiteral("bulkDeleteFacts"), this))
     , m_whole(new QCheckBox(tr("Delete each &directory in one step, with everything in it"), this))
     , m_confirmation(new ConfirmationField(target, QStringLiteral("bulkDelete"), this))
+    , m_stage(addStageButton(QStringLiteral("bulkDelete")))
 {
     setObjectName(QStringLiteral("deleteSheet"));
     setButtonRole(confirmButton(), ButtonRole::Danger);
@@ -55,6 +56,8 @@ DeleteSheet::DeleteSheet(BulkRunner &runner, WriteTarget &target, QWidget *paren
     add(m_whole);
     add(m_facts);
     add(m_confirmation);
+    connect(m_stage, &QPushButton::clicked, this,
+            [this] { emit staged([plan = m_preview->plan()] { return deletionOf(*plan); }); });
 
     connect(m_whole, &QCheckBox::toggled, this, [this] {
         if (m_preview && m_preview->state() == BulkPreview::State::Ready)
@@ -190,7 +193,9 @@ QString DeleteSheet::factsText() const
         facts += tr("Preview at %1. Keys changed or created since then are skipped.").arg(at);
     if (plan->leasedKeys() > 0)
         facts += tr("With a lease: %1. The leases are kept.").arg(keysText(plan->leasedKeys()));
-    facts += tr("This cannot be undone.");
+    facts += m_preview->fitsJournal()
+                 ? tr("You can undo this in Changes.")
+                 : tr("This cannot be undone or staged: the values are too large to keep.");
     if (m_whole->isChecked()) {
         facts += tr("Each directory disappears in one step.");
     } else if (!features.transactions) {
@@ -215,6 +220,7 @@ bool DeleteSheet::isUnread() const
 void DeleteSheet::nameButton()
 {
     const bool isReady = m_preview && m_preview->state() == BulkPreview::State::Ready;
+    m_stage->setEnabled(isReady && m_preview->fitsJournal() && m_preview->plan()->size() > 0);
     confirmButton().setText(isReady ? tr("Delete %1").arg(planText(*m_preview->plan())) : tr("Delete"));
     check();
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/edit/bulk/bulkrunner.h"
+#include "core/edit/stage/staging.h"
 #include "ui/keys/tree/selectedkeys.h"
 #include "ui/workspace/sheet.h"
 
@@ -35,6 +36,8 @@ public:
     void focusFirst();
 
 signals:
+    /// The person wants to stage this. `changes` makes them, and may be called on any thread.
+    void staged(const std::function<etcdscope::StagedChanges()> &changes);
     /// The plan was handed to the runner.
     void started();
     /// The one key that was chosen may not be read by this user, and is to be deleted all the same.
@@ -64,6 +67,7 @@ private:
     QLabel *m_facts;
     QCheckBox *m_whole; // where a directory can go in one step
     ConfirmationField *m_confirmation;
+    QPushButton *m_stage;
 };
 
 } // namespace etcdscope

@@ -46,6 +46,7 @@ RenameSheet::RenameSheet(BulkRunner &runner, KeyStore &store, char separator, Wr
     , m_skip(new QCheckBox(this))
     , m_consent(new QCheckBox(this))
     , m_confirmation(new ConfirmationField(target, QStringLiteral("rename"), this))
+    , m_stage(addStageButton(QStringLiteral("rename")))
 {
     setObjectName(QStringLiteral("renameSheet"));
     m_message->setObjectName(QStringLiteral("renameMessage"));
@@ -75,6 +76,10 @@ RenameSheet::RenameSheet(BulkRunner &runner, KeyStore &store, char separator, Wr
     add(m_skip);
     add(m_consent);
     add(m_confirmation);
+    connect(m_stage, &QPushButton::clicked, this, [this] {
+        emit staged(std::bind_front(copyOf, m_preview->plan(), *m_mapping, m_kind == BulkKind::Rename,
+                                    m_targets->occupied()));
+    });
 
     m_rest.setSingleShot(true);
     m_rest.setInterval(typingPause);
@@ -336,6 +341,8 @@ void RenameSheet::showFacts()
             facts += tr("Preview at %1. Keys changed since then are skipped and listed. Existing keys are "
                         "never overwritten.")
                          .arg(at);
+        if (!m_preview->fitsJournal())
+            facts += tr("This cannot be undone or staged: the values are too large to keep.");
         if (plan->leasedKeys() > 0)
             facts += tr("With a lease: %1. They keep it.").arg(keysText(plan->leasedKeys()));
         if (m_lookedUp && m_targets->steps() == 1)
@@ -361,6 +368,8 @@ void RenameSheet::choicesChanged()
     const QString text = keysText(std::max<qint64>(0, keys - occupied));
     confirmButton().setText(m_kind == BulkKind::Rename ? tr("Rename %1").arg(text)
                                                        : tr("Duplicate %1").arg(text));
+    m_stage->setEnabled(isReady() && m_lookedUp && m_preview->fitsJournal() && keys > occupied &&
+                        (occupied == 0 || m_skip->isChecked()));
     if (isReady() && m_lookedUp)
         m_confirmation->ask(keys - occupied, QString());
     check();

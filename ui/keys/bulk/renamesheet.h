@@ -3,6 +3,7 @@
 
 #include "core/edit/bulk/bulkrunner.h"
 #include "core/edit/bulk/bulktargets.h"
+#include "core/edit/stage/staging.h"
 #include "ui/keys/tree/selectedkeys.h"
 #include "ui/workspace/sheet.h"
 
@@ -44,6 +45,8 @@ public:
     void focusFirst();
 
 signals:
+    /// The person wants to stage this. `changes` makes them, and may be called on any thread.
+    void staged(const std::function<etcdscope::StagedChanges()> &changes);
     /// The plan was handed to the runner. `renamed` is the new name of the one selected row; empty when
     /// several rows were selected.
     void started(const QByteArray &renamed);
@@ -89,6 +92,7 @@ private:
     QCheckBox *m_skip;
     QCheckBox *m_consent;
     ConfirmationField *m_confirmation;
+    QPushButton *m_stage;
     bool m_isSetAside = false; // left with Escape: the typed name is kept
 };
 

@@ -20,12 +20,19 @@ DeleteKeySheet::DeleteKeySheet(KeySpace &keys, WriteTarget &target, QWidget *par
     : Sheet(target, QStringLiteral("delete"), Kind::Question, parent)
     , m_keys(keys)
     , m_facts(makeSentences(QStringLiteral("deleteFacts"), this))
+    , m_stage(addStageButton(QStringLiteral("delete")))
 {
     setObjectName(QStringLiteral("deleteQuestion"));
     setButtonRole(confirmButton(), ButtonRole::Danger);
     confirmButton().setText(tr("Delete"));
     add(m_facts);
     addSpace();
+    connect(m_stage, &QPushButton::clicked, this, [this] {
+        if (m_keys.stage().put({Write::remove(*m_entry)}) > 0)
+            return m_facts->setText(tr("Not staged: another key is staged to get this name. Delete this key "
+                                       "now, or leave that renaming out."));
+        emit cancelled();
+    });
     connect(&target, &WriteTarget::textChanged, this, &DeleteKeySheet::showTitle);
 }
 
@@ -64,6 +71,7 @@ void DeleteKeySheet::showTitle()
 void DeleteKeySheet::offer(const std::optional<Entry> &entry)
 {
     m_entry = entry;
+    m_stage->setEnabled(entry.has_value());
     m_objection.clear();
     QStringList facts{
         entry
@@ -80,6 +88,7 @@ void DeleteKeySheet::offer(const std::optional<Entry> &entry)
 void DeleteKeySheet::refuse(const QString &reason)
 {
     m_objection = reason;
+    m_stage->setEnabled(false);
     m_facts->setText(reason);
     check();
 }

@@ -39,6 +39,7 @@ private:
 
     KeySpace &m_keys;
     QLabel *m_facts;
+    QPushButton *m_stage;
     QByteArray m_key;
     std::optional<Entry> m_entry;
     QString m_objection;

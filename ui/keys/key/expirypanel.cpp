@@ -33,6 +33,7 @@ ExpiryPanel::ExpiryPanel(WriteTarget &target, QWidget *parent)
     , m_target(target)
     , m_left(new QLabel(this))
     , m_note(new QLabel(this))
+    , m_stage(new QCheckBox(tr("Stage"), this))
     , m_field(new TimeToLiveField(false, this))
     , m_set(new QPushButton(this))
     , m_remove(new QPushButton(tr("Remove TTL"), this))
@@ -53,6 +54,8 @@ ExpiryPanel::ExpiryPanel(WriteTarget &target, QWidget *parent)
     m_remove->setToolTip(tr("Removes the TTL, so it no longer expires"));
     m_refresh->setObjectName(QStringLiteral("timeToLiveRefresh"));
     m_refresh->setToolTip(tr("Restarts the TTL without notifying watchers"));
+    m_stage->setObjectName(QStringLiteral("timeToLiveStage"));
+    m_stage->setToolTip(tr("Collects a new or removed TTL in Changes instead of writing it"));
     m_keep->setObjectName(QStringLiteral("timeToLiveKeep"));
     m_keep->setToolTip(tr("Refreshes after each third of the TTL until you open something else"));
     m_message->setObjectName(QStringLiteral("timeToLiveMessage"));
@@ -77,6 +80,7 @@ void ExpiryPanel::buildLayout()
     above->setSpacing(8);
     above->addWidget(m_left);
     above->addWidget(m_note, 1);
+    above->addWidget(m_stage);
     above->addWidget(m_keep);
     auto *const below = new QHBoxLayout;
     below->setSpacing(8);
@@ -157,6 +161,11 @@ void ExpiryPanel::check()
     m_keep->setEnabled(now.isRefreshing || notSo.isEmpty());
     m_field->setEnabled(now.exists && refusal.isEmpty() && !now.isRefreshing);
     m_field->setAccessibleDescription(problem);
+}
+
+bool ExpiryPanel::stages() const
+{
+    return m_stage->isChecked();
 }
 
 } // namespace etcdscope

@@ -51,6 +51,8 @@ protected:
     /// Calls showLeft(). Called every second while the panel is visible.
     virtual void tick() = 0;
 
+    /// Whether the person wants to stage a new or removed time to live instead of writing it.
+    [[nodiscard]] bool stages() const;
     /// Enables the controls that fit situation().
     void check();
     /// `left` is in milliseconds; empty = there is no countdown.
@@ -71,6 +73,7 @@ private:
     QTimer m_tick;
     QLabel *m_left;
     QLabel *m_note;
+    QCheckBox *m_stage;
     TimeToLiveField *m_field;
     QPushButton *m_set;
     QPushButton *m_remove;

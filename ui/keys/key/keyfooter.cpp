@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/keyfooter.h"
 
+#include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "core/values/difference.h"
 #include "ui/keys/keyactions.h"
@@ -10,6 +11,7 @@
 #include "ui/widgets/format.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/workspace.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -39,6 +41,7 @@ KeyFooter::KeyFooter(const OpenKey &key, const ValueEditor &editor, const KeyAct
     , m_key(key)
     , m_editor(editor)
     , m_note(new CutLabel(this))
+    , m_undo(new QPushButton(tr("Undo"), this))
 {
     setObjectName(QStringLiteral("keyFooter"));
     m_note->setObjectName(QStringLiteral("keyNote"));
@@ -47,10 +50,24 @@ KeyFooter::KeyFooter(const OpenKey &key, const ValueEditor &editor, const KeyAct
     auto *const save = new QPushButton(tr("Save…"), this);
     save->setObjectName(QStringLiteral("saveButton"));
     setButtonRole(*save, ButtonRole::Main);
+    auto *const stage = new QPushButton(tr("Stage"), this);
+    stage->setObjectName(QStringLiteral("stageButton"));
+    m_undo->setObjectName(QStringLiteral("keyUndo"));
+    m_undo->setFocusPolicy(Qt::TabFocus);
+    setButtonRole(*m_undo, ButtonRole::Link);
+    connect(m_undo, &QPushButton::clicked, this, [this] {
+        const quint64 run = m_run;
+        sayPassing({});
+        Workspace::lead(this, {"changes", {}, m_key.keys().store().api(), run});
+    });
     parts().addWidget(m_note, 1);
+    parts().addWidget(m_undo);
     parts().addWidget(revert);
+    parts().addWidget(stage);
     parts().addWidget(save);
     follow(*revert, *actions.revert);
+    setTabOrder(revert, stage);
+    follow(*stage, *actions.stage);
     follow(*save, *actions.save);
 
     m_passingTime.setSingleShot(true);
@@ -74,8 +91,9 @@ void KeyFooter::follow(QPushButton &button, QAction &action)
     update();
 }
 
-void KeyFooter::sayPassing(const QString &text)
+void KeyFooter::sayPassing(const QString &text, quint64 run)
 {
+    m_run = run;
     m_passing = text;
     m_passingTime.start();
     updateNote();
@@ -84,6 +102,7 @@ void KeyFooter::sayPassing(const QString &text)
 void KeyFooter::updateNote()
 {
     m_note->setText(noteText());
+    m_undo->setVisible(m_run != 0 && !m_passing.isEmpty() && !m_key.draft());
     m_note->setToolTip(plainToolTip(m_note->text()));
     m_note->setContentsMargins(m_key.draft() ? 2 * draftDotSize : 0, 0, 0, 0);
     update();

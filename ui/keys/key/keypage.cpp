@@ -4,6 +4,7 @@
 #include "core/edit/openkey.h"
 #include "core/session/link.h"
 #include "core/values/safefilename.h"
+#include "ui/keys/key/changenote.h"
 #include "ui/keys/key/conflictsheet.h"
 #include "ui/keys/key/keyfooter.h"
 #include "ui/keys/key/keyheader.h"
@@ -82,6 +83,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     }
     m_lock = new LockNote(link.lockObserver(), this);
     layout->addWidget(m_lock);
+    layout->addWidget(new ChangeNote(key, this));
     auto *const stale = new NoteLine(Glyph::Warning, QStringLiteral("keyStale"), this);
     stale->setContentsMargins(16, 4, 12, 4);
     layout->addWidget(stale);
@@ -117,6 +119,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
             m_key.reload();
     });
     connect(m_save, &SaveSheet::cancelled, this, &KeyPage::backToEditor);
+    connect(m_save, &SaveSheet::staged, this, &KeyPage::stage);
     connect(m_save, &SaveSheet::confirmed, this, &KeyPage::confirmSave);
     connect(&key, &OpenKey::opened, this, &KeyPage::showKey);
     connect(&key, &OpenKey::valueReplaced, this, &KeyPage::showValue);
@@ -152,8 +155,7 @@ void KeyPage::showKey()
     }
     m_header->setKey(m_key.key());
     const OpenKey::State state = m_key.state();
-    const bool hasValue = state == OpenKey::State::Present || m_key.draft();
-    if (hasValue) {
+    if (m_key.hasValue()) {
         if (m_body->currentIndex() == NoticePage) {
             m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()));
             m_body->setCurrentIndex(EditorPage);
@@ -224,8 +226,7 @@ void KeyPage::showNotice()
 void KeyPage::showValue()
 {
     flush(); // what was typed since is an edit of the new value
-    const bool hasValue = m_key.state() == OpenKey::State::Present || m_key.draft();
-    if (!hasValue) {
+    if (!m_key.hasValue()) {
         m_body->setCurrentIndex(NoticePage);
         showNotice();
     } else if (m_body->currentIndex() == NoticePage) {
@@ -242,9 +243,9 @@ void KeyPage::showFacts()
     if (state == OpenKey::State::Reading)
         words = tr("loading…");
     else if (state == OpenKey::State::Absent)
-        words = m_key.hasExpired()                    ? tr("expired", "of a key that is gone")
-                : m_key.wasDeleted() || m_key.draft() ? tr("deleted")
-                                                      : tr("does not exist");
+        words = m_key.hasExpired() ? tr("expired", "of a key that is gone")
+                : m_key.wasDeleted() || (m_key.draft() && !m_key.staged()) ? tr("deleted")
+                                                                           : tr("does not exist");
     else if (state == OpenKey::State::Failed)
         words = tr("not loaded");
     m_header->setFacts(m_key.current(), words);
@@ -276,7 +277,11 @@ void KeyPage::showMessage()
 void KeyPage::followed(qint64 fromRevision)
 {
     Q_UNUSED(fromRevision)
-    if (m_key.current())
+    const auto &runs = m_key.keys().journal().runs();
+    const bool isOwn = m_key.keys().writer().isWriting(m_key.key()) ||
+                       (m_key.current() && !runs.empty() &&
+                        runs.rbegin()->second.summary().position.value == m_key.current()->modRevision);
+    if (m_key.current() && !isOwn)
         m_footer->sayPassing(tr("Somebody else saved %1. It is shown now")
                                  .arg(positionText(m_key.features(), m_key.current()->modRevision)));
 }
@@ -291,7 +296,8 @@ void KeyPage::written(const WriteOutcome &outcome)
         m_footer->sayPassing(
             m_key.state() == OpenKey::State::Absent
                 ? tr("Deleted at %1").arg(positionText(m_key.features(), outcome.position.value))
-                : tr("Saved at %1").arg(positionText(m_key.features(), outcome.position.value)));
+                : tr("Saved at %1").arg(positionText(m_key.features(), outcome.position.value)),
+            outcome.run);
         break;
     case WriteOutcome::Kind::Conflict:
         m_key.forgetTrouble(); // what is left of it is that the edit was overtaken
@@ -322,6 +328,16 @@ void KeyPage::startSave()
     m_body->setCurrentIndex(SavePage);
     m_save->present(draft->base, draft->value, m_key.features());
     updateFooter();
+}
+
+void KeyPage::stage()
+{
+    flush();
+    if (!valueProblem(m_key.features(), m_key.value()).isEmpty())
+        return startSave(); // which says it
+    m_body->setCurrentIndex(EditorPage);
+    focusValue();
+    m_key.stage();
 }
 
 void KeyPage::confirmSave()
@@ -437,10 +453,12 @@ void KeyPage::updateFooter()
     if (m_key.isWriting())
         reason = tr("The key is being saved.");
     else if (!m_key.draft() && !m_editor->isHolding())
-        reason = tr("Nothing was changed.");
+        reason =
+            m_key.staged() ? tr("This value is staged. Apply it in Changes.") : tr("Nothing was changed.");
     else if (!editing)
         reason = tr("Confirm or go back to the editor first.");
     ActionRegistry::setUnavailable(m_actions.save, reason);
+    ActionRegistry::setUnavailable(m_actions.stage, reason);
     ActionRegistry::setUnavailable(m_actions.revert, reason);
 }
 

@@ -42,6 +42,7 @@ public:
 
     /// Shows the change and asks the person to confirm the save.
     void startSave();
+    void stage();
     void revert();
     /// Hands the keystrokes that the editor holds back to the open key. Call this before another key opens.
     void flush();

@@ -197,6 +197,12 @@ void LeasePanel::setTimeToLive(const std::vector<Entry> &entries, TimeToLive tim
     std::vector<Write> writes;
     for (const Entry &entry : entries)
         writes.push_back(Write::setTimeToLive(entry, timeToLive));
+    if (stages()) {
+        const qint64 leftOut = m_keys.stage().put(writes);
+        say(leftOut > 0 ? tr("Not staged for %1: another change is").arg(keysText(leftOut))
+                        : tr("Staged for %1").arg(keysText(qint64(writes.size()))));
+        return check();
+    }
     m_writing = m_keys.writer().outcomeOf(m_keys.writer().startAll(std::move(writes)));
     m_writing.then(this, [this, timeToLive,
                           total = qint64(entries.size())](const Result<WriteOutcome> &outcome) {

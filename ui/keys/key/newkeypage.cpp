@@ -2,6 +2,7 @@
 #include "ui/keys/key/newkeypage.h"
 
 #include "core/base/printable.h"
+#include "core/edit/stage/stage.h"
 #include "ui/values/valueeditor.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/flatstyle.h"
@@ -31,9 +32,11 @@
 
 namespace etcdscope {
 
-NewKeyPage::NewKeyPage(KeyWriter &writer, WriteTarget &target, const StoreFeatures &features, QWidget *parent)
+NewKeyPage::NewKeyPage(KeyWriter &writer, Stage &stage, WriteTarget &target, const StoreFeatures &features,
+                       QWidget *parent)
     : QWidget(parent)
     , m_writer(writer)
+    , m_stage(stage)
     , m_target(target)
     , m_features(features)
     , m_message(new MessageBar(this))
@@ -49,6 +52,7 @@ NewKeyPage::NewKeyPage(KeyWriter &writer, WriteTarget &target, const StoreFeatur
     , m_value(new ValueEditor(QStringLiteral("newKeyValue"), this))
     , m_files(new ValueFiles(*m_value, *m_fileMessage, this))
     , m_cancel(new QPushButton(tr("Cancel"), this))
+    , m_stageButton(new QPushButton(tr("Stage"), this))
     , m_create(new QPushButton(this))
 {
     setObjectName(QStringLiteral("newKeyPage"));
@@ -114,6 +118,7 @@ NewKeyPage::NewKeyPage(KeyWriter &writer, WriteTarget &target, const StoreFeatur
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
     buttons->parts().addStretch(1);
     buttons->parts().addWidget(m_cancel);
+    buttons->parts().addWidget(m_stageButton);
     buttons->parts().addWidget(m_create);
     auto *const above = new QVBoxLayout;
     above->setContentsMargins(16, 12, 16, 8);
@@ -148,6 +153,8 @@ NewKeyPage::NewKeyPage(KeyWriter &writer, WriteTarget &target, const StoreFeatur
     connect(m_key, &QLineEdit::returnPressed, m_value, &ValueEditor::focusViewer);
     m_key->installEventFilter(this);
     connect(m_lease, &QLineEdit::returnPressed, m_value, &ValueEditor::focusViewer);
+    m_stageButton->setObjectName(QStringLiteral("newKeyStage"));
+    connect(m_stageButton, &QPushButton::clicked, this, &NewKeyPage::stage);
     connect(m_create, &QPushButton::clicked, this, &NewKeyPage::create);
     connect(m_cancel, &QPushButton::clicked, this, [this] {
         if (isEmpty())
@@ -267,30 +274,39 @@ void NewKeyPage::check()
         m_keyProblem->setText(wrong);
     m_keyProblem->setVisible(!m_keyProblem->text().isEmpty());
     const QString refusal = m_target.refusal();
+    m_stageButton->setVisible(make() != Make::KeyInOrder);
+    m_stageButton->setEnabled(wrong.isEmpty() && !m_creating.isActive());
     m_create->setEnabled(wrong.isEmpty() && refusal.isEmpty() && !m_creating.isActive());
     m_create->setToolTip(plainToolTip(refusal.isEmpty() ? wrong : refusal));
     emit emptyChanged();
+}
+
+Write NewKeyPage::typedWrite() const
+{
+    const QByteArray key = readTypedKey(m_key->text()).bytes;
+    if (make() == Make::Key)
+        return Write::create(key, m_value->value(), lease().value_or(LeaseChoice::detach()), timeToLive());
+    return Write::makeDirectory(key.endsWith('/') ? key : key + '/', timeToLive());
 }
 
 void NewKeyPage::create()
 {
     if (!m_create->isEnabled())
         return;
-    const QByteArray key = readTypedKey(m_key->text()).bytes;
-    const QByteArray directory = key.endsWith('/') ? key : key + '/';
     m_isUnread = false;
-    switch (make()) {
-    case Make::Key:
-        await(m_writer.start(
-            Write::create(key, m_value->value(), lease().value_or(LeaseChoice::detach()), timeToLive())));
-        break;
-    case Make::KeyInOrder:
-        await(m_writer.createInOrder(directory, m_value->value(), timeToLive()));
-        break;
-    case Make::Directory:
-        await(m_writer.start(Write::makeDirectory(directory, timeToLive())));
-        break;
-    }
+    await(make() == Make::KeyInOrder
+              ? m_writer.createInOrder(typedWrite().key, m_value->value(), timeToLive())
+              : m_writer.start(typedWrite()));
+}
+
+void NewKeyPage::stage()
+{
+    const Write write = typedWrite();
+    if (m_stage.add({sharedChange({write})}) > 0)
+        return m_message->showMessage(MessageBar::Severity::Warning,
+                                      tr("A change of this key is staged already. Your text is kept."));
+    clear();
+    write.isDirectory() ? emit cancelled() : emit openRequested(write.key);
 }
 
 void NewKeyPage::writeUnread()

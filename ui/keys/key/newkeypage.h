@@ -16,6 +16,7 @@ class QPushButton;
 namespace etcdscope {
 
 class MessageBar;
+class Stage;
 class TimeToLiveField;
 class ValueEditor;
 class ValueFiles;
@@ -33,7 +34,7 @@ public:
     enum class Make { Key, KeyInOrder, Directory };
 
     /// The writer outlives this page; a write goes on without it.
-    NewKeyPage(KeyWriter &writer, WriteTarget &target, const StoreFeatures &features,
+    NewKeyPage(KeyWriter &writer, Stage &stage, WriteTarget &target, const StoreFeatures &features,
                QWidget *parent = nullptr);
 
     /// Suggests a key or the beginning of one; when something else was typed already, that stays.
@@ -43,7 +44,7 @@ public:
 
 signals:
     void created(const QByteArray &key, etcdscope::Position position);
-    /// The key exists already and shall be looked at.
+    /// The key exists already, or was staged, and shall be looked at.
     void openRequested(const QByteArray &key);
     void cancelled();
     /// The user left with Escape. `kept` says what is still here, as a sentence.
@@ -56,6 +57,8 @@ protected:
 
 private:
     void create();
+    void stage();
+    [[nodiscard]] Write typedWrite() const;
     void writeUnread();
     void await(quint64 run);
     void finished(const WriteOutcome &outcome);
@@ -72,6 +75,7 @@ private:
     void unknown(const WriteOutcome &outcome);
 
     KeyWriter &m_writer;
+    Stage &m_stage;
     WriteTarget &m_target;
     const StoreFeatures m_features;
     Call<WriteOutcome> m_creating;
@@ -90,6 +94,7 @@ private:
     ValueEditor *m_value;
     ValueFiles *m_files;
     QPushButton *m_cancel;
+    QPushButton *m_stageButton;
     QPushButton *m_create;
 };
 

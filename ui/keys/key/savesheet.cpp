@@ -36,6 +36,7 @@ SaveSheet::SaveSheet(WriteTarget &target, QWidget *parent)
     m_stack->addWidget(m_difference);
     add(m_limit);
     addWide(m_stack);
+    connect(addStageButton(QStringLiteral("save")), &QPushButton::clicked, this, &SaveSheet::staged);
     backButton().setText(tr("Back to the Editor"));
     target.showText(this, [this](const QString &text) {
         confirmButton().setText(tr("Save to %1").arg(text));

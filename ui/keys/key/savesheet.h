@@ -29,6 +29,7 @@ public:
 
 signals:
     void confirmed();
+    void staged();
 
 protected:
     void confirm() override;

@@ -77,6 +77,10 @@ void TimeToLivePanel::write(Act act)
     say({});
     const TimeToLive timeToLive =
         act == Act::Remove ? TimeToLive::none() : TimeToLive::of(seconds.value_or(0));
+    if (stages() && act != Act::Refresh) {
+        const qint64 leftOut = m_keys.stage().put({Write::setTimeToLive(*m_entry, timeToLive)});
+        return say(leftOut > 0 ? tr("Not staged: its deletion is") : tr("Staged"));
+    }
     KeyWriter &writer = m_keys.writer();
     m_writing =
         writer.outcomeOf(writer.start(Write::setTimeToLive(*m_entry, timeToLive, act == Act::Refresh)));

@@ -162,6 +162,8 @@ void KeyTreeDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
             option->decorationPosition = QStyleOptionViewItem::Right;
         }
     }
+    if (index.data(KeyTreeModel::StagedRole).toInt() == KeyTreeModel::StagedDeletion)
+        option->font.setStrikeOut(true);
     if (isGoing) {
         option->font.setStrikeOut(true);
         option->palette.setColor(QPalette::Text, toneText(option->palette, Tone::Muted));
@@ -185,7 +187,10 @@ void KeyTreeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
     const bool isOpen = option.state & QStyle::State_Open; // the key itself is to be seen then
     const bool hasDraft = item.features & QStyleOptionViewItem::HasDecoration && !isOpen;
     item.features.setFlag(QStyleOptionViewItem::HasDecoration, false);
-    const QString behind = count.isValid() ? formatNumber(count.toLongLong()) : lockMark(index);
+    QString behind = count.isValid() ? formatNumber(count.toLongLong()) : lockMark(index);
+    if (index.column() == KeyTreeModel::NameColumn &&
+        index.data(KeyTreeModel::StagedRole).toInt() != KeyTreeModel::NotStaged)
+        behind = behind.isEmpty() ? tr("staged") : tr("%1 · staged changes").arg(behind);
     if (behind.isEmpty() && !hasDraft && before.isEmpty())
         (item.widget ? item.widget->style() : QApplication::style())
             ->drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
@@ -229,7 +234,6 @@ void KeyTreeDelegate::paintName(QPainter &painter, QStyleOptionViewItem &item, c
     const int margin = style->pixelMetric(QStyle::PM_FocusFrameHMargin, &item, item.widget) + 1;
     QFont small = QApplication::font(item.widget);
     small.setPointSizeF(item.font.pointSizeF() * 8 / 9);
-    small.setStrikeOut(item.font.strikeOut());
     const int countWidth = count.isEmpty() ? 0 : gap + QFontMetrics(small).horizontalAdvance(count);
     const int behind = countWidth + (hasDraft ? gap + dotSize : 0);
     const QFontMetrics metrics(item.font);
@@ -307,6 +311,10 @@ QString KeyTreeDelegate::stateText(const QModelIndex &index)
     }
     if (index.data(KeyTreeModel::DraftRole).toBool())
         parts += isDirectory ? tr("contains an unsaved edit") : tr("has an unsaved edit");
+    if (const int staged = index.data(KeyTreeModel::StagedRole).toInt())
+        parts += isDirectory                              ? tr("contains a staged change")
+                 : staged == KeyTreeModel::StagedDeletion ? tr("is staged to be deleted or renamed")
+                                                          : tr("has a staged change");
     if (index.data(KeyTreeModel::GoingRole).toBool())
         parts += tr("was deleted a moment ago");
     else if (index.data(KeyTreeModel::RecentRole).toBool())

@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/stage/stage.h"
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype mostStageSteps = 20;
+
+StagedChanges withEdits(const StagedChanges &changes, const std::map<QByteArray, SharedChange> &edits)
+{
+    StagedChanges result;
+    result.reserve(changes.size() + qsizetype(edits.size()));
+    auto next = changes.begin();
+    for (const auto &[key, edit] : edits) {
+        for (; next != changes.end() && (*next)->write.key <= key; ++next) {
+            if ((*next)->write.key != key)
+                result.append(*next);
+        }
+        if (edit)
+            result.append(edit);
+    }
+    std::copy(next, changes.end(), std::back_inserter(result));
+    return result;
+}
+
+Write mergedWrite(const Write &staged, Write write)
+{
+    if (staged.wanted == Write::Wanted::Gone || write.wanted == Write::Wanted::Gone)
+        return write;
+    const Write &expiry = write.changesExpiry() ? write : staged;
+    Write merged = write.wanted == Write::Wanted::Unchanged ? staged : write;
+    merged.lease = expiry.lease;
+    merged.timeToLive = expiry.timeToLive;
+    merged.partner = merged.expected ? QByteArray() : staged.partner;
+    return merged;
+}
+
+bool isIdle(const Write &write)
+{
+    return write.expected && write.valueAfter() == write.expected->value && !write.changesExpiry();
+}
+
+} // namespace
+
+bool Stage::hasBelow(const QByteArray &prefix) const
+{
+    const qsizetype place = placeOf(m_changes, prefix);
+    return place < m_changes.size() && m_changes[place]->write.key.startsWith(prefix);
+}
+
+bool Stage::isInConflict(const StagedChange &change) const
+{
+    const SharedChange other = find(change.write.partner);
+    return change.isOvertaken || (other && other->isOvertaken);
+}
+
+/// `half` is about to be replaced. The other half of its renaming becomes a change of its own.
+void Stage::unlink(const StagedChange &half, Edits &edits) const
+{
+    if (const SharedChange other = find(half.write.partner)) {
+        StagedChange alone = *other;
+        alone.write.partner.clear();
+        edits.try_emplace(half.write.partner, sharedChange(alone));
+    }
+}
+
+qint64 Stage::put(const std::vector<Write> &writes)
+{
+    Edits edits;
+    qint64 leftOut = 0;
+    for (const Write &write : writes) {
+        const SharedChange staged = find(write.key);
+        if (staged && write.wanted != Write::Wanted::Value &&
+            (staged->isNewName() ||
+             (staged->write.wanted == Write::Wanted::Gone && write.wanted != Write::Wanted::Gone))) {
+            ++leftOut;
+            continue;
+        }
+        const Write merged = staged ? mergedWrite(staged->write, write) : write;
+        if (staged && merged.partner.isEmpty())
+            unlink(*staged, edits);
+        edits[write.key] = isIdle(merged) && !(staged && staged->isUnsure) ? nullptr : sharedChange({merged});
+    }
+    step(withEdits(m_changes, edits));
+    return leftOut;
+}
+
+/// Returns false if a staged change is in the way of `change`, which is one of `added`.
+bool Stage::takeOver(const SharedChange &change, const StagedChanges &added, Edits &edits) const
+{
+    const Write &write = change->write;
+    const SharedChange staged = find(write.key);
+    const bool replacesEdit = staged && change->undoes == 0 && write.wanted == Write::Wanted::Gone &&
+                              staged->write.expected && staged->write.wanted != Write::Wanted::Gone;
+    if ((staged && !replacesEdit) || find(write.partner))
+        return false;
+    edits.insert_or_assign(edits.end(), write.key, change);
+    const SharedChange newName = changeOf(added, write.partner);
+    if (!newName)
+        return true;
+    edits[write.partner] = newName;
+    if (staged) {
+        Write from = write;
+        Write to = newName->write;
+        from.expected = staged->write.expected;
+        to.value = *staged->write.valueAfter();
+        to.lease = staged->write.changesExpiry() ? staged->write.lease : to.lease;
+        to.timeToLive = staged->write.timeToLive;
+        edits[from.key] = sharedChange({from});
+        edits[to.key] = sharedChange({to});
+    }
+    return true;
+}
+
+qint64 Stage::add(const StagedChanges &changes)
+{
+    if (m_changes.isEmpty()) {
+        step(changes);
+        return 0;
+    }
+    Edits edits;
+    qint64 leftOut = 0;
+    for (const SharedChange &change : changes)
+        leftOut += change->isNewName() || takeOver(change, changes, edits) ? 0 : 1;
+    step(withEdits(m_changes, edits));
+    return leftOut;
+}
+
+qint64 Stage::restore(const StagedChanges &changes)
+{
+    const qint64 leftOut = add(changes);
+    m_steps.clear();
+    emit changed();
+    return leftOut;
+}
+
+void Stage::dropIf(const std::function<bool(const StagedChange &)> &test)
+{
+    StagedChanges rest = m_changes;
+    rest.removeIf([&](const SharedChange &change) {
+        const SharedChange other = find(change->write.partner);
+        return test(*change) || (other && test(*other));
+    });
+    step(rest);
+}
+
+bool Stage::rebase(const SharedChange &seen, const QByteArray &value)
+{
+    if (find(seen->write.key) != seen)
+        return false;
+    Edits edits;
+    Write write = seen->write;
+    if (const SharedChange other = find(write.partner)) {
+        StagedChange newName = *other;
+        newName.write.value = value;
+        if (seen->theirs && write.expected && newName.write.lease.id == write.expected->lease)
+            newName.write.lease = LeaseChoice::of(seen->theirs->lease);
+        edits[write.partner] = sharedChange(newName);
+    } else if (write.wanted == Write::Wanted::Value) {
+        write.value = value;
+    }
+    write.expected = seen->theirs;
+    edits[write.key] = isIdle(write) ? nullptr : sharedChange({write, seen->undoes});
+    step(withEdits(m_changes, edits));
+    return true;
+}
+
+void Stage::replaceEndedLeases(TimeToLive timeToLive)
+{
+    StagedChanges changes = m_changes;
+    for (SharedChange &change : changes) {
+        if (!hasEndedLease(*change))
+            continue;
+        StagedChange next = *change;
+        next.write.lease = LeaseChoice::detach();
+        next.write.timeToLive = timeToLive;
+        change = sharedChange(std::move(next));
+    }
+    step(changes);
+}
+
+void Stage::undoLast()
+{
+    if (m_steps.isEmpty())
+        return;
+    take(m_steps.takeLast());
+    emit edited();
+}
+
+void Stage::update(std::vector<Replacement> replacements)
+{
+    if (replacements.empty())
+        return;
+    StagedChanges changes = m_changes;
+    Edits edits;
+    qsizetype place = 0;
+    for (auto &[before, after] : replacements) {
+        if (++place >= m_changes.size() || m_changes.at(place) != before) // they mostly come in order
+            place = placeOf(m_changes, before->write.key);
+        if (place < m_changes.size() && m_changes.at(place) == before)
+            changes[place] = std::move(after);
+    }
+    if (changes.removeAll(nullptr) > 0) {
+        m_steps.clear();
+        for (const SharedChange &change : std::as_const(changes)) {
+            if (const SharedChange other = find(change->write.partner);
+                other && !changeOf(changes, other->write.key))
+                unlink(*other, edits);
+        }
+    }
+    take(withEdits(changes, edits));
+}
+
+void Stage::setEndedLeases(const QSet<qint64> &leases)
+{
+    if (std::exchange(m_endedLeases, leases) != leases)
+        take(m_changes);
+}
+
+void Stage::step(StagedChanges changes)
+{
+    if (changes == m_changes)
+        return;
+    if (m_steps.size() == mostStageSteps)
+        m_steps.removeFirst();
+    m_steps.append(m_changes);
+    take(std::move(changes));
+    emit edited();
+}
+
+void Stage::take(StagedChanges changes)
+{
+    m_changes = std::move(changes);
+    m_counts = {};
+    for (const SharedChange &change : std::as_const(m_changes)) {
+        m_counts.endedLeases += hasEndedLease(*change);
+        if (change->isNewName()) {
+            m_counts.conflicts += change->isOvertaken && !find(change->write.partner)->isOvertaken;
+            continue;
+        }
+        ++m_counts.changes;
+        m_counts.deletions += change->write.wanted == Write::Wanted::Gone;
+        m_counts.conflicts += change->isOvertaken;
+        m_counts.unsure += change->isUnsure;
+    }
+    emit changed();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,283 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/stage/stageapply.h"
+
+#include "core/base/foreachcall.h"
+#include "core/edit/keyspace.h"
+#include "core/edit/writebatch.h"
+#include "core/edit/writerun.h"
+
+#include <QThreadPool>
+#include <QTimer>
+
+#include <functional>
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int mostApplyAttempts = 4; // against services that write the same value again and again
+
+/// Each part is one group. A time to live becomes a lease where the store has leases.
+class PartWrites final : public Writes
+{
+public:
+    PartWrites(QList<StagedChanges> parts, QMap<qint64, qint64> newLeases, bool hasLeases)
+        : m_parts(std::move(parts))
+        , m_newLeases(std::move(newLeases))
+        , m_hasLeases(hasLeases)
+    {
+    }
+
+    [[nodiscard]] quint32 size() const override { return quint32(m_parts.size()); }
+    [[nodiscard]] std::vector<Write> at(quint32 part) const override
+    {
+        std::vector<Write> writes;
+        writes.reserve(size_t(m_parts[part].size()));
+        for (const SharedChange &change : m_parts[part]) {
+            Write &write = writes.emplace_back(change->write);
+            if (m_hasLeases && write.timeToLive.kind != TimeToLive::Kind::Keep && write.lease.id == 0)
+                write.lease = LeaseChoice::of(m_newLeases.value(std::exchange(write.timeToLive, {}).seconds));
+        }
+        return writes;
+    }
+
+private:
+    const QList<StagedChanges> m_parts;
+    const QMap<qint64, qint64> m_newLeases;
+    const bool m_hasLeases;
+};
+
+/// Stops at the first part that was not written.
+class PartRun final : public WriteRun
+{
+public:
+    using WriteRun::WriteRun;
+
+private:
+    bool runFirst() override
+    {
+        if (isStopping() || exceptions().empty())
+            return false;
+        cancel();
+        return true;
+    }
+};
+
+/// Both halves of a renaming are in one part. A directory is deleted after its contents.
+QList<StagedChanges> partsOf(const StagedChanges &changes, const StoreFeatures &limits)
+{
+    QList<StagedChanges> parts;
+    QList<StagedChanges> directories;
+    TransactionRoom room(limits);
+    for (const SharedChange &change : changes) {
+        const Write &write = change->write;
+        if (change->isNewName())
+            continue;
+        if (write.isDirectory() && write.wanted == Write::Wanted::Gone) {
+            directories.prepend({change});
+            continue;
+        }
+        const SharedChange newName = changeOf(changes, write.partner);
+        const bool fits = newName ? room.add(std::array{write, newName->write}) : room.add({&write, 1});
+        if (!fits || parts.isEmpty())
+            parts.emplaceBack();
+        parts.last().append(change);
+        if (newName)
+            parts.last().append(newName);
+    }
+    return parts + directories;
+}
+
+} // namespace
+
+StageApply::StageApply(KeySpace &keys)
+    : m_keys(keys)
+    , m_check(keys)
+{
+    connect(&m_check, &StageCheck::finished, this, &StageApply::checked);
+    connect(&m_check, &StageCheck::provedWritten, this, [this](qint64 changes) {
+        m_report.written += changes;
+        m_report.settledByReading = true;
+    });
+    connect(&keys.feed(), &LiveFeed::historyReplaced, this, &StageApply::cancel);
+    connect(&keys.stage(), &Stage::edited, this, [this] {
+        m_mayGoOn = false; // nothing is written that the person has not reviewed
+        if (m_state == State::Checking)
+            cancel();
+    });
+}
+
+StageApply::~StageApply() = default;
+
+qsizetype StageApply::parts() const
+{
+    return partsOf(m_keys.stage().changes(), m_check.limits()).size();
+}
+
+qint64 StageApply::progress() const
+{
+    return m_run ? m_report.total * m_run->settled() / m_run->total()
+                 : std::min(m_check.keysRead(), m_report.total);
+}
+
+void StageApply::start(Manner manner)
+{
+    if (m_state != State::Idle)
+        return;
+    m_manner = manner;
+    m_report = {.total = m_keys.stage().counts().changes};
+    m_attempts = 0;
+    m_mayGoOn = true;
+    m_newLeases.clear();
+    m_runId = m_keys.journal().newRun().id;
+    m_check.setPaused(true);
+    m_check.start(StageCheck::Depth::Existing);
+    setState(State::Checking);
+}
+
+void StageApply::cancel()
+{
+    m_mayGoOn = false;
+    if (m_run)
+        m_run->cancel();
+    else if (m_state != State::Idle)
+        end(Report::Kind::Stopped);
+}
+
+void StageApply::checked(const std::optional<Error> &error)
+{
+    if (m_state != State::Checking)
+        return;
+    const Stage::Counts &counts = m_keys.stage().counts();
+    m_report.error = error;
+    if (error) {
+        end(Report::Kind::Failed);
+    } else if (counts.changes == 0) { // an earlier attempt has written them after all
+        end(Report::Kind::Applied);
+    } else if (counts.conflicts > 0 || counts.endedLeases > 0 || m_attempts++ == mostApplyAttempts) {
+        end(Report::Kind::Blocked);
+    } else {
+        grantLeases();
+    }
+}
+
+/// A lease that stays unused expires by itself.
+void StageApply::grantLeases()
+{
+    std::set<qint64> times;
+    std::vector<std::function<Call<void>()>> grants;
+    for (const SharedChange &change : m_keys.stage().changes()) {
+        const qint64 seconds = change->write.timeToLive.seconds;
+        if (seconds > 0 && m_keys.leases() && times.insert(seconds).second)
+            grants.emplace_back([this, seconds] {
+                return withoutValue(
+                    m_keys.leases()->grant(seconds),
+                    [this, seconds](const LeaseState &lease) { m_newLeases[seconds] = lease.id; });
+            });
+    }
+    m_granting = inSequence(this, grants);
+    m_granting.then(this, [this](const Result<void> &granted) {
+        if (granted)
+            return write();
+        m_report.error = granted.error();
+        end(Report::Kind::Failed);
+    });
+}
+
+void StageApply::write()
+{
+    const StagedChanges &changes = m_keys.stage().changes();
+    if (changes.isEmpty())
+        return end(Report::Kind::Stopped);
+    const StoreFeatures unlimited{.transactionLimit = std::numeric_limits<int>::max(),
+                                  .requestLimit = std::numeric_limits<qint64>::max()};
+    m_parts = partsOf(changes, m_manner == Manner::AtOnce ? unlimited : m_check.limits());
+    quint64 undoes = changes.first()->undoes;
+    bool hasDirectories = false;
+    for (const SharedChange &change : changes) {
+        undoes = change->undoes == undoes ? undoes : 0;
+        hasDirectories |= change->write.isDirectory();
+    }
+    m_run = std::make_unique<PartRun>(
+        m_keys.store(), m_keys.journal(), std::make_unique<PartWrites>(m_parts, m_newLeases, m_keys.leases()),
+        WriteRun::Persistence::Once, nullptr,
+        RunTag{m_runId, undoes != 0 ? RunTag::Kind::Undo : RunTag::Kind::Staged, undoes});
+    m_run->keepGroupsApart();
+    if (hasDirectories || m_keys.stage().counts().deletions > 0)
+        m_run->keepOrder();
+    connect(m_run.get(), &WriteRun::rested, this, &StageApply::written);
+    m_run->start();
+    setState(State::Writing);
+}
+
+void StageApply::updateStage()
+{
+    std::vector<Stage::Replacement> replacements;
+    std::map<quint64, qint64> takenBack;
+    for (quint32 part = 0; part < m_parts.size(); ++part) {
+        for (const SharedChange &change : m_parts.at(part)) {
+            if (m_run->outcomeOf(part) == KeyOutcome::Done) {
+                replacements.emplace_back(change, nullptr);
+                m_report.written += !change->isNewName();
+                ++takenBack[change->undoes];
+            } else if (m_run->outcomeOf(part) == KeyOutcome::Unknown) {
+                replacements.emplace_back(change, sharedChange({change->write, change->undoes, true}));
+            }
+        }
+    }
+    for (const auto &[run, entries] : takenBack)
+        m_keys.journal().noteTakenBack(run, entries, m_run->position());
+    m_keys.stage().update(std::move(replacements));
+}
+
+void StageApply::written()
+{
+    updateStage();
+    WriteRun &run = *m_run.release();
+    run.deleteLater(); // it speaks here
+    m_report.position = run.position();
+    m_report.settledByReading |= run.settledByReading() > 0;
+    m_report.error = run.exceptions().empty() ? run.error() : run.exceptions().front().error;
+    if (run.count(KeyOutcome::Done) == run.total())
+        return end(Report::Kind::Applied);
+    if (run.count(KeyOutcome::Unknown) > 0)
+        return end(Report::Kind::Unknown);
+    for (quint32 part = 0; m_report.error && part < m_parts.size(); ++part) {
+        if (run.outcomeOf(part) != KeyOutcome::Refused)
+            continue;
+        qint64 bytes = 0;
+        for (const SharedChange &change : m_parts.at(part))
+            bytes += 3 * change->write.key.size() + change->write.value.size();
+        const bool isTooLarge = m_check.learnLimit(*m_report.error, m_parts.at(part).size(), bytes);
+        return end(isTooLarge ? Report::Kind::TooLarge : Report::Kind::Failed);
+    }
+    if (!m_mayGoOn)
+        return end(Report::Kind::Stopped);
+    m_check.start(StageCheck::Depth::All); // a comparison has failed: which one?
+    setState(State::Checking);
+}
+
+void StageApply::end(Report::Kind kind)
+{
+    m_granting.cancel();
+    m_check.setPaused(false);
+    // To free 100,000 changes takes longer than a turn of the event loop may.
+    QTimer::singleShot(100, this, [parts = std::exchange(m_parts, {})]() mutable {
+        QThreadPool::globalInstance()->start([last = std::move(parts)] {});
+    });
+    m_report.kind = m_keys.stage().counts().unsure > 0 ? Report::Kind::Unknown : kind;
+    setState(State::Idle);
+    emit finished(m_report);
+}
+
+void StageApply::setState(State state)
+{
+    m_state = state;
+    emit stateChanged();
+}
+
+} // namespace etcdscope

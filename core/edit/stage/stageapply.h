@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/stage/stagecheck.h"
+
+#include <QList>
+#include <QMap>
+#include <QObject>
+
+#include <memory>
+#include <optional>
+
+namespace etcdscope {
+
+class WriteRun;
+
+/// Writes the staged changes. It checks all keys first. Then one transaction compares the revision of every
+/// key and writes all changes, or several transactions do if the person has agreed. What is not written stays
+/// staged.
+class StageApply final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(StageApply)
+
+public:
+    enum class Manner {
+        AtOnce, ///< one transaction, whatever the limits seem to be
+        /// As many transactions as parts() says. None is sent after one has failed. Without deletions,
+        /// several are under way at once.
+        InParts,
+    };
+    enum class State { Idle, Checking, Writing };
+    struct Report
+    {
+        enum class Kind {
+            Applied,
+            Blocked,  ///< the stage has conflicts or ended leases
+            TooLarge, ///< the server has lower limits; parts() knows them now
+            Failed,   ///< see `error`
+            Unknown,  ///< no answer came; see StagedChange::isUnsure
+            Stopped,  ///< cancelled, or the stage was edited during the check
+        };
+
+        Kind kind = Kind::Applied;
+        qint64 written = 0; ///< changes that were certainly written
+        qint64 total = 0;
+        Position position = {};
+        std::optional<Error> error = {};
+        bool settledByReading = false;
+    };
+
+    /// `keys` owns this object, so closing a panel cancels nothing.
+    explicit StageApply(KeySpace &keys);
+    ~StageApply() override;
+
+    /// How many transactions the stage needs. Takes about 5 ms for 100,000 changes.
+    [[nodiscard]] qsizetype parts() const;
+    [[nodiscard]] StageCheck &check() { return m_check; }
+
+    /// Does nothing unless the state is Idle. Otherwise finished() follows once.
+    void start(Manner manner);
+    /// Sends nothing more. finished() follows within a second.
+    void cancel();
+    [[nodiscard]] State state() const { return m_state; }
+    /// Keys that were checked or written so far, about.
+    [[nodiscard]] qint64 progress() const;
+
+signals:
+    void stateChanged();
+    void finished(const etcdscope::StageApply::Report &report);
+
+private:
+    void checked(const std::optional<Error> &error);
+    void grantLeases();
+    void write();
+    void written();
+    void updateStage();
+    void end(Report::Kind kind);
+    void setState(State state);
+
+    KeySpace &m_keys;
+    StageCheck m_check;
+    State m_state = State::Idle;
+    Manner m_manner = Manner::AtOnce;
+    Report m_report;
+    int m_attempts = 0;
+    bool m_mayGoOn = false;
+    QList<StagedChanges> m_parts;
+    QMap<qint64, qint64> m_newLeases; // by their time to live
+    quint64 m_runId = 0;
+    Call<void> m_granting;
+    std::unique_ptr<WriteRun> m_run;
+};
+
+} // namespace etcdscope

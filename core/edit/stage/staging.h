@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/journal.h"
+#include "core/edit/stage/stagedchange.h"
+
+#include <memory>
+#include <vector>
+
+namespace etcdscope {
+
+class BulkMapping;
+class BulkPlan;
+
+// These make changes for Stage::add(). Their time grows with the number of keys; they may be called on any
+// thread.
+
+/// Returns the write that takes an entry back. It expects the key as this program left it.
+[[nodiscard]] Write oppositeOf(const JournalEntry &entry);
+/// Whether the entry deleted the key of a lock. Such a key is not brought back: nobody would release it.
+[[nodiscard]] bool endedLock(const JournalEntry &entry);
+/// Returns the changes that take back a run, or only its entry for `key` if that is not empty.
+[[nodiscard]] StagedChanges undoOf(const JournalRun &run, const QByteArray &key = {});
+
+/// Returns the changes that delete the keys of a plan with values.
+[[nodiscard]] StagedChanges deletionOf(const BulkPlan &plan);
+/// Returns the changes that rename or duplicate the keys of a plan with values, apart from the numbers
+/// `skipped`.
+[[nodiscard]] StagedChanges copyOf(const std::shared_ptr<const BulkPlan> &plan, const BulkMapping &mapping,
+                                   bool removesOld, std::vector<quint32> skipped);
+
+} // namespace etcdscope

@@ -1,0 +1,13 @@
+etcdscope_room(
+  transactions
+  SOURCES
+  handtransaction.cpp
+  handtransaction.h
+  txnparser.cpp
+  txnparser.h
+  txnsource.cpp
+  txnsource.h
+  USES
+  base
+  store
+  edit)

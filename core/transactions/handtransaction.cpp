@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transactions/handtransaction.h"
+
+#include "core/edit/journal.h"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+
+namespace etcdscope {
+
+namespace {
+
+bool lacksKey(const KeyRange &range)
+{
+    return range.extent == KeyRange::Extent::Single && range.begin.isEmpty();
+}
+
+/// Returns the operations of the largest nested transaction.
+qint64 addBranch(TransactionFacts &facts, const std::vector<Step> &steps);
+
+/// Returns its operations: the longest of its three lists, and what is nested in them.
+qint64 addTransaction(TransactionFacts &facts, const Transaction &transaction)
+{
+    for (const Condition &condition : transaction.conditions) {
+        facts.bytes += condition.key.size() + condition.rangeEnd.size() + condition.value.size();
+        facts.hasEmptyKey |= condition.key.isEmpty();
+    }
+    return qint64(std::max(
+               {transaction.conditions.size(), transaction.success.size(), transaction.failure.size()})) +
+           std::max({addBranch(facts, transaction.success), addBranch(facts, transaction.failure)});
+}
+
+qint64 addBranch(TransactionFacts &facts, const std::vector<Step> &steps)
+{
+    qint64 nested = 0;
+    std::set<QByteArray> written;
+    std::vector<KeyRange> deleted;
+    for (const Step &step : steps) {
+        if (const auto *const inner = std::get_if<NestedStep>(&step)) {
+            nested = std::max(nested, addTransaction(facts, *inner->transaction));
+        } else if (const auto *const put = std::get_if<PutStep>(&step)) {
+            facts.bytes += put->key.size() + put->value.size();
+            facts.hasEmptyKey |= put->key.isEmpty();
+            if (!written.insert(put->key).second)
+                facts.writtenTwice = put->key;
+        } else {
+            const auto *const read = std::get_if<ReadStep>(&step);
+            const KeyRange &range =
+                read ? read->range : deleted.emplace_back(std::get<RemoveStep>(step).range);
+            facts.bytes += range.begin.size() + range.end.size();
+            facts.hasEmptyKey |= lacksKey(range);
+        }
+    }
+    for (const KeyRange &range : deleted) {
+        if (const auto first = written.lower_bound(range.begin);
+            first != written.end() && range.contains(*first))
+            facts.writtenTwice = *first;
+        if (range.extent != KeyRange::Extent::Single)
+            facts.deletedRanges.push_back(range);
+    }
+    return nested;
+}
+
+Transaction prepared(Transaction transaction, bool keepsFormer)
+{
+    for (std::vector<Step> *const steps : {&transaction.success, &transaction.failure}) {
+        for (Step &step : *steps) {
+            if (auto *const put = std::get_if<PutStep>(&step))
+                put->wantPrevious |= keepsFormer;
+            else if (auto *const removal = std::get_if<RemoveStep>(&step))
+                removal->wantPrevious |= keepsFormer;
+            else if (auto *const read = std::get_if<ReadStep>(&step))
+                read->limit =
+                    read->limit > 0 ? std::min(read->limit, mostKeysReadByHand) : mostKeysReadByHand;
+            else
+                step = NestedStep{std::make_shared<Transaction>(
+                    prepared(*std::get<NestedStep>(step).transaction, keepsFormer))};
+        }
+    }
+    return transaction;
+}
+
+/// Collects what the branch that ran has written. Returns how many keys it wrote without their former values.
+qint64 collectWrites(const Transaction &transaction, bool succeeded, const std::vector<StepResult> &results,
+                     std::vector<Write> &writes)
+{
+    qint64 missing = 0;
+    const std::vector<Step> &steps = succeeded ? transaction.success : transaction.failure;
+    for (size_t i = 0; i < std::min(steps.size(), results.size()); ++i) {
+        const std::vector<Entry> &former = results[i].entries;
+        if (const auto *const inner = std::get_if<NestedStep>(&steps[i])) {
+            missing += collectWrites(*inner->transaction, results[i].succeeded, results[i].steps, writes);
+        } else if (const auto *const put = std::get_if<PutStep>(&steps[i])) {
+            writes.push_back({.key = put->key,
+                              .expected = former.empty() ? std::nullopt : std::optional(former.front()),
+                              .wanted = put->keepValue ? Write::Wanted::Unchanged : Write::Wanted::Value,
+                              .value = put->value,
+                              .lease = put->lease,
+                              .guard = put->wantPrevious ? Write::Guard::Revision : Write::Guard::Nothing});
+        } else if (std::holds_alternative<RemoveStep>(steps[i])) {
+            std::ranges::transform(former, std::back_inserter(writes), &Write::remove);
+            missing += results[i].removed - qint64(former.size());
+        }
+    }
+    return missing;
+}
+
+} // namespace
+
+TransactionFacts factsOf(const Transaction &transaction)
+{
+    TransactionFacts facts;
+    facts.operations = addTransaction(facts, transaction);
+    return facts;
+}
+
+Call<TransactionResult> runByHand(KeyStore &store, Journal &journal, const Transaction &transaction,
+                                  bool keepsFormer)
+{
+    const Transaction sent = prepared(transaction, keepsFormer);
+    return store.commit(sent).transform([&journal, sent](Result<TransactionResult> result) {
+        const RunTag tag = journal.newRun(RunTag::Kind::Transaction);
+        if (!result) {
+            if (result.error().mayHaveHappened() && sent.mutates())
+                journal.addMissing(tag, 0);
+            return result;
+        }
+        std::vector<Write> writes;
+        if (const qint64 missing = collectWrites(sent, result->succeeded, result->steps, writes); missing > 0)
+            journal.addMissing(tag, missing);
+        journal.add(writes, tag, result->position);
+        return result;
+    });
+}
+
+KeyRange rangeOf(const Condition &condition)
+{
+    if (condition.rangeEnd.isEmpty())
+        return KeyRange::single(condition.key);
+    return condition.rangeEnd == QByteArray(1, '\0') ? KeyRange::from(condition.key)
+                                                     : KeyRange::span(condition.key, condition.rangeEnd);
+}
+
+void setRange(Condition &condition, const KeyRange &range)
+{
+    condition.key = range.begin;
+    condition.rangeEnd = range.extent == KeyRange::Extent::OpenEnd ? QByteArray(1, '\0') : range.end;
+}
+
+} // namespace etcdscope

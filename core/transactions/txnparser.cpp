@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transactions/txnparser.h"
+
+#include <QByteArrayView>
+#include <QList>
+#include <QMap>
+#include <QStringView>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+using Problem = ParsedTxn::Problem;
+
+constexpr int deepestNesting = 16;
+
+/// Takes the parts of one line from left to right. After the first problem, results mean nothing.
+class TxnLine
+{
+public:
+    TxnLine(QByteArray text, Problem &problem)
+        : m_text(std::move(text))
+        , m_problem(problem)
+    {
+    }
+
+    [[nodiscard]] Condition condition();
+    [[nodiscard]] Step step();
+
+private:
+    void require(bool holds, Problem problem)
+    {
+        if (!holds && m_problem == Problem::None)
+            m_problem = problem;
+    }
+    /// Skips blanks first.
+    bool atEnd()
+    {
+        while (m_at < m_text.size() && (m_text[m_at] == ' ' || m_text[m_at] == '\t'))
+            ++m_at;
+        return m_at >= m_text.size();
+    }
+    bool take(QByteArrayView sign)
+    {
+        const bool isThere = !atEnd() && QByteArrayView(m_text).sliced(m_at).startsWith(sign);
+        m_at += isThere ? sign.size() : 0;
+        return isThere;
+    }
+    qint64 number(const QByteArray &digits, int base = 10)
+    {
+        bool isNumber = false;
+        const qint64 value =
+            base == 16 ? qint64(digits.toULongLong(&isNumber, base)) : digits.toLongLong(&isNumber, base);
+        require(isNumber, Problem::Number);
+        return value;
+    }
+    QByteArray word(QByteArrayView ends = " \t");
+    QByteArray escape();
+    void readArguments();
+    bool flag(const char *name);
+    qint64 option(const char *name, int base);
+    KeyRange range();
+
+    const QByteArray m_text;
+    Problem &m_problem;
+    qsizetype m_at = 0;
+    QList<QByteArray> m_arguments;
+    QMap<QByteArray, QByteArray> m_options; // those that were not used yet
+};
+
+QByteArray TxnLine::word(QByteArrayView ends)
+{
+    const char quote = take("\"") ? '"' : take("'") ? '\'' : '\0';
+    QByteArray bytes;
+    while (m_at < m_text.size() && (quote ? m_text[m_at] != quote : !ends.contains(m_text[m_at]))) {
+        const char next = m_text[m_at++];
+        next == '\\' && quote == '"' ? bytes.append(escape()) : bytes.append(next);
+    }
+    require(!quote || m_at++ < m_text.size(), Problem::Quotes);
+    return bytes;
+}
+
+/// The Go specification, "Rune literals".
+QByteArray TxnLine::escape()
+{
+    const char kind = m_at < m_text.size() ? m_text[m_at] : '?';
+    if (const qsizetype simple = QByteArrayView("abfnrtv\\\"").indexOf(kind); simple >= 0) {
+        ++m_at;
+        return {1, "\a\b\f\n\r\t\v\\\""[simple]};
+    }
+    const qsizetype length = kind == 'x' ? 2 : kind == 'u' ? 4 : kind == 'U' ? 8 : 3;
+    m_at += length == 3 ? 0 : 1;
+    const QByteArray digits = m_text.mid(m_at, length);
+    m_at += length;
+    bool isNumber = false;
+    const char32_t code = digits.toUInt(&isNumber, length == 3 ? 8 : 16);
+    require(isNumber && std::ranges::all_of(digits, [](uchar c) { return std::isxdigit(c) != 0; }) &&
+                code <= (length <= 3 ? 0xffU : 0x10ffffU) && !QChar::isSurrogate(code),
+            Problem::Quotes);
+    return length <= 3 ? QByteArray(1, char(code)) : QStringView(QChar::fromUcs4(code)).toUtf8();
+}
+
+Condition TxnLine::condition()
+{
+    using enum Condition::Target;
+    using enum Condition::Relation;
+    static const QMap<QByteArray, Condition::Target> targets{
+        {"val", Value},       {"value", Value},      {"ver", Version},
+        {"version", Version}, {"c", CreateRevision}, {"create", CreateRevision},
+        {"m", ModRevision},   {"mod", ModRevision},  {"lease", Lease}};
+    const QByteArray target = word("( ");
+    require(targets.contains(target) && take("("), Problem::Compare);
+    Condition condition{.key = word(",)"), .target = targets.value(target)};
+    if (take(","))
+        condition.rangeEnd = word(")");
+    require(take(")"), Problem::Compare);
+    condition.relation = take("!=") ? NotEqual : take("<") ? Less : take(">") ? Greater : Equal;
+    require((condition.relation != Equal || take("=")) && !take("=") && !atEnd(), Problem::Compare);
+    if (condition.target == Value)
+        condition.value = word();
+    else
+        condition.number = number(word(), condition.target == Lease ? 16 : 10);
+    require(atEnd(), Problem::Compare);
+    if (condition.target == CreateRevision && condition.number == 0 &&
+        (condition.relation == Equal || condition.relation == Greater)) {
+        condition.target = Existence;
+        condition.number = std::exchange(condition.relation, Equal) == Greater;
+    }
+    return condition;
+}
+
+void TxnLine::readArguments()
+{
+    for (bool takesOptions = true; !atEnd();) {
+        const QByteArray next = word();
+        const qsizetype equals = next.indexOf('=');
+        if (!takesOptions || !next.startsWith("--"))
+            m_arguments += next;
+        else if (next == "--")
+            takesOptions = false;
+        else if (equals > 0)
+            m_options[next.first(equals)] = next.sliced(equals + 1);
+        else
+            m_options[next] = next == "--lease" || next == "--limit" || next == "--rev" ? word() : "true";
+    }
+}
+
+bool TxnLine::flag(const char *name)
+{
+    const QByteArray value = m_options.take(name);
+    require(value.isEmpty() || value == "true" || value == "false", Problem::Option);
+    return value == "true";
+}
+
+qint64 TxnLine::option(const char *name, int base)
+{
+    return m_options.contains(name) ? number(m_options.take(name), base) : 0;
+}
+
+KeyRange TxnLine::range()
+{
+    require(m_arguments.size() == 1 || m_arguments.size() == 2, Problem::Operation);
+    const QByteArray key = m_arguments.value(0);
+    if (const QByteArray end = m_arguments.value(1); !end.isEmpty())
+        return end == QByteArray(1, '\0') ? KeyRange::from(key) : KeyRange::span(key, end);
+    return flag("--prefix")     ? KeyRange::prefix(key)
+           : flag("--from-key") ? KeyRange::from(key)
+                                : KeyRange::single(key);
+}
+
+Step TxnLine::step()
+{
+    const QByteArray verb = word();
+    readArguments();
+    Step step;
+    if (verb == "get") {
+        step = ReadStep{.range = range(),
+                        .keysOnly = flag("--keys-only"),
+                        .limit = option("--limit", 10),
+                        .at = {option("--rev", 10)}};
+    } else if (verb == "del") {
+        step = RemoveStep{.range = range(), .wantPrevious = flag("--prev-kv")};
+    } else {
+        const bool keepsValue = flag("--ignore-value");
+        require(verb == "put" && m_arguments.size() == (keepsValue ? 1 : 2), Problem::Operation);
+        step = PutStep{.key = m_arguments.value(0),
+                       .value = m_arguments.value(1),
+                       .lease = flag("--ignore-lease") ? LeaseChoice::keep()
+                                                       : LeaseChoice::of(option("--lease", 16)),
+                       .keepValue = keepsValue,
+                       .wantPrevious = flag("--prev-kv")};
+    }
+    require(m_options.isEmpty(), Problem::Option);
+    return step;
+}
+
+/// What `etcdctl txn --interactive` prints before each list. People copy it along.
+bool isPrompt(const QByteArray &line)
+{
+    return line == "compares:" || line.startsWith("success requests") || line.startsWith("failure requests");
+}
+
+Transaction readLists(const QList<QByteArray> &lines, ParsedTxn &parsed, int depth)
+{
+    Transaction transaction;
+    for (int list = 0; parsed.problem == Problem::None && parsed.line < lines.size();) {
+        const QByteArray line = lines[parsed.line++].trimmed();
+        std::vector<Step> &steps = list == 1 ? transaction.success : transaction.failure;
+        if (line == "}" && depth > 0)
+            return transaction;
+        if (line.isEmpty() || isPrompt(line))
+            list += line.isEmpty();
+        else if (list > 2 || line == "}" || depth > deepestNesting)
+            parsed.problem = Problem::Structure;
+        else if (list == 0)
+            transaction.conditions.push_back(TxnLine(line, parsed.problem).condition());
+        else if (line == "txn {")
+            steps.emplace_back(
+                NestedStep{std::make_shared<Transaction>(readLists(lines, parsed, depth + 1))});
+        else
+            steps.push_back(TxnLine(line, parsed.problem).step());
+    }
+    if (depth > 0 && parsed.problem == Problem::None)
+        parsed.problem = Problem::Structure;
+    return transaction;
+}
+
+} // namespace
+
+ParsedTxn parseTxn(const QString &text)
+{
+    ParsedTxn parsed;
+    parsed.transaction = readLists(text.toUtf8().split('\n'), parsed, 0);
+    return parsed;
+}
+
+} // namespace etcdscope

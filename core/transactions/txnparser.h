@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/change.h"
+
+namespace etcdscope {
+
+/// A transaction that was read from text, or where the text is wrong.
+struct ParsedTxn
+{
+    enum class Problem {
+        None,
+        Quotes,    ///< a quote is not closed, or an escape is unknown
+        Compare,   ///< the line is no comparison
+        Operation, ///< the line is no get, put or del with the right number of arguments
+        Option,
+        Number,
+        Structure, ///< a fourth list, or braces that do not match
+    };
+
+    Transaction transaction;
+    Problem problem = Problem::None;
+    int line = 0; ///< of the problem, from 1
+};
+
+/// Reads the input of `etcdctl txn`: comparisons, operations for success, operations for failure, with an
+/// empty line after each list. Words in double quotes are string literals of Go.
+///
+/// Two things go beyond etcdctl. `mod("a", "b") < "7"` compares all keys of a range. A nested transaction
+/// stands between the lines `txn {` and `}`.
+[[nodiscard]] ParsedTxn parseTxn(const QString &text);
+
+} // namespace etcdscope

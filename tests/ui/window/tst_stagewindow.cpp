@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/models/keytreemodel.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/changesfixture.h"
+
+#include <QApplication>
+#include <QSignalSpy>
+#include <QTest>
+
+#include <utility>
+#include <vector>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Collecting changes, and applying them.
+class TestStageWindow : public QObject, ChangesFixture
+{
+    Q_OBJECT
+
+private slots:
+    void init() { begin(); }
+    void cleanup() { end(); }
+
+    void everyKindOfChangeIsOneTransaction_data() { bothTransports(); }
+    void everyKindOfChangeIsOneTransaction()
+    {
+        QFETCH(const Transport, transport);
+        for (const QByteArray key : {"/edit", "/d/gone", "/ttl", "/same"})
+            ctl("put " + key + " 1");
+        const qint64 lease = leaseWithKeys(*server, 600, {"/old"});
+        const QByteArray before = all();
+        settings.transport = transport;
+        open();
+        QVERIFY(edit("/edit", "2") && w->trigger("keys.stage") && edit("/same", "2") &&
+                w->trigger("keys.stage") && edit("/same", "1") && w->trigger("keys.stage") && goTo("/edit"));
+        QCOMPARE(textOf("valueText"), "2");
+        QVERIFY(w->says("keyChange", "staged value") && edit("/edit", "3") && w->trigger("keys.stage"));
+        QVERIFY(goTo("/d/gone") && w->trigger("keys.delete") && w->click("deleteStage"));
+        QVERIFY(edit("/old", "moved") && w->trigger("keys.stage") && w->trigger("keys.rename") &&
+                w->type("renameName", "/renamed") && w->click("renameStage"));
+        QVERIFY(w->trigger("keys.new") && w->type("newKeyName", "/new") && w->click("newKeyStage") &&
+                edit("/new", "n") && w->trigger("keys.stage"));
+        QVERIFY(goTo("/ttl") && w->click("timeToLiveOpen") && w->click("timeToLiveStage") &&
+                w->type("timeToLiveField", "1 h") && w->click("timeToLiveSet"));
+        ETCDSCOPE_SOON(keys().stage().find("/renamed"));
+        auto *const model = w->view->findChild<KeyTreeModel *>();
+        QCOMPARE(model->indexOf("/d/gone").data(KeyTreeModel::StagedRole).toInt(),
+                 KeyTreeModel::StagedDeletion);
+        QCOMPARE(model->indexOfDirectory("/d/").data(KeyTreeModel::StagedRole).toInt(),
+                 KeyTreeModel::StagedWrite);
+        QCOMPARE(w->part("session.rail.changes")->accessibleDescription(), u"5"_s);
+
+        relay->dropConnections();
+        QVERIFY(w->trigger("session.refresh") && w->trigger("view.changes") &&
+                w->select("stageList", "/old → renamed") && w->trigger("changes.drop"));
+        QVERIFY(!keys().stage().find("/renamed") && w->trigger("changes.undoLast"));
+        ETCDSCOPE_SOON(keys().feed().state() == LiveFeed::State::Live);
+        QCOMPARE(all(), before);
+        const qint64 revision = field("/", "Revision");
+        QVERIFY(apply());
+        QCOMPARE(all(), "/edit 3 /new n /renamed moved /same 1 /ttl 1");
+        QCOMPARE(field("/", "Revision"), revision + 1);
+        QCOMPARE(field("/renamed", "Lease"), lease);
+        QVERIFY(leaseReport(*server, field("/ttl", "Lease")).contains("TTL(3600s)"));
+        QVERIFY(w->click("status.offer") && apply());
+        QCOMPARE(all(), before);
+        QCOMPARE(field("/ttl", "Lease"), 0);
+    }
+
+    void oneForeignChangeStopsAHundred()
+    {
+        stageMany(100);
+        // After the check and before the transaction leaves, so that its comparison has to catch it.
+        connect(&keys().apply().check(), &StageCheck::finished, this, [this, isFirst = true]() mutable {
+            if (keys().apply().state() != StageApply::State::Idle && std::exchange(isFirst, false))
+                server->etcdctl({"put", "/many/1042", "a\nb\ntheirs\n"});
+        });
+        QVERIFY(apply("/many/1042 has changed"));
+        QCOMPARE(all().count("mine"), 0);
+        QCOMPARE(keys().stage().counts().changes, 100);
+        const qint64 revision = field("/", "Revision");
+        QVERIFY(w->click("reviewTakeBoth") && apply());
+        QCOMPARE(all().count("mine"), 100);
+        QCOMPARE(entry("/many/1042").value, "mine\nb\ntheirs\n");
+        QCOMPARE(field("/", "Revision"), revision + 1);
+    }
+
+    void conflictsShowByThemselvesAndRenewalsAreNone()
+    {
+        stageMany(3);
+        QVERIFY(goTo("/many/1002") && w->trigger("keys.rename") && w->type("renameName", "/taken") &&
+                w->click("renameStage") && w->trigger("view.changes"));
+        server->etcdctl({"put", "/many/1000", "a\nb\nc\n"});
+        ctl("del /many/1001");
+        ctl("put /taken theirs");
+        ETCDSCOPE_SOON(w->says("applyText", "Settle 2 conflict"));
+        QVERIFY(w->click("applyLeaveOut") && apply());
+        QCOMPARE(all(), "/many/1000 mine b c /many/1002 a b c /taken theirs");
+    }
+
+    void aLostAnswerIsSettledByReading()
+    {
+        stageMany(5);
+        relay->loseAnswersTo("mine");
+        QVERIFY(apply("keys were read"));
+        QCOMPARE(field("/many/1004", "Version"), 2);
+        QVERIFY(keys().stage().changes().isEmpty());
+    }
+
+    void aLostAnswerAndAForeignChangeAreNotCalledUnwritten()
+    {
+        stageMany(5);
+        relay->loseAnswersTo("mine");
+        relay->setListening(false);
+        QSignalSpy reports(&keys().apply(), &StageApply::finished);
+        QVERIFY(w->trigger("view.changes") && w->trigger("changes.apply"));
+        ETCDSCOPE_SOON(all().contains("mine"));
+        ctl("put /many/1001 theirs");
+        relay->setListening(true);
+        ETCDSCOPE_SOON(w->says("changesMessage", "Written after all: 4"));
+        QCOMPARE(reports.first().first().value<StageApply::Report>().kind, StageApply::Report::Kind::Unknown);
+        QCOMPARE(keys().stage().counts().conflicts, 1);
+    }
+
+    void aLargeStageIsSplitOnlyWithConsent()
+    {
+        stageMany(212);
+        const qint64 revision = field("/", "Revision");
+        QVERIFY(w->trigger("view.changes") && w->trigger("changes.apply") &&
+                w->says("applyDanger", "2 part"));
+        QVERIFY(w->click("applyTryOne") && w->confirm("apply"));
+        ETCDSCOPE_SOON(w->says("changesMessage", "too large"));
+        QCOMPARE(all().count("mine"), 0);
+        QVERIFY(apply());
+        QCOMPARE(all().count("mine"), 212);
+        QCOMPARE(field("/", "Revision"), revision + 2);
+    }
+
+    void lowerLimitsAreLearned()
+    {
+        begin({u"--max-txn-ops=10"_s, u"--max-request-bytes=100000"_s});
+        open();
+        for (const int size : {1, 30'000}) {
+            for (int i = 0; i < (size == 1 ? 12 : 4); ++i)
+                keys().stage().put(
+                    {Write::create("/" + QByteArray::number(size + i), QByteArray(size, 'x'))});
+            QVERIFY(apply("too large") && apply());
+        }
+        QCOMPARE(all().count('/'), 16);
+    }
+
+    void aUserWithRightsOnAPrefix()
+    {
+        for (const char *words :
+             {"put /app/a 1", "put /other 1", "user add root:r", "user grant-role root root",
+              "user add app:p", "role add app", "role grant-permission app --prefix readwrite /app/",
+              "role grant-permission app read /other", "user grant-role app app", "auth enable"})
+            ctl(words);
+        settings.login = {.user = u"app"_s, .password = u"p"_s};
+        open();
+        QVERIFY(edit("/app/a", "2") && w->trigger("keys.stage") && edit("/other", "2") &&
+                w->trigger("keys.stage") && apply("Nothing was written"));
+        QVERIFY(w->select("stageList", "/other|no permission") && w->trigger("changes.drop") && apply());
+        QCOMPARE(entry("/app/a").value, "2");
+        QVERIFY(w->click("status.offer"));
+        ETCDSCOPE_SOON(entry("/app/a").value == "1");
+    }
+
+    void nothingUnseenIsAppliedOrLost()
+    {
+        stageMany(2);
+        QVERIFY(save("/many/1001", "saved") && w->trigger("view.changes") &&
+                w->select("journalList", "Saved") && w->trigger("changes.apply"));
+        QCOMPARE(keys().apply().state(), StageApply::State::Idle);
+        QVERIFY(goTo("/many/1000") && w->trigger("keys.rename") && w->type("renameName", "/taken") &&
+                w->click("renameStage"));
+        ETCDSCOPE_SOON(keys().stage().find("/taken"));
+        ctl("put /taken theirs");
+        QCOMPARE(keys().stage().put({Write::remove(entry("/taken")),
+                                     Write::setTimeToLive(entry("/many/1000"), TimeToLive::of(5))}),
+                 2);
+    }
+
+    void savingAStagedKeyTakesItOffTheStage()
+    {
+        stageMany(1);
+        QVERIFY(save("/many/1000", "saved"));
+        QVERIFY(keys().stage().changes().isEmpty());
+        QCOMPARE(textOf("valueText"), "saved");
+    }
+
+private:
+    void stageMany(int count)
+    {
+        fill(count);
+        open();
+        std::vector<Write> writes;
+        const auto read = awaited(keys().store().commit({{}, {ReadStep{KeyRange::all()}}, {}}));
+        for (const Entry &one : read->steps.front().entries)
+            writes.push_back(Write::save(one, "mine\nb\nc\n"));
+        keys().stage().put(writes);
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestStageWindow, QApplication)
+#include "tst_stagewindow.moc"

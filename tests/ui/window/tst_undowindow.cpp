@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/support/testclass.h"
+#include "tests/ui/window/changesfixture.h"
+#include "ui/leases/leasesworkspace.h"
+
+#include <QAbstractItemView>
+#include <QApplication>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QProcess>
+#include <QStringList>
+#include <QTemporaryDir>
+#include <QTest>
+#include <QThreadPool>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Taking back what the window wrote.
+class TestUndoWindow : public QObject, ChangesFixture
+{
+    Q_OBJECT
+
+private slots:
+    void init() { begin(); }
+    void cleanup() { end(); }
+
+    void savesGoBackOneByOne()
+    {
+        const qint64 lease = leaseWithKeys(*server, 600, {"/a"});
+        open();
+        QVERIFY(save("/a", "2") && save("/a", "3"));
+        for (int i = 0; i < 5; ++i) // in the editor it never writes
+            QTest::keyClick(w->part("valueText"), Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(keys().writer().writesUnderWay(), 0);
+        QVERIFY(w->trigger("view.keys"));
+        for (const QByteArray expected : {"/a 2", "/a of /a"}) {
+            QTest::keyClick(w->window.focusWidget(), Qt::Key_Z, Qt::ControlModifier);
+            ETCDSCOPE_SOON(keys().writer().writesUnderWay() == 0 && all() == expected);
+        }
+        QCOMPARE(field("/a", "Lease"), lease);
+        QVERIFY(w->trigger("view.changes") && w->select("journalList", "Redo") &&
+                w->trigger("changes.undo") && apply());
+        QCOMPARE(all(), "/a 2");
+    }
+
+    void eachKindOfWriteIsOfferedInTheStatusLine()
+    {
+        const qint64 lease = leaseWithKeys(*server, 600, {"/a"});
+        open();
+        const auto undo = [&] {
+            ETCDSCOPE_SOON(w->says("status.offer", "Undo"));
+            QVERIFY(all() != "/a of /a" || field("/a", "Lease") != lease);
+            QVERIFY(w->click("status.offer"));
+            ETCDSCOPE_SOON(w->says("status.offer", "Redo"));
+            QCOMPARE(all(), "/a of /a");
+            QCOMPARE(field("/a", "Lease"), lease);
+        };
+        QVERIFY(goTo("/a") && w->click("timeToLiveRemove"));
+        undo();
+        QVERIFY(w->trigger("keys.new") && w->type("newKeyName", "/new") && w->click("newKeyCreate"));
+        undo();
+        QVERIFY(goTo("/a") && w->trigger("keys.delete") && w->confirm("delete"));
+        undo();
+    }
+
+    void aForeignChangeIsNeverOverwritten()
+    {
+        ctl("put /a 1");
+        open();
+        QVERIFY(save("/a", "2"));
+        ctl("put /a theirs");
+        QVERIFY(w->trigger("changes.undoWrite") && w->click("reviewCompare"));
+        ETCDSCOPE_SOON(w->part("settleSides"));
+        QCOMPARE(all(), "/a theirs");
+        QVERIFY(w->confirm("settle") && apply());
+        QCOMPARE(all(), "/a 1");
+    }
+
+    void productionSeesItFirst()
+    {
+        ctl("put /a 1");
+        settings.environment.kind = Environment::Kind::Production;
+        open();
+        QVERIFY(save("/a", "2") && w->trigger("changes.undoWrite") && w->trigger("changes.apply"));
+        QVERIFY(!w->part("applyConfirm")->isEnabled());
+        QCOMPARE(all(), "/a 2");
+        QCOMPARE(w->view->unsavedCount(), 1);
+        QVERIFY(w->confirm("apply", true));
+        ETCDSCOPE_SOON(all() == "/a 1");
+    }
+
+    void aBulkDeleteComesBackAfterRestartAndCompaction()
+    {
+        fill(6'000);
+        const QByteArray before = all();
+        const QTemporaryDir folder;
+        const auto restart = [&] {
+            w.reset();
+            QThreadPool::globalInstance()->waitForDone();
+            open();
+            keys().keepWork(folder.filePath(u"work"_s)).start();
+            ETCDSCOPE_SOON(keys().drafts().isKept());
+        };
+        restart();
+        QVERIFY(goTo("/many/") && w->trigger("keys.delete") && w->confirm("bulkDelete", true));
+        ETCDSCOPE_SOON(w->part("bulkRunUndo"));
+        QCOMPARE(all(), "");
+        ctl("compact " + QByteArray::number(field("/", "Revision")));
+        restart();
+        QVERIFY(w->trigger("view.changes") && w->select("journalList", "Deleted") &&
+                w->trigger("changes.undo"));
+        ETCDSCOPE_SOON(keys().stage().counts().changes == 6'000);
+        restart();
+        QVERIFY(apply());
+        QCOMPARE(all(), before);
+        QVERIFY(w->select("journalList", "taken back"));
+    }
+
+    void aRenamingIsUndoneAsOneOrByKey()
+    {
+        const qint64 lease = leaseWithKeys(*server, 600, {"/old/a", "/old/b", "/old/c"});
+        const QByteArray before = all();
+        open();
+        QVERIFY(goTo("/old/") && w->trigger("keys.rename") && w->type("renameName", "/new/") &&
+                w->confirm("rename") && w->click("bulkRunUndo") && apply());
+        QCOMPARE(all(), before);
+        QCOMPARE(field("/old/a", "ModRevision"), field("/old/c", "ModRevision"));
+        QCOMPARE(field("/old/b", "Lease"), lease);
+        QVERIFY(w->select("journalList", "Took back: Renamed") && w->click("reviewUndo") && apply());
+        QCOMPARE(ctl("get --prefix --keys-only /").simplified(), "/new/a /old/b /old/c");
+    }
+
+    void thePersonChoosesWhatReplacesAnEndedLease()
+    {
+        const qint64 lease = leaseWithKeys(*server, 600, {"/a", "/b"});
+        const QByteArray id = QByteArray::number(lease, 16);
+        ctl("put --lease=" + id + " /lock/" + id + " holder");
+        open({leasesWorkspace()});
+        QVERIFY(w->trigger("view.leases") && w->select("leasesList", "/a") && w->trigger("leases.revoke") &&
+                w->confirm("revoke") && w->click("status.offer"));
+        ETCDSCOPE_SOON(w->says("changesMessage", "Keys of locks"));
+        QVERIFY(w->click("reviewChooseTime") && w->type("endedLeaseTime", "2 h") &&
+                w->confirm("endedLease") && apply());
+        QCOMPARE(all(), "/a of /a /b of /b");
+        QVERIFY(leaseReport(*server, field("/b", "Lease")).contains("TTL(7200s)"));
+    }
+
+    void aV2DirectoryComesBackWithItsTimes()
+    {
+        if (!EtcdServer::hasV2() || !OtherClient::hasPythonModule("etcd"))
+            QSKIP("no v2 API, or no python-etcd");
+        begin(v2Options().arguments);
+        const QByteArray client = "import etcd\nc = etcd.Client(port=port)\n";
+        QVERIFY(OtherClient::python(
+                    *server,
+                    client +
+                        "c.write('/d/e/k', 'v', ttl=900)\nc.write('/d/empty', None, dir=True)\nprint('done')")
+                    .says("done"));
+        settings.api = Profile::ApiChoice::V2;
+        open();
+        QVERIFY(goTo("/d/") && w->trigger("keys.delete") && w->confirm("bulkDelete") &&
+                w->click("bulkRunUndo") && apply());
+        QVERIFY(
+            OtherClient::python(
+                *server, client + "k = c.read('/d/e/k')\nprint(k.value, k.ttl > 800, c.read('/d/empty').dir)")
+                .says("v True True"));
+        QVERIFY(w->select("journalList", "Redo") && w->trigger("changes.undo") && apply());
+        QVERIFY(OtherClient::python(*server, client + "print('/d' in c)").says("False"));
+    }
+
+    void theLogCopiesWritesAsCommands()
+    {
+        ctl("put /a 1");
+        ctl("put /gone 1");
+        open();
+        QVERIFY(save("/a", "it's $2") && goTo("/gone") && w->trigger("keys.delete") && w->confirm("delete"));
+        keys().stage().put({Write::create("/b", "x\n\xff"), Write::create("/c", "END")});
+        QVERIFY(apply() && w->trigger("view.log") && w->click("log.writes"));
+        auto *const table = w->part<QAbstractItemView>("log.table");
+        ETCDSCOPE_SOON(table->model()->index(2, 5).data() == u"OK"_s);
+        QStringList names;
+        for (int row = 0; row < table->model()->rowCount(); ++row)
+            names += table->model()->index(row, 1).data().toString();
+        QCOMPARE(names.join(u' '), u"put delete transaction"_s);
+        table->selectAll();
+        QVERIFY(w->trigger("log.copyCommand"));
+        const QByteArray written = all();
+        ctl("del --prefix /");
+        ctl("put /gone 1");
+        QCOMPARE(QProcess::execute(u"sh"_s, {u"-ec"_s, QGuiApplication::clipboard()->text()}), 0);
+        QCOMPARE(all(), written);
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestUndoWindow, QApplication)
+#include "tst_undowindow.moc"

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/changes/applybar.h"
+
+#include "core/edit/keyspace.h"
+#include "ui/changes/changetext.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/effectsheet.h"
+#include "ui/workspace/itempage.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/sheetstack.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QBoxLayout>
+#include <QCheckBox>
+#include <QPushButton>
+
+namespace etcdscope {
+
+ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAction &apply)
+    : FrameRow(Kind::Actions, &sheets)
+    , m_keys(keys)
+    , m_target(target)
+    , m_sheets(sheets)
+    , m_apply(apply)
+    , m_text(new CutLabel(this))
+    , m_leaveOut(new QPushButton(tr("Leave Them Out"), this))
+    , m_stop(new QPushButton(tr("Stop"), this))
+{
+    m_text->setObjectName(QStringLiteral("applyText"));
+    m_leaveOut->setObjectName(QStringLiteral("applyLeaveOut"));
+    m_stop->setObjectName(QStringLiteral("applyStop"));
+    QPushButton *const button = newActionButton(&apply, this);
+    setButtonRole(*button, ButtonRole::Main);
+    parts().addWidget(m_text, 1);
+    for (QPushButton *const one : {m_leaveOut, m_stop, button})
+        parts().addWidget(one);
+
+    m_soon.setSingleShot(true);
+    m_clock.setInterval(100);
+    connect(&m_soon, &QTimer::timeout, this, &ApplyBar::follow);
+    connect(&m_clock, &QTimer::timeout, this, &ApplyBar::showProgress);
+    connect(&keys.stage(), &Stage::changed, this, [this] { m_soon.start(10); });
+    connect(&target, &WriteTarget::changed, this, &ApplyBar::follow);
+    connect(&keys.apply(), &StageApply::stateChanged, this, &ApplyBar::follow);
+    connect(m_stop, &QPushButton::clicked, &keys.apply(), &StageApply::cancel);
+    connect(m_leaveOut, &QPushButton::clicked, this,
+            [this] { m_keys.stage().dropIf(&StagedChange::isOvertaken); });
+    connect(&keys.apply(), &StageApply::finished, this, [this](const StageApply::Report &report) {
+        using enum MessageBar::Severity;
+        m_sheets.message().showMessage(report.kind == StageApply::Report::Kind::Applied  ? Information
+                                       : report.kind == StageApply::Report::Kind::Failed ? Error
+                                                                                         : Warning,
+                                       ChangeText::report(report, m_keys.stage(), m_keys.store().features()));
+    });
+    connect(&keys.apply().check(), &StageCheck::provedWritten, this, [this](qint64 changes) {
+        m_sheets.message().showMessage(
+            MessageBar::Severity::Information,
+            tr("The keys were read. Written after all: %Ln change(s).", nullptr, int(changes)));
+    });
+    follow();
+}
+
+QString ApplyBar::promise() const
+{
+    const qint64 changes = m_keys.stage().counts().changes;
+    if (changes == 1)
+        return tr("It is written only if the key has not changed.");
+    if (!m_keys.store().features().transactions)
+        return tr("The v2 API writes keys one by one.");
+    return (m_parts > 1 ? tr("%1 changes do not fit in one transaction.")
+                        : tr("All %1 are written at once or not at all."))
+        .arg(formatNumber(changes));
+}
+
+void ApplyBar::follow()
+{
+    const Stage::Counts counts = m_keys.stage().counts();
+    const bool isBusy = m_keys.apply().state() != StageApply::State::Idle;
+    m_stop->setVisible(isBusy);
+    m_leaveOut->setVisible(!isBusy && counts.conflicts > 1);
+    ActionRegistry::setUnavailableIf(
+        &m_apply,
+        {{isBusy, tr("The changes are being applied.")},
+         {counts.changes == 0, tr("Nothing is staged.")},
+         {counts.conflicts > 0, tr("Settle %Ln conflict(s) first.", nullptr, int(counts.conflicts))},
+         {counts.endedLeases > 0,
+          tr("The lease of %1 has ended. Choose a TTL first.").arg(keysText(counts.endedLeases))}});
+    if (isBusy) {
+        m_clock.start();
+        return showProgress();
+    }
+    m_clock.stop();
+    m_parts = m_keys.apply().parts();
+    const bool asks = m_target.asksToType(std::max<qint64>(counts.deletions, 1));
+    m_apply.setText(m_parts == 0  ? tr("&Apply")
+                    : m_parts > 1 ? tr("&Apply in %Ln Part(s)…", nullptr, int(m_parts))
+                    : asks        ? tr("&Apply %Ln Change(s)…", nullptr, int(counts.changes))
+                                  : tr("&Apply %Ln Change(s)", nullptr, int(counts.changes)));
+    m_text->setText(!m_target.refusal().isEmpty() ? m_target.refusal()
+                    : m_apply.isEnabled()         ? promise()
+                                                  : ActionRegistry::reasonOf(&m_apply));
+}
+
+void ApplyBar::showProgress()
+{
+    const StageApply &apply = m_keys.apply();
+    m_text->setText((apply.state() == StageApply::State::Checking ? tr("Checking the keys… %1 of %2")
+                                                                  : tr("Writing… %1 of %2"))
+                        .arg(formatNumber(apply.progress()), formatNumber(m_keys.stage().counts().changes)));
+}
+
+void ApplyBar::ask()
+{
+    follow();
+    const Stage::Counts counts = m_keys.stage().counts();
+    if (!m_apply.isEnabled())
+        return;
+    if (m_parts == 1 && !m_target.asksToType(std::max<qint64>(counts.deletions, 1)))
+        return start(StageApply::Manner::AtOnce);
+
+    auto *const sheet = new EffectSheet(m_target, QStringLiteral("apply"), Sheet::Kind::Question);
+    sheet->setWords(tr("Apply %Ln change(s) to %1?", nullptr, int(counts.changes)).arg(m_target.text()),
+                    tr("Apply"));
+    const StoreFeatures &limits = m_keys.apply().check().limits();
+    const QCheckBox *const tryOne =
+        m_parts > 1 && limits.transactions && counts.changes <= 10'000
+            ? sheet->addSwitch(tr("&Try one transaction: this server has higher limits"), "applyTryOne",
+                               false)
+            : nullptr;
+    const auto isSplit = [tryOne, parts = m_parts] { return parts > 1 && !(tryOne && tryOne->isChecked()); };
+    sheet->showEffect([this, counts, limits, isSplit] {
+        EffectSheet::Effect effect{.text = tr("One transaction writes all changes or none.")};
+        if (counts.deletions > WriteTarget::mostWithoutTyping)
+            effect.danger = tr("This deletes or renames %1.").arg(keysText(counts.deletions));
+        if (isSplit()) {
+            effect.warning = tr("They are written in %Ln part(s). Other clients may see a partial result. If "
+                                "a part fails, the parts that were written stay, and the rest stays staged.",
+                                nullptr, int(m_parts));
+            effect.text =
+                limits.transactions
+                    ? tr("A transaction takes %1 operations and %2. All keys are checked before the first "
+                         "part, and each part compares its keys again.")
+                          .arg(formatNumber(limits.transactionLimit), formatSize(limits.requestLimit))
+                    : promise();
+        }
+        return effect;
+    });
+    connect(&m_keys.stage(), &Stage::edited, sheet,
+            &Sheet::cancelled); // the question was about other changes
+    connect(sheet, &EffectSheet::confirmed, this,
+            [this, isSplit] { start(isSplit() ? StageApply::Manner::InParts : StageApply::Manner::AtOnce); });
+    m_sheets.present(sheet);
+}
+
+void ApplyBar::start(StageApply::Manner manner)
+{
+    m_sheets.closeSheet();
+    m_sheets.message().dismiss();
+    m_keys.apply().start(manner);
+}
+
+} // namespace etcdscope

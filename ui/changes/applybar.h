@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/stage/stageapply.h"
+#include "ui/widgets/framerow.h"
+
+#include <QAction>
+#include <QTimer>
+
+class QPushButton;
+
+namespace etcdscope {
+
+class CutLabel;
+class SheetStack;
+class WriteTarget;
+
+/// The row below the review of the stage. It says what Apply will do or why it cannot, asks where consent is
+/// needed, and shows progress and outcome.
+class ApplyBar final : public FrameRow
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ApplyBar)
+
+public:
+    /// All are borrowed. The bar names `apply` and enables it.
+    ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAction &apply);
+
+    /// Applies the stage, after a question if one is needed.
+    void ask();
+
+private:
+    void follow();
+    void showProgress();
+    void start(StageApply::Manner manner);
+    [[nodiscard]] QString promise() const;
+
+    KeySpace &m_keys;
+    WriteTarget &m_target;
+    SheetStack &m_sheets;
+    QAction &m_apply;
+    CutLabel *m_text;
+    QPushButton *m_leaveOut;
+    QPushButton *m_stop;
+    QTimer m_soon;
+    QTimer m_clock;
+    qsizetype m_parts = 0;
+};
+
+} // namespace etcdscope

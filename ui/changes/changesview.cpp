@@ -1,0 +1,315 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/changes/changesview.h"
+
+#include "core/session/session.h"
+#include "ui/changes/applybar.h"
+#include "ui/changes/changetext.h"
+#include "ui/changes/journalpanel.h"
+#include "ui/changes/stagepanel.h"
+#include "ui/changes/undoer.h"
+#include "ui/transactions/transactionpage.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/filterfield.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/groupedlist.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/pagestack.h"
+#include "ui/workspace/itempage.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/sheetstack.h"
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAbstractItemView>
+#include <QAction>
+#include <QBoxLayout>
+#include <QKeySequence>
+#include <QList>
+#include <QPushButton>
+#include <QResizeEvent>
+#include <QShowEvent>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <functional>
+#include <utility>
+
+namespace etcdscope {
+
+ChangesView::ChangesView(Session &session, Link &link, ActionRegistry &registry, QWidget *parent)
+    : QWidget(parent)
+    , m_session(session)
+    , m_keys(link.keys())
+    , m_target(new WriteTarget(session, this, link.api()))
+    , m_undoer(new Undoer(m_keys, *m_target, this))
+    , m_stack(new PageStack(this))
+    , m_sides(new QSplitter(this))
+    , m_sheets(new SheetStack(QStringLiteral("changes"), this))
+    , m_review(new ReviewPage(this))
+    , m_stage(new StagePanel(link, *m_target, *m_sheets, this))
+    , m_journal(new JournalPanel(m_keys, *m_undoer, this))
+    , m_undoBar(new FrameRow(FrameRow::Kind::Actions, this))
+    , m_undoText(new CutLabel(this))
+{
+    addActions(registry);
+    buildLayout();
+    connectParts();
+    updateActions();
+}
+
+void ChangesView::addActions(ActionRegistry &registry)
+{
+    const auto add = [&](QWidget *scope, const QByteArray &verb, const QString &text,
+                         const std::function<void()> &act, const QList<QKeySequence> &shortcuts = {}) {
+        QAction *const action =
+            registry.add(scope, {.id = "changes." + verb,
+                                 .text = text,
+                                 .group = tr("Changes"),
+                                 .effect = verb == "apply" ? ActionRegistry::Effect::Writes
+                                                           : ActionRegistry::Effect::Local,
+                                 .shortcuts = shortcuts});
+        connect(action, &QAction::triggered, this, act);
+        return action;
+    };
+    GroupedList *const list = &m_stage->list();
+    m_actions = {
+        .apply = add(m_sides, "apply", tr("&Apply"),
+                     [this] { m_applyBar->isVisible() ? m_applyBar->ask() : showStage(); },
+                     {QKeySequence(Qt::CTRL | Qt::Key_Return)}),
+        .drop = add(list, "drop", tr("&Leave Out"), [this, list] { m_stage->drop(list->current()); },
+                    {QKeySequence(Qt::Key_Delete)}),
+        .open = add(list, "open", tr("&Open in Keys"),
+                    [this, list] {
+                        Workspace::lead(this, {"keys", list->current(), m_keys.store().api()});
+                    }),
+        .undoLast = add(m_sides, "undoLast", tr("Undo La&st"), [this] { m_keys.stage().undoLast(); }),
+        .discard = add(m_sides, "discard", tr("&Discard All"), [this] { discardAll(); }),
+        .undo = add(m_sides, "undo", tr("&Undo…"), [this] { m_undoer->stage(m_journal->current()); }),
+        .forget = add(m_sides, "forget", tr("Fo&rget What I Changed…"), [this] { askToForget(); }),
+        .transaction =
+            add(this, "transaction",
+                m_keys.store().features().transactions ? tr("&Transaction…") : tr("Co&mpare and Swap…"),
+                [this] { showTransaction(); })};
+    add(m_sides, "filter", tr("F&ind a Key"),
+        [this] {
+            m_stack->setCurrentWidget(m_sides);
+            m_journal->filter().setFocus(Qt::ShortcutFocusReason);
+            m_journal->filter().selectAll();
+        },
+        {QKeySequence::Find});
+    m_actions.undoLast->setIcon(glyphIcon(Glyph::Undo));
+    list->setMenuActions({m_actions.open, m_actions.drop});
+    m_journal->list().setMenuActions({m_actions.undo});
+}
+
+void ChangesView::buildLayout()
+{
+    for (QAction *const action : {m_actions.undoLast, m_actions.discard, m_actions.transaction})
+        m_stage->addHeadButton(newHeadButton(action, this));
+    m_journal->addHeadButton(newMoreButton(QStringLiteral("journalMore"), tr("More actions for the list"),
+                                           {m_actions.undo, m_actions.forget}, this));
+    m_applyBar = new ApplyBar(m_keys, *m_target, *m_sheets, *m_actions.apply);
+    m_undoText->setObjectName(QStringLiteral("undoText"));
+    m_undoBar->parts().addWidget(m_undoText, 1);
+    m_undoBar->parts().addWidget(newActionButton(m_actions.undo, m_undoBar));
+    m_review->addFooter(m_applyBar);
+    m_review->addFooter(m_undoBar);
+
+    auto *const left = new QWidget(this);
+    auto *const lists = new QVBoxLayout(left);
+    lists->setContentsMargins(0, 0, 0, 0);
+    lists->setSpacing(0);
+    lists->addWidget(m_stage, 1);
+    lists->addWidget(m_journal, 1);
+    m_sides->setChildrenCollapsible(false);
+    m_sides->addWidget(left);
+    m_sides->addWidget(m_sheets);
+    m_sides->setSizes({5'520, 6'680});
+    m_stack->addWidget(m_sides);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_stack);
+    m_sheets->setPage(m_review);
+}
+
+void ChangesView::connectParts()
+{
+    const auto soon = [](QTimer &timer, int pause) {
+        timer.setSingleShot(true);
+        return [&timer, pause] {
+            if (!timer.isActive())
+                timer.start(pause);
+        };
+    };
+    connect(&m_keys.stage(), &Stage::changed, this, soon(m_stageChanged, 2));
+    connect(&m_keys.journal(), &Journal::changed, this, soon(m_journalChanged, 200));
+    connect(&m_keys.drafts(), &DraftStore::keptChanged, this, soon(m_journalChanged, 200));
+    connect(&m_keys.stage(), &Stage::edited, &m_sheets->message(), &MessageBar::dismiss);
+    connect(&m_stageChanged, &QTimer::timeout, this, &ChangesView::refresh);
+    connect(&m_journalChanged, &QTimer::timeout, this,
+            [this] { isVisible() ? m_journal->refresh() : updateActions(); });
+    connect(m_journal, &JournalPanel::refreshed, this, &ChangesView::fillReview);
+    connect(&m_keys.apply(), &StageApply::stateChanged, this, &ChangesView::updateActions);
+    connect(&m_keys.apply(), &StageApply::finished, m_stage, &StagePanel::selectFirstObstacle);
+    connect(m_sheets, &SheetStack::sheetLeft, this, &ChangesView::focusFirst);
+    connect(m_undoer, &Undoer::reviewRequested, this, [this](const QString &text) {
+        Workspace::lead(this, {"changes", {}, m_keys.store().api()});
+        m_sheets->message().showMessage(MessageBar::Severity::Information, text);
+    });
+
+    // One of the two lists has the selection, and the review shows that one.
+    GroupedList *const staged = &m_stage->list();
+    GroupedList *const written = &m_journal->list();
+    for (GroupedList *const list : {staged, written}) {
+        connect(list, &GroupedList::chosen, this, [this, list, staged, written] {
+            (list == staged ? written : staged)->selectionModel()->clear();
+            if (m_sheets->sheet() && list->hasFocus())
+                m_sheets->sheet()->putAside();
+            fillReview();
+            m_review->scrollTo(std::max(staged->currentIndex().row(), 0));
+        });
+    }
+    connect(staged, &QAbstractItemView::activated, m_actions.open, &QAction::trigger);
+}
+
+void ChangesView::refresh()
+{
+    m_stageChanged.stop();
+    if (!isVisible())
+        return updateActions();
+    if (m_keys.stage().changes().isEmpty() && m_sides->isAncestorOf(window()->focusWidget()) &&
+        !m_journal->isAncestorOf(window()->focusWidget()))
+        m_stage->setFocus(Qt::OtherFocusReason); // what has the focus is about to go
+    m_stage->refresh();
+    fillReview();
+    const Stage::Counts &counts = m_keys.stage().counts();
+    if (!std::exchange(m_wasBlocked, counts.conflicts + counts.endedLeases > 0) && m_wasBlocked &&
+        m_journal->current() == 0)
+        m_stage->selectFirstObstacle();
+}
+
+void ChangesView::fillReview()
+{
+    const bool showsRun = m_journal->current() != 0;
+    showsRun ? m_journal->fill(*m_review) : m_stage->fill(*m_review);
+    m_applyBar->setVisible(!showsRun);
+    m_undoBar->setVisible(showsRun);
+    updateActions();
+}
+
+void ChangesView::updateActions()
+{
+    const Stage &stage = m_keys.stage();
+    const std::pair busy{m_keys.apply().state() != StageApply::State::Idle,
+                         tr("The changes are being applied.")};
+    const std::pair unchosen{!stage.find(m_stage->list().current()), tr("No staged change is selected.")};
+    ActionRegistry::setUnavailableIf(m_actions.drop, {busy, unchosen});
+    ActionRegistry::setUnavailableIf(m_actions.open, {unchosen});
+    ActionRegistry::setUnavailableIf(m_actions.undoLast,
+                                     {busy, {!stage.canUndoLast(), tr("Nothing was staged or left out.")}});
+    ActionRegistry::setUnavailableIf(m_actions.discard,
+                                     {busy, {stage.changes().isEmpty(), tr("Nothing is staged.")}});
+    ActionRegistry::setUnavailableIf(m_actions.forget,
+                                     {busy, {m_keys.journal().runs().empty(), tr("Nothing was written.")}});
+    const JournalRun *const run = m_keys.journal().find(m_journal->current());
+    const QString why = run ? m_undoer->objection(run->tag.id) : tr("Select a row in “What I changed”.");
+    ActionRegistry::setUnavailable(m_actions.undo, why);
+    m_undoText->setText(
+        why.isEmpty()
+            ? tr("Undo stages the opposite for %1. You review it first.").arg(keysText(run->summary().keys()))
+            : why);
+}
+
+void ChangesView::showStage(const QByteArray &key)
+{
+    m_stack->setCurrentWidget(m_sides);
+    m_sheets->closeSheet();
+    m_journal->list().selectionModel()->clear();
+    m_stageChanged.isActive() ? refresh() : fillReview();
+    if (const SharedChange change = m_keys.stage().find(key))
+        m_stage->list().select(change->isNewName() ? change->write.partner : key);
+    focusFirst();
+}
+
+void ChangesView::showTransaction()
+{
+    if (!m_transaction) {
+        m_transaction = new TransactionPage(
+            m_keys, *m_target, [this] { return etcdctlAccess(m_session); }, this);
+        m_stack->addWidget(m_transaction);
+        connect(m_transaction, &TransactionPage::left, this, [this] { showStage(); });
+    }
+    m_stack->setCurrentWidget(m_transaction);
+    focusFirst();
+}
+
+void ChangesView::discardAll()
+{
+    const qint64 changes = m_keys.stage().counts().changes;
+    m_keys.stage().dropIf([](const StagedChange &) { return true; });
+    MessageBar &message = m_sheets->message();
+    message.showMessage(MessageBar::Severity::Information,
+                        tr("Discarded %Ln staged change(s).", nullptr, int(changes)));
+    connect(message.addButton(tr("Bring Back"), QStringLiteral("stageBringBack")), &QPushButton::clicked,
+            m_actions.undoLast, &QAction::trigger);
+}
+
+void ChangesView::askToForget()
+{
+    m_stack->setCurrentWidget(m_sides);
+    MessageBar &message = m_sheets->message();
+    message.showMessage(MessageBar::Severity::Warning,
+                        tr("Remove this list and all its former values from this computer? Nothing in it can "
+                           "be undone then."));
+    connect(message.addButton(tr("Forget"), QStringLiteral("journalForget")), &QPushButton::clicked, this,
+            [this] {
+                m_keys.journal().clear();
+                m_sheets->message().dismiss();
+            });
+}
+
+int ChangesView::unsavedCount() const
+{
+    return (m_keys.drafts().isKept() ? 0 : int(m_keys.stage().counts().changes)) +
+           (m_transaction && m_transaction->hasUnsaved());
+}
+
+bool ChangesView::isWriting() const
+{
+    return m_keys.apply().state() != StageApply::State::Idle || (m_transaction && m_transaction->isRunning());
+}
+
+bool ChangesView::showsTransaction() const
+{
+    return m_transaction && m_transaction->isVisible();
+}
+
+void ChangesView::focusFirst()
+{
+    if (!isVisible())
+        return;
+    QWidget *first =
+        m_journal->current() != 0 || m_stage->list().isEmpty() ? &m_journal->list() : &m_stage->list();
+    if (m_sheets->sheet())
+        first = m_sheets->sheet();
+    (m_stack->currentWidget() == m_sides ? first : m_transaction)->setFocus(Qt::OtherFocusReason);
+}
+
+void ChangesView::showEvent(QShowEvent *)
+{
+    if (!m_keys.stage().changes().isEmpty())
+        m_journal->list().selectionModel()->clear();
+    refresh();
+    m_journal->refresh();
+}
+
+/// In a narrow window the lists stand above the differences. A low one has no room for that.
+void ChangesView::resizeEvent(QResizeEvent *)
+{
+    m_sides->setOrientation(width() < (height() > 600 ? 1'040 : 820) ? Qt::Vertical : Qt::Horizontal);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/workspace/actionregistry.h"
+
+#include <QTimer>
+#include <QWidget>
+
+class QAction;
+class QResizeEvent;
+class QShowEvent;
+class QSplitter;
+class QStackedWidget;
+
+namespace etcdscope {
+
+class ApplyBar;
+class CutLabel;
+class FrameRow;
+class JournalPanel;
+class KeySpace;
+class Link;
+class ReviewPage;
+class Session;
+class SheetStack;
+class StagePanel;
+class TransactionPage;
+class Undoer;
+class WriteTarget;
+
+/// The changes of one key space: the stage and the journal on the left, and the differences of one of them on
+/// the right. A TransactionPage can take the place of all that.
+class ChangesView final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ChangesView)
+
+public:
+    /// All are borrowed and outlive the view.
+    ChangesView(Session &session, Link &link, ActionRegistry &registry, QWidget *parent);
+
+    [[nodiscard]] KeySpace &keys() const { return m_keys; }
+    [[nodiscard]] Undoer &undoer() const { return *m_undoer; }
+    [[nodiscard]] int unsavedCount() const;
+    [[nodiscard]] bool isWriting() const;
+    [[nodiscard]] bool showsTransaction() const;
+    void focusFirst();
+    /// Shows the stage, with the change of this key if there is one.
+    void showStage(const QByteArray &key = {});
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    void addActions(ActionRegistry &registry);
+    void buildLayout();
+    void connectParts();
+    void refresh();
+    void fillReview();
+    void updateActions();
+    void showTransaction();
+    void discardAll();
+    void askToForget();
+
+    Session &m_session;
+    KeySpace &m_keys;
+    WriteTarget *m_target;
+    Undoer *m_undoer;
+    QStackedWidget *m_stack;
+    QSplitter *m_sides;
+    SheetStack *m_sheets;
+    ReviewPage *m_review;
+    StagePanel *m_stage;
+    JournalPanel *m_journal;
+    FrameRow *m_undoBar;
+    CutLabel *m_undoText;
+    ApplyBar *m_applyBar = nullptr;
+    TransactionPage *m_transaction = nullptr; // made when it is needed
+    struct
+    {
+        QAction *apply, *drop, *open, *undoLast, *discard, *undo, *forget, *transaction;
+    } m_actions = {};
+    QTimer m_stageChanged;
+    QTimer m_journalChanged;
+    bool m_wasBlocked = false;
+};
+
+} // namespace etcdscope

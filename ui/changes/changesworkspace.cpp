@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/changes/changesworkspace.h"
+
+#include "core/session/session.h"
+#include "ui/changes/changesview.h"
+#include "ui/changes/changetext.h"
+#include "ui/changes/undoer.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/pagestack.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/storetext.h"
+
+#include <QAction>
+#include <QKeySequence>
+#include <QStackedWidget>
+#include <QTabBar>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
+    : Workspace(parent)
+    , m_session(session)
+    , m_registry(registry)
+    , m_spaces(new QTabBar(this))
+    , m_stack(new PageStack(this))
+    , m_offer(new QAction(this))
+{
+    setObjectName(QStringLiteral("changesWorkspace"));
+    m_spaces->setObjectName(QStringLiteral("changesSpaces"));
+    m_spaces->setAccessibleName(tr("API"));
+    m_spaces->setAutoHide(true);
+    m_spaces->setExpanding(false);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_spaces);
+    layout->addWidget(m_stack, 1);
+    addViews();
+
+    QAction *const undo =
+        registry.add(parent ? parent : this, {.id = "changes.undoWrite",
+                                              .text = tr("Undo Last C&hange"),
+                                              .group = title(),
+                                              .effect = ActionRegistry::Effect::Writes,
+                                              .shortcuts = {QKeySequence(Qt::CTRL | Qt::Key_Z)},
+                                              .section = MenuSection::Undo});
+    undo->setAutoRepeat(false);
+    m_quiet.setInterval(100);
+    connect(undo, &QAction::triggered, this, &ChangesWorkspace::undoLast);
+    connect(m_offer, &QAction::triggered, this, [this] { actUnseen(m_offered); });
+    connect(&m_quiet, &QTimer::timeout, this, &ChangesWorkspace::offerUndo);
+    connect(m_spaces, &QTabBar::currentChanged, this, [this](int index) { turnTo(*m_views[index]); });
+    connect(&session, &Session::linkAdded, this, &ChangesWorkspace::addViews);
+}
+
+QIcon ChangesWorkspace::icon() const
+{
+    return glyphIcon(Glyph::Changes);
+}
+
+void ChangesWorkspace::addViews()
+{
+    for (Link *const link : m_session.links()) {
+        if (!m_views.isEmpty() && &viewOf(link->api()).keys() == &link->keys())
+            continue;
+        m_views += new ChangesView(m_session, *link, m_registry, this);
+        m_stack->addWidget(m_views.last());
+        m_spaces->addTab(spaceName(link->keys().store()));
+        followKeys(*m_views.last());
+    }
+}
+
+void ChangesWorkspace::followKeys(ChangesView &view)
+{
+    KeySpace &keys = view.keys();
+    const auto showCount = [this, &view, &keys] {
+        const qint64 changes = keys.stage().counts().changes;
+        const QString name = spaceName(keys.store());
+        m_spaces->setTabText(int(m_views.indexOf(&view)),
+                             changes == 0 ? name : tr("%1 · %2 staged").arg(name, formatNumber(changes)));
+        if (!isVisible() && changes > 0)
+            turnTo(view);
+        emit badgeChanged();
+    };
+    connect(&keys.stage(), &Stage::changed, this, showCount);
+    showCount();
+    connect(&keys.stage(), &Stage::edited, this, [this, &view] { m_lastStaged = &view; });
+    connect(&keys.journal(), &Journal::added, this, [this, api = keys.store().api()](quint64 id) {
+        m_lastStaged = nullptr;
+        m_written.api = api;
+        m_written.undoes = id;
+        if (!m_quiet.isActive())
+            m_quiet.start();
+    });
+    connect(&keys.apply(), &StageApply::finished, this, [this, &keys](const StageApply::Report &report) {
+        if (!isVisible())
+            emit messageRequested(ChangeText::report(report, keys.stage(), keys.store().features()));
+    });
+}
+
+void ChangesWorkspace::offerUndo()
+{
+    ChangesView &view = viewOf(m_written.api);
+    KeySpace &keys = view.keys();
+    if (keys.bulk().isBusy() || view.isWriting())
+        return;
+    m_quiet.stop();
+    if (!isVisible() && badge() == 0)
+        turnTo(view);
+    const JournalRun *const run = keys.journal().find(m_written.undoes);
+    if (!run || run->size() == 0 || run->summary().hasUnknown)
+        return emit offerRequested({}, nullptr);
+    m_offered = m_written;
+    const bool isQuick = view.undoer().isQuick(run->tag.id);
+    m_offer->setText(ChangeText::isUndo(*run, keys.journal()) ? (isQuick ? tr("Redo") : tr("Redo…"))
+                     : isQuick                                ? tr("Undo")
+                                                              : tr("Undo…"));
+    emit offerRequested(ChangeText::title(*run, keys.journal(), keys.index().separator()), m_offer);
+}
+
+void ChangesWorkspace::undoLast()
+{
+    if (openView().showsTransaction())
+        return;         // it is an editor
+    if (m_lastStaged) { // one Ctrl+Z too many must not go on to write
+        const bool isPossible = m_lastStaged->keys().stage().canUndoLast() && !m_lastStaged->isWriting();
+        if (isPossible)
+            m_lastStaged->keys().stage().undoLast();
+        return emit messageRequested(
+            isPossible ? tr("The stage is as it was before: %Ln change(s).", nullptr, int(badge()))
+                       : tr("To take back an earlier write, use “What I changed”."));
+    }
+    const ChangesView &view =
+        **std::ranges::max_element(m_views, {}, [](const ChangesView *one) { return one->undoer().last(); });
+    const quint64 id = view.undoer().last();
+    const QString why = view.keys().writer().writesUnderWay() > 0 || view.isWriting()
+                            ? tr("A key is still being written.")
+                            : view.undoer().objection(id);
+    if (!why.isEmpty())
+        emit messageRequested(why);
+    else
+        view.undoer().undo(id);
+}
+
+ChangesView &ChangesWorkspace::viewOf(Api api) const
+{
+    return *(m_views.first()->keys().store().api() == api ? m_views.first() : m_views.last());
+}
+
+ChangesView &ChangesWorkspace::openView() const
+{
+    return *m_views[m_stack->currentIndex()];
+}
+
+void ChangesWorkspace::turnTo(ChangesView &view)
+{
+    if (&view == &openView())
+        return;
+    m_stack->setCurrentWidget(&view);
+    m_spaces->setCurrentIndex(m_stack->currentIndex());
+    emit frontChanged();
+}
+
+void ChangesWorkspace::focusFirst()
+{
+    openView().focusFirst();
+}
+
+bool ChangesWorkspace::isInFront(const QWidget &part) const
+{
+    return &part == this || openView().isAncestorOf(&part);
+}
+
+void ChangesWorkspace::bringToFront(const QWidget &part)
+{
+    for (ChangesView *const view : std::as_const(m_views)) {
+        if (view->isAncestorOf(&part))
+            turnTo(*view);
+    }
+}
+
+void ChangesWorkspace::showItem(const Destination &destination)
+{
+    turnTo(viewOf(destination.api));
+    openView().showStage(destination.item);
+}
+
+bool ChangesWorkspace::actUnseen(const Destination &destination)
+{
+    if (destination.undoes != 0)
+        viewOf(destination.api).undoer().undo(destination.undoes);
+    return destination.undoes != 0;
+}
+
+qint64 ChangesWorkspace::badge() const
+{
+    qint64 changes = 0;
+    for (const ChangesView *const view : m_views)
+        changes += view->keys().stage().counts().changes;
+    return changes;
+}
+
+int ChangesWorkspace::unsavedCount() const
+{
+    int count = 0;
+    for (const ChangesView *const view : m_views)
+        count += view->unsavedCount();
+    return count;
+}
+
+int ChangesWorkspace::runCount() const
+{
+    return int(std::ranges::count_if(m_views, &ChangesView::isWriting));
+}
+
+WorkspaceSpec changesWorkspace()
+{
+    return {.id = "changes",
+            .title = ChangesWorkspace::tr("Changes"),
+            .icon = glyphIcon(Glyph::Changes),
+            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
+                return new ChangesWorkspace(session, actions, parent);
+            }};
+}
+
+} // namespace etcdscope

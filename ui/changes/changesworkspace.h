@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/workspacespec.h"
+
+#include <QIcon>
+#include <QList>
+#include <QTimer>
+#include <QWidget>
+
+class QAction;
+class QStackedWidget;
+class QTabBar;
+
+namespace etcdscope {
+
+class ChangesView;
+
+/// What this program has written or is going to write, with one ChangesView for each API. It also offers Undo
+/// to the whole session: in the status line after each write, and as Ctrl+Z.
+class ChangesWorkspace final : public Workspace
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ChangesWorkspace)
+
+public:
+    /// `session` and `registry` are borrowed and outlive the workspace. Ctrl+Z works in all of `parent`.
+    ChangesWorkspace(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
+
+    [[nodiscard]] QString title() const override { return tr("Changes"); }
+    [[nodiscard]] QIcon icon() const override;
+    void focusFirst() override;
+    [[nodiscard]] bool isInFront(const QWidget &part) const override;
+    void bringToFront(const QWidget &part) override;
+    void showItem(const Destination &destination) override;
+    bool actUnseen(const Destination &destination) override;
+    [[nodiscard]] qint64 badge() const override;
+    [[nodiscard]] int unsavedCount() const override;
+    [[nodiscard]] int runCount() const override;
+
+private:
+    void addViews();
+    void followKeys(ChangesView &view);
+    void turnTo(ChangesView &view);
+    void offerUndo();
+    void undoLast();
+    [[nodiscard]] ChangesView &viewOf(Api api) const;
+    [[nodiscard]] ChangesView &openView() const;
+
+    Session &m_session;
+    ActionRegistry &m_registry;
+    QTabBar *m_spaces;
+    QStackedWidget *m_stack;
+    QList<ChangesView *> m_views;
+    ChangesView *m_lastStaged = nullptr; // null if something was written since
+    QAction *m_offer;
+    Destination m_offered;
+    Destination m_written;
+    QTimer m_quiet; // until a run has ended
+};
+
+[[nodiscard]] WorkspaceSpec changesWorkspace();
+
+} // namespace etcdscope

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/changes/changetext.h"
+
+#include "core/values/difference.h"
+#include "ui/widgets/format.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+
+#include <QStringList>
+
+#include <algorithm>
+#include <optional>
+
+namespace etcdscope {
+
+namespace {
+
+/// Follows a chain of undos to its first run. The flag says whether `run` leaves that run undone.
+std::pair<const JournalRun *, bool> originOf(const JournalRun &run, const Journal &journal)
+{
+    const JournalRun *first = &run;
+    bool isUndone = false;
+    while (const JournalRun *const undone =
+               first->tag.undoes < first->tag.id ? journal.find(first->tag.undoes) : nullptr) {
+        first = undone;
+        isUndone = !isUndone;
+    }
+    return {first, isUndone};
+}
+
+} // namespace
+
+bool ChangeText::isUndo(const JournalRun &run, const Journal &journal)
+{
+    return originOf(run, journal).second;
+}
+
+QString ChangeText::title(const JournalRun &run, const Journal &journal, char separator)
+{
+    using enum RunTag::Kind;
+    const JournalRun::Summary &sum = run.summary();
+    const qint64 keys = sum.keys() + run.missing;
+    if (keys == 0)
+        return tr("Sent a transaction");
+    const auto [first, isUndone] = originOf(run, journal);
+    if (first != &run && first->size() == run.size())
+        return (isUndone ? tr("Took back: %1") : tr("Did again: %1")).arg(title(*first, journal, separator));
+
+    const auto place = [&](const QByteArray &prefix) {
+        return shortName(keys == 1 ? prefix : prefix.first(prefix.lastIndexOf(separator) + 1));
+    };
+    const QString where = run.missing > 0 ? QString() : place(sum.prefix);
+    const QString what = where.isEmpty() ? keysText(keys)
+                         : keys == 1     ? where
+                                         : tr("%1 in %2").arg(keysText(keys), where);
+    if (run.tag.kind == Undo)
+        return tr("Took back a change of %1").arg(what);
+    if (run.tag.kind == Revocation)
+        return tr("Revoked the lease of %1").arg(what);
+    if (run.tag.kind == Transaction)
+        return tr("Ran a transaction on %1").arg(what);
+    if (sum.renamed == keys)
+        return tr("Renamed %1 → %2").arg(what, place(sum.newPrefix));
+    if (sum.created == keys || sum.deleted == keys)
+        return (sum.created == keys ? tr("Created %1") : tr("Deleted %1")).arg(what);
+    if (run.tag.kind == Staged)
+        return tr("Applied staged changes to %1").arg(what);
+    if (sum.changed != keys)
+        return tr("Changed %1").arg(what);
+    return (run.at(0).after == run.at(0).before->value ? tr("Changed the TTL of %1") : tr("Saved %1"))
+        .arg(what);
+}
+
+QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features)
+{
+    const JournalRun::Summary &sum = run.summary();
+    QStringList parts;
+    if (sum.hasUnknown || (run.size() == 0 && run.missing == 0))
+        parts += tr("no answer came");
+    if (run.isTakenBack() && run.takenBackAt.isValid())
+        parts += tr("taken back at %1").arg(positionText(features, run.takenBackAt.value));
+    else if (run.takenBack > 0)
+        parts += run.isTakenBack() ? tr("taken back") : tr("partly taken back");
+    if (run.missing > 0)
+        parts += tr("%1 cannot be undone").arg(keysText(run.missing));
+    if (run.size() == 1)
+        parts += effect(item(run, 0));
+    for (const auto &[count, words] : {std::pair{sum.created, tr("%1 created")},
+                                       {sum.changed, tr("%1 changed")},
+                                       {sum.deleted, tr("%1 deleted")},
+                                       {sum.renamed, tr("%1 renamed")}}) {
+        if (count > 0 && run.size() > 1)
+            parts += words.arg(formatNumber(count));
+    }
+    return parts.join(QStringLiteral(" · "));
+}
+
+QString ChangeText::effect(const ReviewItem &item)
+{
+    constexpr qsizetype mostCompared = 8'192; // bytes; this runs for each row that is painted
+    if (!item.newName.isEmpty())
+        return item.before == item.after ? tr("renamed") : tr("renamed, edited");
+    if (!item.after || !item.before)
+        return item.after ? tr("new, %1").arg(formatSize(item.after->size())) : tr("deleted");
+    if (item.before == item.after)
+        return item.note;
+    if (item.before->size() + item.after->size() <= mostCompared) {
+        if (const Difference difference = differenceOf(*item.before, *item.after); !difference.binary)
+            return tr("%n line(s)", nullptr, int(std::max(difference.added, difference.removed)));
+    }
+    return tr("%1 → %2").arg(formatSize(item.before->size()), formatSize(item.after->size()));
+}
+
+QString ChangeText::expiry(qint64 leaseBefore, qint64 leaseAfter, const TimeToLive &time, bool isNew)
+{
+    if (time.kind == TimeToLive::Kind::Seconds)
+        return tr("TTL %1").arg(timeLeftText(time.seconds * 1'000));
+    if (leaseAfter != leaseBefore && leaseAfter != 0)
+        return tr("lease %1").arg(leaseText(leaseAfter));
+    return leaseAfter != leaseBefore || (time.kind == TimeToLive::Kind::None && !isNew) ? tr("TTL removed")
+                                                                                        : QString();
+}
+
+ReviewItem ChangeText::item(const StagedChange &change, const StagedChanges &all)
+{
+    const std::optional<Entry> &before = change.write.expected;
+    const SharedChange newName = changeOf(all, change.write.partner);
+    const Write &write = newName ? newName->write : change.write;
+    ReviewItem item{.key = change.write.key,
+                    .newName = change.write.partner,
+                    .before = before ? std::optional(before->value) : std::nullopt,
+                    .after = write.valueAfter(),
+                    .note =
+                        expiry(before ? before->lease : 0, write.leaseAfter(), write.timeToLive, !before)};
+    if (newName && item.note.isEmpty() && item.before == item.after)
+        item.note = write.leaseAfter() != 0 ? tr("value and lease stay") : tr("the value stays");
+    return item;
+}
+
+ReviewItem ChangeText::item(const JournalRun &run, qsizetype entry)
+{
+    const JournalEntry &from = run.at(entry);
+    const bool isRenamed = entry + 1 < run.size() && run.at(entry + 1).key == from.partner;
+    const JournalEntry &to = run.at(entry + isRenamed);
+    return {.key = from.key,
+            .newName = isRenamed ? to.key : QByteArray(),
+            .before = from.before ? std::optional(from.before->value) : std::nullopt,
+            .after = to.after,
+            .note = expiry(from.before ? from.before->lease : 0, to.lease, to.timeToLive, !from.before)};
+}
+
+QString ChangeText::conflict(const StagedChange &change, const StoreFeatures &features)
+{
+    if (!change.theirs)
+        return tr("This key no longer exists.");
+    const std::optional<Entry> &expected = change.write.expected;
+    const QString text =
+        change.isNewName() ? tr("The new name exists, since %1. A renaming never overwrites a key.")
+        : !expected        ? tr("This key exists now. It was written at %1.")
+        : expected->value == change.theirs->value ? tr("This key got another lease at %1.")
+                                                  : tr("This key has changed meanwhile, at %1.");
+    return text.arg(positionText(features, change.theirs->modRevision));
+}
+
+QString ChangeText::obstacle(const Stage &stage)
+{
+    const auto first = std::ranges::find_if(stage.changes(), &StagedChange::isOvertaken);
+    if (first == stage.changes().end())
+        return stage.counts().endedLeases > 0 ? tr("A lease has ended.")
+                                              : tr("Others write the same values too often. Try again.");
+    const QString key = shortName((*first)->write.key);
+    return stage.counts().conflicts == 1 ? tr("%1 has changed meanwhile.").arg(key)
+                                         : tr("%1 and %Ln other key(s) have changed meanwhile.", nullptr,
+                                              int(stage.counts().conflicts - 1))
+                                               .arg(key);
+}
+
+QString ChangeText::report(const StageApply::Report &report, const Stage &stage,
+                           const StoreFeatures &features)
+{
+    using enum StageApply::Report::Kind;
+    const QString written = report.written == 0
+                                ? tr("Nothing was written, and everything stays staged.")
+                                : tr("%1 of %2 changes were written. The rest stays staged.")
+                                      .arg(formatNumber(report.written), formatNumber(report.total));
+    switch (report.kind) {
+    case Applied:
+        return report.settledByReading
+                   ? tr("Applied %Ln change(s). An answer was lost, so the keys were read to find that out.",
+                        nullptr, int(report.written))
+                   : tr("Applied %Ln change(s) at %1.", nullptr, int(report.written))
+                         .arg(positionText(features, report.position.value));
+    case Blocked:
+        return obstacle(stage) + u' ' + written;
+    case TooLarge:
+        return tr("The transaction is too large for this server. %1").arg(written);
+    case Failed:
+        return written + u' ' + errorText(report.error.value_or(Error()));
+    case Unknown:
+        return tr("No answer came. Outcome not known: %Ln change(s). Their keys are read as soon as the "
+                  "cluster answers. Applying again is safe.",
+                  nullptr, int(stage.counts().unsure)) +
+               (report.written > 0 ? u' ' + written : QString());
+    case Stopped:
+        break;
+    }
+    return tr("Stopped. %1").arg(written);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/journal.h"
+#include "core/edit/stage/stageapply.h"
+#include "ui/review/reviewitem.h"
+
+namespace etcdscope {
+
+/// Staged changes and the runs of the journal in words.
+struct ChangeText
+{
+    Q_DECLARE_TR_FUNCTIONS(ChangeText)
+
+public:
+    /// "Deleted 26 keys in /config/promo/".
+    [[nodiscard]] static QString title(const JournalRun &run, const Journal &journal, char separator);
+    /// False for the undo of an undo, and so on.
+    [[nodiscard]] static bool isUndo(const JournalRun &run, const Journal &journal);
+    /// "3 created, 1 deleted · taken back at revision 47,120".
+    [[nodiscard]] static QString detail(const JournalRun &run, const StoreFeatures &features);
+    /// "1 line", "new, 96 B", "deleted".
+    [[nodiscard]] static QString effect(const ReviewItem &item);
+    /// What others did to the key of an overtaken change, as a sentence.
+    [[nodiscard]] static QString conflict(const StagedChange &change, const StoreFeatures &features);
+    [[nodiscard]] static QString report(const StageApply::Report &report, const Stage &stage,
+                                        const StoreFeatures &features);
+
+    /// These have keys, values and note, but no acts. `all` has the other half of a renaming.
+    [[nodiscard]] static ReviewItem item(const StagedChange &change, const StagedChanges &all);
+    [[nodiscard]] static ReviewItem item(const JournalRun &run, qsizetype entry);
+
+private:
+    [[nodiscard]] static QString expiry(qint64 leaseBefore, qint64 leaseAfter, const TimeToLive &time,
+                                        bool isNew);
+    [[nodiscard]] static QString obstacle(const Stage &stage);
+};
+
+} // namespace etcdscope

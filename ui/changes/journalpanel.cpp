@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/changes/journalpanel.h"
+
+#include "core/base/background.h"
+#include "core/edit/keyspace.h"
+#include "ui/changes/changetext.h"
+#include "ui/changes/undoer.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/filterfield.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/groupedlist.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+
+#include <QAbstractItemView>
+#include <QDate>
+#include <QDateTime>
+#include <QLabel>
+#include <QLineEdit>
+#include <QLocale>
+#include <QModelIndex>
+#include <QPalette>
+#include <QStringList>
+#include <QVBoxLayout>
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+enum JournalColumn { TimeColumn, TitleColumn, PositionColumn, UndoColumn };
+
+} // namespace
+
+JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
+    : QWidget(parent)
+    , m_keys(keys)
+    , m_undoer(undoer)
+    , m_head(new FrameRow(FrameRow::Kind::Head, this))
+    , m_filter(new FilterField(this))
+    , m_list(new GroupedList({{tr("Time"), 7},
+                              {tr("Change")},
+                              {keys.store().features().history ? tr("Revision") : tr("Index"), 11},
+                              {tr("Undo"), 8}},
+                             GroupedList::Lines::Two, std::bind_front(&JournalPanel::cell, this), this))
+    , m_note(makeSentences(QStringLiteral("journalNote"), this))
+{
+    QLabel *const title = plainLabel(tr("What I changed"), this);
+    makeBold(title);
+    m_filter->setObjectName(QStringLiteral("journalFilter"));
+    m_filter->setPlaceholderText(tr("Find a key"));
+    m_filter->setAccessibleName(tr("Find a key"));
+    m_filter->setMaximumWidth(200);
+    m_head->parts().setContentsMargins(12, 0, 8, 1);
+    m_head->parts().addWidget(title, 1);
+    m_head->parts().addWidget(m_filter, 2);
+    m_list->setObjectName(QStringLiteral("journalList"));
+    m_list->setAccessibleName(title->text());
+    m_list->setHeaderHidden(true);
+    m_list->setMinimumHeight(2 * listRowHeight(fontMetrics()));
+    m_note->setContentsMargins(12, 6, 12, 6);
+    m_note->setForegroundRole(QPalette::PlaceholderText);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_head);
+    layout->addWidget(m_note);
+    layout->addWidget(m_list, 1);
+
+    connect(m_filter, &QLineEdit::textChanged, this, &JournalPanel::refresh);
+    for (const auto signal : {&FilterField::listRequested, &FilterField::left})
+        connect(m_filter, signal, m_list, qOverload<>(&QWidget::setFocus));
+    connect(m_list, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
+        if (index.column() == UndoColumn && !index.data().toString().isEmpty())
+            m_undoer.stage(current());
+    });
+}
+
+void JournalPanel::addHeadButton(QWidget *button)
+{
+    m_head->parts().addWidget(button);
+}
+
+quint64 JournalPanel::current() const
+{
+    return m_list->current().toULongLong();
+}
+
+JournalPanel::Matches JournalPanel::matches(const std::map<quint64, JournalRun> &runs, const QByteArray &text)
+{
+    Matches found;
+    for (const auto &[id, run] : runs) {
+        QList<qsizetype> entries;
+        for (qsizetype i = 0; i < run.size(); ++i) {
+            const JournalEntry &entry = run.at(i);
+            if ((!entry.after || entry.partner.isEmpty()) &&
+                (text.isEmpty() || entry.key.toLower().contains(text) ||
+                 entry.partner.toLower().contains(text)))
+                entries += i;
+        }
+        if (text.isEmpty() || !entries.isEmpty())
+            found.insert(id, {run, entries});
+    }
+    return found;
+}
+
+void JournalPanel::refresh()
+{
+    m_isOutdated = std::exchange(m_isSearching, true);
+    if (m_isOutdated)
+        return;
+    inBackground(
+        this,
+        [runs = m_keys.journal().runs(), text = readTypedKey(m_filter->text()).bytes.toLower()] {
+            return matches(runs, text);
+        },
+        [this](const Matches &found) {
+            m_isSearching = false;
+            showMatches(found);
+            if (m_isOutdated)
+                refresh();
+        });
+}
+
+void JournalPanel::showMatches(const Matches &matches)
+{
+    m_matches = matches;
+    std::vector<ListGroup> days;
+    qint64 dayBegins = 0;
+    for (auto match = matches.end(); match != matches.begin();) {
+        --match;
+        if (days.empty() || match->run.time < dayBegins) {
+            const QDate day = QDateTime::fromMSecsSinceEpoch(match->run.time).date();
+            const qint64 age = day.daysTo(QDate::currentDate());
+            days.push_back({.title = age == 0   ? tr("Today")
+                                     : age == 1 ? tr("Yesterday")
+                                                : QLocale().toString(day)});
+            dayBegins = day.startOfDay().toMSecsSinceEpoch();
+        }
+        days.back().rows.push_back(QByteArray::number(match.key()));
+    }
+    m_list->setGroups(std::move(days));
+    QStringList notes;
+    if (matches.isEmpty())
+        notes += m_keys.journal().runs().empty() ? tr("What you write appears here, and can be undone.")
+                                                 : tr("You have changed no such key.");
+    if (!m_keys.drafts().isKept())
+        notes += tr("This list and the stage are kept until you close this tab.");
+    m_note->setText(notes.join(u' '));
+    m_note->setVisible(!notes.isEmpty());
+    emit refreshed();
+}
+
+ListCell JournalPanel::cell(const QByteArray &id, int column) const
+{
+    const JournalRun *const run = m_keys.journal().find(id.toULongLong());
+    if (!run)
+        return {};
+    const StoreFeatures features = m_keys.store().features();
+    const qint64 position = run->summary().position.value;
+    switch (column) {
+    case TimeColumn: {
+        const QDateTime time = QDateTime::fromMSecsSinceEpoch(run->time);
+        return {.text = time.toString(QStringLiteral("HH:mm")),
+                .toolTip = formatExactTime(time),
+                .tone = Tone::Muted};
+    }
+    case TitleColumn:
+        return {.text = ChangeText::title(*run, m_keys.journal(), m_keys.index().separator()),
+                .second = ChangeText::detail(*run, features),
+                .tone = run->isTakenBack() ? std::optional(Tone::Muted) : std::nullopt};
+    case PositionColumn:
+        return position == 0
+                   ? ListCell()
+                   : ListCell{.text =
+                                  (features.history ? tr("r %1") : tr("i %1")).arg(formatNumber(position)),
+                              .toolTip = positionText(features, position),
+                              .tone = Tone::Muted};
+    default:
+        return {.text = run->isTakenBack() || run->size() == 0       ? QString()
+                        : ChangeText::isUndo(*run, m_keys.journal()) ? tr("Redo…")
+                                                                     : tr("Undo…"),
+                .tone = Tone::Information};
+    }
+}
+
+void JournalPanel::fill(ReviewPage &review)
+{
+    const Match match = m_matches.value(current());
+    review.setTitle(ChangeText::title(match.run, m_keys.journal(), m_keys.index().separator()));
+    review.nothing().setContent(tr("The former values are not known"),
+                                match.run.missing > 0
+                                    ? tr("They were too large to keep, or they were not read.")
+                                    : tr("No answer came. The transaction may have run."));
+    review.setItems(match.entries.size(), [this, match](qsizetype row) {
+        ReviewItem item = ChangeText::item(match.run, match.entries[row]);
+        if (match.run.summary().keys() > 1)
+            item.headAct = {tr("Undo This Key…"), "reviewUndo",
+                            [this, id = match.run.tag.id, key = item.key] { m_undoer.stage(id, key); }};
+        return item;
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/changes/settlesheet.h"
+
+#include "core/edit/keyspace.h"
+#include "ui/changes/changetext.h"
+#include "ui/keys/key/threesides.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/workspace.h"
+
+#include <QPushButton>
+
+#include <utility>
+
+namespace etcdscope {
+
+SettleSheet::SettleSheet(WriteTarget &target, KeySpace &keys, SharedChange change)
+    : Sheet(target, QStringLiteral("settle"), Kind::Question)
+    , m_keys(keys)
+    , m_change(std::move(change))
+    , m_sides(new ThreeSides(QStringLiteral("settleSides"), keys.store().features(), this))
+    , m_byHand(addSideButton(tr("Merge by Hand…"), QStringLiteral("settleByHand")))
+{
+    setWritesNothing();
+    addWide(m_sides);
+    setFirstFocus(*this, &backButton());
+    connect(addSideButton(tr("Take Theirs"), QStringLiteral("settleTheirs")), &QPushButton::clicked, this,
+            [this] {
+                m_keys.stage().dropIf([this](const StagedChange &one) { return &one == m_change.get(); });
+            });
+    connect(m_byHand, &QPushButton::clicked, this, &SettleSheet::mergeByHand);
+    connect(&keys.stage(), &Stage::changed, this, [this] {
+        const SharedChange now = m_keys.stage().find(m_change->write.key);
+        if (!now || !now->isOvertaken || (!now->theirs && now->write.wanted != Write::Wanted::Value))
+            emit cancelled();
+        else if (std::exchange(m_change, now) != now)
+            present();
+    });
+    present();
+}
+
+void SettleSheet::present()
+{
+    const Write &write = m_change->write;
+    const ReviewItem item = ChangeText::item(*m_change, m_keys.stage().changes());
+    m_mine = item.after.value_or(QByteArray());
+    title().setText(
+        tr("%1: %2 Your choice is staged, not written.")
+            .arg(shortName(write.key), ChangeText::conflict(*m_change, m_keys.store().features())));
+    confirmButton().setText(!item.after        ? tr("Delete Theirs")
+                            : m_change->theirs ? tr("Keep Mine")
+                                               : tr("Create Again"));
+    m_byHand->setVisible(write.wanted == Write::Wanted::Value && m_change->theirs);
+    m_sides->present({.key = write.key, .base = write.expected.value_or(Entry()), .value = m_mine},
+                     m_change->theirs);
+    check();
+}
+
+void SettleSheet::confirm()
+{
+    m_keys.stage().rebase(SharedChange(m_change), m_mine);
+}
+
+/// The page of the key has the tools. Staging the result there settles the conflict.
+void SettleSheet::mergeByHand()
+{
+    const Write &write = m_change->write;
+    m_keys.drafts().restore({.key = write.key,
+                             .base = write.expected.value_or(Entry{.key = write.key}),
+                             .isNew = !write.expected,
+                             .value = m_mine});
+    emit cancelled();
+    Workspace::lead(this, {"keys", write.key, m_keys.store().api()});
+}
+
+} // namespace etcdscope

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/stage/stage.h"
+#include "ui/workspace/sheet.h"
+
+class QPushButton;
+
+namespace etcdscope {
+
+class KeySpace;
+class ThreeSides;
+
+/// Shows the three sides of a staged change that was overtaken, and lets the person choose. It writes
+/// nothing. It follows the key, and emits cancelled() when the conflict is over.
+class SettleSheet final : public Sheet
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(SettleSheet)
+
+public:
+    /// `target` and `keys` are borrowed.
+    SettleSheet(WriteTarget &target, KeySpace &keys, SharedChange change);
+
+protected:
+    void confirm() override;
+
+private:
+    void present();
+    void mergeByHand();
+
+    KeySpace &m_keys;
+    SharedChange m_change;
+    QByteArray m_mine;
+    ThreeSides *m_sides;
+    QPushButton *m_byHand;
+};
+
+} // namespace etcdscope

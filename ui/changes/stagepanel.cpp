@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/changes/stagepanel.h"
+
+#include "core/session/link.h"
+#include "ui/changes/changetext.h"
+#include "ui/changes/settlesheet.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/groupedlist.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/effectsheet.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/sheetstack.h"
+#include "ui/workspace/storetext.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QList>
+#include <QPalette>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <vector>
+
+namespace etcdscope {
+
+StagePanel::StagePanel(Link &link, WriteTarget &target, SheetStack &sheets, QWidget *parent)
+    : QWidget(parent)
+    , m_link(link)
+    , m_keys(link.keys())
+    , m_target(target)
+    , m_sheets(sheets)
+    , m_head(new FrameRow(FrameRow::Kind::Head, this))
+    , m_title(new CutLabel(this))
+    , m_list(new GroupedList({{tr("Key")}, {tr("Change"), 22}}, GroupedList::Lines::One,
+                             std::bind_front(&StagePanel::cell, this), this))
+    , m_hint(makeSentences(QStringLiteral("stageHint"), this))
+{
+    m_title->setObjectName(QStringLiteral("stageTitle"));
+    makeBold(m_title);
+    m_head->parts().setContentsMargins(12, 0, 8, 1);
+    m_head->parts().addWidget(m_title, 1);
+    m_list->setObjectName(QStringLiteral("stageList"));
+    m_list->setAccessibleName(tr("Staged changes"));
+    m_list->setHeaderHidden(true);
+    m_list->setUniformRowHeights(true);
+    m_list->setMinimumHeight(listRowHeight(fontMetrics()));
+    m_hint->setContentsMargins(12, 8, 12, 8);
+    m_hint->setForegroundRole(QPalette::PlaceholderText);
+    m_hint->setText(tr("Use Stage instead of Save… to collect changes here."));
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    for (QWidget *const part : QList<QWidget *>{m_head, m_list, m_hint, newLine(this)})
+        layout->addWidget(part);
+}
+
+void StagePanel::addHeadButton(QWidget *button)
+{
+    m_head->parts().addWidget(button);
+}
+
+void StagePanel::refresh()
+{
+    m_all = m_keys.stage().changes();
+    m_rows = m_all;
+    m_rows.removeIf(std::mem_fn(&StagedChange::isNewName));
+    std::vector<QByteArray> keys;
+    keys.reserve(size_t(m_rows.size()));
+    for (const SharedChange &change : std::as_const(m_rows))
+        keys.push_back(change->write.key);
+    m_list->setRows(std::move(keys));
+    m_list->setVisible(!m_rows.isEmpty());
+    m_hint->setVisible(m_rows.isEmpty());
+    const int rows = int(std::min<qsizetype>(m_rows.size(), 100)) * listRowHeight(fontMetrics());
+    setMaximumHeight(m_head->minimumHeight() + 3 +
+                     (m_rows.isEmpty() ? 2 * fontMetrics().height() + 16 : rows));
+    m_title->setText(m_rows.isEmpty() ? tr("Nothing is staged")
+                                      : tr("%Ln staged change(s)", nullptr, int(m_rows.size())));
+}
+
+void StagePanel::fill(ReviewPage &review)
+{
+    review.setTitle(tr("What will change on %1").arg(m_target.name()));
+    review.nothing().setContent(
+        tr("Nothing is staged"),
+        tr("Stage edits, new keys, deletions and renamings in Keys. Then review and apply them here."));
+    review.setItems(m_rows.size(), [this, rows = m_rows](qsizetype row) { return item(rows[row]); });
+}
+
+void StagePanel::selectFirstObstacle()
+{
+    const Stage &stage = m_keys.stage();
+    const auto first = std::ranges::find_if(std::as_const(m_rows), [&](const SharedChange &change) {
+        const SharedChange newName = stage.find(change->write.partner);
+        return stage.isInConflict(*change) || stage.hasEndedLease(newName ? *newName : *change) ||
+               isForbidden(change->write);
+    });
+    if (first != m_rows.cend())
+        m_list->select((*first)->write.key);
+}
+
+void StagePanel::drop(const QByteArray &key)
+{
+    if (m_keys.apply().state() == StageApply::State::Writing)
+        return; // it would be written all the same
+    const qsizetype row = placeOf(m_rows, key);
+    if (const SharedChange next = m_rows.value(row + 1, m_rows.value(row - 1));
+        next && m_list->current() == key)
+        m_list->select(next->write.key);
+    m_keys.stage().dropIf([&key](const StagedChange &change) { return change.write.key == key; });
+}
+
+bool StagePanel::isForbidden(const Write &write) const
+{
+    const auto &rights = m_link.rights().rights();
+    return rights &&
+           !(rights->mayWrite(write.key) && (write.partner.isEmpty() || rights->mayWrite(write.partner)));
+}
+
+ListCell StagePanel::cell(const QByteArray &key, int column) const
+{
+    const SharedChange change = changeOf(m_all, key);
+    if (!change)
+        return {};
+    const ReviewItem item = ChangeText::item(*change, m_all);
+    if (column == 0)
+        return item.title();
+    const Stage &stage = m_keys.stage();
+    const QString trouble = stage.isInConflict(*change)    ? tr("conflict")
+                            : stage.hasEndedLease(*change) ? tr("lease ended")
+                            : change->isUnsure             ? tr("may be written")
+                            : isForbidden(change->write)   ? tr("no permission")
+                                                           : QString();
+    if (trouble.isEmpty())
+        return {.text = ChangeText::effect(item), .tone = Tone::Muted};
+    return {.text = trouble, .tone = Tone::Warning, .glyph = Glyph::Warning, .isBold = true};
+}
+
+ReviewItem StagePanel::item(const SharedChange &change)
+{
+    ReviewItem item = ChangeText::item(*change, m_all);
+    item.headAct = {tr("Leave Out"), "reviewLeaveOut", [this, key = item.key] { drop(key); }};
+    const SharedChange newName = changeOf(m_all, change->write.partner);
+    if (newName && newName->isOvertaken) {
+        item.alert = ChangeText::conflict(*newName, m_keys.store().features());
+    } else if (change->isOvertaken) {
+        addConflict(item, change);
+    } else if (m_keys.stage().hasEndedLease(newName ? *newName : *change)) {
+        item.alert = tr("The lease of this key has ended.");
+        item.remedies = {{tr("Choose TTL…"), "reviewChooseTime", [this] { askForTimeToLive(); }}};
+    } else if (isForbidden(change->write)) {
+        item.alert = tr("This user may not write this key.");
+    }
+    return item;
+}
+
+void StagePanel::addConflict(ReviewItem &item, const SharedChange &change)
+{
+    item.alert = ChangeText::conflict(*change, m_keys.store().features());
+    if (change->write.isDirectory() || (!change->theirs && change->write.wanted != Write::Wanted::Value))
+        return; // it can only be left out
+    item.remedies = {{tr("Compare…"), "reviewCompare",
+                      [this, change] { m_sheets.present(new SettleSheet(m_target, m_keys, change)); }}};
+    if (!change->theirs)
+        return;
+    item.theirs = change->theirs->value;
+    const bool bothSetLease = change->write.expected && change->write.changesExpiry() &&
+                              change->write.expected->lease != change->theirs->lease;
+    if (item.before && item.after && !bothSetLease)
+        item.takeBoth = [this, change](const QByteArray &value) { m_keys.stage().rebase(change, value); };
+}
+
+void StagePanel::askForTimeToLive()
+{
+    auto *const sheet = new EffectSheet(m_target, QStringLiteral("endedLease"), Sheet::Kind::Form);
+    sheet->setWritesNothing();
+    sheet->setWords(tr("The lease of %1 has ended. What shall take its place?")
+                        .arg(keysText(m_keys.stage().counts().endedLeases)),
+                    tr("Stage"));
+    const QComboBox *const choice = sheet->addChoice(
+        tr("&Lease"), "endedLeaseChoice", {tr("A new lease"), tr("No lease"), tr("Leave these keys out")});
+    QLineEdit *const time = sheet->addLine(tr("&TTL"), "endedLeaseTime", QStringLiteral("10 min"));
+    sheet->showEffect([sheet, choice, time]() -> EffectSheet::Effect {
+        sheet->setShown(time, choice->currentIndex() == 0);
+        if (choice->currentIndex() > 0)
+            return {choice->currentIndex() == 1 ? tr("The keys will never expire.") : QString()};
+        return {tr("The keys share one new lease, which begins when you apply. Nobody renews it."),
+                readDuration(time->text()) ? QString() : tr("Enter a time such as “90 s” or “2 h”.")};
+    });
+    connect(sheet, &EffectSheet::confirmed, this, [this, choice, time] {
+        Stage &stage = m_keys.stage();
+        m_sheets.closeSheet();
+        if (choice->currentIndex() == 2)
+            stage.dropIf(std::bind_front(&Stage::hasEndedLease, &stage));
+        else
+            stage.replaceEndedLeases(choice->currentIndex() == 0 ? TimeToLive::of(*readDuration(time->text()))
+                                                                 : TimeToLive::none());
+    });
+    m_sheets.present(sheet);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/stage/stage.h"
+#include "ui/review/reviewpage.h"
+
+#include <QWidget>
+
+class QLabel;
+
+namespace etcdscope {
+
+class GroupedList;
+class KeySpace;
+class Link;
+class SheetStack;
+class WriteTarget;
+
+/// The list of all staged changes. It also gives a ReviewPage their differences, with what settles a
+/// conflict.
+class StagePanel final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(StagePanel)
+
+public:
+    /// All are borrowed.
+    StagePanel(Link &link, WriteTarget &target, SheetStack &sheets, QWidget *parent);
+
+    /// Shows the stage as it is now.
+    void refresh();
+    void fill(ReviewPage &review);
+    void addHeadButton(QWidget *button);
+    [[nodiscard]] GroupedList &list() const { return *m_list; }
+    void selectFirstObstacle();
+    /// Takes a change out. The selection goes on to its neighbour.
+    void drop(const QByteArray &key);
+
+private:
+    [[nodiscard]] ListCell cell(const QByteArray &key, int column) const;
+    [[nodiscard]] bool isForbidden(const Write &write) const;
+    [[nodiscard]] ReviewItem item(const SharedChange &change);
+    void addConflict(ReviewItem &item, const SharedChange &change);
+    void askForTimeToLive();
+
+    Link &m_link;
+    KeySpace &m_keys;
+    WriteTarget &m_target;
+    SheetStack &m_sheets;
+    FrameRow *m_head;
+    CutLabel *m_title;
+    GroupedList *m_list;
+    QLabel *m_hint;
+    StagedChanges m_all;
+    StagedChanges m_rows; // without the new names of renamings
+};
+
+} // namespace etcdscope

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/changes/undoer.h"
+
+#include "core/base/background.h"
+#include "core/edit/keyspace.h"
+#include "core/edit/stage/stageapply.h"
+#include "core/edit/stage/staging.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QDateTime>
+#include <QStringList>
+
+namespace etcdscope {
+
+Undoer::Undoer(KeySpace &keys, const WriteTarget &target, QObject *parent)
+    : QObject(parent)
+    , m_keys(keys)
+    , m_target(target)
+{
+}
+
+quint64 Undoer::last() const
+{
+    const auto &runs = m_keys.journal().runs();
+    const auto found = std::find_if(runs.rbegin(), runs.rend(), [](const auto &run) {
+        return run.second.tag.kind != RunTag::Kind::Undo && !run.second.isTakenBack();
+    });
+    return found == runs.rend() ? 0 : found->first;
+}
+
+QString Undoer::objection(quint64 id) const
+{
+    const JournalRun *const run = m_keys.journal().find(id);
+    if (!run)
+        return tr("There is no write to undo.");
+    if (m_keys.bulk().isBusy() || m_keys.apply().state() != StageApply::State::Idle)
+        return tr("Keys are still being written.");
+    return run->size() == 0 ? tr("This cannot be undone: the former values are not known.") : QString();
+}
+
+bool Undoer::isQuick(quint64 id) const
+{
+    constexpr qint64 longestAge =
+        5 * 60'000; // milliseconds; later, a person no longer knows what Ctrl+Z would write
+    const JournalRun *const run = m_keys.journal().find(id);
+    return run && run->size() == 1 && run->missing == 0 && run->takenBack == 0 &&
+           !run->summary().hasUnknown && !endedLock(run->at(0)) &&
+           QDateTime::currentMSecsSinceEpoch() - run->time < longestAge &&
+           !m_target.environment().isProduction() && m_target.refusal().isEmpty() &&
+           !m_keys.stage().find(run->at(0).key);
+}
+
+void Undoer::undo(quint64 id)
+{
+    if (m_writing.isActive())
+        return;
+    if (!isQuick(id) || !objection(id).isEmpty())
+        return stage(id);
+    KeyWriter &writer = m_keys.writer();
+    const Write write = oppositeOf(m_keys.journal().find(id)->at(0));
+    m_writing = writer.outcomeOf(writer.startUndo(write, id));
+    m_writing.then(this, [this, id, write](const Result<WriteOutcome> &outcome) {
+        if (outcome->kind == WriteOutcome::Kind::Done)
+            return;
+        const bool isUnknown = outcome->kind == WriteOutcome::Kind::Unknown;
+        m_keys.stage().add({sharedChange({write, id, isUnknown})});
+        emit reviewRequested(isUnknown ? tr("No answer came, so it is not known whether it was undone. The "
+                                            "undo is staged. Applying it is safe.")
+                                       : tr("Nothing was written, and the undo is staged. %1")
+                                             .arg(outcome->error ? errorSentence(*outcome->error)
+                                                                 : tr("The key has changed meanwhile.")));
+    });
+}
+
+void Undoer::stage(quint64 id, const QByteArray &key)
+{
+    if (const QString why = objection(id); !why.isEmpty())
+        return emit reviewRequested(why);
+    const JournalRun run = *m_keys.journal().find(id);
+    inBackground(
+        this, [run, key] { return undoOf(run, key); },
+        [this, run, key](const StagedChanges &changes) {
+            const qint64 before = m_keys.stage().counts().changes;
+            const qint64 leftOut = m_keys.stage().add(changes);
+            const qint64 added = m_keys.stage().counts().changes - before;
+            QStringList sentences{
+                added > 0 ? tr("The undo is staged: %Ln change(s). Nothing is written until you apply.",
+                               nullptr, int(added))
+                          : tr("Nothing was staged.")};
+            if (added > 0 && before > 0)
+                sentences += tr("Apply also writes what was staged before.");
+            if (leftOut > 0)
+                sentences += tr("Left out, because a change is staged already: %1.").arg(keysText(leftOut));
+            if (run.missing > 0 && key.isEmpty())
+                sentences +=
+                    tr("Left out, because the former value is not known: %1.").arg(keysText(run.missing));
+            else if (changes.size() < (key.isEmpty() ? run.size() : 1))
+                sentences += tr("Keys of locks are not brought back: nobody would release them.");
+            emit reviewRequested(sentences.join(u' '));
+        });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/edit/journal.h"
+#include "core/edit/writeoutcome.h"
+
+#include <QObject>
+
+namespace etcdscope {
+
+class KeySpace;
+class WriteTarget;
+
+/// Takes back runs of the journal. A recent write of one key is undone at once, except in production.
+/// Everything else is staged, so that the person sees it first.
+class Undoer final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(Undoer)
+
+public:
+    /// Both are borrowed.
+    Undoer(KeySpace &keys, const WriteTarget &target, QObject *parent);
+
+    /// The newest run that is neither an undo nor taken back; 0 = none.
+    [[nodiscard]] quint64 last() const;
+    /// Why a run cannot be taken back now; empty if it can.
+    [[nodiscard]] QString objection(quint64 id) const;
+    [[nodiscard]] bool isQuick(quint64 id) const;
+    /// Writes at once if isQuick(). Otherwise, or if that meets an obstacle, it stages.
+    void undo(quint64 id);
+    /// Stages the opposite of a run, or of its entry for `key`.
+    void stage(quint64 id, const QByteArray &key = {});
+
+signals:
+    /// The person should look at the stage and read `text`.
+    void reviewRequested(const QString &text);
+
+private:
+    KeySpace &m_keys;
+    const WriteTarget &m_target;
+    Call<WriteOutcome> m_writing;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/log/writecommand.h"
+
+#include "core/net/operation.h"
+#include "core/session/session.h"
+#include "core/transactions/txnsource.h"
+#include "ui/log/operationtext.h"
+
+#include <QStringList>
+#include <QUrl>
+
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+std::vector<const JournalEntry *> writtenBy(const Operation &operation, const Journal &journal)
+{
+    std::vector<const JournalEntry *> entries;
+    const qint64 started = operation.started.toMSecsSinceEpoch();
+    for (const auto &[id, run] : journal.runs()) {
+        // An operation that changed nothing has the revision of an earlier write.
+        if (run.time < started || run.missing > 0 || run.summary().position.value < operation.revision)
+            continue;
+        for (qsizetype i = 0; i < run.size(); ++i) {
+            if (run.at(i).position.value == operation.revision)
+                entries.push_back(&run.at(i));
+        }
+    }
+    return entries;
+}
+
+QString keysUrlOf(const Link &link, const SessionSettings &settings)
+{
+    return link.endpoint().toString(QUrl::StripTrailingSlash) + settings.basePath +
+           (settings.versionPrefix.isEmpty() ? QStringLiteral("/v2") : settings.versionPrefix) +
+           QStringLiteral("/keys");
+}
+
+/// etcdctl has lost the v2 API in 3.6.
+QString curlCommand(const JournalEntry &entry, bool isRecursive, const QString &keysUrl,
+                    const EtcdctlAccess &access)
+{
+    QString line = entry.after ? QStringLiteral("curl -X PUT") : QStringLiteral("curl -X DELETE");
+    const auto add = [&line](const char *option, const QString &value) {
+        if (!value.isEmpty())
+            line += QStringLiteral(" %1 %2").arg(QLatin1String(option), shellWord(value));
+    };
+    add("--user", access.user);
+    add("--cacert", access.tls.authorityFile);
+    add("--cert", access.tls.certificateFile);
+    add("--key", access.tls.keyFile);
+    add("--url",
+        keysUrl + QString::fromLatin1(entry.key.toPercentEncoding("/") + (isRecursive ? "?recursive=true"
+                                                                          : entry.isDirectory ? "?dir=true"
+                                                                                              : "")));
+    if (!entry.after)
+        return line;
+    add("-d", !entry.isDirectory ? QString::fromLatin1("value=" + entry.after->toPercentEncoding())
+              : entry.before     ? QStringLiteral("prevExist=true")
+                                 : QString());
+    const qint64 seconds = entry.timeToLive.kind == TimeToLive::Kind::Keep && entry.before
+                               ? entry.before->timeToLive.value_or(0)
+                               : entry.timeToLive.seconds;
+    add("-d", seconds > 0 ? QStringLiteral("ttl=%1").arg(seconds) : QString());
+    return line;
+}
+
+QString etcdctlWrites(const std::vector<const JournalEntry *> &entries, const EtcdctlAccess &access)
+{
+    if (const JournalEntry &one = *entries.front(); entries.size() == 1 && !one.key.contains('\0'))
+        return *(one.after ? etcdctlPut(one.key, *one.after, one.lease, access)
+                           : etcdctlRemove(one.key, access));
+    QStringList commands;
+    Transaction part;
+    for (const JournalEntry *const entry : entries) {
+        part.success.push_back(entry->after
+                                   ? Step(PutStep{entry->key, *entry->after, LeaseChoice::of(entry->lease)})
+                                   : Step(RemoveStep{KeyRange::single(entry->key)}));
+        if (entry == entries.back() || int(part.success.size()) == StoreFeatures().transactionLimit)
+            commands += etcdctlTxn(txnText(std::exchange(part, {})), access);
+    }
+    return commands.join(u'\n');
+}
+
+} // namespace
+
+CommandSource commandsOf(Session &session)
+{
+    return [&session](const Operation &operation) -> std::optional<QString> {
+        const EtcdctlAccess access = etcdctlAccess(session);
+        const Api api = operation.txn ? Api::V3 : Api::V2;
+        if (!operation.mutates || operation.error || operation.revision == 0 ||
+            (!operation.txn && !operation.method.endsWith("/v2/keys")))
+            return operationCommand(operation, access);
+        for (Link *const link : session.links()) {
+            if (link->api() != api)
+                continue;
+            if (const auto entries = writtenBy(operation, link->keys().journal()); !entries.empty())
+                return api == Api::V3 ? etcdctlWrites(entries, access)
+                                      : curlCommand(*entries.front(), entries.size() > 1,
+                                                    keysUrlOf(*link, session.settings()), access);
+        }
+        return std::nullopt;
+    };
+}
+
+} // namespace etcdscope

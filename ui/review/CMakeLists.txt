@@ -1,0 +1,18 @@
+etcdscope_room(
+  ui_review
+  SOURCES
+  reviewitem.cpp
+  reviewitem.h
+  reviewpage.cpp
+  reviewpage.h
+  reviewrows.cpp
+  reviewrows.h
+  reviewsection.cpp
+  reviewsection.h
+  USES
+  base
+  values
+  widgets
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Widgets)

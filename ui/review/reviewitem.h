@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/widgets/listcell.h"
+
+#include <QList>
+
+#include <functional>
+#include <optional>
+
+namespace etcdscope {
+
+/// The change of one key, as a ReviewPage shows it. All texts are translated plain text.
+struct ReviewItem
+{
+    struct Act
+    {
+        QString text = {};     ///< empty = there is no such act
+        const char *name = ""; ///< the object name of its button
+        std::function<void()> run = {};
+    };
+
+    QByteArray key = {};
+    QByteArray newName = {};               ///< empty = the key is not renamed
+    std::optional<QByteArray> before = {}; ///< empty = the key did not exist
+    std::optional<QByteArray> after = {};  ///< empty = the key is deleted
+    QString note = {};                     ///< stands in the head
+    Act headAct = {};
+
+    QString alert = {}; ///< what the person has to settle; empty = nothing
+    QList<Act> remedies = {};
+    std::optional<QByteArray> theirs = {}; ///< what others have made of `before`
+    /// Offered if their change and this one are in different lines. Gets the value with both.
+    std::function<void(const QByteArray &)> takeBoth = {};
+
+    /// The key with the sign of its change: "/shop/promo → campaign" for a renaming.
+    [[nodiscard]] ListCell title() const;
+};
+
+} // namespace etcdscope

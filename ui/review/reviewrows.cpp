@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/review/reviewrows.h"
+
+#include "core/values/merge.h"
+#include "ui/widgets/diffrows.h"
+#include "ui/widgets/linerow.h"
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype mostReviewRows = 1'000;
+
+QList<TextRow> rowsBetween(const QByteArray &before, const QByteArray &after, qsizetype context)
+{
+    const Difference difference = differenceOf(before, after);
+    QList<TextRow> rows = unifiedRows(difference, context, mostReviewRows);
+    if (!rows.isEmpty() && !difference.binary)
+        rows.removeFirst(); // the head of the key stands in place of the first heading
+    return rows;
+}
+
+void splitSides(ReviewRows &sides)
+{
+    const auto level = [&sides] {
+        const qsizetype size = std::max(sides.left.size(), sides.right.size());
+        for (QList<TextRow> *const side : {&sides.left, &sides.right})
+            side->resize(size, {.text = {}, .gutter = {}, .kind = RowKind::Filler});
+    };
+    const QList<TextRow> rows = std::exchange(sides.left, {});
+    for (const TextRow &row : rows) {
+        if (row.kind != RowKind::Added && row.kind != RowKind::Removed)
+            level();
+        if (row.kind != RowKind::Added)
+            sides.left += row;
+        if (row.kind != RowKind::Removed)
+            sides.right += row;
+    }
+    level();
+}
+
+} // namespace
+
+ReviewRows ReviewRows::of(const Source &source)
+{
+    ReviewRows rows;
+    rows.left = rowsBetween(source.before, source.after, 2);
+    if (source.theirs) {
+        rows.merged = mergedBytes(mergeOf(source.before, source.after, *source.theirs));
+        QList<TextRow> theirs = rowsBetween(source.before, *source.theirs, 0);
+        if (!theirs.isEmpty())
+            rows.left += headingRow(tr("changed by others"));
+        for (TextRow &row : theirs) {
+            if (row.kind == RowKind::Added)
+                row.text[0] = u'=';
+            if (row.kind != RowKind::Heading)
+                row.kind = RowKind::Changed;
+        }
+        rows.left += theirs;
+    }
+    if (source.isSideBySide)
+        splitSides(rows);
+    return rows;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/widgets/rowtextview.h"
+
+#include <QList>
+
+#include <optional>
+
+namespace etcdscope {
+
+/// The difference of one key, ready to be shown.
+struct ReviewRows
+{
+    Q_DECLARE_TR_FUNCTIONS(ReviewRows)
+
+public:
+    struct Source
+    {
+        QByteArray before = {};
+        QByteArray after = {};
+        std::optional<QByteArray> theirs = {}; ///< their new lines follow the difference, marked with '='
+        bool isSideBySide = false;
+
+        bool operator==(const Source &) const = default;
+    };
+
+    QList<TextRow> left;
+    QList<TextRow> right;             ///< as many as `left` if side by side, otherwise none
+    std::optional<QByteArray> merged; ///< with theirs; empty = both have changed the same lines
+
+    /// May be called on any thread.
+    [[nodiscard]] static ReviewRows of(const Source &source);
+};
+
+} // namespace etcdscope

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/review/reviewsection.h"
+
+#include "core/base/background.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/rowtextview.h"
+
+#include <QEvent>
+#include <QFontMetricsF>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPainter>
+#include <QPalette>
+#include <QPushButton>
+#include <QResizeEvent>
+#include <QScrollBar>
+#include <QStyleOptionViewItem>
+#include <QVBoxLayout>
+#include <QtMath>
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+namespace etcdscope {
+
+ReviewSection::ReviewSection(QWidget *parent)
+    : QWidget(parent)
+    , m_head(new FrameRow(FrameRow::Kind::Section, this))
+    , m_title(new QLabel(this))
+    , m_note(plainLabel({}, this))
+    , m_act(new QPushButton(this))
+    , m_sides(new QHBoxLayout)
+{
+    m_title->installEventFilter(this);
+    m_note->setObjectName(QStringLiteral("reviewNote"));
+    m_note->setForegroundRole(QPalette::PlaceholderText);
+    setButtonRole(*m_act, ButtonRole::Link);
+    m_head->parts().setContentsMargins(0, 0, 8, 1);
+    m_head->parts().addWidget(m_title, 1);
+    m_head->parts().addWidget(m_note);
+    m_head->parts().addWidget(m_act);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, m_head->minimumHeight(), 0, 0);
+    layout->setSpacing(0);
+    layout->addLayout(m_sides);
+    layout->addWidget(newLine(this));
+    connect(m_act, &QPushButton::clicked, this, [this] { std::function(m_item.headAct.run)(); });
+    m_act->installEventFilter(this);
+}
+
+void ReviewSection::present(const ReviewItem &item, bool isSideBySide)
+{
+    const bool isOtherKey = std::exchange(m_item, item).key != item.key;
+    m_title->setAccessibleName(item.title().text);
+    m_title->setToolTip(plainToolTip(m_title->accessibleName()));
+    m_title->update();
+    m_note->setText(item.note);
+    m_act->setText(item.headAct.text);
+    m_act->setObjectName(QLatin1String(item.headAct.name));
+    m_act->setVisible(!item.headAct.text.isEmpty());
+    const ReviewRows::Source source{item.before.value_or(QByteArray()), item.after.value_or(QByteArray()),
+                                    item.theirs, isSideBySide};
+    if (std::exchange(m_source, source) == source)
+        return showAlert();
+
+    constexpr qsizetype mostComparedAtOnce = 4'096; // bytes; small values do not flicker then
+    if (source.before.size() + source.after.size() + source.theirs.value_or(QByteArray()).size() <
+        mostComparedAtOnce)
+        return showRows(ReviewRows::of(source));
+    m_merged.reset();
+    isOtherKey ? showRows({}) : showAlert();
+    inBackground(
+        this, [source] { return ReviewRows::of(source); },
+        [this, source](const ReviewRows &rows) {
+            if (source == m_source)
+                showRows(rows);
+        });
+}
+
+RowTextView *ReviewSection::addSide()
+{
+    auto *const side = new RowTextView(this);
+    side->setObjectName(QStringLiteral("reviewRows"));
+    side->setAccessibleName(tr("Difference"));
+    m_sides->addWidget(side, 1);
+    m_head->raise();
+    return side;
+}
+
+void ReviewSection::showRows(const ReviewRows &rows)
+{
+    constexpr qsizetype mostVisible = 30;
+    if (!m_left)
+        m_left = addSide();
+    if (!m_right && !rows.right.isEmpty()) {
+        m_right = addSide();
+        connect(m_left->verticalScrollBar(), &QScrollBar::valueChanged, m_right->verticalScrollBar(),
+                &QScrollBar::setValue);
+        connect(m_right->verticalScrollBar(), &QScrollBar::valueChanged, m_left->verticalScrollBar(),
+                &QScrollBar::setValue);
+    }
+    const bool mayScrollSideways =
+        std::ranges::any_of(rows.left + rows.right, [](const TextRow &row) { return row.text.size() > 24; });
+    for (const auto &[side, lines] : {std::pair{m_left, rows.left}, {m_right, rows.right}}) {
+        if (!side)
+            continue;
+        side->setRows(lines);
+        side->setVisible(!lines.isEmpty());
+        side->setFixedHeight(int(std::min(lines.size(), mostVisible)) *
+                                 qCeil(QFontMetricsF(side->font()).lineSpacing()) +
+                             2 * qCeil(side->document()->documentMargin()) + 2 +
+                             (mayScrollSideways ? side->horizontalScrollBar()->sizeHint().height() : 0));
+    }
+    m_merged = rows.merged;
+    showAlert();
+}
+
+void ReviewSection::showAlert()
+{
+    if (m_item.alert.isEmpty()) {
+        if (m_alert)
+            m_alert->dismiss();
+        return;
+    }
+    if (!m_alert) {
+        m_alert = new MessageBar(this);
+        m_alert->setObjectName(QStringLiteral("reviewAlert"));
+        m_alert->setClosable(false);
+        static_cast<QVBoxLayout *>(layout())->insertWidget(0, m_alert);
+        m_head->raise();
+    }
+    const bool canMerge = m_merged && m_item.takeBoth;
+    const QString text =
+        canMerge ? tr("%1 Their change does not touch yours.").arg(m_item.alert) : m_item.alert;
+    if (!m_alert->isHidden() && m_alert->text() == text && m_alert->property("key") == m_item.key)
+        return;
+    m_alert->setProperty("key", m_item.key);
+    m_alert->showMessage(MessageBar::Severity::Warning, text);
+    if (canMerge)
+        connect(m_alert->addButton(tr("Take Both"), QStringLiteral("reviewTakeBoth")), &QPushButton::clicked,
+                this, [this] { std::function(m_item.takeBoth)(*m_merged); });
+    for (qsizetype i = 0; i < m_item.remedies.size(); ++i)
+        connect(m_alert->addButton(m_item.remedies[i].text, QLatin1String(m_item.remedies[i].name)),
+                &QPushButton::clicked, this, [this, i] {
+                    if (const auto run = m_item.remedies.value(i).run)
+                        run();
+                });
+}
+
+void ReviewSection::setScrolledOut(int pixels)
+{
+    m_head->move(0, std::clamp(pixels, 0, std::max(height() - m_head->height(), 0)));
+}
+
+void ReviewSection::resizeEvent(QResizeEvent *)
+{
+    m_head->resize(width(), m_head->height());
+    setScrolledOut(m_head->y());
+}
+
+bool ReviewSection::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched == m_act) // after the first click, the button may belong to the next key
+        return event->type() == QEvent::MouseButtonDblClick;
+    if (event->type() != QEvent::Paint)
+        return false;
+    QPainter painter(m_title);
+    QStyleOptionViewItem option;
+    option.initFrom(m_title);
+    ListCell cell = m_item.title();
+    cell.isBold = true;
+    paintListCell(painter, option, cell);
+    return true;
+}
+
+} // namespace etcdscope

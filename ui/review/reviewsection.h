@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/review/reviewitem.h"
+#include "ui/review/reviewrows.h"
+
+#include <QObject>
+#include <QWidget>
+
+#include <optional>
+
+class QEvent;
+class QHBoxLayout;
+class QLabel;
+class QPushButton;
+class QResizeEvent;
+
+namespace etcdscope {
+
+class FrameRow;
+class MessageBar;
+
+/// One key of a ReviewPage: a head, a bar if something has to be settled, and the difference. Compares on a
+/// worker.
+class ReviewSection final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ReviewSection)
+
+public:
+    explicit ReviewSection(QWidget *parent);
+
+    void present(const ReviewItem &item, bool isSideBySide);
+    /// Keeps the head in view when this many pixels of the section are scrolled out at the top.
+    void setScrolledOut(int pixels);
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    void showRows(const ReviewRows &rows);
+    void showAlert();
+    [[nodiscard]] RowTextView *addSide();
+
+    ReviewItem m_item;
+    ReviewRows::Source m_source;
+    std::optional<QByteArray> m_merged;
+    FrameRow *m_head;
+    QWidget *m_title;
+    QLabel *m_note;
+    QPushButton *m_act;
+    QHBoxLayout *m_sides;
+    MessageBar *m_alert = nullptr; // these are made when they are needed
+    RowTextView *m_left = nullptr;
+    RowTextView *m_right = nullptr;
+};
+
+} // namespace etcdscope

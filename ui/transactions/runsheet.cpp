@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transactions/runsheet.h"
+
+#include "core/transactions/handtransaction.h"
+#include "ui/transactions/txnwords.h"
+#include "ui/widgets/framerow.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QFrame>
+#include <QPlainTextEdit>
+
+#include <optional>
+
+namespace etcdscope {
+
+RunSheet::RunSheet(WriteTarget &target, KeyStore &store, const Transaction &transaction, bool keepsFormer)
+    : EffectSheet(target, QStringLiteral("txnAsk"), Kind::Question)
+    , m_store(store)
+    , m_wantsFormer(keepsFormer)
+    , m_ranges(factsOf(transaction).deletedRanges)
+{
+    setWords(tr("Run this transaction on %1?").arg(target.text()), tr("Run"), !m_ranges.empty());
+    auto *const words = new QPlainTextEdit(TxnWords(store.features()).lines(transaction).join(u'\n'), this);
+    words->setReadOnly(true);
+    words->setFrameShape(QFrame::NoFrame);
+    words->setAccessibleName(tr("In words"));
+    showEffect([this] { return effect(); }, betweenLines(words));
+    countNext();
+}
+
+bool RunSheet::keepsFormer() const
+{
+    constexpr qint64 mostKept = 10'000;
+    return m_wantsFormer && !m_isUncounted && m_keys <= mostKept;
+}
+
+void RunSheet::countNext()
+{
+    follow();
+    if (m_ranges.empty())
+        return;
+    m_counting = m_store.list({.range = m_ranges.back(), .countOnly = true});
+    connect(m_counting.get(), &Listing::finished, this, [this](const std::optional<Error> &error) {
+        const QString range = TxnWords::keys(m_ranges.back());
+        m_counted +=
+            error ? tr("It may delete %1. They could not be counted. %2").arg(range, errorSentence(*error))
+                  : tr("It may delete %1: now %2.").arg(range, keysText(m_counting->total()));
+        m_keys += error ? 0 : m_counting->total();
+        m_isUncounted |= error.has_value();
+        m_ranges.pop_back();
+        m_counting.release()->deleteLater();
+        countNext();
+    });
+}
+
+EffectSheet::Effect RunSheet::effect() const
+{
+    Effect now{.text = keepsFormer() ? tr("Up to 64 MiB of former values are kept for Undo.")
+                                     : tr("This cannot be undone: the former values are not kept."),
+               .problem = m_ranges.empty() ? QString() : tr("Counting the keys…")};
+    (m_isUncounted || m_keys > WriteTarget::mostWithoutTyping ? now.danger : now.warning) =
+        m_counted.join(u'\n');
+    return now;
+}
+
+bool RunSheet::isNeeded(const WriteTarget &target, const Transaction &transaction)
+{
+    return transaction.mutates() &&
+           (target.environment().isProduction() || !factsOf(transaction).deletedRanges.empty());
+}
+
+} // namespace etcdscope

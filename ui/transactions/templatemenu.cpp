@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transactions/templatemenu.h"
+
+#include "core/edit/keyspace.h"
+#include "core/transactions/txnsource.h"
+
+#include <QInputDialog>
+
+#include <vector>
+
+namespace etcdscope {
+
+TemplateMenu::TemplateMenu(KeySpace &keys, std::function<QString()> text, QWidget *parent)
+    : QMenu(parent)
+    , m_keys(keys)
+    , m_text(std::move(text))
+    , m_forget(new QMenu(tr("&Delete Template"), this))
+{
+    setObjectName(QStringLiteral("txnTemplateMenu"));
+    connect(this, &QMenu::aboutToShow, this, &TemplateMenu::fill);
+}
+
+QList<std::pair<QString, QString>> TemplateMenu::usual() const
+{
+    const StoreFeatures features = m_keys.store().features();
+    const QByteArray key = m_keys.lastOpened();
+    const auto row = m_keys.index().find(key);
+    const Condition still{.key = key, .target = Condition::Target::Value};
+    const PutStep update{.key = key, .lease = features.leases ? LeaseChoice::keep() : LeaseChoice::detach()};
+    const auto text = [&](const Condition &condition, const Step &step) {
+        return txnText({{condition},
+                        {step},
+                        std::vector<Step>(features.transactions ? 1 : 0, ReadStep{KeyRange::single(key)})});
+    };
+    return {{tr("&Update Only If It Is Still…"), text(still, update)},
+            {tr("Update Only If U&nchanged"),
+             text(Condition::unchangedSince(key, row ? m_keys.index().row(*row).modRevision : 0), update)},
+            {tr("&Create Only If Missing"),
+             text(Condition::absent(key), PutStep{.key = key, .lease = LeaseChoice::detach()})},
+            {tr("De&lete Only If It Is Still…"), text(still, RemoveStep{KeyRange::single(key)})},
+            {tr("&Empty"), txnText({})}};
+}
+
+void TemplateMenu::fill()
+{
+    clear();
+    m_forget->clear();
+    for (const auto &one : usual())
+        addAction(one.first, this, [this, one] { emit chosen(one.second); });
+    addSeparator();
+    const TemplateStore::Texts kept = m_keys.templates().texts();
+    for (const QString &name : kept.keys()) {
+        const QString label = QString(name).replace(u'&', QStringLiteral("&&"));
+        addAction(label, this, [this, text = kept[name]] { emit chosen(text); });
+        m_forget->addAction(label, this, [this, name] {
+            TemplateStore::Texts rest = m_keys.templates().texts();
+            rest.remove(name);
+            m_keys.templates().setTexts(rest);
+            emit noted(tr("The template “%1” was deleted.").arg(name));
+        });
+    }
+    addSeparator();
+    addAction(tr("&Keep as Template…"), this, &TemplateMenu::askForName)
+        ->setObjectName(QStringLiteral("txnKeep"));
+    addMenu(m_forget)->setVisible(!kept.isEmpty());
+}
+
+void TemplateMenu::askForName()
+{
+    auto *const question = new QInputDialog(parentWidget());
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    question->setWindowTitle(tr("Keep as Template"));
+    question->setLabelText(tr("&Name:"));
+    question->setOkButtonText(tr("Keep"));
+    question->setTextValue(tr("Template %1").arg(m_keys.templates().texts().size() + 1));
+    const auto nameButton = [this, question] {
+        question->setOkButtonText(m_keys.templates().texts().contains(question->textValue().simplified())
+                                      ? tr("Replace")
+                                      : tr("Keep"));
+    };
+    connect(question, &QInputDialog::textValueChanged, this, nameButton);
+    nameButton();
+    connect(question, &QInputDialog::textValueSelected, this, [this](const QString &typed) {
+        const QString name = typed.simplified();
+        if (name.isEmpty())
+            return emit noted(tr("Nothing was kept: a template needs a name."));
+        TemplateStore::Texts texts = m_keys.templates().texts();
+        texts[name] = m_text();
+        m_keys.templates().setTexts(texts);
+        emit noted((m_keys.drafts().isKept() ? tr("“%1” is kept with this connection.")
+                                             : tr("“%1” is kept until you close this tab."))
+                       .arg(name));
+    });
+    question->open();
+}
+
+} // namespace etcdscope

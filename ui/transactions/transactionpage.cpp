@@ -1,0 +1,305 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transactions/transactionpage.h"
+
+#include "core/edit/keyspace.h"
+#include "core/edit/stage/stageapply.h"
+#include "core/transactions/handtransaction.h"
+#include "core/transactions/txnsource.h"
+#include "ui/transactions/runsheet.h"
+#include "ui/transactions/templatemenu.h"
+#include "ui/transactions/txneditor.h"
+#include "ui/transactions/txnwords.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/rowtextview.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/sheetstack.h"
+#include "ui/workspace/storetext.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QCheckBox>
+#include <QClipboard>
+#include <QFrame>
+#include <QGuiApplication>
+#include <QKeyEvent>
+#include <QKeySequence>
+#include <QLabel>
+#include <QList>
+#include <QMenu>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QShortcut>
+#include <QSizePolicy>
+#include <QSplitter>
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+TransactionPage::TransactionPage(KeySpace &keys, WriteTarget &target, std::function<EtcdctlAccess()> access,
+                                 QWidget *parent)
+    : QWidget(parent)
+    , m_keys(keys)
+    , m_target(target)
+    , m_access(std::move(access))
+    , m_editor(new TxnEditor(keys.store().features(), this))
+    , m_sheets(new SheetStack(QStringLiteral("txn"), this))
+    , m_words(new QPlainTextEdit(this))
+    , m_outcome(new MessageBar(this))
+    , m_responses(new RowTextView(this))
+    , m_state(makeSentences(QStringLiteral("txnState"), this))
+    , m_keepFormer(new QCheckBox(tr("Keep former values"), this))
+    , m_run(new QPushButton(this))
+{
+    setObjectName(QStringLiteral("transactionPage"));
+    auto *const sides = new QSplitter(this);
+    sides->setChildrenCollapsible(false);
+    sides->addWidget(m_editor);
+    sides->addWidget(m_sheets);
+    sides->setSizes({7'000, 5'000});
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(newHead());
+    layout->addWidget(sides, 1);
+    m_sheets->setPage(newAnswerPage());
+    setFirstFocus(*this, m_editor);
+
+    connect(m_editor, &TxnEditor::changed, this, &TransactionPage::follow);
+    connect(&target, &WriteTarget::changed, this, &TransactionPage::follow);
+    connect(m_run, &QPushButton::clicked, this, &TransactionPage::askToRun);
+    connect(m_sheets, &SheetStack::sheetShown, this, [this] { m_editor->setEnabled(false); });
+    connect(m_sheets, &SheetStack::sheetLeft, this, [this] {
+        m_editor->setEnabled(true);
+        m_words->setFocus(Qt::OtherFocusReason);
+    });
+    auto *const shortcut = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_Return), this);
+    shortcut->setContext(Qt::WidgetWithChildrenShortcut);
+    shortcut->setAutoRepeat(false);
+    connect(shortcut, &QShortcut::activated, m_run, &QPushButton::click);
+    follow();
+}
+
+QWidget *TransactionPage::newHead()
+{
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    const auto addButton = [head](const QString &text, const char *name, QMenu *menu) {
+        auto *const button = new QPushButton(text, head);
+        button->setObjectName(QLatin1String(name));
+        button->setMenu(menu);
+        head->parts().addWidget(button);
+        return button;
+    };
+    const bool hasTransactions = m_keys.store().features().transactions;
+    auto *const title = new CutLabel(head);
+    makeBold(title);
+    m_target.showText(title, [title, hasTransactions](const QString &text) {
+        title->setText((hasTransactions ? tr("Transaction on %1") : tr("Compare and swap on %1")).arg(text));
+    });
+    head->parts().addWidget(title, 1);
+    auto *const templates = new TemplateMenu(
+        m_keys, [this] { return m_editor->text(); }, this);
+    addButton(tr("Templates"), "txnTemplates", templates);
+    if (hasTransactions)
+        addButton(tr("Copy As"), "txnCopy", newCopyMenu());
+    connect(addButton(tr("Back to Changes"), "txnBack", nullptr), &QPushButton::clicked, this,
+            &TransactionPage::left);
+    connect(templates, &TemplateMenu::chosen, this, &TransactionPage::replaceText);
+    connect(templates, &TemplateMenu::noted, this, [this](const QString &text) {
+        m_sheets->message().showMessage(MessageBar::Severity::Information, text);
+    });
+    m_settled = templates->firstText();
+    m_editor->setText(m_settled);
+    return head;
+}
+
+QWidget *TransactionPage::newAnswerPage()
+{
+    m_words->setObjectName(QStringLiteral("txnWords"));
+    m_words->setAccessibleName(tr("In words"));
+    m_words->setReadOnly(true);
+    m_words->setFrameShape(QFrame::NoFrame);
+    m_words->document()->setDocumentMargin(14);
+    m_outcome->setObjectName(QStringLiteral("txnOutcome"));
+    m_outcome->setClosable(false);
+    m_responses->setObjectName(QStringLiteral("txnResponses"));
+    m_responses->setAccessibleName(tr("Responses of the last run"));
+    m_state->setContentsMargins(16, 6, 12, 6);
+    m_keepFormer->setObjectName(QStringLiteral("txnKeepFormer"));
+    m_keepFormer->setToolTip(tr("Undo needs them. This user must be allowed to read the keys."));
+    m_keepFormer->setChecked(true);
+    m_run->setObjectName(QStringLiteral("txnRun"));
+    setButtonRole(*m_run, ButtonRole::Main);
+
+    auto *const page = new QWidget(this);
+    auto *const layout = new QVBoxLayout(page);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    const auto addTitle = [&](const QWidget *part) {
+        auto *const row = new FrameRow(FrameRow::Kind::Tools, page);
+        QLabel *const title = plainLabel(part->accessibleName(), row);
+        makeBold(title);
+        row->parts().addWidget(title);
+        layout->addWidget(row);
+    };
+    auto *const buttons = new FrameRow(FrameRow::Kind::Actions, page);
+    buttons->parts().addWidget(m_keepFormer, 1);
+    buttons->parts().addWidget(m_run);
+    for (QWidget *const part : QList<QWidget *>{m_words, m_responses})
+        part->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    addTitle(m_words);
+    layout->addWidget(m_words, 1);
+    layout->addWidget(newLine(page));
+    addTitle(m_responses);
+    layout->addWidget(m_outcome);
+    layout->addWidget(m_responses, 1);
+    layout->addWidget(m_state);
+    layout->addWidget(buttons);
+    return page;
+}
+
+QMenu *TransactionPage::newCopyMenu()
+{
+    auto *const menu = new QMenu(this);
+    const auto add = [this, menu](const QString &title, const char *name,
+                                  const std::function<QString(const Transaction &)> &source,
+                                  const QString &lack) {
+        const auto copy = [this, source, lack] {
+            QString problem;
+            const QString text = source(m_editor->transaction(problem));
+            if (!problem.isEmpty() || text.isEmpty())
+                return m_sheets->message().showMessage(
+                    MessageBar::Severity::Warning,
+                    tr("Nothing was copied. %1").arg(problem.isEmpty() ? lack : problem));
+            m_sheets->message().dismiss();
+            QGuiApplication::clipboard()->setText(text);
+        };
+        menu->addAction(title, this, copy)->setObjectName(QLatin1String(name));
+    };
+    const QString lack = tr("etcdctl cannot nest transactions, and cannot compare ranges or leases.");
+    add(
+        tr("etcdctl &Command"), "txnCopyCommand",
+        [this](const Transaction &one) {
+            return fitsEtcdctl(one) ? etcdctlTxn(txnText(one), m_access()) : QString();
+        },
+        lack);
+    add(
+        tr("&Input for etcdctl txn"), "txnCopyText",
+        [](const Transaction &one) { return fitsEtcdctl(one) ? txnText(one) : QString(); }, lack);
+    add(tr("&Go"), "txnCopyGo", goSource, {});
+    add(tr("&Python"), "txnCopyPython", pythonSource,
+        tr("python-etcd3 cannot compare or keep a lease, keep a value, or get with options."));
+    return menu;
+}
+
+bool TransactionPage::hasUnsaved() const
+{
+    const QString text = m_editor->text();
+    return text != m_settled && !text.trimmed().isEmpty() &&
+           !(m_keys.drafts().isKept() && m_keys.templates().texts().values().contains(text));
+}
+
+void TransactionPage::replaceText(const QString &text)
+{
+    m_sheets->closeSheet();
+    MessageBar &message = m_sheets->message();
+    message.dismiss();
+    if (hasUnsaved()) {
+        message.showMessage(MessageBar::Severity::Information,
+                            tr("The template has replaced what you typed."));
+        connect(message.addButton(tr("Bring It Back"), QStringLiteral("txnBringBack")), &QPushButton::clicked,
+                this, [this, typed = m_editor->text()] {
+                    m_editor->setText(typed);
+                    m_sheets->message().dismiss();
+                });
+    }
+    m_editor->setText(text);
+    m_settled = m_editor->text();
+}
+
+void TransactionPage::follow()
+{
+    const TxnWords words(m_keys.apply().check().limits());
+    QString problem;
+    const Transaction transaction = m_editor->transaction(problem);
+    m_words->setPlainText(problem.isEmpty() ? words.lines(transaction).join(u'\n') : QString());
+    if (problem.isEmpty())
+        problem = words.problem(transaction);
+    if (problem.isEmpty() && transaction.mutates())
+        problem = m_target.refusal();
+    if (isRunning())
+        problem = tr("Waiting for the cluster…");
+    m_state->setText(problem.isEmpty() ? words.size(transaction) : problem);
+    m_state->setVisible(!m_state->text().isEmpty());
+    m_run->setText(RunSheet::isNeeded(m_target, transaction) ? tr("Run…") : tr("Run"));
+    m_run->setEnabled(problem.isEmpty());
+    m_run->setToolTip(plainToolTip(problem.isEmpty() ? tr("Ctrl+Enter") : problem));
+    orderTabsByLayout(*this);
+}
+
+void TransactionPage::askToRun()
+{
+    QString problem;
+    const Transaction transaction = m_editor->transaction(problem);
+    if (!RunSheet::isNeeded(m_target, transaction))
+        return run(transaction, m_keepFormer->isChecked());
+    auto *const sheet = new RunSheet(m_target, m_keys.store(), transaction, m_keepFormer->isChecked());
+    connect(sheet, &RunSheet::confirmed, this, [this, sheet, transaction] {
+        m_sheets->closeSheet();
+        run(transaction, sheet->keepsFormer());
+    });
+    m_sheets->present(sheet);
+}
+
+void TransactionPage::run(Transaction transaction, bool keepsFormer)
+{
+    if (!m_keys.store().features().transactions && !transaction.conditions.empty())
+        transaction.failure = {ReadStep{rangeOf(transaction.conditions.front())}}; // to show why it failed
+    if (m_run->hasFocus())
+        m_responses->setFocus(Qt::OtherFocusReason);
+    m_outcome->dismiss();
+    m_responses->setRows({});
+    m_running = runByHand(m_keys.store(), m_keys.journal(), transaction, keepsFormer);
+    m_running.then(this,
+                   [this, transaction, text = m_editor->text()](const Result<TransactionResult> &result) {
+                       m_settled = result ? text : m_settled;
+                       showAnswer(transaction, result);
+                       follow();
+                   });
+    follow();
+}
+
+void TransactionPage::showAnswer(const Transaction &transaction, const Result<TransactionResult> &result)
+{
+    using enum MessageBar::Severity;
+    if (!result) {
+        const bool isUnknown = result.error().mayHaveHappened() && transaction.mutates();
+        return m_outcome->showMessage(
+            Error,
+            (isUnknown ? tr("It is not known whether it ran. Look at the keys before you run it again. %1")
+                       : tr("Nothing was written. %1"))
+                .arg(errorText(result.error())),
+            result.error().toString());
+    }
+    const StoreFeatures features = m_keys.store().features();
+    const QString text = transaction.conditions.empty() ? tr("It ran at %1.")
+                         : result->succeeded            ? tr("All comparisons held. “Then” ran at %1.")
+                         : features.transactions        ? tr("A comparison failed. “Else” ran at %1.")
+                                                 : tr("A comparison failed at %1. Nothing was written.");
+    m_outcome->showMessage(result->succeeded ? Information : Warning,
+                           text.arg(positionText(features, result->position.value)));
+    m_responses->setRows(TxnWords(features).responses(transaction, result->succeeded, result->steps));
+}
+
+void TransactionPage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape)
+        emit left();
+    else
+        QWidget::keyPressEvent(event);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/keystore.h"
+#include "ui/workspace/shellcommand.h"
+
+#include <QWidget>
+
+#include <functional>
+
+class QCheckBox;
+class QKeyEvent;
+class QLabel;
+class QMenu;
+class QPlainTextEdit;
+class QPushButton;
+
+namespace etcdscope {
+
+class KeySpace;
+class MessageBar;
+class RowTextView;
+class SheetStack;
+class TxnEditor;
+class WriteTarget;
+
+/// A transaction that the person puts together by hand: the editor, the same in words, and the responses. For
+/// a store without transactions it is a compare-and-swap or a compare-and-delete. Keep the page while
+/// isRunning().
+class TransactionPage final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(TransactionPage)
+
+public:
+    /// `keys` and `target` are borrowed. `access` is called when the person copies a command.
+    TransactionPage(KeySpace &keys, WriteTarget &target, std::function<EtcdctlAccess()> access,
+                    QWidget *parent);
+
+    /// Whether the person has typed something that was neither run nor kept.
+    [[nodiscard]] bool hasUnsaved() const;
+    [[nodiscard]] bool isRunning() const { return m_running.isActive(); }
+
+signals:
+    void left();
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    [[nodiscard]] QWidget *newHead();
+    [[nodiscard]] QWidget *newAnswerPage();
+    [[nodiscard]] QMenu *newCopyMenu();
+    void replaceText(const QString &text);
+    void follow();
+    void askToRun();
+    void run(Transaction transaction, bool keepsFormer);
+    void showAnswer(const Transaction &transaction, const Result<TransactionResult> &result);
+
+    KeySpace &m_keys;
+    WriteTarget &m_target;
+    const std::function<EtcdctlAccess()> m_access;
+    TxnEditor *m_editor;
+    SheetStack *m_sheets;
+    QPlainTextEdit *m_words;
+    MessageBar *m_outcome;
+    RowTextView *m_responses;
+    QLabel *m_state;
+    QCheckBox *m_keepFormer;
+    QPushButton *m_run;
+    QString m_settled; // the text that was last run or chosen
+    Call<TransactionResult> m_running;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transactions/txneditor.h"
+
+#include "core/transactions/txnsource.h"
+#include "ui/transactions/txnform.h"
+#include "ui/transactions/txnwords.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/taborder.h"
+
+#include <QAbstractButton>
+#include <QButtonGroup>
+#include <QFrame>
+#include <QPlainTextEdit>
+#include <QScrollArea>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+TxnEditor::TxnEditor(const StoreFeatures &features, QWidget *parent)
+    : QWidget(parent)
+    , m_pages(new QButtonGroup(this))
+    , m_note(new NoteLine(Glyph::Information, QStringLiteral("txnNote"), this))
+    , m_stack(new QStackedWidget(this))
+    , m_form(new TxnForm(features, this))
+    , m_text(new QPlainTextEdit(this))
+{
+    m_text->setObjectName(QStringLiteral("txnText"));
+    m_text->setAccessibleName(tr("Text"));
+    m_text->setPlaceholderText(tr("The input of etcdctl txn: comparisons, an empty line, operations for "
+                                  "success, an empty line, operations for failure."));
+    m_text->setFont(monospaceFont());
+    m_text->setFrameShape(QFrame::NoFrame);
+    m_text->setTabChangesFocus(true);
+    m_note->setContentsMargins(16, 4, 12, 4);
+    m_stack->addWidget(inScrollArea(m_form, this));
+    m_stack->addWidget(m_text);
+    auto *const tools = new FrameRow(FrameRow::Kind::Tools, this);
+    tools->parts().addLayout(
+        newSegments(*m_pages, {{tr("Form"), "txnAsForm"}, {tr("Text"), "txnAsText"}}, this));
+    tools->parts().addStretch(1);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(tools);
+    layout->addWidget(m_note);
+    layout->addWidget(m_stack, 1);
+    setFirstFocus(*this, m_pages->button(FormPage));
+    connect(m_pages, &QButtonGroup::idClicked, this, &TxnEditor::turnTo);
+    connect(m_form, &TxnForm::changed, this, &TxnEditor::changed);
+    connect(m_text, &QPlainTextEdit::textChanged, this, &TxnEditor::changed);
+    connect(this, &TxnEditor::changed, this, [this] { m_note->setText({}); });
+}
+
+void TxnEditor::setText(const QString &text)
+{
+    m_stack->setCurrentIndex(TextPage);
+    m_text->setPlainText(text);
+    turnTo(FormPage);
+}
+
+QString TxnEditor::text() const
+{
+    QString problem;
+    // toPlainText() would turn a no-break space into a space.
+    return m_stack->currentIndex() == FormPage
+               ? txnText(m_form->transaction(problem))
+               : m_text->document()->toRawText().replace(QChar::ParagraphSeparator, u'\n');
+}
+
+Transaction TxnEditor::transaction(QString &problem) const
+{
+    if (m_stack->currentIndex() == FormPage)
+        return m_form->transaction(problem);
+    const ParsedTxn parsed = parseTxn(text());
+    problem = TxnWords::problem(parsed);
+    return parsed.transaction;
+}
+
+QString TxnEditor::fillForm()
+{
+    constexpr qsizetype mostLines = 32; // more rows take noticeably long to build
+    QString problem;
+    const Transaction typed = transaction(problem);
+    const QString canonical = txnText(typed);
+    if (!problem.isEmpty())
+        return problem;
+    if (canonical.count(u'\n') > mostLines || canonical.size() > 32'000)
+        return tr("This transaction is too long for the form.");
+    m_form->setTransaction(typed);
+    return txnText(m_form->transaction(problem)) == canonical
+               ? QString()
+               : tr("The form has no field for a part of this text.");
+}
+
+void TxnEditor::turnTo(int page)
+{
+    if (page == m_stack->currentIndex())
+        return;
+    QString problem;
+    if (page == FormPage)
+        problem = fillForm();
+    else
+        m_text->setPlainText(txnText(transaction(problem)));
+    if (problem.isEmpty())
+        m_stack->setCurrentIndex(page);
+    m_pages->button(m_stack->currentIndex())->setChecked(true);
+    emit changed();
+    m_note->setText(problem);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transactions/txnrow.h"
+
+#include "core/base/printable.h"
+#include "core/transactions/handtransaction.h"
+#include "ui/transactions/txnform.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QComboBox>
+#include <QFrame>
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QLocale>
+#include <QSignalBlocker>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+TxnRow::TxnRow(const StoreFeatures &features, const QList<std::pair<QString, Kind>> &kinds, QWidget *parent)
+    : QWidget(parent)
+    , m_features(features)
+    , m_fields(new QHBoxLayout)
+    , m_kind(addBox("txnKind", kinds.first().second == Put ? tr("Operation") : tr("Compare"), {}))
+    , m_extent(addBox("txnExtent", tr("Keys"), {tr("key"), tr("prefix"), tr("range"), tr("from")}))
+    , m_key(addLine("txnKey", tr("Key"), 3))
+    , m_end(addLine("txnEnd", tr("End of the range"), 2))
+    , m_relation(
+          addBox("txnRelation", tr("Relation"),
+                 {QStringLiteral("="), QStringLiteral("!="), QStringLiteral("<"), QStringLiteral(">")}))
+    , m_operand(addLine("txnOperand", tr("Value"), 2))
+    , m_lease(addBox("txnLease", tr("Lease"), {tr("no lease"), tr("keep lease")}))
+{
+    for (const auto &[text, kind] : kinds) {
+        if (features.transactions || kind <= Absent || kind == Mod || kind == Put || kind == Delete)
+            m_kind->addItem(text, kind);
+    }
+    m_kind->setMinimumContentsLength(11);
+    m_lease->setEditable(true);
+    m_lease->setMinimumWidth(m_lease->sizeHint().width() + 16);
+    m_lease->setInsertPolicy(QComboBox::NoInsert);
+    m_lease->setToolTip(tr("Choose one, or type the ID of a lease"));
+    auto *const remove = new QToolButton(this);
+    remove->setObjectName(QStringLiteral("txnRemove"));
+    remove->setIcon(glyphIcon(Glyph::Close));
+    remove->setAutoRaise(true);
+    remove->setAccessibleName(tr("Remove this row"));
+    remove->setToolTip(tr("Remove this row"));
+    m_fields->addStretch(0);
+    m_fields->addWidget(remove);
+    m_fields->setSpacing(4);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addLayout(m_fields);
+    setFirstFocus(*this, m_kind);
+    connect(remove, &QToolButton::clicked, this, &TxnRow::removalRequested);
+    connect(this, &TxnRow::changed, this, &TxnRow::arrange);
+}
+
+TxnRow::TxnRow(const StoreFeatures &features, const Condition &condition, QWidget *parent)
+    : TxnRow(features,
+             {{tr("value"), Value},
+              {tr("exists"), Exists},
+              {tr("is missing"), Absent},
+              {tr("version"), Version},
+              {tr("create revision"), Create},
+              {features.history ? tr("mod revision") : tr("index"), Mod},
+              {tr("lease"), Lease}},
+             parent)
+{
+    // In the order of Condition::Target.
+    const Kind kind =
+        std::array{Mod, Create, Version, Value, condition.number != 0 ? Exists : Absent, Lease}[size_t(
+            condition.target)];
+    m_relation->setCurrentIndex(int(condition.relation));
+    present(kind, rangeOf(condition),
+            kind <= Absent  ? printable(condition.value)
+            : kind == Lease ? leaseText(condition.number)
+                            : QString::number(condition.number));
+}
+
+TxnRow::TxnRow(const StoreFeatures &features, const Step &step, QWidget *parent)
+    : TxnRow(features, {{tr("put"), Put}, {tr("get"), Get}, {tr("delete"), Delete}, {tr("nested"), Nested}},
+             parent)
+{
+    if (const auto *const put = std::get_if<PutStep>(&step)) {
+        m_lease->setEditText(put->lease.id != 0
+                                 ? leaseText(put->lease.id)
+                                 : m_lease->itemText(put->lease.kind == LeaseChoice::Kind::Keep));
+        present(Put, KeyRange::single(put->key), printable(put->value));
+    } else if (const auto *const read = std::get_if<ReadStep>(&step)) {
+        present(Get, read->range, {});
+    } else if (const auto *const removal = std::get_if<RemoveStep>(&step)) {
+        present(Delete, removal->range, {});
+    } else {
+        present(Nested, {}, {});
+        if (m_nested)
+            m_nested->setTransaction(*std::get<NestedStep>(step).transaction);
+    }
+}
+
+QComboBox *TxnRow::addBox(const char *name, const QString &words, const QStringList &choices)
+{
+    auto *const box = new QComboBox(this);
+    box->setObjectName(QLatin1String(name));
+    box->setAccessibleName(words);
+    box->addItems(choices);
+    m_fields->addWidget(box);
+    connect(box, &QComboBox::currentTextChanged, this, &TxnRow::changed);
+    return box;
+}
+
+QLineEdit *TxnRow::addLine(const char *name, const QString &words, int stretch)
+{
+    auto *const line = new QLineEdit(this);
+    line->setObjectName(QLatin1String(name));
+    line->setAccessibleName(words);
+    line->setPlaceholderText(words);
+    line->setToolTip(tr("Any text. Other bytes: \\x00 to \\xff. A line break is \\x0a."));
+    line->setFont(monospaceFont());
+    line->setMaxLength(std::numeric_limits<int>::max());
+    line->setMinimumWidth(72);
+    m_fields->addWidget(line, stretch);
+    connect(line, &QLineEdit::textChanged, this, &TxnRow::changed);
+    return line;
+}
+
+void TxnRow::present(Kind kind, const KeyRange &range, const QString &operand)
+{
+    const QSignalBlocker quiet(this);
+    m_kind->setCurrentIndex(std::max(m_kind->findData(kind), 0));
+    const Extent extent = range.extent == KeyRange::Extent::Single ? Single
+                          : range == KeyRange::prefix(range.begin) ? Prefix
+                          : range.extent == KeyRange::Extent::Span ? Span
+                                                                   : OpenEnd;
+    m_extent->setCurrentIndex(extent);
+    m_key->setText(printable(range.begin));
+    m_end->setText(extent == Span ? printable(range.end) : QString());
+    m_operand->setText(operand);
+    arrange();
+}
+
+TxnRow::Kind TxnRow::kind() const
+{
+    return Kind(m_kind->currentData().toInt());
+}
+
+void TxnRow::arrange()
+{
+    const Kind now = kind();
+    const bool compares = now < Put && now != Exists && now != Absent;
+    m_extent->setVisible(m_features.transactions && now != Put && now != Nested);
+    m_key->setVisible(now != Nested);
+    m_end->setVisible(!m_extent->isHidden() && m_extent->currentIndex() == Span);
+    m_relation->setVisible(compares);
+    m_operand->setVisible(compares || now == Put);
+    m_operand->setPlaceholderText(now == Value || now == Put ? tr("Value")
+                                  : now == Lease             ? tr("Lease ID")
+                                                             : tr("Number"));
+    m_operand->setAccessibleName(m_operand->placeholderText());
+    m_lease->setVisible(m_features.leases && now == Put);
+    if (now == Nested && !m_nested) {
+        m_nested = new TxnForm(m_features, this);
+        m_nested->setFrameShape(QFrame::StyledPanel);
+        layout()->addWidget(m_nested);
+        connect(m_nested, &TxnForm::changed, this, &TxnRow::changed);
+    }
+    if (m_nested)
+        m_nested->setVisible(now == Nested);
+}
+
+KeyRange TxnRow::range(QString &problem) const
+{
+    const QByteArray key = readTypedKey(m_key->text()).bytes;
+    const QByteArray end = readTypedKey(m_end->text()).bytes;
+    const int extent = m_extent->isHidden() ? Single : m_extent->currentIndex();
+    if (extent == Span && end <= key)
+        problem = tr("The end of a range must come after its first key.");
+    return std::array{KeyRange::single(key), KeyRange::prefix(key), KeyRange::span(key, end),
+                      KeyRange::from(key)}[size_t(extent)];
+}
+
+Condition TxnRow::condition(QString &problem) const
+{
+    using Target = Condition::Target;
+    Condition condition;
+    setRange(condition, range(problem));
+    condition.target =
+        std::array{Target::Value,          Target::Existence,   Target::Existence, Target::Version,
+                   Target::CreateRevision, Target::ModRevision, Target::Lease}[kind()];
+    if (condition.target == Target::Existence) {
+        condition.number = kind() == Exists;
+        return condition;
+    }
+    condition.relation = Condition::Relation(m_relation->currentIndex());
+    bool isRead = true;
+    if (kind() == Value)
+        condition.value = fromPrintable(m_operand->text());
+    else
+        condition.number = kind() == Lease ? qint64(m_operand->text().toULongLong(&isRead, 16))
+                                           : QLocale().toLongLong(m_operand->text(), &isRead);
+    if (!isRead)
+        problem = tr("Enter a number to compare the %1 with.").arg(m_kind->currentText());
+    return condition;
+}
+
+Step TxnRow::step(QString &problem) const
+{
+    if (kind() == Nested)
+        return NestedStep{std::make_shared<Transaction>(m_nested->transaction(problem))};
+    if (kind() != Put)
+        return kind() == Get ? Step(ReadStep{range(problem)}) : Step(RemoveStep{range(problem)});
+    const int choice = m_lease->findText(m_lease->currentText());
+    bool isRead = true;
+    const qint64 id = choice < 0 ? qint64(m_lease->currentText().toULongLong(&isRead, 16)) : 0;
+    if (!isRead)
+        problem = tr("“%1” is not a lease ID. Enter a hexadecimal number.").arg(m_lease->currentText());
+    return PutStep{.key = range(problem).begin,
+                   .value = fromPrintable(m_operand->text()),
+                   .lease = choice == 1 ? LeaseChoice::keep() : LeaseChoice::of(id)};
+}
+
+} // namespace etcdscope
