@@ -3782,6 +3782,10 @@ Lease %2, in decimal %3</source>
         <source>Line %1: %2</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>%1, at most %2</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>ValueViewer</name>
@@ -3795,6 +3799,13 @@ Lease %2, in decimal %3</source>
     </message>
     <message>
         <source>He&amp;x</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>WriteCommand</name>
+    <message>
+        <source>This repeats the write without its comparisons.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5071,13 +5082,6 @@ Not available: %2</source>
         <source>Undo…</source>
         <translation type="unfinished"></translation>
     </message>
-    <message numerus="yes">
-        <source>The stage is as it was before: %Ln change(s).</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-        </translation>
-    </message>
     <message>
         <source>To take back an earlier write, use “What I changed”.</source>
         <translation type="unfinished"></translation>
@@ -5088,6 +5092,21 @@ Not available: %2</source>
     </message>
     <message>
         <source>Changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Redo &amp;Last Change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Took back the last step of staging. %Ln change(s) left.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>There is nothing to redo.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7791,7 +7810,7 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>%Ln change(s) staged. Review and apply in Changes.</source>
+        <source>%Ln change(s) staged. Keys created from now on are not included.</source>
         <translation type="unfinished">
             <numerusform></numerusform>
             <numerusform></numerusform>
@@ -11605,6 +11624,18 @@ Not available: %2</source>
         <source>Create Again</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Take Both</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>mine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>theirs</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::Sheet</name>
@@ -12038,10 +12069,6 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Update Only If U&amp;nchanged</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>&amp;Create Only If Missing</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12091,6 +12118,10 @@ To restore it, stop all members. Run the command for each member on its host, an
     </message>
     <message>
         <source>“%1” is kept until you close this tab.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Update Only at Revisio&amp;n…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -12377,6 +12408,10 @@ The certificate claims, without proof: %3</source>
         <source>Not staged: its deletion is</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>When this directory expires, everything in it is deleted. That cannot be undone.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TlsGroup</name>
@@ -12592,6 +12627,10 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>A comparison failed at %1. Nothing was written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A put can only keep the lease or the value of a key that exists. Choose “no lease”.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -12822,15 +12861,19 @@ The certificate claims, without proof: %3</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Left out, because a change is staged already: %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Left out, because the former value is not known: %1.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Keys of locks are not brought back: nobody would release them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lease of the key has ended.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Left out, because a change is staged already: %1. Apply that change or leave it out first.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -328,10 +328,10 @@
 <context>
     <name>etcdscope::ChangesWorkspace</name>
     <message numerus="yes">
-        <source>The stage is as it was before: %Ln change(s).</source>
+        <source>Took back the last step of staging. %Ln change(s) left.</source>
         <translation>
-            <numerusform>The stage is as it was before: %Ln change.</numerusform>
-            <numerusform>The stage is as it was before: %Ln changes.</numerusform>
+            <numerusform>Took back the last step of staging. %Ln change left.</numerusform>
+            <numerusform>Took back the last step of staging. %Ln changes left.</numerusform>
         </translation>
     </message>
 </context>
@@ -464,10 +464,10 @@
 <context>
     <name>etcdscope::KeyPanel</name>
     <message numerus="yes">
-        <source>%Ln change(s) staged. Review and apply in Changes.</source>
+        <source>%Ln change(s) staged. Keys created from now on are not included.</source>
         <translation>
-            <numerusform>%Ln change staged. Review and apply in Changes.</numerusform>
-            <numerusform>%Ln changes staged. Review and apply in Changes.</numerusform>
+            <numerusform>%Ln change staged. Keys created from now on are not included.</numerusform>
+            <numerusform>%Ln changes staged. Keys created from now on are not included.</numerusform>
         </translation>
     </message>
 </context>

@@ -185,7 +185,9 @@ Call<TransactionResult> WriteBatch::send(KeyStore &store)
     Transaction transaction;
     for (const Item &item : items)
         addTo(transaction, item.writes, mayCompareValues);
-    if (!transaction.conditions.empty()) // else the user may have no right to read
+    // Without a comparison, the user may have no right to read. The reads of a large group would go through
+    // the raft log, although they hardly ever run.
+    if (!transaction.conditions.empty() && items.front().writes.size() <= 2)
         transaction.failure = reads();
     sent.start();
     return store.commit(transaction);

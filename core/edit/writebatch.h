@@ -37,7 +37,7 @@ struct WriteBatch
     [[nodiscard]] bool lacksValues() const;
 
     /// Commits all writes in one transaction. If a key is not as the person saw it, the transaction writes
-    /// nothing and reads the keys instead.
+    /// nothing and reads the keys instead. For a group of more than two writes, call read() then.
     [[nodiscard]] Call<TransactionResult> send(KeyStore &store);
     /// Reads the keys of all writes, with one step for each write.
     [[nodiscard]] Call<TransactionResult> read(KeyStore &store) const;

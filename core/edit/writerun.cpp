@@ -198,6 +198,13 @@ void WriteRun::answered(Flight *flight, const Result<TransactionResult> &result)
         return;
     }
     answeredAt(result->position);
+    if (!result->succeeded && result->steps.empty()) {
+        flight->call = flight->batch.read(m_store);
+        flight->call.then(this, [this, flight](const Result<TransactionResult> &read) {
+            read ? conclude(flight, *read) : refused(flight, read.error());
+        });
+        return;
+    }
     if (!result->succeeded || hasOnlyRead) {
         conclude(flight, *result);
         return;

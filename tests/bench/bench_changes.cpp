@@ -51,12 +51,19 @@ void measureReview(WorkspaceBench &bench, ChangesWorkspace &workspace, QJsonObje
     stage.dropIf([](const StagedChange &) { return true; });
 }
 
-void measureUndo(WorkspaceBench &bench, ChangesWorkspace &workspace, QJsonObject &figures)
+const BulkRun *deleteAll(WorkspaceBench &bench)
 {
     KeySpace &keys = bench.link().keys();
     const BulkRun *const run = keys.bulk().remove(planOfAll(bench));
     bench.waitFor([&] { return run->isResting() && keys.feed().position() >= run->position(); });
     bench.live(500);
+    return run;
+}
+
+void measureUndo(WorkspaceBench &bench, ChangesWorkspace &workspace, QJsonObject &figures)
+{
+    KeySpace &keys = bench.link().keys();
+    const BulkRun *const run = deleteAll(bench);
     bench.begin();
     workspace.actUnseen({"changes", {}, Api::V3, run->id()});
     bench.waitFor([&] { return keys.stage().counts().changes == run->total(); });
@@ -99,7 +106,8 @@ void measureSave(WorkspaceBench &bench, QJsonObject &figures)
 
 } // namespace
 
-/// Takes the endpoint of a cluster with keys below /app/. Deletes them and brings them back.
+/// Takes the endpoint of a cluster with keys below /app/. Deletes them, brings them back, and deletes them
+/// again.
 int main(int argc, char **argv)
 {
     const QApplication application(argc, argv);
@@ -107,9 +115,9 @@ int main(int argc, char **argv)
     ChangesWorkspace workspace(bench.session, bench.actions);
     workspace.resize(1'220, 720);
     QJsonObject figures{{u"bench"_s, u"changes"_s}};
+    measureSave(bench, figures);
     measureReview(bench, workspace, figures);
     measureUndo(bench, workspace, figures);
-    workspace.hide();
-    measureSave(bench, figures);
+    deleteAll(bench);
     WorkspaceBench::report(figures);
 }

@@ -14,6 +14,7 @@
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/writetarget.h"
 
+#include <QApplication>
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QPushButton>
@@ -34,6 +35,7 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAct
     m_leaveOut->setObjectName(QStringLiteral("applyLeaveOut"));
     m_stop->setObjectName(QStringLiteral("applyStop"));
     QPushButton *const button = newActionButton(&apply, this);
+    button->installEventFilter(this);
     setButtonRole(*button, ButtonRole::Main);
     parts().addWidget(m_text, 1);
     for (QPushButton *const one : {m_leaveOut, m_stop, button})
@@ -161,6 +163,19 @@ void ApplyBar::start(StageApply::Manner manner)
     m_sheets.closeSheet();
     m_sheets.message().dismiss();
     m_keys.apply().start(manner);
+}
+
+void ApplyBar::showEvent(QShowEvent *)
+{
+    m_unseen.setRemainingTime(QApplication::doubleClickInterval());
+}
+
+/// Apply appears where a sheet had its button. The second click of a double click on that button must not
+/// write.
+bool ApplyBar::eventFilter(QObject *, QEvent *event)
+{
+    return event->type() == QEvent::MouseButtonDblClick ||
+           (event->type() == QEvent::MouseButtonPress && !m_unseen.hasExpired());
 }
 
 } // namespace etcdscope

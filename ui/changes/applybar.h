@@ -5,6 +5,7 @@
 #include "ui/widgets/framerow.h"
 
 #include <QAction>
+#include <QDeadlineTimer>
 #include <QTimer>
 
 class QPushButton;
@@ -29,6 +30,10 @@ public:
     /// Applies the stage, after a question if one is needed.
     void ask();
 
+protected:
+    void showEvent(QShowEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
     void follow();
     void showProgress();
@@ -42,6 +47,7 @@ private:
     CutLabel *m_text;
     QPushButton *m_leaveOut;
     QPushButton *m_stop;
+    QDeadlineTimer m_unseen;
     QTimer m_soon;
     QTimer m_clock;
     qsizetype m_parts = 0;

@@ -309,6 +309,8 @@ void ChangesView::showEvent(QShowEvent *)
 /// In a narrow window the lists stand above the differences. A low one has no room for that.
 void ChangesView::resizeEvent(QResizeEvent *)
 {
+    m_stage->findChild<QToolButton *>()->setToolButtonStyle(width() < 1'140 ? Qt::ToolButtonIconOnly
+                                                                            : Qt::ToolButtonTextBesideIcon);
     m_sides->setOrientation(width() < (height() > 600 ? 1'040 : 820) ? Qt::Vertical : Qt::Horizontal);
 }
 

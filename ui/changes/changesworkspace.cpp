@@ -41,17 +41,25 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
     layout->addWidget(m_stack, 1);
     addViews();
 
-    QAction *const undo =
-        registry.add(parent ? parent : this, {.id = "changes.undoWrite",
-                                              .text = tr("Undo Last C&hange"),
-                                              .group = title(),
-                                              .effect = ActionRegistry::Effect::Writes,
-                                              .shortcuts = {QKeySequence(Qt::CTRL | Qt::Key_Z)},
-                                              .section = MenuSection::Undo});
-    undo->setAutoRepeat(false);
+    const auto add = [&](const char *id, const QString &text, const QKeySequence &keys) {
+        QAction *const action =
+            registry.add(parent ? parent : this, {.id = id,
+                                                  .text = text,
+                                                  .group = title(),
+                                                  .effect = ActionRegistry::Effect::Writes,
+                                                  .shortcuts = {keys},
+                                                  .section = MenuSection::Undo});
+        action->setAutoRepeat(false);
+        return action;
+    };
+    const QAction *const undo = add("changes.undoWrite", tr("Undo Last C&hange"), Qt::CTRL | Qt::Key_Z);
+    const QAction *const redo =
+        add("changes.redoWrite", tr("Redo &Last Change"), Qt::CTRL | Qt::SHIFT | Qt::Key_Z);
+    connect(redo, &QAction::triggered, this, &ChangesWorkspace::redoLast);
     m_quiet.setInterval(100);
     connect(undo, &QAction::triggered, this, &ChangesWorkspace::undoLast);
-    connect(m_offer, &QAction::triggered, this, [this] { actUnseen(m_offered); });
+    connect(m_offer, &QAction::triggered, this,
+            [this] { m_offered.undoes != 0 ? void(actUnseen(m_offered)) : redoLast(); });
     connect(&m_quiet, &QTimer::timeout, this, &ChangesWorkspace::offerUndo);
     connect(m_spaces, &QTabBar::currentChanged, this, [this](int index) { turnTo(*m_views[index]); });
     connect(&session, &Session::linkAdded, this, &ChangesWorkspace::addViews);
@@ -88,13 +96,23 @@ void ChangesWorkspace::followKeys(ChangesView &view)
     };
     connect(&keys.stage(), &Stage::changed, this, showCount);
     showCount();
-    connect(&keys.stage(), &Stage::edited, this, [this, &view] { m_lastStaged = &view; });
+    connect(&keys.stage(), &Stage::edited, this, [this, &view] {
+        m_lastStaged = &view;
+        if (!view.keys().stage().canRedo())
+            return;
+        m_offered = {};
+        m_offer->setText(tr("Redo"));
+        emit offerRequested(
+            tr("Took back the last step of staging. %Ln change(s) left.", nullptr, int(badge())), m_offer);
+    });
     connect(&keys.journal(), &Journal::added, this, [this, api = keys.store().api()](quint64 id) {
         m_lastStaged = nullptr;
         m_written.api = api;
         m_written.undoes = id;
-        if (!m_quiet.isActive())
-            m_quiet.start();
+        if (m_quiet.isActive())
+            return;
+        m_quiet.start();
+        emit offerRequested({}, nullptr); // the offer was about an older write
     });
     connect(&keys.apply(), &StageApply::finished, this, [this, &keys](const StageApply::Report &report) {
         if (!isVisible())
@@ -127,12 +145,9 @@ void ChangesWorkspace::undoLast()
     if (openView().showsTransaction())
         return;         // it is an editor
     if (m_lastStaged) { // one Ctrl+Z too many must not go on to write
-        const bool isPossible = m_lastStaged->keys().stage().canUndoLast() && !m_lastStaged->isWriting();
-        if (isPossible)
-            m_lastStaged->keys().stage().undoLast();
-        return emit messageRequested(
-            isPossible ? tr("The stage is as it was before: %Ln change(s).", nullptr, int(badge()))
-                       : tr("To take back an earlier write, use “What I changed”."));
+        if (m_lastStaged->keys().stage().canUndoLast() && !m_lastStaged->isWriting())
+            return m_lastStaged->keys().stage().undoLast();
+        return emit messageRequested(tr("To take back an earlier write, use “What I changed”."));
     }
     const ChangesView &view =
         **std::ranges::max_element(m_views, {}, [](const ChangesView *one) { return one->undoer().last(); });
@@ -144,6 +159,23 @@ void ChangesWorkspace::undoLast()
         emit messageRequested(why);
     else
         view.undoer().undo(id);
+}
+
+void ChangesWorkspace::redoLast()
+{
+    ChangesView &view = m_lastStaged ? *m_lastStaged : viewOf(m_written.api);
+    if (openView().showsTransaction() || view.isWriting())
+        return;
+    emit messageRequested({});
+    if (view.keys().stage().canRedo() && m_lastStaged)
+        return view.keys().stage().redo();
+    const Journal &journal = view.keys().journal();
+    for (auto run = journal.runs().rbegin();
+         !m_lastStaged && run != journal.runs().rend() && run->second.tag.kind == RunTag::Kind::Undo; ++run) {
+        if (!run->second.isTakenBack() && ChangeText::isUndo(run->second, journal))
+            return view.undoer().undo(run->first);
+    }
+    emit messageRequested(tr("There is nothing to redo."));
 }
 
 ChangesView &ChangesWorkspace::viewOf(Api api) const

@@ -45,6 +45,7 @@ private:
     void turnTo(ChangesView &view);
     void offerUndo();
     void undoLast();
+    void redoLast();
     [[nodiscard]] ChangesView &viewOf(Api api) const;
     [[nodiscard]] ChangesView &openView() const;
 

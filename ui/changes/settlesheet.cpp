@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/changes/settlesheet.h"
 
+#include "core/base/background.h"
 #include "core/edit/keyspace.h"
+#include "core/values/merge.h"
 #include "ui/changes/changetext.h"
 #include "ui/keys/key/threesides.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/workspace.h"
@@ -20,6 +23,7 @@ SettleSheet::SettleSheet(WriteTarget &target, KeySpace &keys, SharedChange chang
     , m_change(std::move(change))
     , m_sides(new ThreeSides(QStringLiteral("settleSides"), keys.store().features(), this))
     , m_byHand(addSideButton(tr("Merge by Hand…"), QStringLiteral("settleByHand")))
+    , m_both(addSideButton(tr("Take Both"), QStringLiteral("settleBoth")))
 {
     setWritesNothing();
     addWide(m_sides);
@@ -28,6 +32,12 @@ SettleSheet::SettleSheet(WriteTarget &target, KeySpace &keys, SharedChange chang
             [this] {
                 m_keys.stage().dropIf([this](const StagedChange &one) { return &one == m_change.get(); });
             });
+    setButtonRole(confirmButton(), ButtonRole::Ordinary);
+    setButtonRole(*m_both, ButtonRole::Main);
+    connect(m_sides, &ThreeSides::compared, this,
+            [this] { m_both->setVisible(m_sides->isWhole() && !m_byHand->isHidden()); });
+    connect(m_both, &QPushButton::clicked, this,
+            [this] { m_keys.stage().rebase(SharedChange(m_change), m_sides->merged()); });
     connect(m_byHand, &QPushButton::clicked, this, &SettleSheet::mergeByHand);
     connect(&keys.stage(), &Stage::changed, this, [this] {
         const SharedChange now = m_keys.stage().find(m_change->write.key);
@@ -50,6 +60,7 @@ void SettleSheet::present()
     confirmButton().setText(!item.after        ? tr("Delete Theirs")
                             : m_change->theirs ? tr("Keep Mine")
                                                : tr("Create Again"));
+    m_both->hide();
     m_byHand->setVisible(write.wanted == Write::Wanted::Value && m_change->theirs);
     m_sides->present({.key = write.key, .base = write.expected.value_or(Entry()), .value = m_mine},
                      m_change->theirs);
@@ -61,16 +72,19 @@ void SettleSheet::confirm()
     m_keys.stage().rebase(SharedChange(m_change), m_mine);
 }
 
-/// The page of the key has the tools. Staging the result there settles the conflict.
+/// The editor gets both texts, on top of their revision. Staging the result there settles the conflict.
 void SettleSheet::mergeByHand()
 {
-    const Write &write = m_change->write;
-    m_keys.drafts().restore({.key = write.key,
-                             .base = write.expected.value_or(Entry{.key = write.key}),
-                             .isNew = !write.expected,
-                             .value = m_mine});
-    emit cancelled();
-    Workspace::lead(this, {"keys", write.key, m_keys.store().api()});
+    const auto marked = [change = m_change, mine = tr("mine").toUtf8(), theirs = tr("theirs").toUtf8()] {
+        const Merge merge = mergeOf(change->write.expected.value_or(Entry()).value, change->write.value,
+                                    change->theirs->value);
+        return merge.binary ? change->write.value : mergedWithMarkers(merge, mine, theirs);
+    };
+    inBackground(this, marked, [this, theirs = *m_change->theirs](const QByteArray &value) {
+        m_keys.drafts().restore({.key = theirs.key, .base = theirs, .value = value});
+        emit cancelled();
+        Workspace::lead(this, {"keys", theirs.key, m_keys.store().api()});
+    });
 }
 
 } // namespace etcdscope

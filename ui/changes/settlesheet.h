@@ -34,6 +34,7 @@ private:
     QByteArray m_mine;
     ThreeSides *m_sides;
     QPushButton *m_byHand;
+    QPushButton *m_both;
 };
 
 } // namespace etcdscope

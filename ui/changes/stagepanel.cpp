@@ -78,13 +78,13 @@ void StagePanel::refresh()
     const int rows = int(std::min<qsizetype>(m_rows.size(), 100)) * listRowHeight(fontMetrics());
     setMaximumHeight(m_head->minimumHeight() + 3 +
                      (m_rows.isEmpty() ? 2 * fontMetrics().height() + 16 : rows));
-    m_title->setText(m_rows.isEmpty() ? tr("Nothing is staged")
+    m_title->setText(m_rows.isEmpty() ? tr("Stage")
                                       : tr("%Ln staged change(s)", nullptr, int(m_rows.size())));
 }
 
 void StagePanel::fill(ReviewPage &review)
 {
-    review.setTitle(tr("What will change on %1").arg(m_target.name()));
+    review.setTitle(tr("What will change on %1").arg(m_target.text()));
     review.nothing().setContent(
         tr("Nothing is staged"),
         tr("Stage edits, new keys, deletions and renamings in Keys. Then review and apply them here."));

@@ -66,11 +66,15 @@ void Undoer::undo(quint64 id)
             return;
         const bool isUnknown = outcome->kind == WriteOutcome::Kind::Unknown;
         m_keys.stage().add({sharedChange({write, id, isUnknown})});
-        emit reviewRequested(isUnknown ? tr("No answer came, so it is not known whether it was undone. The "
-                                            "undo is staged. Applying it is safe.")
-                                       : tr("Nothing was written, and the undo is staged. %1")
-                                             .arg(outcome->error ? errorSentence(*outcome->error)
-                                                                 : tr("The key has changed meanwhile.")));
+        emit reviewRequested(isUnknown
+                                 ? tr("No answer came, so it is not known whether it was undone. The "
+                                      "undo is staged. Applying it is safe.")
+                                 : tr("Nothing was written, and the undo is staged. %1")
+                                       .arg(outcome->error && outcome->error->kind == ErrorKind::NotFound &&
+                                                    write.lease.id != 0
+                                                ? tr("The lease of the key has ended.")
+                                            : outcome->error ? errorSentence(*outcome->error)
+                                                             : tr("The key has changed meanwhile.")));
     });
 }
 
@@ -92,7 +96,9 @@ void Undoer::stage(quint64 id, const QByteArray &key)
             if (added > 0 && before > 0)
                 sentences += tr("Apply also writes what was staged before.");
             if (leftOut > 0)
-                sentences += tr("Left out, because a change is staged already: %1.").arg(keysText(leftOut));
+                sentences += tr("Left out, because a change is staged already: %1. Apply that change or "
+                                "leave it out first.")
+                                 .arg(keysText(leftOut));
             if (run.missing > 0 && key.isEmpty())
                 sentences +=
                     tr("Left out, because the former value is not known: %1.").arg(keysText(run.missing));

@@ -239,7 +239,7 @@ void KeyPanel::stage(const std::function<StagedChanges()> &changes)
             m_kept->showMessage(
                 MessageBar::Severity::Warning,
                 tr("Not staged, because another change is staged already: %1.").arg(keysText(leftOut)));
-        emit noted(tr("%Ln change(s) staged. Review and apply in Changes.", nullptr,
+        emit noted(tr("%Ln change(s) staged. Keys created from now on are not included.", nullptr,
                       int(m_keys.stage().counts().changes)));
     });
     emit sheetLeft();

@@ -12,6 +12,8 @@
 #include <utility>
 #include <vector>
 
+#include <QCoreApplication>
+
 namespace etcdscope {
 
 namespace {
@@ -99,9 +101,12 @@ CommandSource commandsOf(Session &session)
             if (link->api() != api)
                 continue;
             if (const auto entries = writtenBy(operation, link->keys().journal()); !entries.empty())
-                return api == Api::V3 ? etcdctlWrites(entries, access)
-                                      : curlCommand(*entries.front(), entries.size() > 1,
-                                                    keysUrlOf(*link, session.settings()), access);
+                return QStringLiteral("# %1\n%2")
+                    .arg(QCoreApplication::translate("WriteCommand",
+                                                     "This repeats the write without its comparisons."),
+                         api == Api::V3 ? etcdctlWrites(entries, access)
+                                        : curlCommand(*entries.front(), entries.size() > 1,
+                                                      keysUrlOf(*link, session.settings()), access));
         }
         return std::nullopt;
     };

@@ -23,6 +23,7 @@ RunSheet::RunSheet(WriteTarget &target, KeyStore &store, const Transaction &tran
 {
     setWords(tr("Run this transaction on %1?").arg(target.text()), tr("Run"), !m_ranges.empty());
     auto *const words = new QPlainTextEdit(TxnWords(store.features()).lines(transaction).join(u'\n'), this);
+    words->document()->setDocumentMargin(14);
     words->setReadOnly(true);
     words->setFrameShape(QFrame::NoFrame);
     words->setAccessibleName(tr("In words"));

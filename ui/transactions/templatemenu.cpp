@@ -26,15 +26,16 @@ QList<std::pair<QString, QString>> TemplateMenu::usual() const
     const QByteArray key = m_keys.lastOpened();
     const auto row = m_keys.index().find(key);
     const Condition still{.key = key, .target = Condition::Target::Value};
-    const PutStep update{.key = key, .lease = features.leases ? LeaseChoice::keep() : LeaseChoice::detach()};
+    const PutStep update{.key = key,
+                         .lease = row && m_keys.index().row(*row).lease != 0 ? LeaseChoice::keep()
+                                                                             : LeaseChoice::detach()};
     const auto text = [&](const Condition &condition, const Step &step) {
         return txnText({{condition},
                         {step},
                         std::vector<Step>(features.transactions ? 1 : 0, ReadStep{KeyRange::single(key)})});
     };
     return {{tr("&Update Only If It Is Still…"), text(still, update)},
-            {tr("Update Only If U&nchanged"),
-             text(Condition::unchangedSince(key, row ? m_keys.index().row(*row).modRevision : 0), update)},
+            {tr("Update Only at Revisio&n…"), text(Condition::unchangedSince(key, 0), update)},
             {tr("&Create Only If Missing"),
              text(Condition::absent(key), PutStep{.key = key, .lease = LeaseChoice::detach()})},
             {tr("De&lete Only If It Is Still…"), text(still, RemoveStep{KeyRange::single(key)})},

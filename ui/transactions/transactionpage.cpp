@@ -207,7 +207,7 @@ void TransactionPage::replaceText(const QString &text)
     m_sheets->closeSheet();
     MessageBar &message = m_sheets->message();
     message.dismiss();
-    if (hasUnsaved()) {
+    if (hasUnsaved() || !m_outcome->isHidden()) {
         message.showMessage(MessageBar::Severity::Information,
                             tr("The template has replaced what you typed."));
         connect(message.addButton(tr("Bring It Back"), QStringLiteral("txnBringBack")), &QPushButton::clicked,
@@ -233,6 +233,9 @@ void TransactionPage::follow()
     if (isRunning())
         problem = tr("Waiting for the cluster…");
     m_state->setText(problem.isEmpty() ? words.size(transaction) : problem);
+    QFont look = font();
+    look.setBold(!problem.isEmpty());
+    m_state->setFont(look);
     m_state->setVisible(!m_state->text().isEmpty());
     m_run->setText(RunSheet::isNeeded(m_target, transaction) ? tr("Run…") : tr("Run"));
     m_run->setEnabled(problem.isEmpty());
@@ -281,7 +284,10 @@ void TransactionPage::showAnswer(const Transaction &transaction, const Result<Tr
             Error,
             (isUnknown ? tr("It is not known whether it ran. Look at the keys before you run it again. %1")
                        : tr("Nothing was written. %1"))
-                .arg(errorText(result.error())),
+                .arg(result.error().serverMessage.endsWith(u"key not found")
+                         ? tr("A put can only keep the lease or the value of a key that exists. Choose “no "
+                              "lease”.")
+                         : errorText(result.error())),
             result.error().toString());
     }
     const StoreFeatures features = m_keys.store().features();

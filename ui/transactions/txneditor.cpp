@@ -33,6 +33,7 @@ TxnEditor::TxnEditor(const StoreFeatures &features, QWidget *parent)
                                   "success, an empty line, operations for failure."));
     m_text->setFont(monospaceFont());
     m_text->setFrameShape(QFrame::NoFrame);
+    m_text->document()->setDocumentMargin(14);
     m_text->setTabChangesFocus(true);
     m_note->setContentsMargins(16, 4, 12, 4);
     m_stack->addWidget(inScrollArea(m_form, this));

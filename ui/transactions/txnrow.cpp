@@ -41,6 +41,7 @@ TxnRow::TxnRow(const StoreFeatures &features, const QList<std::pair<QString, Kin
             m_kind->addItem(text, kind);
     }
     m_kind->setMinimumContentsLength(11);
+    m_extent->setMinimumWidth(m_extent->sizeHint().width() + 8);
     m_lease->setEditable(true);
     m_lease->setMinimumWidth(m_lease->sizeHint().width() + 16);
     m_lease->setInsertPolicy(QComboBox::NoInsert);

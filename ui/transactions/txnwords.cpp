@@ -62,10 +62,13 @@ QString TxnWords::condition(const Condition &condition) const
 
 QString TxnWords::step(const Step &step) const
 {
-    if (const auto *const read = std::get_if<ReadStep>(&step))
-        return read->at.isValid()
-                   ? tr("read %1 at revision %2").arg(keys(read->range), formatNumber(read->at.value))
-                   : tr("read %1").arg(keys(read->range));
+    if (const auto *const read = std::get_if<ReadStep>(&step)) {
+        const QString text =
+            read->at.isValid()
+                ? tr("read %1 at revision %2").arg(keys(read->range), formatNumber(read->at.value))
+                : tr("read %1").arg(keys(read->range));
+        return read->limit > 0 ? tr("%1, at most %2").arg(text, formatNumber(read->limit)) : text;
+    }
     if (const auto *const removal = std::get_if<RemoveStep>(&step))
         return tr("delete %1").arg(keys(removal->range));
     const auto &put = std::get<PutStep>(step);

@@ -47,8 +47,8 @@ bool ValueEditor::handleUndo(const QKeyEvent &event)
 bool ValueEditor::handleKey(QKeyEvent &event)
 {
     // Outside of an editor, Ctrl+Z takes back a write. One press too many must not do that.
-    if (handleUndo(event) ||
-        (event.type() == QEvent::ShortcutOverride && event.matches(QKeySequence::Undo))) {
+    if (handleUndo(event) || (event.type() == QEvent::ShortcutOverride && event.key() == Qt::Key_Z &&
+                              event.modifiers() & Qt::ControlModifier)) {
         event.accept();
         return true;
     }

@@ -148,7 +148,7 @@ void StatusLine::showOffer(const QString &text, QAction *action)
     const bool hasJustCome =
         m_noteTimer.intervalAsDuration() == noteTime &&
         noteTime - m_noteTimer.remainingTimeAsDuration() < std::chrono::milliseconds(300);
-    if (!hasJustCome)
+    if (!hasJustCome || m_note->text().isEmpty())
         m_note->setText(text);
     m_offer->setText(action->text());
     m_offer->setToolTip(plainToolTip(text));

@@ -33,6 +33,7 @@ etcdscope_room(
   sheetstack.h
   shellcommand.cpp
   shellcommand.h
+  stagekey.h
   storetext.cpp
   storetext.h
   targetheader.cpp

@@ -7,6 +7,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/confirmationfield.h"
 #include "ui/workspace/formkeys.h"
+#include "ui/workspace/stagekey.h"
 #include "ui/workspace/targetheader.h"
 #include "ui/workspace/writetarget.h"
 
@@ -130,6 +131,7 @@ QPushButton *Sheet::addSideButton(const QString &text, const QString &name)
 QPushButton *Sheet::addStageButton(const QString &name)
 {
     QPushButton *const button = addSideButton(tr("Stage"), name + QStringLiteral("Stage"));
+    new StageKey(*this, *button);
     button->setToolTip(tr("Collects this in Changes. Nothing is written yet."));
     return button;
 }

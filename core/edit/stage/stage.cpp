@@ -133,6 +133,7 @@ qint64 Stage::restore(const StagedChanges &changes)
 {
     const qint64 leftOut = add(changes);
     m_steps.clear();
+    m_undone.clear();
     emit changed();
     return leftOut;
 }
@@ -186,7 +187,17 @@ void Stage::undoLast()
 {
     if (m_steps.isEmpty())
         return;
+    m_undone.append(m_changes);
     take(m_steps.takeLast());
+    emit edited();
+}
+
+void Stage::redo()
+{
+    if (m_undone.isEmpty())
+        return;
+    m_steps.append(m_changes);
+    take(m_undone.takeLast());
     emit edited();
 }
 
@@ -205,6 +216,7 @@ void Stage::update(std::vector<Replacement> replacements)
     }
     if (changes.removeAll(nullptr) > 0) {
         m_steps.clear();
+        m_undone.clear();
         for (const SharedChange &change : std::as_const(changes)) {
             if (const SharedChange other = find(change->write.partner);
                 other && !changeOf(changes, other->write.key))
@@ -226,6 +238,7 @@ void Stage::step(StagedChanges changes)
         return;
     if (m_steps.size() == mostStageSteps)
         m_steps.removeFirst();
+    m_undone.clear();
     m_steps.append(m_changes);
     take(std::move(changes));
     emit edited();

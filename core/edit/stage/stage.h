@@ -66,6 +66,9 @@ public:
     void replaceEndedLeases(TimeToLive timeToLive);
     [[nodiscard]] bool canUndoLast() const { return !m_steps.isEmpty(); }
     void undoLast();
+    [[nodiscard]] bool canRedo() const { return !m_undone.isEmpty(); }
+    /// Takes back undoLast().
+    void redo();
 
     /// As add(), for the changes of an earlier start of the program. undoLast() does not take them out again.
     qint64 restore(const StagedChanges &changes);
@@ -92,6 +95,7 @@ private:
 
     StagedChanges m_changes;
     QList<StagedChanges> m_steps;
+    QList<StagedChanges> m_undone;
     QSet<qint64> m_endedLeases;
     Counts m_counts;
 };

@@ -182,6 +182,25 @@ private slots:
                  2);
     }
 
+    void stagingIsUndoneRedoneAndMergedByHand()
+    {
+        open();
+        QVERIFY(w->trigger("keys.new") && w->type("newKeyName", "/a") && w->type("newKeyValueText", "one"));
+        QTest::keyClick(w->window.focusWidget(), Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
+        QVERIFY(keys().stage().find("/a") && w->trigger("changes.undoWrite") && !keys().stage().find("/a") &&
+                w->trigger("changes.redoWrite"));
+        ctl("put /a two");
+        QVERIFY(w->trigger("view.changes") && w->click("reviewCompare") && w->click("settleByHand"));
+        ETCDSCOPE_SOON(textOf("valueText").contains("one") && textOf("valueText").contains("two"));
+        QVERIFY(w->type("valueText", "both") && w->trigger("keys.stage") && w->trigger("view.changes"));
+        ETCDSCOPE_SOON(w->part("changes.applyButton")->isEnabled());
+        QVERIFY(w->trigger("view.keys") && w->trigger("view.changes"));
+        QTest::mouseClick(w->part("changes.applyButton"), Qt::LeftButton); // it has only just appeared
+        QCOMPARE(keys().apply().state(), StageApply::State::Idle);
+        QVERIFY(apply());
+        QCOMPARE(all(), "/a both");
+    }
+
     void savingAStagedKeyTakesItOffTheStage()
     {
         stageMany(1);

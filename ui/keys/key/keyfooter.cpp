@@ -70,6 +70,10 @@ KeyFooter::KeyFooter(const OpenKey &key, const ValueEditor &editor, const KeyAct
     follow(*stage, *actions.stage);
     follow(*save, *actions.save);
 
+    connect(&key.keys().journal(), &Journal::added, this, [this](quint64 run) {
+        if (m_run != 0 && run > m_run)
+            sayPassing({});
+    });
     m_passingTime.setSingleShot(true);
     m_passingTime.setInterval(passingTime);
     connect(&m_passingTime, &QTimer::timeout, this, [this] {

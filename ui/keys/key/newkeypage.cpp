@@ -14,6 +14,7 @@
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/formkeys.h"
 #include "ui/workspace/keytext.h"
+#include "ui/workspace/stagekey.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/targetheader.h"
 #include "ui/workspace/timetolivefield.h"
@@ -154,6 +155,7 @@ NewKeyPage::NewKeyPage(KeyWriter &writer, Stage &stage, WriteTarget &target, con
     m_key->installEventFilter(this);
     connect(m_lease, &QLineEdit::returnPressed, m_value, &ValueEditor::focusViewer);
     m_stageButton->setObjectName(QStringLiteral("newKeyStage"));
+    new StageKey(*this, *m_stageButton);
     connect(m_stageButton, &QPushButton::clicked, this, &NewKeyPage::stage);
     connect(m_create, &QPushButton::clicked, this, &NewKeyPage::create);
     connect(m_cancel, &QPushButton::clicked, this, [this] {

@@ -97,6 +97,10 @@ void TimeToLivePanel::ended(Act act, const WriteOutcome &outcome)
     switch (outcome.kind) {
     case WriteOutcome::Kind::Done: {
         const QString at = positionText(m_keys.store().features(), outcome.position.value);
+        if (act == Act::Set && m_entry && m_entry->kind == Entry::Kind::Directory)
+            message().showMessage(
+                MessageBar::Severity::Warning,
+                tr("When this directory expires, everything in it is deleted. That cannot be undone."));
         say(act == Act::Remove ? tr("Removed at %1").arg(at)
             : act == Act::Set  ? tr("Set at %1").arg(at)
                                : tr("Refreshed at %1").arg(at));
