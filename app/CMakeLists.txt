@@ -42,6 +42,7 @@ target_link_libraries(
           etcdscope_ui_keys
           etcdscope_ui_leases
           etcdscope_ui_locks
+          etcdscope_ui_watch
           etcdscope_ui_changes
           etcdscope_ui_cluster
           etcdscope_ui_access

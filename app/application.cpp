@@ -18,6 +18,7 @@
 #include "ui/keys/keysworkspace.h"
 #include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"
+#include "ui/watch/watchworkspace.h"
 #include "ui/window/linkprompt.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
@@ -58,9 +59,9 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     m_theme.apply(theme);
     m_profiles = std::make_unique<ProfileServices>(settings);
     m_loadProblem = m_profiles->loadProblem();
-    m_window = std::make_unique<MainWindow>(settings, std::vector{keysWorkspace(), leasesWorkspace(),
-                                                                  locksWorkspace(), changesWorkspace(),
-                                                                  clusterWorkspace(), accessWorkspace()});
+    m_window = std::make_unique<MainWindow>(
+        settings, std::vector{keysWorkspace(), watchWorkspace(), leasesWorkspace(), locksWorkspace(),
+                              changesWorkspace(), clusterWorkspace(), accessWorkspace()});
     m_window->setTheme(theme);
     m_finder = std::make_unique<ConnectionFinder>(m_profiles->store,
                                                   [this](const QUuid &id) { showConnection(id); });

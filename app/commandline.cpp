@@ -94,7 +94,8 @@ struct Options
     QCommandLineOption expandChildren{QStringLiteral("expand-children"), {}, QStringLiteral("PREFIX")};
     QCommandLineOption workspace{
         QStringLiteral("workspace"),
-        CommandLineText::tr("Workspace to show: keys, leases, locks, changes, cluster, access or log."),
+        CommandLineText::tr(
+            "Workspace to show: keys, watch, leases, locks, changes, cluster, access or log."),
         QStringLiteral("NAME")};
     QCommandLineOption screenshotDelay{QStringLiteral("screenshot-delay"), {}, QStringLiteral("SECONDS")};
     QCommandLineOption help{{QStringLiteral("h"), QStringLiteral("help")},

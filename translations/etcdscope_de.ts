@@ -661,7 +661,7 @@ Try &apos;%1 --help&apos;.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Workspace to show: keys, leases, locks, changes, cluster, access or log.</source>
+        <source>Workspace to show: keys, watch, leases, locks, changes, cluster, access or log.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3328,6 +3328,95 @@ Lease %2, in decimal %3</source>
     <message>
         <source>%1 %2</source>
         <comment>environment, cluster</comment>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>SourceText</name>
+    <message>
+        <source>all keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>from %1 on</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>reconnecting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>connecting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>watching</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>replaying</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>timed out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln event(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln gap(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>v2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>once</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>only puts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>only deletes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>notifies</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6389,6 +6478,139 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::EventModel</name>
+    <message>
+        <source>created</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>compare-and-swap</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>compare-and-delete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>missed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another history</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s data was replaced</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to %2 are missing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events before this were not recorded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>had lease %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>lease %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>TTL %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the same value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 → %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Seen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EventPanel</name>
+    <message>
+        <source>Follow</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Find in keys and values</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keeps the newest event in view</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster no longer had these changes when the watch asked for them. They may or may not concern its keys.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the value before is not known</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln event(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 · %2 older ones dropped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No event has this text</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ExactRow</name>
     <message>
         <source>Open the directory</source>
@@ -7254,6 +7476,22 @@ Not available: %2</source>
         <source>Sta&amp;ge</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>History</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ti&amp;me Travel</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Watch This</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The v2 API keeps no old values.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyBrowser</name>
@@ -7529,6 +7767,141 @@ Not available: %2</source>
     </message>
     <message>
         <source>TTL %1 s when loaded</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyHistoryPage</name>
+    <message>
+        <source>Copy Value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All Keys Then</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Back to Value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The history could not be read. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>against now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>against previous</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>against %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 in the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 kept on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 gone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>compacted before r %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The v2 API keeps no old values. These are the ones that this program has kept.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the newest versions were read. All Keys Then leads further back.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Never changed since r %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the key was created and deleted earlier, those versions may be missing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This version could not be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>by you, %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>seen %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No version of this key was found</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compacted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster only knows how many versions there were.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save or revert your edit first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key has this value now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restoring writes a new version.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It comes back without its lease.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restoring creates the key again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This value is no text. Copy it from the Hex view.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7919,6 +8292,10 @@ Not available: %2</source>
     </message>
     <message>
         <source>has a staged change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10207,6 +10584,44 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::Notifier</name>
+    <message>
+        <source>%1: %2</source>
+        <comment>a key, what happened</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, and %Ln earlier event(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::PastTree</name>
+    <message>
+        <source>Keys at revision %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key at r %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Values in the &amp;List</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Loading the keys…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No keys at that time</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::PermissionMatrix</name>
     <message>
         <source>yes</source>
@@ -11011,6 +11426,174 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ReplayBar</name>
+    <message>
+        <source>Speed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>at once</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>API</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stages each key as the events so far have left it. Nothing is written yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Play from the Start</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop Comparing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stage in This Cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was staged. At most %1 and 64 MiB can be staged at once.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was staged. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Staged: %1. Keys that are the same here, and keys of locks, are left out.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Left out, because a change is staged already: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The recording has gaps, so changes may be missing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RestoreModel</name>
+    <message>
+        <source>− would be deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>~ changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>+ comes back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln difference(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>a key, what restoring does to it</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Then</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RestorePanel</name>
+    <message>
+        <source>All</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tick Only the Selection</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keys and folders that are selected in the tree</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What restoring changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Staged first: you see everything once more before it is written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing with now…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not compared</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Too much differs from now to compare it at once. Choose a later revision, or History at a smaller folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keys could not be compared with now. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restoring changes nothing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restoring changes %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · what restoring changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No key selected</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · as it was then</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This key did not exist then.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage %Ln Key(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Staged: %1. Left out, because a change is staged already: %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::RestoredPage</name>
     <message>
         <source>Open</source>
@@ -11060,6 +11643,25 @@ Not available: %2</source>
     </message>
     <message>
         <source>Take Both</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RevisionSlider</name>
+    <message>
+        <source>Revision</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The bars are changes that this window has seen.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>now</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -12292,6 +12894,13 @@ The certificate claims, without proof: %3</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::TimeSlider</name>
+    <message>
+        <source>compacted before r %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::TimeToLiveField</name>
     <message>
         <source>1 min</source>
@@ -12410,6 +13019,60 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>When this directory expires, everything in it is deleted. That cannot be undone.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TimeTravelPage</name>
+    <message>
+        <source>Enter a revision from %1 to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Revision</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Back to Now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revision %1 has been compacted. This is %2, the oldest that is left.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revision %1 does not exist yet. This is %2, the newest.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All keys as they were at r %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 as it was at r %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · %Ln revision(s) ago · read-only</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“Now” is r %1. Keys have changed since.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare Again</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -12921,6 +13584,21 @@ The certificate claims, without proof: %3</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ValueChangeView</name>
+    <message>
+        <source>Difference</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No value</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ValueEditor</name>
     <message>
         <source>Value as text</source>
@@ -13125,6 +13803,309 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>The value is still loading. You can edit it once everything is here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::VersionSlider</name>
+    <message>
+        <source>Version</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 gone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>kept here</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>version %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::WatchSheet</name>
+    <message>
+        <source>Ke&amp;y</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>empty = all keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Watch</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Every key that starts with it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This key alone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A range from this key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Up to before</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>empty = no end</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;API</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>F&amp;rom</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Event&amp;s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Puts and deletes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only puts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only deletes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Time-out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none; or 30 s, 5 min</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Once: end after the first change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Notify me on the desktop</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New watch</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The end of a range must come after its first key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a time-out such as “30 s” or “2 h”, of at most 24 days.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is not known yet how far back the history goes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>From: a revision from %1 to %2, which is the next one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>From: an index from %1 to %2, which is the next one. The v2 API keeps its last 1,000 events.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a number from 1 on. Leave From empty to watch from now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster no longer has the changes before %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is far in the future. The watch would be silent until then.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is in the future. The watch is silent until then.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has to read all %1 revisions since then. That can hold up other clients&apos; writes for seconds. History of a key does not.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::WatchWorkspace</name>
+    <message>
+        <source>Watches</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;New Watch…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Notify &amp;Me</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remo&amp;ve</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Record…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Open Recording…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>C&amp;lear</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open in &amp;Keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;History</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;All Keys Then</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Find</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>More actions for the list</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>More actions for the event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Record Events, with Their Values</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open Recording</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Recorded %Ln event(s) in %1.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The recording has stopped: %1. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing is watched</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use New Watch…, or Watch This at a key or folder. Every change is listed here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Recording all watches in %1: %Ln event(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stop &amp;Recording</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Re&amp;sume</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No watch is selected.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No change is selected.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A directory has no history.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A recording may be of another cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The v2 API keeps no old values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Watch</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

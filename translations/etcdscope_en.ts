@@ -212,6 +212,23 @@
     </message>
 </context>
 <context>
+    <name>SourceText</name>
+    <message numerus="yes">
+        <source>%Ln event(s)</source>
+        <translation>
+            <numerusform>%Ln event</numerusform>
+            <numerusform>%Ln events</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln gap(s)</source>
+        <translation>
+            <numerusform>%Ln gap</numerusform>
+            <numerusform>%Ln gaps</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>TlsText</name>
     <message numerus="yes">
         <source>RSA key of %n bits</source>
@@ -399,6 +416,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::EventPanel</name>
+    <message numerus="yes">
+        <source>%Ln event(s)</source>
+        <translation>
+            <numerusform>%Ln event</numerusform>
+            <numerusform>%Ln events</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ImportDialog</name>
     <message numerus="yes">
         <source>%n connection(s) imported.</source>
@@ -509,6 +536,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::Notifier</name>
+    <message numerus="yes">
+        <source>%1, and %Ln earlier event(s)</source>
+        <translation>
+            <numerusform>%1, and %Ln earlier event</numerusform>
+            <numerusform>%1, and %Ln earlier events</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ProfileDetails</name>
     <message numerus="yes">
         <source>and %n more</source>
@@ -545,6 +582,26 @@
         <translation>
             <numerusform>Run in %n step. &amp;Other clients may see a partial result.</numerusform>
             <numerusform>Run in %n steps. &amp;Other clients may see a partial result.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RestoreModel</name>
+    <message numerus="yes">
+        <source>%Ln difference(s)</source>
+        <translation>
+            <numerusform>%Ln difference</numerusform>
+            <numerusform>%Ln differences</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RestorePanel</name>
+    <message numerus="yes">
+        <source>Stage %Ln Key(s)</source>
+        <translation>
+            <numerusform>Stage %Ln Key</numerusform>
+            <numerusform>Stage %Ln Keys</numerusform>
         </translation>
     </message>
 </context>
@@ -593,12 +650,39 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::TimeTravelPage</name>
+    <message numerus="yes">
+        <source>%1 · %Ln revision(s) ago · read-only</source>
+        <translation>
+            <numerusform>%1 · %Ln revision ago · read-only</numerusform>
+            <numerusform>%1 · %Ln revisions ago · read-only</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::Undoer</name>
     <message numerus="yes">
         <source>The undo is staged: %Ln change(s). Nothing is written until you apply.</source>
         <translation>
             <numerusform>The undo is staged: %Ln change. Nothing is written until you apply.</numerusform>
             <numerusform>The undo is staged: %Ln changes. Nothing is written until you apply.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::WatchWorkspace</name>
+    <message numerus="yes">
+        <source>Recorded %Ln event(s) in %1.</source>
+        <translation>
+            <numerusform>Recorded %Ln event in %1.</numerusform>
+            <numerusform>Recorded %Ln events in %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Recording all watches in %1: %Ln event(s)</source>
+        <translation>
+            <numerusform>Recording all watches in %1: %Ln event</numerusform>
+            <numerusform>Recording all watches in %1: %Ln events</numerusform>
         </translation>
     </message>
 </context>

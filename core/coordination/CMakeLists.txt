@@ -21,8 +21,6 @@ etcdscope_room(
   lockobserver.h
   observedlock.cpp
   observedlock.h
-  readsteps.cpp
-  readsteps.h
   USES
   base
   store

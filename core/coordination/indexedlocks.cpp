@@ -3,7 +3,7 @@
 
 #include "core/base/chained.h"
 #include "core/coordination/kuberneteslease.h"
-#include "core/coordination/readsteps.h"
+#include "core/store/readsteps.h"
 
 #include <algorithm>
 #include <set>

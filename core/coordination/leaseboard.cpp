@@ -2,8 +2,8 @@
 #include "core/coordination/leaseboard.h"
 
 #include "core/base/steadytime.h"
-#include "core/coordination/readsteps.h"
 #include "core/store/lockrecipe.h"
+#include "core/store/readsteps.h"
 
 #include <QByteArrayView>
 

@@ -2,8 +2,8 @@
 #include "core/coordination/leasecontents.h"
 
 #include "core/base/chained.h"
-#include "core/coordination/readsteps.h"
 #include "core/store/lockrecipe.h"
+#include "core/store/readsteps.h"
 
 #include <algorithm>
 

@@ -54,6 +54,8 @@ etcdscope_room(
   rowdetails.cpp
   rowdetails.h
   rowspan.h
+  seenchanges.cpp
+  seenchanges.h
   slab.h
   valuepreviews.cpp
   valuepreviews.h

@@ -124,6 +124,7 @@ public:
     /// Keys with a modification revision above this have changed within the last one and a half seconds.
     [[nodiscard]] Position recentSince() const { return m_recentSince; }
     [[nodiscard]] qint64 changesSeen() const { return m_changesSeen; }
+    [[nodiscard]] const SeenChanges &seen() const { return m_watches.seen(); }
 
 signals:
     void stateChanged();

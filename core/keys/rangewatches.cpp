@@ -33,8 +33,10 @@ void RangeWatches::reset(const KeyRanges &ranges, Position position)
 {
     close();
     m_watches.clear();
-    if (!position.isValid())
+    if (!position.isValid()) {
         m_lastTerm = 0;
+        m_seen.clear();
+    }
     for (const KeyRange &range : ranges)
         m_watches.push_back({.range = range, .resume = position, .reached = position, .touched = position});
 }
@@ -209,6 +211,7 @@ qint64 RangeWatches::step(Watch &watch, KeyIndex &index)
     Position position{pending.at(until - 1).modRevision - 1};
     watch.touched = std::max(watch.touched, Position{pending.at(until - 1).modRevision});
     if (until == pending.size()) {
+        m_seen.add(pending);
         pending.clear();
         watch.taken = {};
         position = watch.stream->resumePosition();

@@ -4,6 +4,7 @@
 #include "core/base/error.h"
 #include "core/keys/keycount.h"
 #include "core/keys/keyindex.h"
+#include "core/keys/seenchanges.h"
 #include "core/store/keyranges.h"
 #include "core/store/keystore.h"
 
@@ -71,6 +72,7 @@ public:
     void holdBack();
     /// If a watch has ended and its changes are applied, closes all watches and emits finished().
     void settle();
+    [[nodiscard]] const SeenChanges &seen() const { return m_seen; }
 
 signals:
     void opened(); ///< all watches are open
@@ -104,6 +106,7 @@ private:
     std::vector<Watch> m_watches;
     size_t m_turn = 0; ///< the watch whose changes are taken next
     quint64 m_lastTerm = 0;
+    SeenChanges m_seen;
     QTimer m_ask;
     int m_openDeadline = WatchQuery().openDeadline;
 };

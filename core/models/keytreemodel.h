@@ -56,6 +56,7 @@ public:
         GoingRole,                   ///< bool: deleted, but still shown
         DraftRole,                   ///< bool: the key, or a key in the directory, has an unsaved draft
         StagedRole,                  ///< int: a Staged
+        MarkRole,                    ///< QString: words that stand behind the name, see setMarks()
         ValueRole,                   ///< QByteArray: the beginning of the value; invalid until it was read
         SizeRole,                    ///< qlonglong: bytes of the value; invalid until it was read
         LifetimeRole,                ///< qlonglong: the TTL of the lease in milliseconds; 0 = not known
@@ -106,6 +107,11 @@ public:
     /// What is staged for a key, or for keys in a directory.
     enum Staged { NotStaged, StagedWrite, StagedDeletion };
     [[nodiscard]] static Staged stagedIn(const Stage &stage, const QByteArray &key, bool isDirectory);
+    /// Sets the function that answers MarkRole.
+    void setMarks(std::function<QString(const QByteArray &key, bool isDirectory)> marks)
+    {
+        m_marks = std::move(marks);
+    }
     /// Sets the stage that answers StagedRole. It is borrowed. Repaint the view when the stage changes.
     void setStage(const Stage *stage) { m_stage = stage; }
     /// Sets the function that answers DraftRole for a full key.
@@ -159,6 +165,7 @@ private:
     qint64 m_recentSince = std::numeric_limits<qint64>::max();
     std::function<bool(const QByteArray &)> m_hasDraft;
     std::function<bool(const QByteArray &)> m_hasDraftBelow;
+    std::function<QString(const QByteArray &, bool)> m_marks;
     const Stage *m_stage = nullptr;
     RowDetails *m_details = nullptr;
     std::array<QVariant, ColumnCount> m_headers;

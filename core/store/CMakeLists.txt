@@ -21,6 +21,8 @@ etcdscope_room(
   locks.h
   maintenance.h
   members.h
+  readsteps.cpp
+  readsteps.h
   services.h
   snapshotstream.h
   USES

@@ -56,6 +56,9 @@ public:
         bool isDelete = false;           ///< in changes: the key is deleted; only modRevision is valid
         bool isExpired = false;          ///< with isDelete: the key's time to live ran out (v2)
         bool impliesDirectories = false; ///< the write also created any missing directories above the key
+        bool isPrevious : 1 =
+            false; ///< no change, but the key before the next item; see WatchQuery::wantPrevious
+        bool isCompared : 1 = false; ///< the write was a compare-and-swap or a compare-and-delete (v2)
         Entry::Kind kind = Entry::Kind::Value;
         qint64 createRevision = 0;
         qint64 modRevision = 0;

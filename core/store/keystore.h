@@ -108,8 +108,8 @@ protected:
 struct WatchQuery
 {
     KeyRange range = KeyRange::all();
-    Position since = {}; ///< report changes after this position; invalid = from now on
-    bool wantPrevious = false;
+    Position since = {};       ///< report changes after this position; invalid = from now on
+    bool wantPrevious = false; ///< where the store has the key as it was, that item comes before the change
     /// Longer values are cut to this size as they arrive. See EntryBatch::Item::cutBytes.
     qsizetype valueBytes = std::numeric_limits<qsizetype>::max();
     bool puts = true;

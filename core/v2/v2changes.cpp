@@ -29,6 +29,18 @@ void appendV2Change(EntryBatch &batch, const v2::KeysAnswer &event, const WatchQ
     EntryBatch::Item item = v2entries::item(node, now);
     item.isDelete = isDelete(event.action);
     item.isExpired = event.action == v2::Action::Expire;
+    item.isCompared =
+        event.action == v2::Action::CompareAndSwap || event.action == v2::Action::CompareAndDelete;
+    const auto append = [&] {
+        if (query.wantPrevious && event.previous &&
+            (event.previous->value || item.kind == Entry::Kind::Directory)) {
+            EntryBatch::Item before = v2entries::item(*event.previous, now);
+            before.isPrevious = true;
+            batch.appendCut({}, event.previous->value.value_or(QByteArray()), before, query.valueBytes);
+        }
+        batch.appendCut(key, item.isDelete ? QByteArray() : node.value.value_or(QByteArray()), item,
+                        query.valueBytes);
+    };
     if (item.isDelete) {
         item.expires = 0;
         if (node.isDirectory && holds(key, query.range.begin)) {
@@ -40,7 +52,7 @@ void appendV2Change(EntryBatch &batch, const v2::KeysAnswer &event, const WatchQ
             return;
         }
         if (query.deletes)
-            batch.append(key, {}, item);
+            append();
         return;
     }
     if (v2entries::isHiddenIn(directory, key))
@@ -58,7 +70,7 @@ void appendV2Change(EntryBatch &batch, const v2::KeysAnswer &event, const WatchQ
         return;
     // Directories above a key come with it and are told of by nobody.
     item.impliesDirectories = !event.previous;
-    batch.appendCut(key, node.value.value_or(QByteArray()), item, query.valueBytes);
+    append();
 }
 
 } // namespace etcdscope

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v3/v3keystore.h"
 
+#include "core/base/chained.h"
 #include "core/rpc/channel.h"
 #include "core/v3/kv.h"
 #include "core/v3/v3messages.h"
 #include "core/v3/v3streams.h"
+
+#include <QVersionNumber>
 
 namespace etcdscope {
 
@@ -36,6 +39,11 @@ StoreFeatures V3KeyStore::features() const
 void V3KeyStore::noteVersion(const QByteArray &version)
 {
     m_comparesRanges = m_comparesRanges && comparesRanges(version);
+    // A progress request crashes the grpc-proxy of etcd 3.3. That of 3.4.23 is the oldest that was seen to
+    // survive one.
+    if (const auto number = QVersionNumber::fromString(QString::fromLatin1(version));
+        !number.isNull() && number < QVersionNumber(3, 4, 23))
+        m_takesProgress = false;
 }
 
 Call<ReadResult> V3KeyStore::get(const QByteArray &key, const ReadOptions &options)
@@ -68,20 +76,28 @@ std::unique_ptr<Listing> V3KeyStore::list(const ListQuery &query)
 
 std::unique_ptr<ChangeStream> V3KeyStore::watch(const WatchQuery &query)
 {
-    return std::make_unique<V3ChangeStream>(*m_channel, query);
+    return std::make_unique<V3ChangeStream>(*m_channel, query, [this] { return m_takesProgress; });
 }
 
 Call<TransactionResult> V3KeyStore::commit(const Transaction &transaction)
 {
     CallOptions options;
     options.isAutomatic = transaction.isAutomatic;
-    return v3::Kv(*m_channel)
-        .txn(v3messages::txn(transaction), options)
-        .transform([transaction](Result<etcdserverpb::TxnResponse> response) -> Result<TransactionResult> {
-            if (!response)
-                return response.error();
-            return v3messages::result(*response, transaction);
-        });
+    auto call = v3::Kv(*m_channel)
+                    .txn(v3messages::txn(transaction), options)
+                    .transform([transaction](
+                                   Result<etcdserverpb::TxnResponse> response) -> Result<TransactionResult> {
+                        if (!response)
+                            return response.error();
+                        return v3messages::result(*response, transaction);
+                    });
+    if (transaction.mutates())
+        return call;
+    // Early versions of etcd 3.5 panic when a transaction that only reads is cancelled (etcd issue 14110).
+    const Promise<TransactionResult> promise;
+    letFinish(std::move(call), this,
+              [promise](const Result<TransactionResult> &result) { promise.finish(result); });
+    return promise.call();
 }
 
 int V3KeyStore::pageLimit() const

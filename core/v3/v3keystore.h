@@ -32,6 +32,7 @@ public:
 private:
     std::shared_ptr<Channel> m_channel;
     bool m_comparesRanges = true; // true for all versions noted so far
+    bool m_takesProgress = true;
 };
 
 } // namespace etcdscope

@@ -48,12 +48,14 @@ V3Listing::V3Listing(Channel &channel, const ListQuery &query)
 
 V3Listing::~V3Listing() = default;
 
-V3ChangeStream::V3ChangeStream(Channel &channel, const WatchQuery &query)
+V3ChangeStream::V3ChangeStream(Channel &channel, const WatchQuery &query, std::function<bool()> takesProgress)
     : m_range(query.range)
     , m_watch(
           std::make_unique<v3::Watch>(channel, v3messages::query(query), static_cast<v3::WatchSink &>(*this)))
     , m_resume(query.since)
     , m_valueBytes(query.valueBytes)
+    , m_takesProgress(std::move(takesProgress))
+    , m_wantsPrevious(query.wantPrevious)
 {
     connect(m_watch.get(), &v3::Watch::created, this, [this](qint64 revision) {
         if (!m_resume.isValid())
@@ -77,7 +79,13 @@ void V3ChangeStream::setPaused(bool paused)
     m_watch->setPaused(m_paused || m_heldBack);
 }
 
-void V3ChangeStream::event(bool isDelete, const KeyValueView &keyValue, const KeyValueView *)
+void V3ChangeStream::requestProgress()
+{
+    if (m_takesProgress())
+        m_watch->requestProgress();
+}
+
+void V3ChangeStream::event(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous)
 {
     if (m_tooLarge || !m_range.contains(keyValue.key))
         return; // servers before 3.5.33 can deliver keys beyond the range
@@ -87,6 +95,11 @@ void V3ChangeStream::event(bool isDelete, const KeyValueView &keyValue, const Ke
         if (keyValue.modRevision > m_incoming.at(m_incoming.size() - 1).modRevision)
             closeIncoming();
         m_tooLarge = m_incoming.memorySize() > largestRevision;
+    }
+    if (previous && m_wantsPrevious) {
+        EntryBatch::Item before = itemOf(*previous);
+        before.isPrevious = true;
+        m_incoming.appendCut({}, previous->value, before, m_valueBytes);
     }
     EntryBatch::Item item = itemOf(keyValue);
     item.isDelete = isDelete;

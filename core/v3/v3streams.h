@@ -57,14 +57,16 @@ class V3ChangeStream final : public ChangeStream, private v3::WatchSink
     Q_OBJECT
 
 public:
-    V3ChangeStream(Channel &channel, const WatchQuery &query);
+    /// `takesProgress` tells whether the server may be asked for its progress.
+    V3ChangeStream(
+        Channel &channel, const WatchQuery &query, std::function<bool()> takesProgress = [] { return true; });
     ~V3ChangeStream() override;
 
     [[nodiscard]] Position resumePosition() const override { return m_resume; }
     [[nodiscard]] quint64 clusterId() const override { return m_watch->clusterId(); }
     [[nodiscard]] quint64 term() const override { return m_watch->raftTerm(); }
     void setPaused(bool paused) override;
-    void requestProgress() override { m_watch->requestProgress(); }
+    void requestProgress() override;
 
 private:
     void event(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) override;
@@ -90,6 +92,8 @@ private:
     Position m_resume;
     Position m_progress; // from the server; progressed() still has to be emitted
     qsizetype m_valueBytes;
+    const std::function<bool()> m_takesProgress;
+    const bool m_wantsPrevious;
     bool m_pendingIsLarge = false;
     bool m_paused = false;   // by the consumer
     bool m_heldBack = false; // because enough batches are waiting

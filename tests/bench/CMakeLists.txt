@@ -114,3 +114,4 @@ etcdscope_bench(bench_coordination Qt6::Network Qt6::Widgets etcdscope_ui_leases
 etcdscope_bench(bench_cluster Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_ui_cluster etcdscope_testsupport)
 etcdscope_bench(bench_keeping Qt6::Network Qt6::Widgets etcdscope_ui_cluster etcdscope_ui_access)
 etcdscope_bench(bench_changes Qt6::Network Qt6::Widgets etcdscope_ui_changes)
+etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_watch)

@@ -21,23 +21,17 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-double peakMebibytes()
-{
-    QFile status(u"/proc/self/status"_s);
-    const QByteArrayList words =
-        status.open(QIODevice::ReadOnly) ? status.readAll().simplified().split(' ') : QByteArrayList();
-    return words.value(words.indexOf("VmHWM:") + 1).toDouble() / 1'024;
-}
-
 QJsonObject measureSnapshot(WorkspaceBench &bench, const QString &path)
 {
-    const double before = peakMebibytes();
+    const double before = WorkspaceBench::peakMebibytes();
     bench.begin();
     const SnapshotSave save(bench.link().maintenance()->snapshot(), path);
     const double time = bench.waitFor([&save] { return !save.isActive(); });
     if (save.state() != SnapshotSave::State::Saved)
         qFatal("no snapshot was saved");
-    return {{u"ms"_s, time}, {u"bytes"_s, save.total()}, {u"growth_mib"_s, peakMebibytes() - before}};
+    return {{u"ms"_s, time},
+            {u"bytes"_s, save.total()},
+            {u"growth_mib"_s, WorkspaceBench::peakMebibytes() - before}};
 }
 
 QJsonObject measureSpace(WorkspaceBench &bench)

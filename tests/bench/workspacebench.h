@@ -12,6 +12,7 @@
 #include <QElapsedTimer>
 #include <QEvent>
 #include <QEventLoop>
+#include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLabel>
@@ -66,6 +67,14 @@ public:
     {
         return double(m_heartbeat->longestGap()) / 1'000;
     } ///< milliseconds
+
+    [[nodiscard]] static double peakMebibytes()
+    {
+        QFile status(QStringLiteral("/proc/self/status"));
+        const QByteArrayList words =
+            status.open(QIODevice::ReadOnly) ? status.readAll().simplified().split(' ') : QByteArrayList();
+        return words.value(words.indexOf("VmHWM:") + 1).toDouble() / 1'024;
+    }
 
     static void report(const QJsonObject &figures)
     {

@@ -42,6 +42,8 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/keys"), rooms("base store")},
         {QStringLiteral("core/edit"), rooms("base store keys")},
         {QStringLiteral("core/transactions"), rooms("base store keys edit")},
+        {QStringLiteral("core/history"), rooms("base store keys edit")},
+        {QStringLiteral("core/watch"), rooms("base store keys edit history")},
         {QStringLiteral("core/coordination"), rooms("base store keys edit")},
         {QStringLiteral("core/cluster"), rooms("base store")},
         {QStringLiteral("core/maintenance"), rooms("base store keys cluster")},
@@ -68,7 +70,8 @@ const Rooms &knownToUi()
         QStringLiteral("core/profiles"),     QStringLiteral("core/session"),
         QStringLiteral("core/diagnosis"),    QStringLiteral("core/models"),
         QStringLiteral("core/maintenance"),  QStringLiteral("core/access"),
-        QStringLiteral("core/transactions"),
+        QStringLiteral("core/transactions"), QStringLiteral("core/history"),
+        QStringLiteral("core/watch"),
     };
     return rooms;
 }

@@ -13,6 +13,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/workspace.h"
 
 #include <QAbstractItemView>
 #include <QDate>
@@ -78,6 +79,12 @@ JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
     connect(m_list, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
         if (index.column() == UndoColumn && !index.data().toString().isEmpty())
             m_undoer.stage(current());
+        const JournalRun *const run = m_keys.journal().find(current());
+        if (index.column() == PositionColumn && run && run->summary().position.isValid() &&
+            m_keys.store().features().history)
+            Workspace::lead(
+                this,
+                {.workspace = "keys", .item = run->at(0).key, .revision = run->summary().position.value});
     });
 }
 
@@ -180,7 +187,7 @@ ListCell JournalPanel::cell(const QByteArray &id, int column) const
                    : ListCell{.text =
                                   (features.history ? tr("r %1") : tr("i %1")).arg(formatNumber(position)),
                               .toolTip = positionText(features, position),
-                              .tone = Tone::Muted};
+                              .tone = features.history ? Tone::Information : Tone::Muted};
     default:
         return {.text = run->isTakenBack() || run->size() == 0       ? QString()
                         : ChangeText::isUndo(*run, m_keys.journal()) ? tr("Redo…")

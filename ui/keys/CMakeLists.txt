@@ -9,6 +9,22 @@ etcdscope_room(
   bulk/deletesheet.h
   bulk/renamesheet.cpp
   bulk/renamesheet.h
+  history/keyhistorypage.cpp
+  history/keyhistorypage.h
+  history/pasttree.cpp
+  history/pasttree.h
+  history/restoremodel.cpp
+  history/restoremodel.h
+  history/restorepanel.cpp
+  history/restorepanel.h
+  history/revisionslider.cpp
+  history/revisionslider.h
+  history/timeslider.cpp
+  history/timeslider.h
+  history/timetravelpage.cpp
+  history/timetravelpage.h
+  history/versionslider.cpp
+  history/versionslider.h
   key/changenote.cpp
   key/changenote.h
   key/conflictsheet.cpp
@@ -116,7 +132,9 @@ etcdscope_room(
   values
   keys
   edit
+  history
   coordination
+  profiles
   session
   models
   widgets

@@ -2,6 +2,7 @@
 #include "ui/keys/keyactions.h"
 
 #include "ui/values/valueviewer.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/menusection.h"
 
@@ -44,6 +45,13 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     rename = add(workspace, "keys.rename", tr("&Rename…"), Effect::Writes, {QKeySequence(Qt::Key_F2)});
     duplicate = add(lists, "keys.duplicate", tr("D&uplicate…"), Effect::Writes);
     remove = add(lists, "keys.delete", tr("&Delete…"), Effect::Writes, {QKeySequence(Qt::Key_Delete)});
+
+    section = MenuSection::Time;
+    history = add(workspace, "keys.history", tr("History"), Effect::Reads, {ctrl(Qt::Key_H)});
+    history->setIcon(glyphIcon(Glyph::History));
+    travel = add(workspace, "keys.travel", tr("Ti&me Travel"), Effect::Reads,
+                 {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_H)});
+    watch = add(workspace, "keys.watch", tr("&Watch This"), Effect::Reads);
 
     section = MenuSection::CopyKey;
     copyKey = add(lists, "keys.copyKey", tr("&Copy Key"), Effect::Local, {ctrl(Qt::Key_C)});
@@ -156,6 +164,10 @@ void KeyActions::updateAvailability()
     ActionRegistry::setUnavailable(copyGet, noCommand);
     ActionRegistry::setUnavailable(copyPut, noCommand.isEmpty() ? notThis : noCommand);
     ActionRegistry::setUnavailable(copyRemove, noCommand);
+    const QString noPast = m_features.history ? QString() : tr("The v2 API keeps no old values.");
+    ActionRegistry::setUnavailable(history, target.isDirectory() ? noPast : nothing);
+    ActionRegistry::setUnavailable(travel, noPast);
+    ActionRegistry::setUnavailable(watch, nothing);
     ActionRegistry::setUnavailable(newKeyHere, nothing);
     const QString oneByOne =
         m_features.transactions
@@ -175,10 +187,10 @@ QMenu *KeyActions::makeMenu(QWidget *parent) const
     auto *const menu = new QMenu(parent);
     menu->setObjectName(QStringLiteral("keyMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    QList<QAction *> actions{newKeyHere,  rename,        duplicate,  remove,       copyKey,
-                             copyValue,   copyKeyOnly,   copyGet,    copyPut,      copyRemove,
-                             copyJson,    copyHex,       copyBase64, copyRevision, saveFile,
-                             expandBelow, collapseBelow, readAgain,  readOnDemand};
+    QList<QAction *> actions{newKeyHere,   rename,       duplicate, remove,      copyKey,       copyValue,
+                             copyKeyOnly,  copyGet,      copyPut,   copyRemove,  copyJson,      copyHex,
+                             copyBase64,   copyRevision, saveFile,  expandBelow, collapseBelow, readAgain,
+                             readOnDemand, history,      watch};
     if (m_features.explicitDirectories)
         actions += newDirectory;
     if (m_features.hiddenKeys)

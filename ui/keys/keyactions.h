@@ -44,6 +44,9 @@ public:
     QAction *save;
     QAction *stage;
     QAction *revert;
+    QAction *history;
+    QAction *travel;
+    QAction *watch;
     QAction *goTo;
     QAction *filter;
     QAction *newKey;

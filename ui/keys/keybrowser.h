@@ -47,6 +47,7 @@ public:
     /// The parent of tree and result list. Actions on keys belong to this widget.
     [[nodiscard]] QWidget *lists() const;
     [[nodiscard]] KeyTreeView &tree() { return *m_tree; }
+    [[nodiscard]] SearchBar &search() { return *m_search; }
     [[nodiscard]] DirectoryOpener &opener() { return *m_opener; }
     /// Puts a button for `create` beside the field, and one for a menu with the other actions. All are
     /// borrowed.

@@ -10,6 +10,7 @@
 #include "ui/keys/bulk/bulktext.h"
 #include "ui/keys/bulk/deletesheet.h"
 #include "ui/keys/bulk/renamesheet.h"
+#include "ui/keys/history/keyhistorypage.h"
 #include "ui/keys/key/deletekeysheet.h"
 #include "ui/keys/key/directorypage.h"
 #include "ui/keys/key/keypage.h"
@@ -97,6 +98,25 @@ void KeyPanel::showKept(const QString &kept, const std::function<void()> &resume
 void KeyPanel::showKey()
 {
     show(m_page);
+}
+
+void KeyPanel::showHistory()
+{
+    if (!m_history) {
+        m_history = new KeyHistoryPage(m_key, m_target, this);
+        m_stack->addWidget(m_history);
+        connect(m_history, &KeyHistoryPage::left, this, [this] {
+            showKey();
+            focusValue();
+        });
+        connect(m_history, &KeyHistoryPage::restoreRequested, this, [this](bool stages) {
+            showKey();
+            stages ? m_page->stage() : m_page->startSave();
+        });
+    }
+    m_history->present();
+    show(m_history);
+    m_history->setFocus(Qt::OtherFocusReason);
 }
 
 void KeyPanel::showDirectory(const KeyTarget &directory)

@@ -23,6 +23,7 @@ class DeleteSheet;
 class DirectoryPage;
 class EmptyView;
 class KeyActions;
+class KeyHistoryPage;
 class KeyPage;
 class KeySpace;
 class Link;
@@ -43,6 +44,8 @@ public:
     KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &target, QWidget *parent = nullptr);
 
     void showKey();
+    /// The versions of the open key.
+    void showHistory();
     void showDirectory(const KeyTarget &directory);
     /// Its count has changed; does nothing while something else is shown.
     void updateDirectory(const KeyTarget &directory);
@@ -106,6 +109,7 @@ private:
     DeleteSheet *m_delete = nullptr; // these are made when they are needed
     DeleteKeySheet *m_deleteKey = nullptr;
     RenameSheet *m_rename = nullptr;
+    KeyHistoryPage *m_history = nullptr;
     BulkRunView *m_run = nullptr;
     QTimer m_noteTime; // a bar that changes at every turn cannot be read
 };

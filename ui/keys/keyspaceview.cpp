@@ -25,6 +25,7 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/shellcommand.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
@@ -186,11 +187,26 @@ void KeySpaceView::connectActions()
     });
     m_browser->setHeadActions(*m_actions->newKey,
                               {m_actions->expandBelow, m_actions->collapseBelow, m_actions->readAgain,
-                               m_actions->readOnDemand, m_actions->showHidden});
+                               m_actions->readOnDemand, m_actions->showHidden, m_actions->travel});
     on(m_actions->newKey, [this] { startNewKey({}); });
     on(m_actions->newKeyHere, [this] { startNewKeyHere(); });
     on(m_actions->newDirectory, [this] { startNewKeyHere(true); });
     on(m_actions->showHidden, [this] { m_browser->showHidden(m_actions->showHidden->isChecked()); });
+    on(m_actions->history, [this] {
+        if (const KeyTarget target = currentTarget(); target.isKey())
+            showHistory(target.bytes);
+        else
+            Workspace::lead(this,
+                            {.workspace = "keys", .item = target.bytes, .revision = 0, .isFolder = true});
+    });
+    on(m_actions->travel,
+       [this] { Workspace::lead(this, {.workspace = "keys", .item = m_openKey->key(), .revision = 0}); });
+    on(m_actions->watch, [this] {
+        Workspace::lead(this, {.workspace = "watch",
+                               .item = currentTarget().bytes,
+                               .api = m_link.api(),
+                               .isFolder = currentTarget().isDirectory()});
+    });
     on(m_actions->remove, [this] { startDelete(); });
     on(m_actions->rename, [this] { startRename(false); });
     on(m_actions->duplicate, [this] { startRename(true); });
@@ -355,6 +371,13 @@ void KeySpaceView::goToKey(const QByteArray &key)
         targetChanged({.kind = KeyTarget::Kind::Directory, .bytes = key, .isExplicit = true});
     else
         openKey(key);
+}
+
+void KeySpaceView::showHistory(const QByteArray &key)
+{
+    openKey(key);
+    m_parts->turnToPage();
+    m_panel->showHistory();
 }
 
 void KeySpaceView::openTyped(const QByteArray &key, bool exactly)

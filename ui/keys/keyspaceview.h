@@ -52,6 +52,9 @@ public:
 
     /// Opens exactly this key, reading it alone, and shows it in the tree as soon as it is loaded.
     void goToKey(const QByteArray &key);
+    /// Opens the key and shows its versions.
+    void showHistory(const QByteArray &key);
+    [[nodiscard]] KeyBrowser &browser() const { return *m_browser; }
     [[nodiscard]] const OpenKey &current() const { return *m_openKey; }
     [[nodiscard]] KeyTreeView &tree() const;
     [[nodiscard]] Finder &finder() const { return *m_finder; }

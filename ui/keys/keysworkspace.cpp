@@ -2,6 +2,7 @@
 #include "ui/keys/keysworkspace.h"
 
 #include "core/session/session.h"
+#include "ui/keys/history/timetravelpage.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/tree/keyspacehead.h"
 #include "ui/keys/tree/restoredtree.h"
@@ -44,12 +45,12 @@ QIcon KeysWorkspace::icon() const
 
 void KeysWorkspace::focusFirst()
 {
-    openView().focusFirst();
+    m_past ? m_past->setFocus(Qt::OtherFocusReason) : openView().focusFirst();
 }
 
 bool KeysWorkspace::isInFront(const QWidget &part) const
 {
-    return &part == this || &part == &openView() || openView().isAncestorOf(&part);
+    return &part == this || (!m_past && openView().isAncestorOf(&part));
 }
 
 void KeysWorkspace::bringToFront(const QWidget &part)
@@ -66,13 +67,46 @@ void KeysWorkspace::showItem(const Destination &destination)
         if (link->api() == destination.api)
             openKeySpace(link->keys());
     }
+    if (destination.revision)
+        return travel(destination);
     goToKey(destination.item);
+    destination.wantsHistory ? openView().showHistory(destination.item) : focusFirst();
+}
+
+void KeysWorkspace::travel(const Destination &destination)
+{
+    KeySpace &keys = openView().keys();
+    if (!keys.store().features().history)
+        return;
+    PastTree::Place place = PastTree::placeIn(openView().browser());
+    place.key = destination.isFolder ? QByteArray() : destination.item;
+    m_past = new TimeTravelPage(keys, destination.isFolder ? destination.item : QByteArray(),
+                                *destination.revision, place, this);
+    connect(m_past, &TimeTravelPage::left, this, [this] {
+        returnToNow();
+        if (isVisible())
+            focusFirst();
+    });
+    m_stack->hide();
+    layout()->addWidget(m_past);
+    m_past->show();
     focusFirst();
+    emit frontChanged();
+}
+
+void KeysWorkspace::returnToNow()
+{
+    if (!m_past)
+        return;
+    m_past->hide();
+    std::exchange(m_past, nullptr)->deleteLater();
+    m_stack->show();
+    emit frontChanged();
 }
 
 Finder *KeysWorkspace::finder() const
 {
-    return &openView().finder();
+    return m_past ? nullptr : &openView().finder();
 }
 
 int KeysWorkspace::unsavedCount() const
@@ -190,6 +224,7 @@ void KeysWorkspace::openKeySpace(const KeySpace &keys)
 
 void KeysWorkspace::open(int number, bool takeFocus)
 {
+    returnToNow();
     KeySpaceView &before = openView();
     KeySpaceView &next = *m_views[size_t(number)];
     if (&before != &next) {

@@ -20,6 +20,7 @@ class Link;
 class OpenKey;
 class RestoredTree;
 class Session;
+class TimeTravelPage;
 
 /// The keys of a session. One key space fills it; of several, one is open and the others are heads above and
 /// below its tree, each with its count, state and position, by which they are opened. What is on the right
@@ -63,6 +64,8 @@ public:
     [[nodiscard]] const OpenKey &current() const;
 
 private:
+    void travel(const Destination &destination);
+    void returnToNow();
     void addJoined();
     void makeHeads();
     void open(int number, bool takeFocus);
@@ -70,6 +73,7 @@ private:
     Session &m_session;
     ActionRegistry &m_registry;
     QStackedWidget *m_stack;
+    TimeTravelPage *m_past = nullptr;    // in place of m_stack; null = the present is shown
     std::vector<KeySpaceView *> m_views; // in the order of their heads
     QList<QPointer<RestoredTree>> m_restoring;
 };

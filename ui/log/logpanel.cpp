@@ -8,6 +8,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/workspace.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
@@ -208,6 +209,13 @@ void LogPanel::buildTable()
                 if (first.row() <= row && row <= last.row())
                     updateDetails();
             });
+    connect(m_table, &QAbstractItemView::doubleClicked, this, [this](const QModelIndex &cell) {
+        const Operation &operation = m_log.operation(m_filtered->mapToSource(cell).row());
+        if (cell.column() == OperationLogModel::Revision && operation.revision > 0 &&
+            !operation.method.startsWith("v2"))
+            Workspace::lead(this,
+                            {.workspace = "keys", .item = operation.key, .revision = operation.revision});
+    });
     connect(m_filtered, &QAbstractItemModel::modelReset, this, [this] {
         updateDetails();
         updateActions();

@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   valuebar.cpp
   valuebar.h
+  valuechangeview.cpp
+  valuechangeview.h
   valueeditor.cpp
   valueeditor.h
   valueeditorinput.cpp

@@ -66,6 +66,8 @@ etcdscope_room(
   palette.h
   plaintext.cpp
   plaintext.h
+  rowtable.cpp
+  rowtable.h
   rowtextview.cpp
   rowtextview.h
   softbreaks.cpp

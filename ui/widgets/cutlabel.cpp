@@ -58,6 +58,7 @@ void FactsLabel::setSentence(const QString &sentence)
 
 void FactsLabel::paintEvent(QPaintEvent *event)
 {
+    m_links.clear();
     if (m_facts.isEmpty()) {
         CutLabel::paintEvent(event);
         return;
@@ -79,13 +80,26 @@ void FactsLabel::paintEvent(QPaintEvent *event)
         const qsizetype at = fact.words.indexOf(QLatin1String("%1"));
         draw(at < 0 ? fact.words : fact.words.first(at), muted);
         if (at >= 0) {
-            draw(fact.value, plain);
+            if (fact.link != 0)
+                m_links.append({QStyle::visualRect(layoutDirection(), rect(),
+                                                   {x, 0, metrics.horizontalAdvance(fact.value), height()}),
+                                fact.link});
+            draw(fact.value, fact.link != 0 ? palette().color(QPalette::Link) : plain);
             draw(fact.words.sliced(at + 2), muted);
         }
         x += factGap;
         if (x >= width())
             break;
     }
+}
+
+void FactsLabel::mousePressEvent(QMouseEvent *event)
+{
+    for (const auto &[place, link] : std::as_const(m_links)) {
+        if (event->button() == Qt::LeftButton && place.contains(event->pos()))
+            return emit linkClicked(link);
+    }
+    CutLabel::mousePressEvent(event);
 }
 
 } // namespace etcdscope

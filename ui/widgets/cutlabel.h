@@ -26,6 +26,7 @@ struct Fact
 {
     QString words;
     QString value;
+    qint64 link = 0; ///< what FactsLabel::linkClicked() gets for the value; 0 = it is no link
 
     [[nodiscard]] QString text() const { return value.isEmpty() ? words : words.arg(value); }
 };
@@ -44,11 +45,16 @@ public:
     /// Shows a sentence instead, such as why there are no facts.
     void setSentence(const QString &sentence);
 
+signals:
+    void linkClicked(qint64 link);
+
 protected:
+    void mousePressEvent(QMouseEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:
     QList<Fact> m_facts;
+    QList<std::pair<QRect, qint64>> m_links; // as they were painted
 };
 
 } // namespace etcdscope

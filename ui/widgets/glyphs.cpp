@@ -267,6 +267,20 @@ QPainterPath pathOf(Glyph glyph)
         return strokes({{{8, 2}, {8, 10}},
                         {{4.8, 7}, {8, 10.2}, {11.2, 7}},
                         {{2.5, 11}, {2.5, 14}, {13.5, 14}, {13.5, 11}}});
+    case Glyph::Watch: {
+        QPainterPath eye({1, 8});
+        eye.cubicTo({4, 2}, {12, 2}, {15, 8});
+        eye.cubicTo({12, 14}, {4, 14}, {1, 8});
+        eye.addEllipse(QPointF(8, 8), 2, 2);
+        return eye;
+    }
+    case Glyph::History: {
+        QPainterPath clock =
+            strokes({{{2.2, 2.5}, {2.4, 5.8}, {5.7, 5.6}}, {{8.3, 5}, {8.3, 8.3}, {10.5, 9.6}}});
+        clock.arcMoveTo(2.3, 2, 12, 12, 160);
+        clock.arcTo(2.3, 2, 12, 12, 160, -325);
+        return clock;
+    }
     case Glyph::Changes:
         return strokes({{{1.5, 4.5}, {6.5, 4.5}},
                         {{4, 2}, {4, 7}},

@@ -31,6 +31,8 @@ enum class Glyph {
     Bell,
     Shield,
     User,
+    Watch,
+    History,
     Changes,
     Undo,
     Remove,

@@ -33,6 +33,7 @@ enum class MenuSection {
     NewKey,
     SaveKey,
     ChangeKey,
+    Time,
     CopyKey,
     CopyKeyAs, ///< a submenu
     ValueFile,

@@ -9,6 +9,7 @@
 
 #include <QCoreApplication>
 #include <QHash>
+#include <QLocale>
 #include <QRegularExpression>
 
 namespace etcdscope {
@@ -183,6 +184,12 @@ QString localReadText(Link &link)
     return status ? StoreWords::tr("as %1 has it, may be stale")
                         .arg(shortName(link.memberName(status->memberId).toUtf8()))
                   : StoreWords::tr("as one member has it, may be stale");
+}
+
+qint64 readPosition(QString text)
+{
+    text = text.trimmed().remove(QLocale().groupSeparator());
+    return std::max<qint64>(text.mid(text.startsWith(u'r') ? 1 : 0).toLongLong(), 0);
 }
 
 } // namespace etcdscope

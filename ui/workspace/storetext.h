@@ -16,6 +16,8 @@ struct StoreFeatures;
 /// "revision 48,201"; "index 97" if the store cannot read older data.
 [[nodiscard]] QString positionText(const StoreFeatures &features, qint64 position);
 
+/// Parses a revision or an index that the user typed or pasted: "48201", "r 48,201". 0 for anything else.
+[[nodiscard]] qint64 readPosition(QString text);
 /// "v3 keys": the name of a key space, for sessions with several.
 [[nodiscard]] QString spaceName(const KeyStore &store);
 /// "48,213 keys · live at revision 812": the heading of a key space, for sessions with several.

@@ -7,6 +7,8 @@
 #include <QJsonObject>
 #include <QWidget>
 
+#include <optional>
+
 namespace etcdscope {
 
 class Finder;
@@ -18,6 +20,11 @@ struct Destination
     QByteArray item;      ///< a key, a lease in decimal, or the id of a lock
     Api api = Api::V3;
     quint64 undoes = 0; ///< for Changes: the run of the journal to take back; 0 = none
+    /// For Keys: shows all keys as they were at this revision, with `item` selected; 0 = just before the last
+    /// change.
+    std::optional<qint64> revision = {};
+    bool isFolder = false;     ///< for Keys and Watch: `item` is a prefix, and only its keys are meant
+    bool wantsHistory = false; ///< for Keys: shows the versions of `item`
 };
 
 /// One entry of a session's rail, with its page. Usually a list on the left and the selected item on the

@@ -18,6 +18,9 @@ etcdscope_tests(
   ui_log
   ui_leases
   ui_locks
+  ui_watch
+  history
+  watch
   ui_changes
   transactions
   ui_cluster
@@ -76,4 +79,4 @@ etcdscope_test_classes(
   ui
   integration)
 etcdscope_test_classes(ui_window CLASSES frame LABELS ui integration)
-etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow transactionwindow stagewindow undowindow LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow historywindow watchwindow transactionwindow stagewindow undowindow LABELS ui integration TIMEOUT 400)

@@ -52,7 +52,7 @@ public:
         window.activateWindow();
         view = window.addSession(std::make_unique<Session>(settings));
         QTRY_VERIFY_WITH_TIMEOUT(view->workspace(workspaces.back().id) &&
-                                     view->session().firstLink()->keys().feed().isComplete(),
+                                     view->session().firstLink()->keys().feed().position().isValid(),
                                  30'000);
     }
 

@@ -15,6 +15,7 @@
 #include "ui/keys/keysworkspace.h"
 #include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"
+#include "ui/watch/watchworkspace.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
 #include "ui/window/startpage.h"
@@ -66,6 +67,22 @@ const QSet<QByteArray> actionsThatDoNot{"file.open",
                                         "session.relock.30",
                                         "session.relock.60",
                                         "keys.revert",
+                                        "keys.history",
+                                        "keys.travel",
+                                        "keys.watch",
+                                        "view.watch",
+                                        "watch.new",
+                                        "watch.pause",
+                                        "watch.notify",
+                                        "watch.remove",
+                                        "watch.record",
+                                        "watch.open",
+                                        "watch.clear",
+                                        "watch.copy",
+                                        "watch.showKey",
+                                        "watch.history",
+                                        "watch.travel",
+                                        "watch.filter",
                                         "keys.stage",
                                         "view.changes",
                                         "changes.drop",
@@ -231,9 +248,9 @@ void TestReadOnlySweep::init()
 {
     m_connections = std::make_unique<ConnectionsFixture>();
     m_connections->add(QStringLiteral("payments"), QString::fromLatin1(m_server.endpoint()));
-    m_window = std::make_unique<MainWindow>(*m_settings, std::vector{keysWorkspace(), leasesWorkspace(),
-                                                                     locksWorkspace(), changesWorkspace(),
-                                                                     clusterWorkspace(), accessWorkspace()});
+    m_window = std::make_unique<MainWindow>(
+        *m_settings, std::vector{keysWorkspace(), watchWorkspace(), leasesWorkspace(), locksWorkspace(),
+                                 changesWorkspace(), clusterWorkspace(), accessWorkspace()});
     connect(m_window.get(), &MainWindow::startPageMade, this, &TestReadOnlySweep::addConnections);
     m_window->show();
     m_window->activateWindow();

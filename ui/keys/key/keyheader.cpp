@@ -7,7 +7,9 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/itempage.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/workspace.h"
 
 #include <QHBoxLayout>
 #include <QToolButton>
@@ -44,6 +46,9 @@ KeyHeader::KeyHeader(char separator, QWidget *parent)
         button->setAutoRaise(true);
         button->setFocusPolicy(Qt::StrongFocus);
     }
+    connect(m_facts, &FactsLabel::linkClicked, this, [this](qint64 revision) {
+        Workspace::lead(this, {.workspace = "keys", .item = key(), .revision = revision});
+    });
     m_facts->setObjectName(QStringLiteral("keyFacts"));
 
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
@@ -91,8 +96,9 @@ void KeyHeader::setFacts(const std::optional<Entry> &entry, const QString &words
     const QString created = formatNumber(e.createRevision);
     const QString modified = formatNumber(e.modRevision);
     if (m_features.history) {
-        facts += {Fact{tr("version %1"), formatNumber(e.version)}, Fact{tr("created r %1"), created},
-                  Fact{tr("modified r %1"), modified}};
+        facts += {Fact{tr("version %1"), formatNumber(e.version)},
+                  Fact{tr("created r %1"), created, e.createRevision},
+                  Fact{tr("modified r %1"), modified, e.modRevision}};
         whole += tr("Version %1: number of writes since it was created").arg(formatNumber(e.version));
     } else {
         facts += {Fact{tr("created at index %1"), created}, Fact{tr("modified at index %1"), modified}};
@@ -128,6 +134,13 @@ QString KeyHeader::facts() const
 void KeyHeader::addBesideFacts(QWidget *link)
 {
     m_facts->parentWidget()->layout()->addWidget(link);
+}
+
+void KeyHeader::addHeadButton(QAction *action)
+{
+    QToolButton *const button = newHeadButton(action, this);
+    static_cast<FrameRow *>(m_copy->parentWidget())->parts().insertWidget(1, button);
+    setTabOrder(m_key, button);
 }
 
 } // namespace etcdscope

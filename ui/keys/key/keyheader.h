@@ -34,6 +34,8 @@ public:
     [[nodiscard]] QString facts() const;
     /// Takes a link for the end of the second row.
     void addBesideFacts(QWidget *link);
+    /// Adds a button behind the name. `action` is borrowed.
+    void addHeadButton(QAction *action);
 
 signals:
     /// The user wants to see what else can be done with the key.

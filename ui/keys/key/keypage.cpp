@@ -67,6 +67,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_header);
+    m_header->addHeadButton(actions.history);
     m_header->setFeatures(key.features());
     connect(m_header, &KeyHeader::menuRequested, this,
             [this](const QPoint &place) { m_actions.makeMenu(this)->popup(place); });

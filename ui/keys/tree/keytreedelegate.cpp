@@ -191,6 +191,11 @@ void KeyTreeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
     if (index.column() == KeyTreeModel::NameColumn &&
         index.data(KeyTreeModel::StagedRole).toInt() != KeyTreeModel::NotStaged)
         behind = behind.isEmpty() ? tr("staged") : tr("%1 · staged changes").arg(behind);
+    if (const QString mark = index.column() == KeyTreeModel::NameColumn
+                                 ? index.data(KeyTreeModel::MarkRole).toString()
+                                 : QString();
+        !mark.isEmpty())
+        behind = behind.isEmpty() ? mark : tr("%1 · %2").arg(behind, mark);
     if (behind.isEmpty() && !hasDraft && before.isEmpty())
         (item.widget ? item.widget->style() : QApplication::style())
             ->drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
@@ -327,6 +332,8 @@ QString KeyTreeDelegate::stateText(const QModelIndex &index)
     if (const qint64 lease = index.data(KeyTreeModel::LeaseRole).toLongLong())
         parts += tr("on lease %1").arg(leaseText(lease));
     if (const QString mark = lockMark(index); !mark.isEmpty())
+        parts += mark;
+    if (const QString mark = index.data(KeyTreeModel::MarkRole).toString(); !mark.isEmpty())
         parts += mark;
     return parts.join(QStringLiteral(", "));
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/coordination/readsteps.h"
+#include "core/store/readsteps.h"
+#include "core/base/foreachcall.h"
 
 #include <algorithm>
 
@@ -86,6 +87,18 @@ Call<std::vector<Entry>> readSteps(KeyStore &store, std::vector<ReadStep> steps)
 
 Call<std::vector<Entry>> readKeys(KeyStore &store, const std::vector<QByteArray> &keys, Position at)
 {
+    if (!store.features().transactions) {
+        const auto entries = std::make_shared<std::vector<Entry>>();
+        const auto read = [&store, keys, entries](size_t i) {
+            return withoutValue(store.get(keys[i]), [entries](const ReadResult &one) {
+                if (one.entry)
+                    entries->push_back(*one.entry);
+            });
+        };
+        return forEachCall(keys.size(), 1, &store, read).transform([entries](const Result<void> &all) {
+            return all ? Result<std::vector<Entry>>(std::move(*entries)) : all.error();
+        });
+    }
     std::vector<ReadStep> steps;
     for (const QByteArray &key : keys)
         steps.push_back({.range = KeyRange::single(key), .at = at});

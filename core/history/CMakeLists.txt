@@ -1,0 +1,20 @@
+etcdscope_room(
+  history
+  SOURCES
+  historyspan.cpp
+  historyspan.h
+  keyhistory.cpp
+  keyhistory.h
+  keytimeline.cpp
+  keytimeline.h
+  pastcomparison.cpp
+  pastcomparison.h
+  paststore.cpp
+  paststore.h
+  restoring.cpp
+  restoring.h
+  USES
+  base
+  store
+  keys
+  edit)

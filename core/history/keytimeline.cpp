@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/history/keytimeline.h"
+
+#include "core/edit/journal.h"
+#include "core/keys/seenchanges.h"
+
+#include <map>
+
+namespace etcdscope {
+
+namespace {
+
+std::map<qint64, KeyVersion> keptVersions(const QByteArray &key, const Journal &journal)
+{
+    constexpr auto kept = KeyVersion::Source::Journal;
+    std::map<qint64, KeyVersion> versions;
+    for (const auto &[id, run] : journal.runs()) {
+        if (run.summary().renamed == 0 && !key.startsWith(run.summary().prefix))
+            continue;
+        for (qsizetype i = 0; i < run.size(); ++i) {
+            const JournalEntry &entry = run.at(i);
+            if (entry.key != key)
+                continue;
+            const Entry before = entry.before.value_or(Entry());
+            if (before.modRevision > 0)
+                versions.try_emplace(before.modRevision, KeyVersion{kept, before.modRevision, before.version,
+                                                                    false, before.lease, before.value});
+            if (entry.position.isValid())
+                versions[entry.position.value] = {kept,
+                                                  entry.position.value,
+                                                  entry.after ? before.version + 1 : 0,
+                                                  !entry.after,
+                                                  entry.lease,
+                                                  entry.after,
+                                                  run.time,
+                                                  true};
+        }
+    }
+    return versions;
+}
+
+} // namespace
+
+std::vector<qint64> knownChanges(const QByteArray &key, const Journal &journal, const SeenChanges &seen)
+{
+    std::vector<qint64> revisions;
+    for (const auto &[revision, version] : keptVersions(key, journal))
+        revisions.push_back(revision);
+    for (auto change = seen.all().rbegin(); change != seen.all().rend() && revisions.size() < 500; ++change) {
+        if (change->key == key)
+            revisions.push_back(change->revision);
+    }
+    return revisions;
+}
+
+std::vector<KeyVersion> timelineOf(const QByteArray &key, const std::vector<Entry> &stored, qint64 oldest,
+                                   const Journal &journal, const SeenChanges &seen)
+{
+    std::map<qint64, KeyVersion> versions = keptVersions(key, journal);
+    for (const Entry &entry : stored) {
+        KeyVersion &one = versions[entry.modRevision];
+        one = {KeyVersion::Source::Store,
+               entry.modRevision,
+               entry.version,
+               entry.createRevision == 0,
+               entry.lease,
+               {},
+               one.time,
+               one.isOwn};
+    }
+    for (const SeenChanges::Change &change : seen.all()) {
+        if (const auto one = change.key == key ? versions.find(change.revision) : versions.end();
+            one != versions.end() && one->second.time == 0)
+            one->second.time = change.time;
+    }
+    std::vector<KeyVersion> timeline;
+    qint64 last = 0;
+    for (const auto &[revision, one] : versions) {
+        if (one.source == KeyVersion::Source::Journal && revision > oldest)
+            continue; // of a history that a backup has replaced, or among the versions that were not read
+        if (const qint64 gone = one.version - 1 - (one.version > last ? last : 0);
+            gone > 0 && revision <= oldest)
+            timeline.push_back({.source = KeyVersion::Source::Gone, .version = gone});
+        last = one.version;
+        timeline.push_back(one);
+    }
+    return timeline;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/entry.h"
+
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+class Journal;
+class SeenChanges;
+
+/// One step in the life of a key, from the store or from the journal.
+struct KeyVersion
+{
+    enum class Source {
+        Store,
+        Journal, ///< the store no longer has it, but this computer has
+        Gone,    ///< only the number of these versions is known
+    };
+
+    Source source = Source::Store;
+    qint64 revision = 0; ///< 0 = unknown
+    qint64 version = 0;  ///< 0 = unknown; for Gone: how many versions
+    bool isDeletion = false;
+    qint64 lease = 0;
+    std::optional<QByteArray> value = {}; ///< empty = a deletion, gone, or still to be read
+    qint64 time = 0;    ///< at which this program wrote or saw it, in milliseconds since 1970; 0 = it did not
+    bool isOwn = false; ///< this program wrote it
+};
+
+/// The revisions at which this program knows that the key changed, for KeyHistory::start().
+[[nodiscard]] std::vector<qint64> knownChanges(const QByteArray &key, const Journal &journal,
+                                               const SeenChanges &seen);
+/// Joins KeyHistory::versions() with what this program knows. The journal adds versions up to `oldest`.
+/// Oldest first.
+[[nodiscard]] std::vector<KeyVersion> timelineOf(const QByteArray &key, const std::vector<Entry> &stored,
+                                                 qint64 oldest, const Journal &journal,
+                                                 const SeenChanges &seen);
+
+} // namespace etcdscope

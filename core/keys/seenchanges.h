@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/entry.h"
+
+#include <deque>
+
+namespace etcdscope {
+
+/// The last changes that a session saw, with the time at which it saw them. etcd itself keeps no times. Of a
+/// large batch, only the end is kept.
+class SeenChanges
+{
+public:
+    struct Change
+    {
+        qint64 revision = 0;
+        qint64 time = 0; ///< milliseconds since 1970
+        QByteArray key;
+    };
+
+    void add(const EntryBatch &batch);
+    void clear() { m_changes.clear(); }
+    /// Oldest first.
+    [[nodiscard]] const std::deque<Change> &all() const { return m_changes; }
+
+private:
+    std::deque<Change> m_changes;
+};
+
+} // namespace etcdscope

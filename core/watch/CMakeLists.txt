@@ -1,0 +1,19 @@
+etcdscope_room(
+  watch
+  SOURCES
+  eventlog.cpp
+  eventlog.h
+  eventsource.h
+  recorder.cpp
+  recorder.h
+  replay.cpp
+  replay.h
+  watcher.cpp
+  watcher.h
+  watchevent.cpp
+  watchevent.h
+  USES
+  base
+  store
+  edit
+  history)

@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/watch/watcher.h"
+
+#include "core/base/foreachcall.h"
+#include "core/base/steadytime.h"
+
+#include <QDateTime>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+// In revisions. From further back, a server may still be catching up, and asking again would hold up its
+// writes.
+constexpr qint64 longestRenewal = 50'000;
+
+} // namespace
+
+Watcher::Watcher(KeyStore &store, EventLog &log, int id, const Options &options)
+    : EventSource(log, id)
+    , m_store(store)
+    , m_options(options)
+    , m_position(options.since)
+{
+    m_retry.setSingleShot(true);
+    m_timeout.setTimerType(Qt::PreciseTimer);
+    connect(&m_retry, &QTimer::timeout, this, &Watcher::open);
+    connect(&m_probe, &QTimer::timeout, this, &Watcher::probe);
+    connect(&m_timeout, &QTimer::timeout, this, [this] { rest(State::TimedOut); });
+    connect(&m_slicer, &Slicer::finished, this, &Watcher::take);
+    resume();
+}
+
+void Watcher::resume()
+{
+    if (m_options.timeout > 0)
+        m_timeout.start(int(m_options.timeout));
+    m_heard.clear();
+    setState(State::Connecting);
+    open();
+}
+
+void Watcher::restart()
+{
+    m_slicer.cancel();
+    while (m_next < m_end)
+        (void)addNext();
+    m_missedStart = !isActive();
+    m_position = {};
+    m_heard.clear();
+    add({.kind = WatchEvent::Kind::Restarted, .time = QDateTime::currentMSecsSinceEpoch()});
+    if (isActive())
+        open();
+}
+
+void Watcher::open()
+{
+    close();
+    m_stream = m_store.watch({.range = m_options.range,
+                              .since = m_position,
+                              .wantPrevious = true,
+                              .puts = m_options.puts,
+                              .deletes = m_options.deletes});
+    connect(m_stream.get(), &ChangeStream::opened, this, [this](Position now) {
+        m_position = m_position.isValid() ? m_position : now;
+        if (std::exchange(m_missedStart, false))
+            add({.kind = WatchEvent::Kind::Missed,
+                 .time = QDateTime::currentMSecsSinceEpoch(),
+                 .revision = now.value,
+                 .missedFrom = 1});
+        hear(std::min(now, m_options.delivered()));
+        m_probe.start(m_options.probeInterval);
+        setState(State::Running);
+    });
+    connect(m_stream.get(), &ChangeStream::progressed, this, &Watcher::hear);
+    connect(m_stream.get(), &ChangeStream::received, this, &Watcher::take);
+    connect(m_stream.get(), &ChangeStream::finished, this, [this](const std::optional<Error> &error) {
+        lose(error.value_or(Error{.kind = ErrorKind::Unavailable}));
+    });
+}
+
+void Watcher::close()
+{
+    m_retry.stop();
+    m_probe.stop();
+    m_call.cancel();
+    if (ChangeStream *const stream = m_stream.release()) {
+        stream->disconnect(this);
+        stream->setParent(this);
+        stream->deleteLater(); // it may be the sender
+    }
+}
+
+void Watcher::rest(State state, const std::optional<Error> &error)
+{
+    close();
+    m_timeout.stop();
+    setState(state, error);
+}
+
+void Watcher::take()
+{
+    if (!m_stream || m_stream->pending().isEmpty())
+        return;
+    m_isSilent = false;
+    m_heard.clear();
+    m_backoff.reset();
+    if (m_next < m_end)
+        return; // the stream holds the server back when too much is pending
+    m_batch = std::exchange(m_stream->pending(), {});
+    m_next = 0;
+    m_end = m_batch.size();
+    m_position = m_stream->resumePosition();
+    if (m_options.once) {
+        m_position = {m_batch.at(m_batch.at(0).isPrevious ? 1 : 0).modRevision};
+        while (m_batch.at(m_end - 1).isPrevious || m_batch.at(m_end - 1).modRevision > m_position.value)
+            --m_end;
+        rest(State::Ended);
+    }
+    m_slicer.start([this] { return addNext(); });
+}
+
+bool Watcher::addNext()
+{
+    using enum WatchEvent::Kind;
+    WatchEvent event{.time = QDateTime::currentMSecsSinceEpoch()};
+    if (m_batch.at(m_next).isPrevious) {
+        event.lease = m_batch.at(m_next).lease;
+        event.previous = m_batch.value(m_next++).toByteArray();
+    }
+    const EntryBatch::Item &item = m_batch.at(m_next);
+    if (item.isDelete) {
+        event.kind = item.isExpired ? Expired : item.isCompared ? ComparedAndDeleted : Deleted;
+    } else {
+        event.kind = item.isCompared ? Swapped : event.previous || item.version > 1 ? Changed : Created;
+        event.lease = item.lease;
+        event.timeToLive =
+            item.expires == 0 ? 0 : std::max<qint64>((item.expires - steadyNow() + 999) / 1'000, 1);
+    }
+    event.isDirectory = item.kind == Entry::Kind::Directory;
+    event.isOfV2 = m_store.api() == Api::V2;
+    event.revision = item.modRevision;
+    event.key = m_batch.key(m_next).toByteArray();
+    event.value = m_batch.value(m_next).toByteArray();
+    add(std::move(event));
+    return ++m_next < m_end;
+}
+
+void Watcher::lose(const Error &error)
+{
+    close();
+    m_heard.clear();
+    if (error.kind == ErrorKind::Compacted)
+        return bridge();
+    if (!error.mayPass() && !error.isOfEndpoint())
+        return rest(State::Failed, error);
+    m_retry.start(m_backoff.next());
+    setState(State::Connecting, error);
+}
+
+void Watcher::bridge()
+{
+    m_call = withoutValue(readHistorySpan(m_store, m_options.range), [this](const HistorySpan &span) {
+        // The history of v2 moves on with every write. A watch that has just failed at its edge goes on from
+        // now.
+        const qint64 next = m_backoff.pauses() > 0 && !m_store.features().history ? span.newest : span.oldest;
+        if (next <= m_position.value || m_next < m_end)
+            return;
+        add({.kind = WatchEvent::Kind::Missed,
+             .time = QDateTime::currentMSecsSinceEpoch(),
+             .revision = next,
+             .missedFrom = m_position.value + 1});
+        m_position = {next};
+    });
+    m_call.then(this, [this](const Result<void> &read) {
+        m_retry.start(m_backoff.next());
+        setState(State::Connecting, read ? std::nullopt : std::optional(read.error()));
+    });
+}
+
+/// A quiet watch has to move on too, or each compaction would overtake it. But older servers report a
+/// position before they have sent all changes up to it. So a position counts when two further reports have
+/// come without a change.
+void Watcher::hear(Position now)
+{
+    m_isSilent = false;
+    if (!m_stream->pending().isEmpty())
+        return;
+    m_position = std::max(m_position, m_stream->resumePosition());
+    m_heard.push_back(now);
+    if (m_heard.size() > 2) {
+        if (m_store.features().history)
+            m_position = std::max(m_position, m_heard.front());
+        m_heard.pop_front();
+    }
+}
+
+void Watcher::probe()
+{
+    m_backoff.reset();
+    if (!m_store.features().history)
+        return; // long polls renew themselves
+    if (!std::exchange(m_isSilent, true))
+        return m_stream->requestProgress();
+    if (m_call.isActive())
+        return;
+    const auto now = std::make_shared<Position>();
+    m_call = withoutValue(
+        m_store.get(probeKey(m_store, m_options.range), {.deadline = 5'000, .isAutomatic = true}),
+        [now](const ReadResult &read) { *now = read.position; });
+    m_call.then(this, [this, now](const Result<void> &read) {
+        if (m_isSilent && !read)
+            lose(read.error());
+        else if (m_isSilent && *now > m_position && now->value - m_position.value <= longestRenewal)
+            open();
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/backoff.h"
+#include "core/base/slicer.h"
+#include "core/history/historyspan.h"
+#include "core/watch/eventsource.h"
+
+#include <QTimer>
+
+#include <deque>
+#include <memory>
+#include <optional>
+
+namespace etcdscope {
+
+/// A watch that the person has asked for, on a stream of its own. After a loss or a pause it goes on behind
+/// its last event. If the store has forgotten that position, it adds a marker and goes on with what is left.
+///
+/// A proxy can keep a stream open that is dead. So a silent watch is asked for its progress. If that brings
+/// no answer while the store moves on, the stream is opened anew.
+class Watcher final : public EventSource
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(Watcher)
+
+public:
+    struct Options
+    {
+        KeyRange range = KeyRange::all();
+        Position since = {}; ///< changes after this position; invalid = from now on
+        bool puts = true;
+        bool deletes = true;
+        bool once = false;         ///< end after the first revision with a change
+        qint64 timeout = 0;        ///< milliseconds after which it ends; 0 = never
+        int probeInterval = 5'000; ///< milliseconds
+        /// Up to where another watch of this store has really got changes. A proxy may accept watches and
+        /// deliver nothing.
+        std::function<Position()> delivered = [] { return Position(); };
+    };
+
+    /// `store` and `log` are borrowed.
+    Watcher(KeyStore &store, EventLog &log, int id, const Options &options);
+
+    [[nodiscard]] const Options &options() const { return m_options; }
+    [[nodiscard]] KeyStore &store() const { return m_store; }
+    void pause() override { rest(State::Paused); }
+    void resume() override;
+    /// Call this when the store has another history. The watch goes on from now.
+    void restart();
+
+private:
+    void open();
+    void close();
+    void rest(State state, const std::optional<Error> &error = {});
+    void take();
+    [[nodiscard]] bool addNext();
+    void lose(const Error &error);
+    void bridge();
+    void probe();
+    void hear(Position now);
+
+    KeyStore &m_store;
+    const Options m_options;
+    std::unique_ptr<ChangeStream> m_stream;
+    Position m_position;          // all changes up to here are in the log or in m_batch
+    std::deque<Position> m_heard; // what the store said of its position since the last change
+    EntryBatch m_batch;
+    qsizetype m_next = 0;
+    qsizetype m_end = 0;
+    bool m_missedStart = false; // of another history, while it was not active
+    bool m_isSilent = false;
+    Slicer m_slicer;
+    QTimer m_retry;
+    QTimer m_probe;
+    QTimer m_timeout;
+    Backoff m_backoff{100, 5'000};
+    Call<void> m_call;
+};
+
+} // namespace etcdscope

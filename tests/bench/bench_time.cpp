@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/base/chained.h"
+#include "core/base/foreachcall.h"
+#include "core/history/keyhistory.h"
+#include "core/history/pastcomparison.h"
+#include "core/history/paststore.h"
+#include "tests/bench/benchkeys.h"
+#include "tests/bench/workspacebench.h"
+#include "ui/watch/eventmodel.h"
+#include "ui/watch/watchworkspace.h"
+
+#include <QApplication>
+#include <QByteArrayList>
+#include <QDeadlineTimer>
+#include <QElapsedTimer>
+#include <QJsonObject>
+#include <QStringList>
+#include <QTimer>
+
+#include <functional>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Call<void> put(KeyStore &store, const QByteArrayList &keys, const QByteArray &value)
+{
+    Transaction transaction;
+    for (const QByteArray &key : keys)
+        transaction.success.emplace_back(PutStep{key, value, LeaseChoice::detach()});
+    return withoutValue(store.commit(transaction));
+}
+
+/// Makes one revision for each number. Returns the last one.
+Position write(WorkspaceBench &bench, size_t count, const std::function<QByteArray(size_t)> &key)
+{
+    KeySpace &keys = bench.link().keys();
+    const Position last{keys.feed().position().value + qint64(count)};
+    const QByteArray value = QByteArray::number(last.value);
+    const auto call =
+        forEachCall(count, 32, qApp, [&](size_t i) { return put(keys.store(), {key(i)}, value); });
+    bench.waitFor([&] { return keys.feed().position() >= last; });
+    return last;
+}
+
+QJsonObject measurePast(WorkspaceBench &bench)
+{
+    KeySpace &keys = bench.link().keys();
+    QJsonObject figures;
+    const QByteArray key = "/history/" + QByteArray::number(keys.feed().position().value);
+    const Position then = write(
+        bench, 10'000, [&](size_t i) { return i * 7'919 % 10'000 < 1'000 ? key : QByteArray("/other"); });
+    KeyHistory history(keys.store(), key);
+    bench.begin();
+    history.start();
+    figures[u"history_ms"] = bench.waitFor([&] { return !history.isActive(); });
+    figures[u"versions"] = qint64(history.versions().size());
+
+    const Position now = write(bench, 1'000, [](size_t i) { return benchKey("/app/", qint64(i) * 97); });
+    KeySpace past(std::make_unique<PastStore>(keys.store(), then), '/');
+    bench.begin();
+    const PastComparison comparison(keys, past, KeyRange::all(), then, now);
+    QObject::connect(&comparison, &PastComparison::finished, qApp, [&](const Result<StagedChanges> &changes) {
+        figures[u"differences"] = changes ? changes->size() : -1;
+    });
+    figures[u"differences_ms"] = bench.waitFor([&] { return figures.contains(u"differences"); });
+
+    KeyIndex index('/');
+    LiveFeed present(keys.store(), index);
+    for (LiveFeed *const feed : {&past.feed(), &present}) {
+        bench.begin();
+        feed->start(KeyRange::all());
+        figures[feed == &present ? u"now_ms" : u"then_ms"] =
+            bench.waitFor([feed] { return feed->state() == LiveFeed::State::Live; });
+    }
+    return figures;
+}
+
+/// Writes 10,000 changes a second, in transactions of 100, into an open list that is being recorded.
+QJsonObject measureWatch(WorkspaceBench &bench, qint64 events, const QString &path)
+{
+    WatchWorkspace workspace(bench.session, bench.actions);
+    workspace.resize(1'220, 720);
+    workspace.show();
+    const Watcher &watcher = workspace.watch(bench.link(), {});
+    workspace.record(path);
+    bench.live(500);
+
+    QJsonObject figures;
+    qint64 sent = 0;
+    qint64 answered = 0;
+    QElapsedTimer clock;
+    QTimer tick;
+    QObject::connect(&tick, &QTimer::timeout, qApp, [&] {
+        while (sent < std::min({events, clock.elapsed() * 10, answered + 1'600})) {
+            QByteArrayList keys;
+            while (keys.size() < 100)
+                keys += benchKey("/app/", sent++ % 10'000);
+            letFinish(
+                put(bench.link().keys().store(), keys, QByteArray::number(sent).rightJustified(90, '.')),
+                &tick, [&](const Result<void> &) { answered += 100; });
+        }
+    });
+    clock.start();
+    tick.start(5);
+    bench.begin();
+    double written = 0;
+    for (int quarter = 1; quarter <= 4; ++quarter) {
+        written = bench.waitFor([&] { return answered >= events * quarter / 4; });
+        figures[u"mib_%1"_s.arg(quarter)] = WorkspaceBench::peakMebibytes();
+    }
+    const auto *const model = workspace.findChild<EventModel *>();
+    figures[u"behind_ms"] = bench.waitFor([&, end = QDeadlineTimer(10'000)] {
+        return model->numberAt(model->rowCount() - 1) + 1 >= events || end.hasExpired();
+    }) - written;
+    figures[u"events_per_second"] = double(events) * 1'000 / written;
+    figures[u"missing"] = events - watcher.count();
+    figures[u"longest_gap_ms"] = bench.longestGap();
+    return figures;
+}
+
+} // namespace
+
+/// Takes an endpoint, then "past", or a name, a number of events and the file to record them in.
+int main(int argc, char **argv)
+{
+    const QApplication application(argc, argv);
+    const QStringList words = QApplication::arguments();
+    WorkspaceBench bench({words.value(1)});
+    QJsonObject figures = words.value(2) == u"past"
+                              ? measurePast(bench)
+                              : measureWatch(bench, words.value(3).toLongLong(), words.value(4));
+    figures[u"bench"] = words.value(2);
+    WorkspaceBench::report(figures);
+}

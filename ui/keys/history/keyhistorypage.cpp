@@ -1,0 +1,350 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/history/keyhistorypage.h"
+
+#include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
+#include "ui/keys/history/versionslider.h"
+#include "ui/values/valuechangeview.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/keylabel.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/storetext.h"
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAbstractItemView>
+#include <QAbstractSlider>
+#include <QClipboard>
+#include <QComboBox>
+#include <QDate>
+#include <QDateTime>
+#include <QGuiApplication>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QList>
+#include <QPushButton>
+#include <QShowEvent>
+#include <QSignalBlocker>
+#include <QStringList>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <optional>
+
+namespace etcdscope {
+
+namespace {
+
+// The data of the choices in "compared with". The others are revisions.
+constexpr qint64 withNow = -1;
+constexpr qint64 withPrevious = -2;
+
+} // namespace
+
+KeyHistoryPage::KeyHistoryPage(OpenKey &key, WriteTarget &target, QWidget *parent)
+    : QWidget(parent)
+    , m_key(key)
+    , m_target(target)
+    , m_title(new KeyLabel(this))
+    , m_facts(new FactsLabel(this))
+    , m_slider(new VersionSlider(m_versions, this))
+    , m_note(new NoteLine(Glyph::Information, QStringLiteral("historyNote"), this))
+    , m_view(new ValueChangeView(QStringLiteral("history"), this))
+    , m_other(new QComboBox(this))
+    , m_effect(new CutLabel(this))
+    , m_copy(
+          newButton(tr("Copy Value"), "historyCopy",
+                    [this] { QGuiApplication::clipboard()->setText(QString::fromUtf8(*chosen()->value)); }))
+    , m_travel(newButton(tr("All Keys Then"), "historyTravel",
+                         [this] {
+                             Workspace::lead(
+                                 this,
+                                 {.workspace = "keys", .item = m_key.key(), .revision = chosen()->revision});
+                         }))
+    , m_stage(newButton(tr("Stage"), "historyStage", [this] { restore(true); }))
+    , m_restore(newButton(tr("Restore…"), "historyRestore", [this] { restore(false); }))
+{
+    setObjectName(QStringLiteral("keyHistoryPage"));
+    buildLayout();
+    m_again.setSingleShot(true);
+    const auto follow = [this] {
+        if (isVisible() && !m_again.isActive())
+            m_again.start(m_versions.empty() ? 0 : 1'000);
+    };
+    connect(&key, &OpenKey::factsChanged, this, follow);
+    connect(&key, &OpenKey::opened, this, follow);
+    connect(&key.keys().feed(), &LiveFeed::historyReplaced, this, &KeyHistoryPage::present);
+    connect(&m_again, &QTimer::timeout, this, &KeyHistoryPage::read);
+    connect(m_note, &NoteLine::linkClicked, this, &KeyHistoryPage::present);
+    connect(m_slider, &QAbstractSlider::valueChanged, this, &KeyHistoryPage::showChosen);
+    connect(m_other, &QComboBox::currentIndexChanged, this, &KeyHistoryPage::showChosen);
+    connect(&target, &WriteTarget::changed, this, &KeyHistoryPage::updateButtons);
+}
+
+QPushButton *KeyHistoryPage::newButton(const QString &text, const char *name,
+                                       const std::function<void()> &act)
+{
+    auto *const button = new QPushButton(text, this);
+    button->setObjectName(QLatin1String(name));
+    connect(button, &QPushButton::clicked, this, act);
+    return button;
+}
+
+void KeyHistoryPage::buildLayout()
+{
+    m_title->setSeparator(m_key.keys().index().separator());
+    m_facts->setObjectName(QStringLiteral("historyFacts"));
+    m_effect->setObjectName(QStringLiteral("historyEffect"));
+    m_note->setContentsMargins(16, 4, 12, 4);
+    m_other->setObjectName(QStringLiteral("historyOther"));
+    m_other->setAccessibleName(tr("Compared with"));
+    m_other->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_other->setMinimumContentsLength(14);
+    m_view->addTool(m_other);
+    m_travel->setVisible(m_key.features().history);
+    setButtonRole(*m_travel, ButtonRole::Link);
+    setButtonRole(*m_restore, ButtonRole::Main);
+    const auto row = [this](FrameRow::Kind kind, const QList<QWidget *> &parts) {
+        auto *const made = new FrameRow(kind, this);
+        for (QWidget *const part : parts)
+            made->parts().addWidget(part, part == parts.first());
+        return made;
+    };
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(row(FrameRow::Kind::Head,
+                          {m_title, newButton(tr("Back to Value"), "historyBack", [this] { emit left(); })}));
+    layout->addWidget(row(FrameRow::Kind::Second, {m_facts, m_travel}));
+    layout->addWidget(m_slider);
+    layout->addWidget(m_note);
+    layout->addWidget(m_view, 1);
+    layout->addWidget(row(FrameRow::Kind::Actions, {m_effect, m_copy, m_stage, m_restore}));
+    orderTabsByLayout(*this);
+    setFirstFocus(*this, m_slider);
+}
+
+void KeyHistoryPage::present()
+{
+    m_reading.cancel();
+    m_versions.clear();
+    m_other->clear();
+    m_title->setKey(m_key.key());
+    m_facts->setSentence(tr("Reading the history…"));
+    m_note->setText({});
+    m_slider->setOldest(1);
+    m_view->showNothing({});
+    updateButtons();
+    m_history = std::make_unique<KeyHistory>(m_key.keys().store(), m_key.key());
+    connect(m_history.get(), &KeyHistory::finished, this, [this](const std::optional<Error> &error) {
+        if (!error)
+            return showVersions(m_history->versions(), m_history->span().oldest);
+        m_facts->setSentence({});
+        m_note->setText(tr("The history could not be read. %1").arg(errorText(*error)), tr("Try Again"));
+    });
+    read();
+}
+
+void KeyHistoryPage::read()
+{
+    KeySpace &keys = m_key.keys();
+    if (!isVisible() || !m_history || m_title->key() != m_key.key())
+        return;
+    if (m_history->isActive() || (!m_key.features().history && m_key.state() == OpenKey::State::Reading))
+        m_again.start(200);
+    else if (m_key.features().history)
+        m_history->start(knownChanges(m_key.key(), keys.journal(), keys.feed().seen()));
+    else
+        showVersions(m_key.current() ? std::vector{*m_key.current()} : std::vector<Entry>(),
+                     m_key.readAt().value);
+}
+
+void KeyHistoryPage::showVersions(const std::vector<Entry> &stored, qint64 oldest)
+{
+    const qint64 revision = chosen() ? chosen()->revision : -1;
+    const qint64 other = m_other->currentData().toLongLong();
+    m_reading.cancel();
+    m_versions = timelineOf(m_key.key(), stored, oldest, m_key.keys().journal(), m_key.keys().feed().seen());
+    if (!m_key.features().history && !stored.empty())
+        m_versions.back().value = stored.back().value;
+    const int count = int(m_versions.size());
+    int place = int(std::ranges::find(m_versions, revision, &KeyVersion::revision) - m_versions.begin());
+    if (place == count) // people come for the value before the present one
+        place = count > 1 && m_versions[size_t(count - 2)].source != KeyVersion::Source::Gone ? count - 2
+                                                                                              : count - 1;
+
+    const QSignalBlocker still(m_slider);
+    const QSignalBlocker quiet(m_other);
+    m_slider->setRange(0, std::max(count - 1, 0));
+    m_slider->setValue(place);
+    m_slider->setOldest(m_key.features().history && !m_history->isCut() ? oldest : 1);
+    if (!m_other->view()->isVisible()) {
+        m_other->clear();
+        m_other->addItem(tr("against now"), withNow);
+        m_other->addItem(tr("against previous"), withPrevious);
+        for (auto one = m_versions.rbegin(); one != m_versions.rend(); ++one) {
+            if (one->revision > 0)
+                m_other->addItem(tr("against %1")
+                                     .arg(one->version > 0 && one->source == KeyVersion::Source::Store
+                                              ? VersionSlider::nameOf(*one)
+                                              : positionText(m_key.features(), one->revision)),
+                                 one->revision);
+        }
+        m_other->setCurrentIndex(std::max(m_other->findData(other), 0));
+    }
+    showSummary();
+    showChosen();
+}
+
+void KeyHistoryPage::showSummary()
+{
+    std::array<qint64, 3> counts{}; // by source
+    for (const KeyVersion &one : m_versions)
+        counts[size_t(one.source)] += one.source == KeyVersion::Source::Gone ? one.version : !one.isDeletion;
+    QList<Fact> facts{{QStringLiteral("%1"), tr("History")},
+                      {tr("%1 in the cluster"), formatNumber(counts[0])}};
+    if (counts[1] > 0)
+        facts += Fact{tr("%1 kept on this computer"), formatNumber(counts[1])};
+    if (counts[2] > 0)
+        facts += Fact{tr("%1 gone"), formatNumber(counts[2])};
+    if (m_history->span().oldest > 1)
+        facts += Fact{tr("compacted before r %1"), formatNumber(m_history->span().oldest)};
+    m_facts->setFacts(facts);
+
+    QStringList notes;
+    if (!m_key.features().history)
+        notes += tr("The v2 API keeps no old values. These are the ones that this program has kept.");
+    else if (m_history->isCut())
+        notes += tr("Only the newest versions were read. All Keys Then leads further back.");
+    else if (m_versions.size() == 1 && m_versions.front().version == 1)
+        notes += tr("Never changed since r %1.").arg(formatNumber(m_versions.front().revision));
+    if (m_history->mayMissLives())
+        notes += tr("If the key was created and deleted earlier, those versions may be missing.");
+    m_note->setText(notes.join(u' '));
+}
+
+const KeyVersion *KeyHistoryPage::chosen() const
+{
+    return m_versions.empty() ? nullptr : &m_versions[size_t(m_slider->value())];
+}
+
+bool KeyHistoryPage::hasValue(size_t place)
+{
+    const KeyVersion &one = m_versions[place];
+    if (one.value || one.isDeletion || one.source != KeyVersion::Source::Store)
+        return true;
+    m_reading =
+        m_key.keys().store().get(m_key.key(), {.at = {std::max(one.revision, m_history->span().oldest)}});
+    m_reading.then(this, [this, place](const Result<ReadResult> &result) {
+        if (result && result->entry && result->entry->modRevision == m_versions[place].revision) {
+            m_versions[place].value = result->entry->value;
+            return showChosen();
+        }
+        m_view->showNothing(tr("This version could not be read"),
+                            result ? QString() : errorText(result.error()));
+        m_again.start(1'000); // it may have been compacted
+    });
+    return false;
+}
+
+QString KeyHistoryPage::titleOf(const KeyVersion &version) const
+{
+    QStringList parts{VersionSlider::nameOf(version)};
+    if (version.value)
+        parts += formatSize(version.value->size());
+    const QDateTime time = QDateTime::fromMSecsSinceEpoch(version.time);
+    if (version.time > 0)
+        parts +=
+            (version.isOwn ? tr("by you, %1") : tr("seen %1"))
+                .arg(time.toString(time.date() == QDate::currentDate() ? QStringLiteral("HH:mm:ss")
+                                                                       : QStringLiteral("yyyy-MM-dd HH:mm")));
+    return parts.join(QStringLiteral(" · "));
+}
+
+void KeyHistoryPage::showChosen()
+{
+    m_reading.cancel();
+    updateButtons();
+    const KeyVersion *const one = chosen();
+    if (!one)
+        return m_view->showNothing(tr("No version of this key was found"));
+    m_slider->setAccessibleDescription(titleOf(*one));
+    if (one->source == KeyVersion::Source::Gone)
+        return m_view->showNothing(tr("Compacted"),
+                                   tr("The cluster only knows how many versions there were."));
+
+    const auto place = size_t(m_slider->value());
+    const qint64 choice = one->isDeletion ? withPrevious : m_other->currentData().toLongLong();
+    const size_t other =
+        choice == withPrevious
+            ? place - 1
+            : size_t(std::ranges::find(m_versions, choice, &KeyVersion::revision) - m_versions.begin());
+    for (size_t i = 0; i < m_versions.size() && m_key.features().history; ++i) {
+        if (i != place && i != other && m_versions[i].source == KeyVersion::Source::Store)
+            m_versions[i].value.reset(); // thousands of large values would not fit
+    }
+    const bool hasOther = other < m_versions.size();
+    if (!hasValue(place) || (hasOther && !hasValue(other)))
+        return;
+    std::optional<QByteArray> before = hasOther ? m_versions[other].value : std::nullopt;
+    if (choice == withNow && m_key.current())
+        before = m_key.current()->value;
+    else if (choice == withPrevious && !before && one->version > 1)
+        before = one->value; // that value is not known, so there is no difference to show
+    m_view->present(titleOf(*one), before, one->value);
+}
+
+void KeyHistoryPage::updateButtons()
+{
+    const KeyVersion *const one = chosen();
+    const std::optional<Entry> &now = m_key.current();
+    const bool isRead = one && one->value && (now || m_key.state() == OpenKey::State::Absent);
+    const QString objection = !isRead                           ? QString()
+                              : m_key.draft()                   ? tr("Save or revert your edit first.")
+                              : now && now->value == one->value ? tr("The key has this value now.")
+                                                                : QString();
+    m_stage->setEnabled(isRead && objection.isEmpty());
+    m_restore->setEnabled(m_stage->isEnabled() && m_target.refusal().isEmpty());
+    m_restore->setToolTip(plainToolTip(m_target.refusal()));
+    m_effect->setText(!m_stage->isEnabled() ? objection
+                      : now                 ? tr("Restoring writes a new version.")
+                      : one->lease != 0     ? tr("It comes back without its lease.")
+                                            : tr("Restoring creates the key again."));
+    const bool isText =
+        isRead && QString::fromUtf8(*one->value).toUtf8() == one->value && !one->value->contains('\0');
+    m_copy->setEnabled(isText);
+    m_copy->setToolTip(plainToolTip(
+        isRead && !isText ? tr("This value is no text. Copy it from the Hex view.") : QString()));
+    m_other->setVisible(one && !one->isDeletion); // a deletion shows what it deleted
+    m_travel->setEnabled(one && one->source == KeyVersion::Source::Store);
+}
+
+void KeyHistoryPage::restore(bool stages)
+{
+    if (m_key.keys().drafts().restore({.key = m_key.key(),
+                                       .base = m_key.current().value_or(Entry{.key = m_key.key()}),
+                                       .isNew = !m_key.current(),
+                                       .value = *chosen()->value}))
+        emit restoreRequested(stages);
+}
+
+void KeyHistoryPage::showEvent(QShowEvent *)
+{
+    m_again.start(0);
+}
+
+void KeyHistoryPage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape)
+        emit left();
+    else
+        QWidget::keyPressEvent(event);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/history/keyhistory.h"
+#include "core/history/keytimeline.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+class QComboBox;
+class QKeyEvent;
+class QLabel;
+class QPushButton;
+class QShowEvent;
+
+namespace etcdscope {
+
+class FactsLabel;
+class KeyLabel;
+class NoteLine;
+class OpenKey;
+class ValueChangeView;
+class VersionSlider;
+class WriteTarget;
+
+/// The versions of the open key, with the difference between any two. It reads only while it is visible. In a
+/// store without history, it has the values of the journal.
+class KeyHistoryPage final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(KeyHistoryPage)
+
+public:
+    /// Both are borrowed.
+    KeyHistoryPage(OpenKey &key, WriteTarget &target, QWidget *parent);
+
+    /// Begins anew, with the key that is open now.
+    void present();
+
+signals:
+    void left();
+    /// The chosen value has become the draft of the key. It is to be saved, or staged.
+    void restoreRequested(bool stages);
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+    void showEvent(QShowEvent *event) override;
+
+private:
+    void buildLayout();
+    QPushButton *newButton(const QString &text, const char *name, const std::function<void()> &act);
+    void read();
+    void showVersions(const std::vector<Entry> &stored, qint64 oldest);
+    void showSummary();
+    void showChosen();
+    /// Returns false if the value has to be read first. Then showChosen() follows.
+    [[nodiscard]] bool hasValue(size_t place);
+    [[nodiscard]] QString titleOf(const KeyVersion &version) const;
+    [[nodiscard]] const KeyVersion *chosen() const;
+    void updateButtons();
+    void restore(bool stages);
+
+    OpenKey &m_key;
+    WriteTarget &m_target;
+    std::unique_ptr<KeyHistory> m_history;
+    std::vector<KeyVersion> m_versions;
+    KeyLabel *m_title;
+    FactsLabel *m_facts;
+    VersionSlider *m_slider;
+    NoteLine *m_note;
+    ValueChangeView *m_view;
+    QComboBox *m_other;
+    QLabel *m_effect;
+    QPushButton *m_copy;
+    QPushButton *m_travel;
+    QPushButton *m_stage;
+    QPushButton *m_restore;
+    Call<ReadResult> m_reading;
+    QTimer m_again;
+};
+
+} // namespace etcdscope

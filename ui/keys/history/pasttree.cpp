@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/history/pasttree.h"
+
+#include "core/history/paststore.h"
+#include "core/models/keytreemodel.h"
+#include "core/profiles/environment.h"
+#include "ui/keys/history/restoremodel.h"
+#include "ui/keys/keybrowser.h"
+#include "ui/keys/search/searchbar.h"
+#include "ui/keys/tree/directoryopener.h"
+#include "ui/keys/tree/keycolumns.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/format.h"
+
+#include <QAbstractItemModel>
+#include <QAction>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace etcdscope {
+
+PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Place place, QWidget *parent)
+    : QWidget(parent)
+    , m_keys(std::make_unique<PastStore>(present.store(), at), present.index().separator())
+    , m_browser(new KeyBrowser(m_keys, Environment(), this))
+    , m_nothing(new EmptyView(this))
+    , m_place(std::move(place))
+{
+    KeyTreeView &tree = m_browser->tree();
+    tree.setAccessibleName(tr("Keys at revision %1").arg(formatNumber(at.value)));
+    tree.keys().setHeaderData(KeyTreeModel::NameColumn, Qt::Horizontal,
+                              tr("Key at r %1").arg(formatNumber(at.value)), Qt::DisplayRole);
+    tree.keys().readDetails(m_keys.store(), nullptr);
+    tree.keys().setMarks(
+        [&marks](const QByteArray &key, bool isFolder) { return marks.markOf(key, isFolder); });
+    auto *const values = new QAction(tr("Values in the &List"), this);
+    values->setCheckable(true);
+    values->setChecked(true);
+    new KeyColumns(tree, m_keys.store().features(), *values);
+    m_browser->setWritable(false);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_browser);
+    layout->addWidget(m_nothing);
+
+    connect(static_cast<PastStore *>(&m_keys.store()), &PastStore::compacted, this, &PastTree::compacted,
+            Qt::QueuedConnection);
+    connect(&marks, &QAbstractItemModel::modelReset, tree.viewport(), qOverload<>(&QWidget::update));
+    connect(m_browser, &KeyBrowser::refreshRequested, &m_keys.feed(), &LiveFeed::refresh);
+    connect(&m_keys.feed(), &LiveFeed::stateChanged, this, &PastTree::follow);
+    m_nothing->setContent(tr("Loading the keys…"), {});
+    m_browser->hide();
+}
+
+PastTree::~PastTree()
+{
+    m_browser->disconnect();
+    delete m_browser; // before the key space
+}
+
+void PastTree::follow()
+{
+    const bool isLoaded = m_keys.feed().state() == LiveFeed::State::Live;
+    const bool isEmpty = (isLoaded || m_keys.feed().ranges().isEmpty()) && m_keys.index().keyCount() == 0;
+    m_nothing->setContent(tr("No keys at that time"), {});
+    m_nothing->setVisible(isEmpty);
+    m_browser->setVisible(!isEmpty);
+    if (!isLoaded || std::exchange(m_isAtPlace, true))
+        return;
+    for (const QByteArray &prefix : std::as_const(m_place.expanded))
+        m_browser->opener().open(prefix, false);
+    if (m_browser->currentTarget().kind != KeyTarget::Kind::None || m_browser->search().isActive())
+        return; // the person has begun meanwhile
+    if (m_keys.index().find(m_place.key))
+        m_browser->reveal(m_place.key);
+    if (!m_place.search.isEmpty())
+        m_browser->search().setText(m_place.search);
+}
+
+PastTree::Place PastTree::placeIn(KeyBrowser &browser)
+{
+    return {browser.currentTarget().bytes, browser.tree().openDirectories(200),
+            browser.search().isActive() ? browser.search().text() : QString()};
+}
+
+PastTree::Place PastTree::place() const
+{
+    return m_isAtPlace && m_keys.feed().loadedKeys() > 0 ? placeIn(*m_browser) : m_place;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/history/restoremodel.h"
+
+#include "ui/values/valuechangeview.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/keytext.h"
+
+#include <QGuiApplication>
+#include <QStringList>
+
+namespace etcdscope {
+
+void RestoreModel::setChanges(const StagedChanges &changes)
+{
+    beginResetModel();
+    m_changes = changes;
+    m_ticks.clear();
+    for (const SharedChange &change : changes)
+        m_ticks += change->write.wanted != Write::Wanted::Gone;
+    endResetModel();
+}
+
+StagedChanges RestoreModel::ticked() const
+{
+    StagedChanges chosen;
+    for (qsizetype i = 0; i < m_changes.size(); ++i) {
+        if (m_ticks[i])
+            chosen += m_changes[i];
+    }
+    return chosen;
+}
+
+void RestoreModel::tickIf(const std::function<bool(const Write &)> &test)
+{
+    for (qsizetype i = 0; i < m_changes.size(); ++i)
+        m_ticks[i] = test(m_changes.at(i)->write);
+    if (!m_changes.isEmpty())
+        emit dataChanged(index(0, KeyColumn), index(rowCount() - 1, KeyColumn), {Qt::CheckStateRole});
+}
+
+QString RestoreModel::markOf(const Write &write)
+{
+    return write.wanted == Write::Wanted::Gone ? tr("− would be deleted")
+           : write.expected                    ? tr("~ changes")
+                                               : tr("+ comes back");
+}
+
+QString RestoreModel::markOf(const QByteArray &key, bool isFolder) const
+{
+    if (!isFolder) {
+        const SharedChange change = changeOf(m_changes, key);
+        return change ? markOf(change->write) : QString();
+    }
+    const QByteArray end = prefixSuccessor(key);
+    const qsizetype count =
+        (end.isEmpty() ? m_changes.size() : placeOf(m_changes, end)) - placeOf(m_changes, key);
+    return count == 0 ? QString() : tr("%Ln difference(s)", nullptr, int(count));
+}
+
+Qt::ItemFlags RestoreModel::flags(const QModelIndex &index) const
+{
+    return QAbstractTableModel::flags(index).setFlag(Qt::ItemIsUserCheckable, index.column() == KeyColumn);
+}
+
+QVariant RestoreModel::data(const QModelIndex &index, int role) const
+{
+    if (!index.isValid())
+        return {};
+    const Write &write = m_changes[index.row()]->write;
+    const bool isGone = write.wanted == Write::Wanted::Gone;
+    if (role == Qt::FontRole)
+        return monospaceFont();
+    if (index.column() != KeyColumn) {
+        const QByteArray now = write.expected ? write.expected->value : QByteArray();
+        if (role != Qt::DisplayRole)
+            return {};
+        if (index.column() == ThenColumn)
+            return isGone ? QStringLiteral("–") : valueExcerpt(write.value, now);
+        return write.expected ? valueExcerpt(now, write.value) : QStringLiteral("–");
+    }
+    switch (role) {
+    case Qt::DisplayRole:
+        return (isGone           ? QStringLiteral("− ")
+                : write.expected ? QStringLiteral("~ ")
+                                 : QStringLiteral("+ ")) +
+               shortName(write.key);
+    case Qt::ToolTipRole:
+        return plainToolTip(data(index, Qt::AccessibleTextRole).toString());
+    case Qt::AccessibleTextRole:
+        return tr("%1 %2", "a key, what restoring does to it").arg(shortName(write.key), markOf(write));
+    case Qt::ForegroundRole:
+        return isGone || !write.expected
+                   ? toneText(QGuiApplication::palette(), isGone ? Tone::Removed : Tone::Added)
+                   : QVariant();
+    case Qt::CheckStateRole:
+        return m_ticks[index.row()] ? Qt::Checked : Qt::Unchecked;
+    default:
+        return {};
+    }
+}
+
+bool RestoreModel::setData(const QModelIndex &index, const QVariant &value, int role)
+{
+    if (role != Qt::CheckStateRole || index.column() != KeyColumn)
+        return false;
+    m_ticks[index.row()] = value.toInt() == Qt::Checked;
+    emit dataChanged(index, index, {role});
+    return true;
+}
+
+QVariant RestoreModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    return orientation == Qt::Horizontal && role == Qt::DisplayRole
+               ? QStringList{tr("Key"), tr("Then"), tr("Now")}.value(section)
+               : QVariant();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/history/restorepanel.h"
+
+#include "ui/keys/history/pasttree.h"
+#include "ui/keys/history/restoremodel.h"
+#include "ui/keys/keybrowser.h"
+#include "ui/values/valuechangeview.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/rowtable.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAbstractItemModel>
+#include <QAbstractItemView>
+#include <QCheckBox>
+#include <QItemSelectionModel>
+#include <QModelIndex>
+#include <QPushButton>
+#include <QResizeEvent>
+#include <QSplitter>
+#include <QVBoxLayout>
+
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
+    : QWidget(parent)
+    , m_present(present)
+    , m_model(new RestoreModel(this))
+    , m_all(new QCheckBox(tr("All"), this))
+    , m_title(new CutLabel(this))
+    , m_selected(new QPushButton(tr("Tick Only the Selection"), this))
+    , m_table(new RowTable(*m_model, {0, 22, 22}, this))
+    , m_view(new ValueChangeView(QStringLiteral("past"), this))
+    , m_stage(new QPushButton(this))
+{
+    m_all->setObjectName(QStringLiteral("restoreAll"));
+    m_title->setObjectName(QStringLiteral("restoreTitle"));
+    m_selected->setObjectName(QStringLiteral("restoreSelected"));
+    m_selected->setToolTip(tr("The keys and folders that are selected in the tree"));
+    m_table->setObjectName(QStringLiteral("restoreTable"));
+    m_table->setAccessibleName(tr("What restoring changes"));
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_stage->setObjectName(QStringLiteral("restoreStage"));
+    makeBold(m_title);
+    setButtonRole(*m_selected, ButtonRole::Link);
+    setButtonRole(*m_stage, ButtonRole::Main);
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    head->parts().addWidget(m_title, 1);
+    head->parts().addWidget(m_selected);
+    head->parts().addWidget(m_all);
+    auto *const parts = new QSplitter(Qt::Vertical, this);
+    parts->addWidget(m_table);
+    parts->addWidget(m_view);
+    parts->setSizes({2'000, 3'000});
+    auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
+    auto *const promise = new CutLabel(this);
+    promise->setText(tr("Staged first: you see everything once more before it is written."));
+    buttons->parts().addWidget(promise, 1);
+    buttons->parts().addWidget(m_stage);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(head);
+    layout->addWidget(parts, 1);
+    layout->addWidget(buttons);
+
+    connect(m_model, &QAbstractItemModel::dataChanged, this, &RestorePanel::countTicks);
+    connect(m_model, &QAbstractItemModel::modelReset, this, &RestorePanel::countTicks);
+    connect(m_all, &QCheckBox::clicked, this,
+            [this](bool isOn) { m_model->tickIf([isOn](const Write &) { return isOn; }); });
+    connect(m_selected, &QPushButton::clicked, this, &RestorePanel::tickSelected);
+    connect(m_stage, &QPushButton::clicked, this, &RestorePanel::stage);
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+            [this](const QModelIndex &row) {
+                const SharedChange change = m_model->changes().value(row.row());
+                if (!change || change->write.key == m_key)
+                    return;
+                m_tree->browser().reveal(change->write.key);
+                showKey(change->write.key);
+            });
+    setTree(nullptr);
+}
+
+void RestorePanel::setTree(PastTree *tree)
+{
+    m_reading.cancel();
+    m_tree = tree;
+    m_model->setChanges({});
+    m_title->setText(tr("Comparing with now…"));
+    m_view->showNothing({});
+    if (!tree)
+        return;
+    KeyBrowser *const browser = &tree->browser();
+    connect(browser, &KeyBrowser::targetChanged, this,
+            [this](const KeyTarget &target) { showKey(target.isKey() ? target.bytes : QByteArray()); });
+    connect(browser, &KeyBrowser::keyActivated, this, &RestorePanel::showKey);
+    connect(browser, &KeyBrowser::keyTyped, this, [this, browser](const QByteArray &key) {
+        const char separator = m_present.index().separator();
+        if (m_tree->keys().index().find(key) ||
+            !browser->openFolder(key.endsWith(separator) ? key : key + separator)) {
+            browser->reveal(key);
+            showKey(key);
+        }
+        browser->focusList();
+    });
+}
+
+void RestorePanel::showChanges(const Result<StagedChanges> &changes)
+{
+    if (!changes) {
+        m_title->setText(tr("Not compared"));
+        return emit noted(
+            changes.error().kind == ErrorKind::TooLarge
+                ? tr("Too much differs from now to compare it at once. Choose a later revision, or History "
+                     "at a smaller folder.")
+                : tr("The keys could not be compared with now. %1").arg(errorText(changes.error())));
+    }
+    m_model->setChanges(*changes);
+    m_title->setText(changes->isEmpty() ? tr("Restoring changes nothing")
+                                        : tr("Restoring changes %1").arg(keysText(changes->size())));
+    showKey(m_key.isEmpty() && !changes->isEmpty() ? changes->first()->write.key : m_key);
+}
+
+void RestorePanel::showKey(const QByteArray &key)
+{
+    m_key = key;
+    m_reading.cancel();
+    if (const SharedChange change = changeOf(m_model->changes(), key)) {
+        const Write &write = change->write;
+        if (const int row = int(placeOf(m_model->changes(), key)); m_table->currentIndex().row() != row)
+            m_table->setCurrentIndex(m_model->index(row, 0));
+        return m_view->present(tr("%1 · what restoring changes").arg(shortName(key)),
+                               write.expected ? std::optional(write.expected->value) : std::nullopt,
+                               write.valueAfter());
+    }
+    m_table->selectionModel()->clear();
+    m_view->showNothing(key.isEmpty() ? tr("No key selected") : QString());
+    if (key.isEmpty() || !m_tree)
+        return;
+    m_reading = m_tree->keys().store().get(key);
+    m_reading.then(this, [this](const Result<ReadResult> &read) {
+        if (read && read->entry)
+            m_view->present(tr("%1 · as it was then").arg(shortName(m_key)), read->entry->value,
+                            read->entry->value);
+        else
+            m_view->showNothing(shortName(m_key),
+                                read ? tr("This key did not exist then.") : errorText(read.error()));
+    });
+}
+
+void RestorePanel::tickSelected()
+{
+    std::vector<KeyRange> ranges;
+    for (const BulkPart &part : m_tree->browser().selection().parts)
+        ranges.push_back(part.range);
+    m_model->tickIf([this, chosen = KeyRanges(ranges)](const Write &write) {
+        return chosen.isEmpty() ? write.key == m_key
+                                : write.wanted != Write::Wanted::Gone && chosen.contains(write.key);
+    });
+}
+
+void RestorePanel::countTicks()
+{
+    const int ticked = int(m_model->ticked().size());
+    m_all->setChecked(ticked > 0 && ticked == m_model->rowCount());
+    m_all->setEnabled(m_model->rowCount() > 0);
+    m_selected->setEnabled(m_model->rowCount() > 0);
+    m_stage->setEnabled(ticked > 0);
+    m_stage->setText(tr("Stage %Ln Key(s)", nullptr, ticked));
+}
+
+void RestorePanel::stage()
+{
+    StagedChanges changes = m_model->ticked();
+    const qint64 leftOut = changes.removeIf(
+        [this](const SharedChange &change) { return bool(m_present.stage().find(change->write.key)); });
+    m_present.stage().add(changes);
+    if (leftOut > 0)
+        emit noted(tr("Staged: %1. Left out, because a change is staged already: %2.")
+                       .arg(keysText(changes.size()), keysText(leftOut)));
+    else
+        Workspace::lead(this, {"changes", {}, m_present.store().api()});
+}
+
+void RestorePanel::resizeEvent(QResizeEvent *)
+{
+    m_table->setColumnHidden(RestoreModel::NowColumn, width() < 640);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/history/timetravelpage.h"
+
+#include "core/history/pastcomparison.h"
+#include "ui/keys/history/restorepanel.h"
+#include "ui/keys/history/revisionslider.h"
+#include "ui/keys/keybrowser.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+
+#include <QAbstractSlider>
+#include <QEvent>
+#include <QKeyEvent>
+#include <QKeySequence>
+#include <QLabel>
+#include <QLineEdit>
+#include <QList>
+#include <QPalette>
+#include <QPushButton>
+#include <QShortcut>
+#include <QShowEvent>
+#include <QSplitter>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint64 revision,
+                               PastTree::Place place, QWidget *parent)
+    : QWidget(parent)
+    , m_present(present)
+    , m_folder(folder)
+    , m_ranges(present.feed().ranges().within(KeyRange::prefix(folder)))
+    , m_revision(revision)
+    , m_place(std::move(place))
+    , m_title(new CutLabel(this))
+    , m_number(new QLineEdit(this))
+    , m_message(new MessageBar(this))
+    , m_slider(new RevisionSlider(this))
+    , m_outdated(new NoteLine(Glyph::Information, QStringLiteral("travelOutdated"), this))
+    , m_left(new QWidget(this))
+    , m_panel(new RestorePanel(present, this))
+{
+    setObjectName(QStringLiteral("timeTravelPage"));
+    buildLayout();
+    m_panel->showKey(m_place.key);
+    m_next.setSingleShot(true);
+    connect(&m_next, &QTimer::timeout, this, &TimeTravelPage::readSpan);
+    connect(m_slider, &QAbstractSlider::valueChanged, this, [this] { choose(m_slider->revision(), 150); });
+    connect(m_outdated, &NoteLine::linkClicked, this, [this] { choose(m_revision, 0); });
+    connect(m_panel, &RestorePanel::noted, this,
+            [this](const QString &text) { m_message->showMessage(MessageBar::Severity::Warning, text); });
+    connect(&present.feed(), &LiveFeed::historyReplaced, this, &TimeTravelPage::left);
+    connect(m_number, &QLineEdit::returnPressed, this, [this] {
+        if (const qint64 typed = readPosition(m_number->text()); typed > 0)
+            choose(typed, 0);
+        else
+            m_message->showMessage(MessageBar::Severity::Warning,
+                                   tr("Enter a revision from %1 to %2.")
+                                       .arg(formatNumber(m_span.oldest), formatNumber(m_span.newest)));
+    });
+    auto *const find = new QShortcut(this);
+    find->setKeys({QKeySequence(QKeySequence::Find), QKeySequence(Qt::CTRL | Qt::Key_L)});
+    find->setContext(Qt::WidgetWithChildrenShortcut);
+    connect(find, &QShortcut::activated, this, [this] {
+        if (m_tree)
+            m_tree->browser().focusFilter();
+    });
+}
+
+TimeTravelPage::~TimeTravelPage()
+{
+    dropTree();
+}
+
+void TimeTravelPage::buildLayout()
+{
+    m_title->setObjectName(QStringLiteral("travelTitle"));
+    m_title->setText(tr("Reading the history…"));
+    makeBold(m_title);
+    m_message->setObjectName(QStringLiteral("travelMessage"));
+    m_number->setObjectName(QStringLiteral("travelRevision"));
+    m_number->setAccessibleName(tr("Revision"));
+    m_number->setFixedWidth(15 * fontMetrics().horizontalAdvance(u'0'));
+    m_outdated->setContentsMargins(16, 4, 12, 4);
+    QLabel *const label = plainLabel(tr("&Revision"), this);
+    label->setBuddy(m_number);
+    auto *const back = new QPushButton(tr("Back to Now"), this);
+    back->setObjectName(QStringLiteral("travelBack"));
+    connect(back, &QPushButton::clicked, this, &TimeTravelPage::left);
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    for (QWidget *const part : QList<QWidget *>{m_title, label, m_number, back})
+        head->parts().addWidget(part, part == m_title);
+    m_head = head;
+    tintHead();
+    (new QVBoxLayout(m_left))->setContentsMargins(0, 0, 0, 0);
+    auto *const sides = new QSplitter(this);
+    sides->setChildrenCollapsible(false);
+    sides->addWidget(m_left);
+    sides->addWidget(m_panel);
+    sides->setSizes({4'500, 7'500});
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    for (QWidget *const part : QList<QWidget *>{head, m_slider, m_message, sides, m_outdated})
+        layout->addWidget(part, part == sides);
+    setFirstFocus(*this, m_slider);
+}
+
+void TimeTravelPage::tintHead()
+{
+    QPalette past;
+    past.setColor(QPalette::Window, toneEmphasis(palette(), Tone::Warning));
+    m_head->setPalette(past);
+    m_head->setAutoFillBackground(true);
+}
+
+/// The keys of the former revision go at once, so that they never stand under another number.
+void TimeTravelPage::choose(qint64 revision, int pause)
+{
+    m_revision = revision;
+    m_message->dismiss();
+    m_number->setModified(false);
+    dropTree();
+    showRevision();
+    m_spanning.cancel();
+    m_next.start(pause);
+}
+
+void TimeTravelPage::dropTree()
+{
+    if (!m_tree)
+        return;
+    m_place = m_tree->place();
+    m_place.key = m_panel->key();
+    m_comparison.reset();
+    m_panel->setTree(nullptr);
+    delete std::exchange(m_tree, nullptr);
+}
+
+void TimeTravelPage::readSpan()
+{
+    constexpr int checkInterval = 2'000; // milliseconds
+    if (!isVisible())
+        return;
+    m_spanning = readHistorySpan(m_present.store(), m_ranges.hull(), m_span.oldest);
+    m_spanning.then(this, [this](const Result<HistorySpan> &span) {
+        m_next.start(checkInterval);
+        if (span)
+            takeSpan(*span);
+        else
+            m_outdated->setText(errorText(span.error()));
+    });
+}
+
+void TimeTravelPage::takeSpan(HistorySpan span)
+{
+    m_span = span;
+    if (m_revision == 0) {
+        const std::vector<qint64> seen = seenChanges();
+        m_revision = std::max((seen.empty() ? span.newest : seen.back()) - 1, span.oldest);
+    }
+    if (const qint64 wanted = m_revision; wanted < span.oldest || wanted > span.newest) {
+        dropTree();
+        m_revision = wanted < span.oldest ? span.oldest : span.newest;
+        m_message->showMessage(
+            MessageBar::Severity::Warning,
+            (wanted < span.oldest ? tr("Revision %1 has been compacted. This is %2, the oldest that is left.")
+                                  : tr("Revision %1 does not exist yet. This is %2, the newest."))
+                .arg(formatNumber(wanted), formatNumber(m_revision)));
+    }
+    if (!m_tree)
+        load();
+    showRevision();
+}
+
+void TimeTravelPage::load()
+{
+    m_comparedWith = m_span.newest;
+    m_tree = new PastTree(m_present, {m_revision}, m_panel->model(), m_place, m_left);
+    m_left->layout()->addWidget(m_tree);
+    m_panel->setTree(m_tree);
+    m_comparison = std::make_unique<PastComparison>(m_present, m_tree->keys(), m_ranges, Position{m_revision},
+                                                    Position{m_comparedWith});
+    connect(m_comparison.get(), &PastComparison::pastNeeded, this,
+            [this] { m_tree->keys().feed().start(m_ranges); });
+    connect(m_comparison.get(), &PastComparison::finished, m_panel, &RestorePanel::showChanges);
+    connect(m_tree, &PastTree::compacted, this, [this] { m_next.start(0); });
+    orderTabsByLayout(*this);
+}
+
+std::vector<qint64> TimeTravelPage::seenChanges() const
+{
+    std::vector<qint64> revisions;
+    for (const SeenChanges::Change &change : m_present.feed().seen().all()) {
+        if (change.key.startsWith(m_folder))
+            revisions.push_back(change.revision);
+    }
+    return revisions;
+}
+
+void TimeTravelPage::showRevision()
+{
+    const QString what = m_folder.isEmpty()
+                             ? tr("All keys as they were at r %1").arg(formatNumber(m_revision))
+                             : tr("%1 as it was at r %2").arg(shortName(m_folder), formatNumber(m_revision));
+    m_title->setText(
+        tr("%1 · %Ln revision(s) ago · read-only", nullptr,
+           int(std::clamp<qint64>(m_span.newest - m_revision, 0, std::numeric_limits<int>::max())))
+            .arg(what));
+    if (const QString number = QString::number(m_revision);
+        !m_number->isModified() && m_number->text() != number)
+        m_number->setText(number);
+    const std::vector<qint64> seen = seenChanges();
+    const bool isOutdated = m_tree && !seen.empty() && seen.back() > m_comparedWith;
+    m_outdated->setText(isOutdated
+                            ? tr("“Now” is r %1. Keys have changed since.").arg(formatNumber(m_comparedWith))
+                            : QString(),
+                        tr("Compare Again"));
+    m_slider->present(m_span, std::min(m_revision, m_span.newest), seen);
+}
+
+void TimeTravelPage::showEvent(QShowEvent *)
+{
+    m_next.start(0);
+}
+
+void TimeTravelPage::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::PaletteChange && m_head)
+        tintHead();
+}
+
+void TimeTravelPage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape)
+        emit left();
+    else
+        QWidget::keyPressEvent(event);
+}
+
+} // namespace etcdscope

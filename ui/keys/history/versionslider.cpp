@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/history/versionslider.h"
+
+#include "ui/widgets/format.h"
+#include "ui/widgets/palette.h"
+
+#include <QLineF>
+#include <QList>
+#include <QPaintEvent>
+#include <QPainter>
+#include <QPen>
+#include <QRectF>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+VersionSlider::VersionSlider(const std::vector<KeyVersion> &versions, QWidget *parent)
+    : TimeSlider(parent)
+    , m_versions(versions)
+{
+    setObjectName(QStringLiteral("versionSlider"));
+    setAccessibleName(tr("Version"));
+}
+
+void VersionSlider::setOldest(qint64 oldest)
+{
+    m_oldest = oldest;
+    update();
+}
+
+QString VersionSlider::nameOf(const KeyVersion &version)
+{
+    if (version.source == KeyVersion::Source::Gone)
+        return tr("%1 gone").arg(formatNumber(version.version));
+    return version.isDeletion                              ? tr("deleted")
+           : version.source == KeyVersion::Source::Journal ? tr("kept here")
+           : version.version == 0                          ? tr("value")
+                                  : tr("version %1").arg(formatNumber(version.version));
+}
+
+int VersionSlider::shown() const
+{
+    return std::max(std::min(int(m_versions.size()), width() / (13 * fontMetrics().horizontalAdvance(u'0'))),
+                    1);
+}
+
+int VersionSlider::valueAt(int x) const
+{
+    return m_first + int(std::floor(double(x) / step()));
+}
+
+void VersionSlider::paintEvent(QPaintEvent *)
+{
+    using enum KeyVersion::Source;
+    QPainter painter(this);
+    const int count = int(m_versions.size());
+    if (count == 0)
+        return paintGround(painter, 0, 0);
+    const int neighbours = isSliderDown() || shown() < 3 ? 0 : 1;
+    m_first = std::clamp(std::clamp(m_first, value() + neighbours + 1 - shown(), value() - neighbours), 0,
+                         count - shown());
+    const auto xOf = [this](int place) { return (place - m_first) * step() + step() / 2; };
+    const int stored = int(std::ranges::find(m_versions, Store, &KeyVersion::source) - m_versions.begin());
+    paintGround(painter, m_oldest > 1 && stored >= m_first ? std::max(xOf(stored) - step() / 2, 8) : 0,
+                m_oldest);
+    paintLine(painter, std::max(xOf(0), 0), xOf(value()), std::min(xOf(count - 1), width()));
+    painter.setRenderHint(QPainter::Antialiasing);
+    for (int place = m_first; place < m_first + shown(); ++place) {
+        const KeyVersion &one = m_versions[size_t(place)];
+        const bool isNow = place == count - 1 && one.source == Store && !one.isDeletion;
+        const QRectF mark(xOf(place) - 5, lineY() - 5, 10, 10);
+        painter.setPen(
+            QPen(isNow ? accent() : toneText(palette(), one.isDeletion ? Tone::Removed : Tone::Muted), 1.6,
+                 one.source == Journal ? Qt::DotLine : Qt::SolidLine));
+        painter.setBrush(isNow ? accent() : palette().base());
+        if (one.source == Gone)
+            painter.drawLines(
+                QList<QLineF>{{mark.topLeft(), mark.bottomRight()}, {mark.bottomLeft(), mark.topRight()}});
+        else
+            one.isDeletion ? painter.drawRect(mark) : painter.drawEllipse(mark);
+        paintLabel(painter, xOf(place), 0, isNow ? tr("now") : nameOf(one), place == value());
+        if (one.revision > 0)
+            paintLabel(painter, xOf(place), 1, tr("r %1").arg(formatNumber(one.revision)), false);
+    }
+    paintHandle(painter, xOf(value()));
+}
+
+} // namespace etcdscope

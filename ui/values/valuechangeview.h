@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QWidget>
+
+#include <optional>
+
+class QButtonGroup;
+class QStackedWidget;
+
+namespace etcdscope {
+
+class CutLabel;
+class EmptyView;
+class FrameRow;
+class RowTextView;
+class ValueEditor;
+
+/// A value that cannot be edited, or its difference to another value. Compares on a worker.
+class ValueChangeView final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ValueChangeView)
+
+public:
+    /// The object names of its parts are `name` + "Title", "Rows" and "Nothing", and those of a ValueEditor.
+    ValueChangeView(const QString &name, QWidget *parent);
+
+    /// A side is empty if the key did not exist. "Value" shows `after`, or else `before`. So do equal sides.
+    void present(const QString &title, const std::optional<QByteArray> &before,
+                 const std::optional<QByteArray> &after);
+    void showNothing(const QString &title, const QString &explanation = {});
+    /// Adds a widget behind the title.
+    void addTool(QWidget *tool);
+
+private:
+    void arrange();
+
+    const QString m_name;
+    FrameRow *m_tools;
+    CutLabel *m_title;
+    QButtonGroup *m_manner;
+    QStackedWidget *m_stack;
+    EmptyView *m_nothing;
+    RowTextView *m_rows;
+    ValueEditor *m_value = nullptr; // made when it is needed
+    std::optional<QByteArray> m_before;
+    std::optional<QByteArray> m_after;
+    bool m_wantsValue = false;
+    int m_run = 0;
+};
+
+/// Returns about `length` bytes of a value in one line. If `other` is given, it begins shortly before their
+/// first difference.
+[[nodiscard]] QString valueExcerpt(const QByteArray &value, const QByteArray &other = {},
+                                   qsizetype length = 60);
+
+} // namespace etcdscope

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/watch/eventmodel.h"
+
+#include "ui/values/valuechangeview.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+
+#include <QDateTime>
+#include <QGuiApplication>
+#include <QStringList>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+EventModel::EventModel(const EventLog &log, QObject *parent)
+    : QAbstractTableModel(parent)
+    , m_log(log)
+{
+    connect(&log, &EventLog::changed, this, &EventModel::scan);
+    connect(&m_slicer, &Slicer::finished, this, &EventModel::publish);
+}
+
+void EventModel::setFilter(const Filter &filter)
+{
+    if (filter == m_filter)
+        return;
+    beginResetModel();
+    m_filter = filter;
+    m_rows.clear();
+    m_found.clear();
+    m_next = filter.from;
+    endResetModel();
+    scan();
+}
+
+bool EventModel::fits(const WatchEvent &event) const
+{
+    if (m_filter.source != 0 && event.source != m_filter.source)
+        return false;
+    const auto has = [text = m_filter.text.toLower()](const QByteArray &bytes) {
+        return bytes.toLower().contains(text);
+    };
+    return m_filter.text.isEmpty() || event.isMarker() || has(event.key) || has(event.value) ||
+           (event.previous && has(*event.previous));
+}
+
+void EventModel::scan()
+{
+    m_slicer.start([this] {
+        m_next = std::max(m_next, m_log.first());
+        if (m_next == m_log.end())
+            return false;
+        if (fits(*m_log.find(m_next++)))
+            m_found.push_back(m_next - 1);
+        return true;
+    });
+}
+
+void EventModel::publish()
+{
+    if (!m_found.empty()) {
+        beginInsertRows({}, rowCount(), rowCount() + int(m_found.size()) - 1);
+        m_rows.insert(m_rows.end(), m_found.begin(), m_found.end());
+        m_found.clear();
+        endInsertRows();
+    }
+    if (const auto kept = std::ranges::lower_bound(m_rows, m_log.first()); kept != m_rows.begin()) {
+        beginRemoveRows({}, 0, int(kept - m_rows.begin()) - 1);
+        m_rows.erase(m_rows.begin(), kept);
+        endRemoveRows();
+    }
+    emit caughtUp();
+}
+
+int EventModel::rowOf(qint64 number) const
+{
+    const int row = int(std::ranges::lower_bound(m_rows, number) - m_rows.begin());
+    return number >= 0 && numberAt(row) == number ? row : -1;
+}
+
+QString EventModel::kindText(const WatchEvent &event)
+{
+    // In the order of WatchEvent::Kind.
+    static constexpr std::array words{QT_TR_NOOP("created"),
+                                      QT_TR_NOOP("changed"),
+                                      QT_TR_NOOP("compare-and-swap"),
+                                      QT_TR_NOOP("deleted"),
+                                      QT_TR_NOOP("compare-and-delete"),
+                                      QT_TR_NOOP("expired"),
+                                      QT_TR_NOOP("missed"),
+                                      QT_TR_NOOP("another history")};
+    return tr(words[size_t(event.kind)]);
+}
+
+QString EventModel::subjectText(const WatchEvent &event)
+{
+    if (!event.isMarker())
+        return shortName(event.key);
+    if (event.kind == WatchEvent::Kind::Restarted)
+        return tr("The cluster's data was replaced");
+    return event.missedFrom > 0
+               ? tr("%1 to %2 are missing").arg(formatNumber(event.missedFrom), formatNumber(event.revision))
+               : tr("Events before this were not recorded");
+}
+
+QString EventModel::expiryText(const WatchEvent &event)
+{
+    if (event.lease != 0)
+        return (event.isDeletion() ? tr("had lease %1") : tr("lease %1")).arg(leaseText(event.lease));
+    return event.timeToLive > 0 ? tr("TTL %1").arg(timeLeftText(event.timeToLive * 1'000)) : QString();
+}
+
+QString EventModel::cellText(const WatchEvent &event, int column)
+{
+    switch (column) {
+    case TimeColumn:
+        return QDateTime::fromMSecsSinceEpoch(event.time).time().toString(Qt::ISODateWithMs);
+    case RevisionColumn:
+        return event.isMarker() ? QString() : formatNumber(event.revision);
+    case KeyColumn:
+        return subjectText(event);
+    case KindColumn:
+        return kindText(event);
+    }
+    if (event.isDeletion() && event.lease != 0)
+        return expiryText(event);
+    if (!event.previous || event.isDirectory)
+        return valueExcerpt(event.value);
+    if (event.isDeletion())
+        return tr("was %1").arg(valueExcerpt(*event.previous));
+    return event.previous == event.value ? tr("the same value")
+                                         : tr("%1 → %2").arg(valueExcerpt(*event.previous, event.value, 16),
+                                                             valueExcerpt(event.value, *event.previous));
+}
+
+QVariant EventModel::data(const QModelIndex &index, int role) const
+{
+    const WatchEvent *const event = eventAt(index.row());
+    if (!event)
+        return {};
+    const int column = index.column();
+    const bool isData = column == KeyColumn || column == ValueColumn;
+    switch (role) {
+    case Qt::DisplayRole:
+        return cellText(*event, column);
+    case Qt::ToolTipRole:
+        return plainToolTip(column == TimeColumn
+                                ? formatExactTime(QDateTime::fromMSecsSinceEpoch(event->time))
+                                : cellText(*event, column));
+    case Qt::FontRole:
+        return isData && !event->isMarker() ? monospaceFont() : QVariant();
+    case Qt::BackgroundRole:
+        return event->isMarker() ? toneBackground(QGuiApplication::palette(), Tone::Warning) : QVariant();
+    case Qt::ForegroundRole:
+        if (column == KindColumn && (event->isDeletion() || event->kind == WatchEvent::Kind::Created))
+            return toneText(QGuiApplication::palette(), event->isDeletion() ? Tone::Removed : Tone::Added);
+        return {};
+    default:
+        return {};
+    }
+}
+
+QVariant EventModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    return orientation == Qt::Horizontal && role == Qt::DisplayRole
+               ? QStringList{tr("Seen"), tr("Revision"), tr("Key"), tr("Event"), tr("Value")}.value(section)
+               : QVariant();
+}
+
+} // namespace etcdscope

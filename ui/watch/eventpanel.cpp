@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/watch/eventpanel.h"
+
+#include "core/base/background.h"
+#include "core/base/printable.h"
+#include "ui/values/valuechangeview.h"
+#include "ui/watch/eventmodel.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/filterfield.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/rowtable.h"
+#include "ui/workspace/keytext.h"
+
+#include <QAbstractItemModel>
+#include <QAbstractItemView>
+#include <QCheckBox>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QItemSelection>
+#include <QItemSelectionModel>
+#include <QItemSelectionRange>
+#include <QLineEdit>
+#include <QList>
+#include <QModelIndex>
+#include <QScrollBar>
+#include <QSizePolicy>
+#include <QSplitter>
+#include <QStringList>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+EventPanel::EventPanel(const EventLog &log, QWidget *parent)
+    : QWidget(parent)
+    , m_log(log)
+    , m_model(new EventModel(log, this))
+    , m_head(new FrameRow(FrameRow::Kind::Head, this))
+    , m_filter(new FilterField(this))
+    , m_count(new CutLabel(this))
+    , m_follow(new QCheckBox(tr("Follow"), this))
+    , m_table(new RowTable(*m_model, {13, 11, 0, 17, 0}, this))
+    , m_nothing(new EmptyView(this))
+    , m_view(new ValueChangeView(QStringLiteral("event"), this))
+{
+    m_filter->setObjectName(QStringLiteral("eventFilter"));
+    m_filter->setPlaceholderText(tr("Find in keys and values"));
+    m_filter->setAccessibleName(m_filter->placeholderText());
+    m_count->setObjectName(QStringLiteral("eventCount"));
+    m_follow->setObjectName(QStringLiteral("eventFollow"));
+    m_follow->setToolTip(tr("Keeps the newest event in view"));
+    m_follow->setChecked(true);
+    m_table->setObjectName(QStringLiteral("eventTable"));
+    m_table->setAccessibleName(tr("Events"));
+    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_nothing->setObjectName(QStringLiteral("eventsNothing"));
+    m_head->parts().setContentsMargins(8, 0, 8, 1);
+    m_head->parts().addWidget(m_filter, 1);
+    m_head->parts().addWidget(m_count, 1);
+    m_head->parts().addWidget(m_follow);
+    auto *const parts = new QSplitter(Qt::Vertical, this);
+    parts->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    parts->addWidget(m_table);
+    parts->addWidget(m_view);
+    parts->setSizes({3'000, 2'000});
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_head);
+    layout->addWidget(parts, 1);
+    layout->addWidget(m_nothing, 1);
+
+    connect(m_filter, &QLineEdit::textChanged, this, [this](const QString &text) {
+        m_model->setFilter({m_model->filter().source, fromPrintable(text), firstShown()});
+    });
+    for (const auto signal : {&FilterField::listRequested, &FilterField::left})
+        connect(m_filter, signal, m_table, qOverload<>(&QWidget::setFocus));
+    connect(m_follow, &QCheckBox::toggled, this, &EventPanel::showState);
+    connectTable();
+    choose(-1);
+    showState();
+}
+
+void EventPanel::connectTable()
+{
+    QScrollBar *const bar = m_table->verticalScrollBar();
+    connect(bar, &QScrollBar::actionTriggered, this,
+            [this, bar] { m_follow->setChecked(bar->sliderPosition() == bar->maximum()); });
+    connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int end) {
+        if (m_follow->isChecked())
+            bar->setValue(end);
+    });
+    connect(m_model, &QAbstractItemModel::rowsRemoved, this, [this, bar](const QModelIndex &, int, int last) {
+        if (!m_follow->isChecked())
+            bar->setValue(bar->value() - last - 1); // the rows on screen stay
+    });
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+            [this](const QModelIndex &now, const QModelIndex &before) {
+                if (before.isValid() && !m_model->eventAt(before.row()))
+                    return m_table->selectionModel()->clear(); // its row is about to go; its difference stays
+                if (now.isValid())
+                    choose(now.row());
+            });
+    connect(m_model, &EventModel::caughtUp, this, [this] {
+        showState();
+        // After another filter, the chosen event stands among its new neighbours.
+        if (const int row = m_model->rowOf(m_chosenNumber);
+            row >= 0 && !m_table->currentIndex().isValid() && !m_follow->isChecked()) {
+            m_table->setCurrentIndex(m_model->index(row, 0));
+            m_table->doItemsLayout();
+            m_table->scrollTo(m_table->currentIndex(), QAbstractItemView::PositionAtCenter);
+        }
+    });
+}
+
+void EventPanel::choose(int row)
+{
+    const WatchEvent *const event = m_model->eventAt(row);
+    m_chosen = event ? std::optional(*event) : std::nullopt;
+    m_chosenNumber = m_model->numberAt(row);
+    m_view->setVisible(event);
+    emit chosenChanged();
+    if (!event)
+        return;
+    m_follow->setChecked(false);
+    if (event->isMarker())
+        return m_view->showNothing(EventModel::subjectText(*event),
+                                   event->missedFrom > 0
+                                       ? tr("The cluster no longer had these changes when the watch asked "
+                                            "for them. They may or may not concern its keys.")
+                                       : QString());
+    const bool lacksPrevious = !event->previous && event->kind != WatchEvent::Kind::Created;
+    QStringList parts{shortName(event->key), EventModel::kindText(*event), EventModel::expiryText(*event),
+                      lacksPrevious ? tr("the value before is not known") : QString()};
+    parts.removeAll(QString());
+    const auto after = event->isDeletion() ? std::nullopt : std::optional(event->value);
+    m_view->present(parts.join(QStringLiteral(" · ")), lacksPrevious ? after : event->previous, after);
+}
+
+void EventPanel::showState()
+{
+    const int rows = m_model->rowCount();
+    const qint64 forgotten = m_log.first() - firstShown();
+    const QString count = tr("%Ln event(s)", nullptr, rows);
+    m_count->setText(forgotten > 0 ? tr("%1 · %2 older ones dropped").arg(count, formatNumber(forgotten))
+                                   : count);
+    m_table->parentWidget()->setVisible(rows > 0);
+    m_nothing->setVisible(rows == 0);
+    if (rows == 0)
+        m_filter->text().isEmpty() ? m_nothing->setContent(m_waiting.first, m_waiting.second)
+                                   : m_nothing->setContent(tr("No event has this text"), {});
+    if (m_follow->isChecked())
+        m_table->verticalScrollBar()->setValue(m_table->verticalScrollBar()->maximum());
+}
+
+void EventPanel::setSource(int source)
+{
+    if (m_chosen && source != 0 && m_chosen->source != source)
+        choose(-1);
+    m_model->setFilter({source, m_model->filter().text, firstShown()});
+}
+
+void EventPanel::setWaitingText(const QString &title, const QString &explanation)
+{
+    if (std::exchange(m_waiting, {title, explanation}) != std::pair(title, explanation))
+        showState();
+}
+
+void EventPanel::clear()
+{
+    choose(-1);
+    m_model->setFilter({m_model->filter().source, m_model->filter().text, m_log.end()});
+    m_follow->setChecked(true);
+}
+
+qint64 EventPanel::firstShown() const
+{
+    return m_model->filter().from;
+}
+
+void EventPanel::copy()
+{
+    QItemSelection ranges = m_table->selectionModel()->selection();
+    std::ranges::sort(ranges, {}, &QItemSelectionRange::top);
+    QList<WatchEvent> events;
+    for (const QItemSelectionRange &range : std::as_const(ranges)) {
+        events.reserve(events.size() + range.height());
+        for (int row = range.top(), last = range.bottom(); row <= last; ++row) {
+            if (const WatchEvent *const event = m_model->eventAt(row))
+                events += *event;
+        }
+    }
+    if (events.isEmpty() && m_chosen)
+        events += *m_chosen;
+    inBackground(
+        this,
+        [events] {
+            QByteArray lines;
+            for (const WatchEvent &event : events)
+                lines += event.toLine();
+            return QString::fromUtf8(lines);
+        },
+        [](const QString &text) { QGuiApplication::clipboard()->setText(text); });
+}
+
+void EventPanel::focusFilter()
+{
+    m_filter->setFocus(Qt::ShortcutFocusReason);
+    m_filter->selectAll();
+}
+
+void EventPanel::addHeadButton(QWidget *button)
+{
+    m_head->parts().addWidget(button);
+}
+
+void EventPanel::addEventButton(QWidget *button)
+{
+    m_view->addTool(button);
+}
+
+} // namespace etcdscope

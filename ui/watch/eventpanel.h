@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/watch/eventlog.h"
+
+#include <QWidget>
+
+#include <optional>
+
+class QCheckBox;
+
+namespace etcdscope {
+
+class CutLabel;
+class EmptyView;
+class EventModel;
+class FilterField;
+class FrameRow;
+class RowTable;
+class ValueChangeView;
+
+/// The list of events with its filter, and the difference of the chosen event below it.
+class EventPanel final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(EventPanel)
+
+public:
+    /// `log` is borrowed and outlives the panel.
+    EventPanel(const EventLog &log, QWidget *parent);
+
+    /// Shows only the events of one source; 0 = all.
+    void setSource(int source);
+    /// What the panel says while no event has come.
+    void setWaitingText(const QString &title, const QString &explanation);
+    /// Hides all events so far.
+    void clear();
+    /// The number of the first event that was not cleared.
+    [[nodiscard]] qint64 firstShown() const;
+    [[nodiscard]] const std::optional<WatchEvent> &chosen() const { return m_chosen; }
+    /// Copies the selected events as JSON Lines.
+    void copy();
+    void focusFilter();
+    [[nodiscard]] RowTable &table() const { return *m_table; }
+    void addHeadButton(QWidget *button);
+    void addEventButton(QWidget *button);
+
+signals:
+    void chosenChanged();
+
+private:
+    void connectTable();
+    void choose(int row);
+    void showState();
+
+    const EventLog &m_log;
+    EventModel *m_model;
+    FrameRow *m_head;
+    FilterField *m_filter;
+    CutLabel *m_count;
+    QCheckBox *m_follow;
+    RowTable *m_table;
+    EmptyView *m_nothing;
+    ValueChangeView *m_view;
+    std::optional<WatchEvent> m_chosen;
+    qint64 m_chosenNumber = -1;
+    std::pair<QString, QString> m_waiting;
+};
+
+} // namespace etcdscope

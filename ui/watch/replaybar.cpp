@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/watch/replaybar.h"
+
+#include "core/session/session.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+#include "ui/workspace/workspace.h"
+
+#include <QBoxLayout>
+#include <QComboBox>
+#include <QDoubleSpinBox>
+#include <QPushButton>
+#include <QStringList>
+
+#include <utility>
+
+namespace etcdscope {
+
+ReplayBar::ReplayBar(Session &session, MessageBar &message, QWidget *parent)
+    : FrameRow(Kind::Actions, parent)
+    , m_session(session)
+    , m_message(message)
+    , m_speed(new QDoubleSpinBox(this))
+    , m_api(new QComboBox(this))
+    , m_stage(new QPushButton(this))
+{
+    m_speed->setObjectName(QStringLiteral("replaySpeed"));
+    m_speed->setAccessibleName(tr("Speed"));
+    m_speed->setRange(0, 10'000);
+    m_speed->setSuffix(QStringLiteral(" ×"));
+    m_speed->setSpecialValueText(tr("at once"));
+    m_speed->setKeyboardTracking(false);
+    m_api->setAccessibleName(tr("API"));
+    m_stage->setObjectName(QStringLiteral("replayStage"));
+    m_stage->setToolTip(tr("Stages each key as the events so far have left it. Nothing is written yet."));
+    setButtonRole(*m_stage, ButtonRole::Main);
+    auto *const again = new QPushButton(tr("Play from the Start"), this);
+    again->setObjectName(QStringLiteral("replayAgain"));
+    parts().addWidget(plainLabel(tr("Speed"), this));
+    parts().addWidget(m_speed);
+    parts().addWidget(again);
+    parts().addStretch(1);
+    parts().addWidget(m_api);
+    parts().addWidget(m_stage);
+    connect(m_speed, &QDoubleSpinBox::valueChanged, this, [this](double speed) {
+        if (m_replay)
+            m_replay->setSpeed(speed);
+    });
+    connect(again, &QPushButton::clicked, this,
+            [this] { emit restartRequested(QString(m_replay->path()), m_speed->value()); });
+    connect(m_stage, &QPushButton::clicked, this, &ReplayBar::stage);
+    hide();
+}
+
+void ReplayBar::setReplay(Replay *replay)
+{
+    if (std::exchange(m_replay, replay) != replay || !replay) {
+        m_staging.cancel();
+        m_speed->setValue(replay ? replay->speed() : 0);
+    }
+    for (const auto links = m_session.links(); size_t(m_api->count()) < links.size();)
+        m_api->addItem(spaceName(links[size_t(m_api->count())]->keys().store()));
+    m_api->setVisible(m_api->count() > 1);
+    m_stage->setEnabled(replay && replay->count() > 0);
+    m_stage->setText(m_staging.isActive() ? tr("Stop Comparing") : tr("Stage in This Cluster"));
+    setVisible(replay);
+}
+
+void ReplayBar::stage()
+{
+    if (m_staging.isActive())
+        return m_staging.cancel();
+    KeySpace &keys = m_session.links()[size_t(m_api->currentIndex())]->keys();
+    m_staging = m_replay->outcomeIn(keys.store());
+    m_staging.then(this, [this, &keys, hasGaps = m_replay->mayLackChanges()](Result<StagedChanges> changes) {
+        using enum MessageBar::Severity;
+        if (!changes)
+            return m_message.showMessage(
+                Error, changes.error().kind == ErrorKind::TooLarge
+                           ? tr("Nothing was staged. At most %1 and 64 MiB can be staged at once.")
+                                 .arg(keysText(mostRestored))
+                           : tr("Nothing was staged. %1").arg(errorText(changes.error())));
+        const qint64 leftOut = changes->removeIf(
+            [&keys](const SharedChange &change) { return bool(keys.stage().find(change->write.key)); });
+        keys.stage().add(*changes);
+        QStringList sentences{tr("Staged: %1. Keys that are the same here, and keys of locks, are left out.")
+                                  .arg(keysText(changes->size()))};
+        if (leftOut > 0)
+            sentences += tr("Left out, because a change is staged already: %1.").arg(keysText(leftOut));
+        if (hasGaps)
+            sentences += tr("The recording has gaps, so changes may be missing.");
+        m_message.showMessage(sentences.size() > 1 ? Warning : Information, sentences.join(u' '));
+        connect(m_message.addButton(tr("Review"), QStringLiteral("replayReview")), &QPushButton::clicked,
+                this, [this, &keys] {
+                    Workspace::lead(this, {"changes", {}, keys.store().api()});
+                });
+    });
+    setReplay(m_replay);
+}
+
+} // namespace etcdscope

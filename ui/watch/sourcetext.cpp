@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/watch/sourcetext.h"
+
+#include "core/watch/replay.h"
+#include "core/watch/watcher.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+
+#include <QFileInfo>
+#include <QStringList>
+
+namespace etcdscope {
+
+QString SourceText::name(const EventSource &source)
+{
+    if (const auto *const replay = qobject_cast<const Replay *>(&source))
+        return QFileInfo(replay->path()).fileName();
+    const KeyRange &range = static_cast<const Watcher &>(source).options().range;
+    if (range.extent == KeyRange::Extent::Single)
+        return shortName(range.begin);
+    if (range == KeyRange::prefix(range.begin))
+        return range.begin.isEmpty() ? tr("all keys") : tr("%1…").arg(shortName(range.begin));
+    return range.end.isEmpty() ? tr("from %1 on").arg(shortName(range.begin))
+                               : tr("%1 to %2").arg(shortName(range.begin), shortName(range.end));
+}
+
+ListCell SourceText::cell(const EventSource &source, bool notifies)
+{
+    const auto *const watcher = qobject_cast<const Watcher *>(&source);
+    // In the order of EventSource::State.
+    const QStringList states{source.error() ? tr("reconnecting") : tr("connecting"),
+                             watcher ? tr("watching") : tr("replaying"),
+                             tr("paused"),
+                             tr("ended"),
+                             tr("timed out"),
+                             tr("failed")};
+    QStringList parts{states[int(source.state())], tr("%Ln event(s)", nullptr, int(source.count()))};
+    if (source.markers() > 0)
+        parts += tr("%Ln gap(s)", nullptr, int(source.markers()));
+    if (watcher) {
+        const Watcher::Options &options = watcher->options();
+        for (const auto &[holds, words] : {std::pair{watcher->store().api() == Api::V2, tr("v2")},
+                                           {options.once, tr("once")},
+                                           {!options.deletes, tr("only puts")},
+                                           {!options.puts, tr("only deletes")},
+                                           {notifies, tr("notifies")}}) {
+            if (holds)
+                parts += words;
+        }
+    }
+    const bool warns = source.error() || source.markers() > 0;
+    return {.text = name(source),
+            .second = parts.join(QStringLiteral(" · ")),
+            .glyph = warns      ? Glyph::Warning
+                     : notifies ? Glyph::Bell
+                     : watcher  ? Glyph::Watch
+                                : Glyph::History,
+            .glyphTone = warns                                           ? Tone::Warning
+                         : source.state() == EventSource::State::Running ? Tone::Good
+                                                                         : Tone::Muted,
+            .isFixed = true};
+}
+
+QString SourceText::problem(const EventSource &source)
+{
+    return source.error() ? tr("%1: %2").arg(name(source), errorText(*source.error())) : QString();
+}
+
+} // namespace etcdscope

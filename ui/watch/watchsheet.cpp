@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/watch/watchsheet.h"
+
+#include "core/session/session.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/palette.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLineEdit>
+
+namespace etcdscope {
+
+WatchSheet::WatchSheet(WriteTarget &target, Session &session)
+    : EffectSheet(target, QStringLiteral("newWatch"), Kind::Form)
+    , m_key(addLine(tr("Ke&y"), "watchKey", {}, tr("empty = all keys")))
+    , m_extent(
+          addChoice(tr("&Watch"), "watchExtent",
+                    {tr("Every key that starts with it"), tr("This key alone"), tr("A range from this key")}))
+    , m_end(addLine(tr("&Up to before"), "watchEnd", {}, tr("empty = no end")))
+    , m_api(addChoice(tr("&API"), "watchApi", {}))
+    , m_from(addLine(tr("F&rom"), "watchFrom", {}, tr("now")))
+    , m_kinds(addChoice(tr("Event&s"), "watchKinds",
+                        {tr("Puts and deletes"), tr("Only puts"), tr("Only deletes")}))
+    , m_timeout(addLine(tr("&Time-out"), "watchTimeout", {}, tr("none; or 30 s, 5 min")))
+    , m_once(addSwitch(tr("&Once: end after the first change"), "watchOnce", false))
+    , m_notify(addSwitch(tr("&Notify me on the desktop"), "watchNotify", false))
+{
+    for (Link *const one : session.links()) {
+        m_links += one;
+        m_api->addItem(spaceName(one->keys().store()));
+    }
+    m_key->setFont(monospaceFont());
+    m_end->setFont(monospaceFont());
+    setShown(m_api, m_links.size() > 1);
+    setWritesNothing();
+    setWords(tr("New watch"), tr("Watch"));
+    showEffect([this] { return effect(); });
+    m_again.setSingleShot(true);
+    connect(&m_again, &QTimer::timeout, this, &WatchSheet::readSpan);
+    connect(m_api, &QComboBox::currentIndexChanged, this, [this] {
+        m_span = {};
+        readSpan();
+        follow();
+    });
+    readSpan();
+}
+
+Link &WatchSheet::link() const
+{
+    return *m_links[m_api->currentIndex()];
+}
+
+bool WatchSheet::notifies() const
+{
+    return m_notify->isChecked();
+}
+
+void WatchSheet::readSpan()
+{
+    KeySpace &keys = link().keys();
+    m_spanning = readHistorySpan(keys.store(), keys.feed().ranges().hull(), m_span.oldest);
+    m_spanning.then(this, [this](const Result<HistorySpan> &span) {
+        m_span = span ? *span : m_span;
+        m_spanProblem = span ? QString() : errorSentence(span.error());
+        m_again.start(2'000);
+        follow();
+    });
+}
+
+Watcher::Options WatchSheet::options() const
+{
+    QByteArray key = readTypedKey(m_key->text()).bytes;
+    if (link().keys().store().features().explicitDirectories && !key.startsWith('/'))
+        key.prepend('/');
+    const QByteArray end = readTypedKey(m_end->text()).bytes;
+    const qint64 from = readPosition(m_from->text());
+    return {.range = std::array{KeyRange::prefix(key), KeyRange::single(key),
+                                end.isEmpty() ? KeyRange::from(key)
+                                              : KeyRange::span(key, end)}[size_t(m_extent->currentIndex())],
+            .since = {from > 1 ? from - 1 : from}, // no key changes at 1
+            .puts = m_kinds->currentIndex() != 2,
+            .deletes = m_kinds->currentIndex() != 1,
+            .once = m_once->isChecked(),
+            .timeout = readDuration(m_timeout->text()).value_or(0) * 1'000};
+}
+
+EffectSheet::Effect WatchSheet::effect()
+{
+    constexpr qint64 longestTimeout = 24 * 24 * 3'600'000; // of a QTimer
+    setShown(m_end, m_extent->currentIndex() == Span);
+    const Watcher::Options typed = options();
+    Effect now = effectOfStart();
+    if (m_extent->currentIndex() == Single && m_key->text().trimmed().isEmpty())
+        now.problem = tr("Enter a key.");
+    else if (typed.range.isEmpty())
+        now.problem = tr("The end of a range must come after its first key.");
+    else if (!m_timeout->text().trimmed().isEmpty() && (typed.timeout == 0 || typed.timeout > longestTimeout))
+        now.problem = tr("Enter a time-out such as “30 s” or “2 h”, of at most 24 days.");
+    return now;
+}
+
+EffectSheet::Effect WatchSheet::effectOfStart() const
+{
+    constexpr qint64 farBack = 10'000;
+    constexpr qint64 farAhead = 1'000;
+    const bool isNow = m_from->text().trimmed().isEmpty();
+    if (m_span.newest == 0)
+        return {m_spanProblem, isNow ? QString() : tr("It is not known yet how far back the history goes.")};
+    const bool hasRevisions = link().keys().store().features().history;
+    const qint64 first = m_span.oldest == 1 ? 1 : m_span.oldest + 1;
+    const qint64 from = readPosition(m_from->text());
+    Effect now{(hasRevisions ? tr("From: a revision from %1 to %2, which is the next one.")
+                             : tr("From: an index from %1 to %2, which is the next one. The v2 API keeps its "
+                                  "last 1,000 events."))
+                   .arg(formatNumber(first), formatNumber(m_span.newest + 1))};
+    if (isNow)
+        return now;
+    if (from == 0)
+        now.problem = tr("Enter a number from 1 on. Leave From empty to watch from now.");
+    else if (from < first)
+        now.problem = tr("The cluster no longer has the changes before %1.").arg(formatNumber(first));
+    else if (from - m_span.newest > farAhead)
+        now.problem =
+            tr("%1 is far in the future. The watch would be silent until then.").arg(formatNumber(from));
+    else if (from > m_span.newest + 1)
+        now.warning = tr("%1 is in the future. The watch is silent until then.").arg(formatNumber(from));
+    else if (m_span.newest - from > farBack)
+        now.warning = tr("The server has to read all %1 revisions since then. That can hold up other "
+                         "clients' writes for seconds. History of a key does not.")
+                          .arg(formatNumber(m_span.newest - from));
+    return now;
+}
+
+} // namespace etcdscope

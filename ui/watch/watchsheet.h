@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/watch/watcher.h"
+#include "ui/workspace/effectsheet.h"
+
+#include <QList>
+#include <QTimer>
+
+class QCheckBox;
+class QComboBox;
+class QLineEdit;
+
+namespace etcdscope {
+
+class Link;
+class Session;
+
+/// Asks what a new watch shall report. It says which revisions are possible, and refuses the others.
+class WatchSheet final : public EffectSheet
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(WatchSheet)
+
+public:
+    /// Both are borrowed.
+    WatchSheet(WriteTarget &target, Session &session);
+
+    [[nodiscard]] Link &link() const;
+    [[nodiscard]] Watcher::Options options() const;
+    [[nodiscard]] bool notifies() const;
+
+private:
+    enum Extent { Prefix, Single, Span };
+
+    void readSpan();
+    [[nodiscard]] Effect effect();
+    [[nodiscard]] Effect effectOfStart() const;
+
+    QList<Link *> m_links;
+    QLineEdit *m_key;
+    QComboBox *m_extent;
+    QLineEdit *m_end;
+    QComboBox *m_api;
+    QLineEdit *m_from;
+    QComboBox *m_kinds;
+    QLineEdit *m_timeout;
+    QCheckBox *m_once;
+    QCheckBox *m_notify;
+    HistorySpan m_span;
+    QString m_spanProblem;
+    Call<HistorySpan> m_spanning;
+    QTimer m_again;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,361 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/watch/watchworkspace.h"
+
+#include "core/session/session.h"
+#include "core/watch/recorder.h"
+#include "ui/watch/eventmodel.h"
+#include "ui/watch/eventpanel.h"
+#include "ui/watch/notifier.h"
+#include "ui/watch/replaybar.h"
+#include "ui/watch/sourcetext.h"
+#include "ui/watch/watchsheet.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/groupedlist.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/rowtable.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/itempage.h"
+#include "ui/workspace/sheetstack.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAbstractItemView>
+#include <QAction>
+#include <QDateTime>
+#include <QFileDialog>
+#include <QHideEvent>
+#include <QKeySequence>
+#include <QList>
+#include <QModelIndex>
+#include <QPushButton>
+#include <QShowEvent>
+#include <QSplitter>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <functional>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+WatchWorkspace::WatchWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
+    : Workspace(parent)
+    , m_session(session)
+    , m_target(new WriteTarget(session, this))
+    , m_list(new GroupedList(
+          {{tr("Watches")}}, GroupedList::Lines::Two,
+          [this](const QByteArray &row, int) {
+              const EventSource *const source = sourceOf(row);
+              return source ? SourceText::cell(*source, m_notifier->isWanted(source->id()))
+                            : ListCell{.text = tr("All events"), .glyph = Glyph::Log};
+          },
+          this))
+    , m_sheets(new SheetStack(QStringLiteral("watch"), this))
+    , m_events(new EventPanel(m_log, this))
+    , m_problem(new NoteLine(Glyph::Warning, QStringLiteral("watchProblem"), this))
+    , m_recording(new NoteLine(Glyph::Download, QStringLiteral("watchRecording"), this))
+    , m_replayBar(new ReplayBar(session, m_sheets->message(), this))
+    , m_notifier(new Notifier(m_log, session.name(), *this))
+{
+    setObjectName(QStringLiteral("watchWorkspace"));
+    addActions(registry);
+    buildLayout();
+    m_clock.setInterval(250);
+    connect(&m_clock, &QTimer::timeout, this, &WatchWorkspace::follow);
+    connect(m_list, &GroupedList::chosen, this, &WatchWorkspace::follow);
+    connect(m_events, &EventPanel::chosenChanged, this, &WatchWorkspace::follow);
+    connect(m_sheets, &SheetStack::sheetLeft, this, &WatchWorkspace::focusFirst);
+    connect(&m_events->table(), &QAbstractItemView::doubleClicked, this, [this](const QModelIndex &cell) {
+        (cell.column() == EventModel::RevisionColumn ? m_actions.travel : m_actions.showKey)->trigger();
+    });
+    connect(m_replayBar, &ReplayBar::restartRequested, this, [this](const QString &path, double speed) {
+        removeCurrent();
+        replay(path, speed);
+    });
+    showSources();
+}
+
+WatchWorkspace::~WatchWorkspace()
+{
+    m_list->disconnect(this);
+    m_events->disconnect(this);
+    delete m_sheets->parentWidget(); // the lists look at the log and the sources
+}
+
+QIcon WatchWorkspace::icon() const
+{
+    return glyphIcon(Glyph::Watch);
+}
+
+void WatchWorkspace::addActions(ActionRegistry &registry)
+{
+    const auto add = [&](QWidget *scope, const QByteArray &verb, const QString &text,
+                         const std::function<void()> &act, const QList<QKeySequence> &shortcuts = {}) {
+        QAction *const action = registry.add(scope, {.id = "watch." + verb,
+                                                     .text = text,
+                                                     .group = title(),
+                                                     .effect = ActionRegistry::Effect::Reads,
+                                                     .shortcuts = shortcuts});
+        connect(action, &QAction::triggered, this, act);
+        connect(action, &QAction::triggered, this, &WatchWorkspace::follow);
+        return action;
+    };
+    QWidget *const table = &m_events->table();
+    m_actions = {
+        .create = add(this, "new", tr("&New Watch…"), [this] { askForWatch(); }, {QKeySequence::New}),
+        .pause = add(m_list, "pause", tr("&Pause"),
+                     [this] { current()->isActive() ? current()->pause() : current()->resume(); },
+                     {QKeySequence(Qt::Key_Space)}),
+        .notify = add(m_list, "notify", tr("Notify &Me"),
+                      [this] { m_notifier->setWanted(current()->id(), m_actions.notify->isChecked()); }),
+        .remove =
+            add(m_list, "remove", tr("Remo&ve"), [this] { removeCurrent(); }, {QKeySequence(Qt::Key_Delete)}),
+        .record = add(this, "record", tr("&Record…"),
+                      [this] { m_recorder ? m_recorder->stop() : askForFile(true); }),
+        .open = add(this, "open", tr("&Open Recording…"), [this] { askForFile(false); }),
+        .clear = add(this, "clear", tr("C&lear"), [this] { m_events->clear(); }),
+        .copy = add(table, "copy", tr("&Copy"), [this] { m_events->copy(); }, {QKeySequence::Copy}),
+        .showKey = add(table, "showKey", tr("Open in &Keys"), [this] { leadToEvent({}); }),
+        .history = add(table, "history", tr("&History"),
+                       [this] { leadToEvent({.workspace = {}, .item = {}, .wantsHistory = true}); }),
+        .travel = add(table, "travel", tr("&All Keys Then"), [this] {
+            leadToEvent({.workspace = {}, .item = {}, .revision = m_events->chosen()->revision});
+        })};
+    add(this, "filter", tr("&Find"), [this] { m_events->focusFilter(); }, {QKeySequence::Find});
+    m_actions.create->setIcon(glyphIcon(Glyph::Add));
+    m_actions.notify->setCheckable(true);
+    m_list->setMenuActions({m_actions.pause, m_actions.notify, m_actions.remove});
+}
+
+void WatchWorkspace::buildLayout()
+{
+    m_list->setObjectName(QStringLiteral("watchList"));
+    m_list->setAccessibleName(tr("Watches"));
+    m_list->setHeaderHidden(true);
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    head->parts().setContentsMargins(4, 0, 4, 1);
+    head->parts().addWidget(newHeadButton(m_actions.create, this));
+    head->parts().addStretch(1);
+    head->parts().addWidget(newMoreButton(QStringLiteral("watchMore"), tr("More actions for the list"),
+                                          {m_actions.notify, m_actions.open}, this));
+    auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
+    buttons->parts().addWidget(newActionButton(m_actions.pause, m_list));
+    buttons->parts().addWidget(newActionButton(m_actions.remove, m_list));
+    auto *const left = new QWidget(this);
+    auto *const column = new QVBoxLayout(left);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    for (QWidget *const part : QList<QWidget *>{head, m_list, buttons})
+        column->addWidget(part);
+
+    for (QAction *const action : {m_actions.clear, m_actions.record})
+        m_events->addHeadButton(newHeadButton(action, this));
+    m_events->addEventButton(newMoreButton(QStringLiteral("eventMore"), tr("More actions for the event"),
+                                           m_events->table().actions(), this));
+    for (NoteLine *const note : {m_problem, m_recording}) {
+        note->setContentsMargins(12, 4, 12, 4);
+        m_events->layout()->addWidget(note);
+    }
+    m_events->layout()->addWidget(m_replayBar);
+    auto *const sides = new QSplitter(this);
+    sides->setObjectName(QStringLiteral("watchSplitter"));
+    sides->setChildrenCollapsible(false);
+    sides->addWidget(left);
+    sides->addWidget(m_sheets);
+    sides->setSizes({2'600, 9'600});
+    (new QVBoxLayout(this))->addWidget(sides);
+    layout()->setContentsMargins(0, 0, 0, 0);
+    m_sheets->setPage(m_events);
+}
+
+void WatchWorkspace::askForWatch()
+{
+    auto *const sheet = new WatchSheet(*m_target, m_session);
+    connect(sheet, &WatchSheet::confirmed, this, [this, sheet] {
+        m_sheets->closeSheet();
+        m_notifier->setWanted(watch(sheet->link(), sheet->options()).id(), sheet->notifies());
+    });
+    m_sheets->present(sheet);
+}
+
+void WatchWorkspace::askForFile(bool records)
+{
+    auto *const dialog =
+        new QFileDialog(this, records ? tr("Record Events, with Their Values") : tr("Open Recording"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(records ? QFileDialog::AcceptSave : QFileDialog::AcceptOpen);
+    dialog->setFileMode(records ? QFileDialog::AnyFile : QFileDialog::ExistingFile);
+    if (records)
+        dialog->selectFile(
+            QDateTime::currentDateTime().toString(QStringLiteral("'events-'yyyyMMdd-HHmmss'.jsonl'")));
+    connect(dialog, &QFileDialog::fileSelected, this,
+            [this, records](const QString &path) { records ? record(path) : replay(path, 0); });
+    dialog->open();
+}
+
+Watcher &WatchWorkspace::watch(Link &link, Watcher::Options options)
+{
+    options.delivered = [&link] { return link.keys().feed().position(); };
+    auto owned = std::make_unique<Watcher>(link.keys().store(), m_log, ++m_lastId, options);
+    Watcher &watcher = *owned;
+    connect(&link.keys().feed(), &LiveFeed::historyReplaced, &watcher, &Watcher::restart);
+    add(std::move(owned));
+    return watcher;
+}
+
+void WatchWorkspace::showItem(const Destination &destination)
+{
+    if (m_sheets->sheet())
+        m_sheets->sheet()->putAside();
+    const KeyRange range =
+        destination.isFolder ? KeyRange::prefix(destination.item) : KeyRange::single(destination.item);
+    for (Link *const link : m_session.links()) {
+        if (link->api() != destination.api)
+            continue;
+        // A user may see a folder and only be allowed to read some of it.
+        const KeyRanges loaded = link->keys().feed().ranges();
+        for (const KeyRange &part :
+             destination.isFolder && !loaded.covers(range) ? loaded.within(range) : KeyRanges(range))
+            watch(*link, {.range = part});
+    }
+    focusFirst();
+}
+
+void WatchWorkspace::record(const QString &path)
+{
+    m_recorder = std::make_unique<Recorder>(m_log, m_events->firstShown(), path);
+    connect(
+        m_recorder.get(), &Recorder::finished, this,
+        [this, path](const QString &problem) {
+            const QString text =
+                tr("Recorded %Ln event(s) in %1.", nullptr, int(m_recorder->written())).arg(path);
+            m_recorder.reset();
+            m_sheets->message().showMessage(
+                problem.isEmpty() ? MessageBar::Severity::Information : MessageBar::Severity::Error,
+                problem.isEmpty() ? text : tr("The recording has stopped: %1. %2").arg(problem, text));
+            if (!isVisible())
+                emit messageRequested(m_sheets->message().text());
+            follow();
+        },
+        Qt::QueuedConnection);
+    m_sheets->message().dismiss();
+    follow();
+}
+
+void WatchWorkspace::replay(const QString &path, double speed)
+{
+    add(std::make_unique<Replay>(m_log, ++m_lastId, path, speed));
+}
+
+void WatchWorkspace::add(std::unique_ptr<EventSource> source)
+{
+    const int id = source->id();
+    connect(source.get(), &EventSource::stateChanged, this, &WatchWorkspace::follow);
+    m_sources[id] = std::move(source);
+    showSources();
+    m_list->select(QByteArray::number(id));
+}
+
+void WatchWorkspace::removeCurrent()
+{
+    m_sources.erase(m_list->current().toInt());
+    showSources();
+}
+
+void WatchWorkspace::showSources()
+{
+    std::vector<QByteArray> rows{"0"};
+    for (const auto &[id, source] : m_sources)
+        rows.push_back(QByteArray::number(id));
+    m_list->setRows(std::move(rows));
+    if (!current())
+        m_list->select("0");
+    follow();
+}
+
+EventSource *WatchWorkspace::sourceOf(const QByteArray &row) const
+{
+    const auto found = m_sources.find(row.toInt());
+    return found == m_sources.end() ? nullptr : found->second.get();
+}
+
+EventSource *WatchWorkspace::current() const
+{
+    return sourceOf(m_list->current());
+}
+
+void WatchWorkspace::follow()
+{
+    EventSource *const source = current();
+    m_list->refresh();
+    m_events->setSource(source ? source->id() : 0);
+    m_events->setWaitingText(
+        m_sources.empty() ? tr("Nothing is watched") : tr("No events"),
+        m_sources.empty()
+            ? tr("Use New Watch…, or Watch This at a key or folder. Every change is listed here.")
+            : QString());
+    m_replayBar->setReplay(qobject_cast<Replay *>(source));
+    const auto troubled = std::ranges::find_if(m_sources, [source](const auto &one) {
+        return one.second->error() && (!source || source == one.second.get());
+    });
+    m_problem->setText(troubled == m_sources.end() ? QString() : SourceText::problem(*troubled->second));
+    m_recording->setText(
+        m_recorder ? tr("Recording all watches in %1: %Ln event(s)", nullptr, int(m_recorder->written()))
+                         .arg(m_recorder->path())
+                   : QString());
+
+    m_actions.record->setText(m_recorder ? tr("Stop &Recording") : tr("&Record…"));
+    m_actions.pause->setText(!source || source->isActive() ? tr("&Pause") : tr("Re&sume"));
+    m_actions.notify->setChecked(source && m_notifier->isWanted(source->id()));
+    for (QAction *const action : {m_actions.pause, m_actions.notify, m_actions.remove})
+        ActionRegistry::setUnavailableIf(action, {{!source, tr("No watch is selected.")}});
+    const std::optional<WatchEvent> &event = m_events->chosen();
+    const std::pair unchosen{!event || event->isMarker(), tr("No change is selected.")};
+    for (QAction *const action : {m_actions.copy, m_actions.showKey})
+        ActionRegistry::setUnavailableIf(action, {unchosen});
+    ActionRegistry::setUnavailableIf(
+        m_actions.history, {unchosen, {event && event->isDirectory, tr("A directory has no history.")}});
+    ActionRegistry::setUnavailableIf(
+        m_actions.travel, {unchosen,
+                           {event && event->isReplayed, tr("A recording may be of another cluster.")},
+                           {event && event->isOfV2, tr("The v2 API keeps no old values.")}});
+}
+
+void WatchWorkspace::leadToEvent(Destination destination)
+{
+    destination.workspace = "keys";
+    destination.item = m_events->chosen()->key;
+    destination.api = m_events->chosen()->isOfV2 ? Api::V2 : Api::V3;
+    emit itemRequested(destination);
+}
+
+void WatchWorkspace::focusFirst()
+{
+    (m_sheets->sheet() ? static_cast<QWidget *>(m_sheets->sheet()) : m_list)->setFocus(Qt::OtherFocusReason);
+}
+
+void WatchWorkspace::showEvent(QShowEvent *)
+{
+    m_clock.start();
+    follow();
+}
+
+void WatchWorkspace::hideEvent(QHideEvent *)
+{
+    m_clock.stop();
+}
+
+WorkspaceSpec watchWorkspace()
+{
+    return {.id = "watch",
+            .title = WatchWorkspace::tr("Watch"),
+            .icon = glyphIcon(Glyph::Watch),
+            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
+                return new WatchWorkspace(session, actions, parent);
+            }};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/watch/watcher.h"
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/workspacespec.h"
+
+#include <QIcon>
+#include <QTimer>
+#include <QWidget>
+
+#include <map>
+#include <memory>
+
+class QAction;
+class QHideEvent;
+class QShowEvent;
+
+namespace etcdscope {
+
+class EventPanel;
+class GroupedList;
+class Link;
+class NoteLine;
+class Notifier;
+class Recorder;
+class ReplayBar;
+class SheetStack;
+class WriteTarget;
+
+/// The watches and replays of a session on the left, and their events on the right. They go on while it is
+/// hidden.
+class WatchWorkspace final : public Workspace
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(WatchWorkspace)
+
+public:
+    /// `session` and `registry` are borrowed and outlive the workspace.
+    WatchWorkspace(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
+    ~WatchWorkspace() override;
+
+    [[nodiscard]] QString title() const override { return tr("Watch"); }
+    [[nodiscard]] QIcon icon() const override;
+    void focusFirst() override;
+    /// Watches the key or the folder from now on.
+    void showItem(const Destination &destination) override;
+
+    Watcher &watch(Link &link, Watcher::Options options);
+    /// Writes the events of the list, and all further ones, into a file.
+    void record(const QString &path);
+    /// See Replay::setSpeed().
+    void replay(const QString &path, double speed);
+    [[nodiscard]] const EventLog &log() const { return m_log; }
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+
+private:
+    void addActions(ActionRegistry &registry);
+    void buildLayout();
+    void askForWatch();
+    void askForFile(bool records);
+    void add(std::unique_ptr<EventSource> source);
+    void removeCurrent();
+    void showSources();
+    void follow();
+    void leadToEvent(Destination destination);
+    [[nodiscard]] EventSource *sourceOf(const QByteArray &row) const;
+    [[nodiscard]] EventSource *current() const;
+
+    Session &m_session;
+    EventLog m_log;
+    std::map<int, std::unique_ptr<EventSource>> m_sources; // by id
+    std::unique_ptr<Recorder> m_recorder;
+    int m_lastId = 0;
+    WriteTarget *m_target;
+    GroupedList *m_list;
+    SheetStack *m_sheets;
+    EventPanel *m_events;
+    NoteLine *m_problem;
+    NoteLine *m_recording;
+    ReplayBar *m_replayBar;
+    Notifier *m_notifier;
+    struct
+    {
+        QAction *create, *pause, *notify, *remove, *record, *open, *clear, *copy, *showKey, *history, *travel;
+    } m_actions = {};
+    QTimer m_clock;
+};
+
+[[nodiscard]] WorkspaceSpec watchWorkspace();
+
+} // namespace etcdscope
