@@ -3419,6 +3419,14 @@ Lease %2, in decimal %3</source>
         <source>%1: %2</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>after %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was not read to its end: %2. Resume tries to go on.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>StoreWords</name>
@@ -6516,10 +6524,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 to %2 are missing</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Events before this were not recorded</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6567,6 +6571,14 @@ Not available: %2</source>
         <source>Value</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Changes %1 to %2 are missing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>v2 %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EventPanel</name>
@@ -6594,13 +6606,6 @@ Not available: %2</source>
         <source>the value before is not known</source>
         <translation type="unfinished"></translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln event(s)</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 · %2 older ones dropped</source>
         <translation type="unfinished"></translation>
@@ -6608,6 +6613,13 @@ Not available: %2</source>
     <message>
         <source>No event has this text</source>
         <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7825,10 +7837,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 in the cluster</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 kept on this computer</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7902,6 +7910,14 @@ Not available: %2</source>
     </message>
     <message>
         <source>This value is no text. Copy it from the Hex view.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>versions: %1 in the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This user may not write this key.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -11464,10 +11480,6 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Staged: %1. Keys that are the same here, and keys of locks, are left out.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Left out, because a change is staged already: %1.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -11477,6 +11489,10 @@ Not available: %2</source>
     </message>
     <message>
         <source>Review</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Staged: %1. Keys that are the same here, keys of locks and empty directories are left out.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -11592,6 +11608,10 @@ Not available: %2</source>
         <source>Staged: %1. Left out, because a change is staged already: %2.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Stage</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestoredPage</name>
@@ -11653,15 +11673,15 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The bars are changes that this window has seen.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>r %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>bars: only changes seen since connecting</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -12498,10 +12518,6 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The lease of this key has ended.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Choose TTL…</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12551,6 +12567,10 @@ To restore it, stop all members. Run the command for each member on its host, an
     </message>
     <message>
         <source>Enter a time such as “90 s” or “2 h”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lease of this key has ended, or is of another cluster.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -13840,6 +13860,14 @@ The certificate claims, without proof: %3</source>
         <source>r %1</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>%1 later</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 earlier</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::WatchSheet</name>
@@ -13979,10 +14007,6 @@ The certificate claims, without proof: %3</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>All events</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>&amp;New Watch…</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14106,6 +14130,10 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>Watch</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All watches</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

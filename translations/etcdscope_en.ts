@@ -418,10 +418,10 @@
 <context>
     <name>etcdscope::EventPanel</name>
     <message numerus="yes">
-        <source>%Ln event(s)</source>
+        <source>%Ln row(s)</source>
         <translation>
-            <numerusform>%Ln event</numerusform>
-            <numerusform>%Ln events</numerusform>
+            <numerusform>%Ln row</numerusform>
+            <numerusform>%Ln rows</numerusform>
         </translation>
     </message>
 </context>

@@ -210,3 +210,52 @@ def write_in_other_alphabets(me):
     me.presses("ctrl+a", "ctrl+v")
     me.saves()
     me.expects("greeting", "Привет, 世間")
+
+
+def take_a_save_back_and_do_it_again(me):
+    me.has("port", "8080")
+    me.opens("port")
+    me.replaces_all("8081")
+    me.saves()
+    me.expects("port", "8081")
+    me.presses("Escape", "ctrl+z")
+    me.expects("port", "8080")
+    me.presses("ctrl+shift+z")
+    me.expects("port", "8081")
+
+
+def stage_two_edits_and_apply_them(me):
+    for key in ("host", "port"):
+        me.has(key, "old")
+        me.opens(key)
+        me.replaces_all("new")
+        me.presses("ctrl+shift+s")
+        me.sees("This is your staged value*")
+    me.expects_on_server("host", "old")
+    me.presses("ctrl+5")
+    me.sees("Apply 2 Changes")
+    me.presses("ctrl+Return")
+    me.expects_on_server("host", "new")
+    me.presses("ctrl+1")
+    me.expects("port", "new")
+
+
+def restore_what_somebody_overwrote(me):
+    me.has("port", "8080")
+    me.opens("port")
+    me.somebody_writes("port", "1")
+    me.sees_value("1")
+    me.presses("ctrl+h")
+    me.sees("Restoring writes a new version.")
+    me.clicks("Restore…")
+    me.confirms_save()
+    me.expects("port", "8080")
+
+
+def select_all_while_the_menu_bar_has_the_keyboard(me):
+    me.has("port", "8080")
+    me.opens("port")
+    me.presses("alt+e", "Escape", "ctrl+a")
+    me.types("1")
+    me.saves()
+    me.expects("port", "1")

@@ -45,7 +45,7 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAct
     m_clock.setInterval(100);
     connect(&m_soon, &QTimer::timeout, this, &ApplyBar::follow);
     connect(&m_clock, &QTimer::timeout, this, &ApplyBar::showProgress);
-    connect(&keys.stage(), &Stage::changed, this, [this] { m_soon.start(10); });
+    connect(&keys.stage(), &Stage::changed, this, [this] { m_soon.start(2); });
     connect(&target, &WriteTarget::changed, this, &ApplyBar::follow);
     connect(&keys.apply(), &StageApply::stateChanged, this, &ApplyBar::follow);
     connect(m_stop, &QPushButton::clicked, &keys.apply(), &StageApply::cancel);

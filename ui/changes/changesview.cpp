@@ -144,7 +144,7 @@ void ChangesView::connectParts()
                 timer.start(pause);
         };
     };
-    connect(&m_keys.stage(), &Stage::changed, this, soon(m_stageChanged, 2));
+    connect(&m_keys.stage(), &Stage::changed, this, soon(m_stageChanged, 15));
     connect(&m_keys.journal(), &Journal::changed, this, soon(m_journalChanged, 200));
     connect(&m_keys.drafts(), &DraftStore::keptChanged, this, soon(m_journalChanged, 200));
     connect(&m_keys.stage(), &Stage::edited, &m_sheets->message(), &MessageBar::dismiss);

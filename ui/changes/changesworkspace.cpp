@@ -33,6 +33,7 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
     m_spaces->setObjectName(QStringLiteral("changesSpaces"));
     m_spaces->setAccessibleName(tr("API"));
     m_spaces->setAutoHide(true);
+    m_spaces->setDocumentMode(true);
     m_spaces->setExpanding(false);
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

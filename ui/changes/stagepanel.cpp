@@ -150,7 +150,7 @@ ReviewItem StagePanel::item(const SharedChange &change)
     } else if (change->isOvertaken) {
         addConflict(item, change);
     } else if (m_keys.stage().hasEndedLease(newName ? *newName : *change)) {
-        item.alert = tr("The lease of this key has ended.");
+        item.alert = tr("The lease of this key has ended, or is of another cluster.");
         item.remedies = {{tr("Choose TTL…"), "reviewChooseTime", [this] { askForTimeToLive(); }}};
     } else if (isForbidden(change->write)) {
         item.alert = tr("This user may not write this key.");

@@ -103,7 +103,12 @@ void ValueChangeView::arrange()
     m_rows->setRows({});
     m_stack->setCurrentWidget(m_rows);
     inBackground(
-        this, [before, after] { return unifiedRows(differenceOf(before, after), 8); },
+        this,
+        [before, after] {
+            const Difference difference = differenceOf(before, after);
+            return unifiedRows(difference, 8)
+                .mid(difference.binary ? 0 : 1); // the title stands for the first heading
+        },
         [this, run = m_run](const QList<TextRow> &rows) {
             if (run == m_run)
                 m_rows->setRows(rows);

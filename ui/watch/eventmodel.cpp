@@ -39,7 +39,7 @@ void EventModel::setFilter(const Filter &filter)
 
 bool EventModel::fits(const WatchEvent &event) const
 {
-    if (m_filter.source != 0 && event.source != m_filter.source)
+    if (m_filter.source == 0 ? event.isReplayed : event.source != m_filter.source)
         return false;
     const auto has = [text = m_filter.text.toLower()](const QByteArray &bytes) {
         return bytes.toLower().contains(text);
@@ -102,9 +102,9 @@ QString EventModel::subjectText(const WatchEvent &event)
         return shortName(event.key);
     if (event.kind == WatchEvent::Kind::Restarted)
         return tr("The cluster's data was replaced");
-    return event.missedFrom > 0
-               ? tr("%1 to %2 are missing").arg(formatNumber(event.missedFrom), formatNumber(event.revision))
-               : tr("Events before this were not recorded");
+    return event.missedFrom > 0 ? tr("Changes %1 to %2 are missing")
+                                      .arg(formatNumber(event.missedFrom), formatNumber(event.revision))
+                                : tr("Events before this were not recorded");
 }
 
 QString EventModel::expiryText(const WatchEvent &event)
@@ -120,7 +120,9 @@ QString EventModel::cellText(const WatchEvent &event, int column)
     case TimeColumn:
         return QDateTime::fromMSecsSinceEpoch(event.time).time().toString(Qt::ISODateWithMs);
     case RevisionColumn:
-        return event.isMarker() ? QString() : formatNumber(event.revision);
+        return event.isMarker() ? QString()
+               : event.isOfV2   ? tr("v2 %1").arg(formatNumber(event.revision))
+                                : formatNumber(event.revision);
     case KeyColumn:
         return subjectText(event);
     case KindColumn:

@@ -24,7 +24,7 @@ public:
     enum Column { TimeColumn, RevisionColumn, KeyColumn, KindColumn, ValueColumn, ColumnCount };
     struct Filter
     {
-        int source = 0;       ///< 0 = all
+        int source = 0;       ///< 0 = all watches, without replays
         QByteArray text = {}; ///< in key or values; the case of ASCII letters does not matter
         qint64 from = 0;      ///< the number of the first event
 

@@ -145,7 +145,7 @@ void EventPanel::showState()
 {
     const int rows = m_model->rowCount();
     const qint64 forgotten = m_log.first() - firstShown();
-    const QString count = tr("%Ln event(s)", nullptr, rows);
+    const QString count = tr("%Ln row(s)", nullptr, rows);
     m_count->setText(forgotten > 0 ? tr("%1 · %2 older ones dropped").arg(count, formatNumber(forgotten))
                                    : count);
     m_table->parentWidget()->setVisible(rows > 0);
@@ -159,7 +159,7 @@ void EventPanel::showState()
 
 void EventPanel::setSource(int source)
 {
-    if (m_chosen && source != 0 && m_chosen->source != source)
+    if (m_chosen && (source == 0 ? m_chosen->isReplayed : m_chosen->source != source))
         choose(-1);
     m_model->setFilter({source, m_model->filter().text, firstShown()});
 }

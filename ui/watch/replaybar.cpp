@@ -34,6 +34,7 @@ ReplayBar::ReplayBar(Session &session, MessageBar &message, QWidget *parent)
     m_speed->setSuffix(QStringLiteral(" ×"));
     m_speed->setSpecialValueText(tr("at once"));
     m_speed->setKeyboardTracking(false);
+    m_api->setMinimumContentsLength(10);
     m_api->setAccessibleName(tr("API"));
     m_stage->setObjectName(QStringLiteral("replayStage"));
     m_stage->setToolTip(tr("Stages each key as the events so far have left it. Nothing is written yet."));
@@ -87,8 +88,9 @@ void ReplayBar::stage()
         const qint64 leftOut = changes->removeIf(
             [&keys](const SharedChange &change) { return bool(keys.stage().find(change->write.key)); });
         keys.stage().add(*changes);
-        QStringList sentences{tr("Staged: %1. Keys that are the same here, and keys of locks, are left out.")
-                                  .arg(keysText(changes->size()))};
+        QStringList sentences{
+            tr("Staged: %1. Keys that are the same here, keys of locks and empty directories are left out.")
+                .arg(keysText(changes->size()))};
         if (leftOut > 0)
             sentences += tr("Left out, because a change is staged already: %1.").arg(keysText(leftOut));
         if (hasGaps)

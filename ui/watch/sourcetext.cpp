@@ -39,11 +39,13 @@ ListCell SourceText::cell(const EventSource &source, bool notifies)
         parts += tr("%Ln gap(s)", nullptr, int(source.markers()));
     if (watcher) {
         const Watcher::Options &options = watcher->options();
-        for (const auto &[holds, words] : {std::pair{watcher->store().api() == Api::V2, tr("v2")},
-                                           {options.once, tr("once")},
-                                           {!options.deletes, tr("only puts")},
-                                           {!options.puts, tr("only deletes")},
-                                           {notifies, tr("notifies")}}) {
+        for (const auto &[holds, words] :
+             {std::pair{watcher->store().api() == Api::V2, tr("v2")},
+              {options.since.isValid(), tr("after %1").arg(formatNumber(options.since.value))},
+              {options.once, tr("once")},
+              {!options.deletes, tr("only puts")},
+              {!options.puts, tr("only deletes")},
+              {notifies, tr("notifies")}}) {
             if (holds)
                 parts += words;
         }
@@ -63,6 +65,9 @@ ListCell SourceText::cell(const EventSource &source, bool notifies)
 
 QString SourceText::problem(const EventSource &source)
 {
+    if (source.error() && qobject_cast<const Replay *>(&source))
+        return tr("%1 was not read to its end: %2. Resume tries to go on.")
+            .arg(name(source), source.error()->detail);
     return source.error() ? tr("%1: %2").arg(name(source), errorText(*source.error())) : QString();
 }
 

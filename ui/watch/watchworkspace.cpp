@@ -50,7 +50,7 @@ WatchWorkspace::WatchWorkspace(Session &session, ActionRegistry &registry, QWidg
           [this](const QByteArray &row, int) {
               const EventSource *const source = sourceOf(row);
               return source ? SourceText::cell(*source, m_notifier->isWanted(source->id()))
-                            : ListCell{.text = tr("All events"), .glyph = Glyph::Log};
+                            : ListCell{.text = tr("All watches"), .glyph = Glyph::Log};
           },
           this))
     , m_sheets(new SheetStack(QStringLiteral("watch"), this))
@@ -65,7 +65,11 @@ WatchWorkspace::WatchWorkspace(Session &session, ActionRegistry &registry, QWidg
     buildLayout();
     m_clock.setInterval(250);
     connect(&m_clock, &QTimer::timeout, this, &WatchWorkspace::follow);
-    connect(m_list, &GroupedList::chosen, this, &WatchWorkspace::follow);
+    connect(m_list, &GroupedList::chosen, this, [this] {
+        if (m_sheets->sheet())
+            m_sheets->sheet()->putAside();
+        follow();
+    });
     connect(m_events, &EventPanel::chosenChanged, this, &WatchWorkspace::follow);
     connect(m_sheets, &SheetStack::sheetLeft, this, &WatchWorkspace::focusFirst);
     connect(&m_events->table(), &QAbstractItemView::doubleClicked, this, [this](const QModelIndex &cell) {
@@ -208,8 +212,6 @@ Watcher &WatchWorkspace::watch(Link &link, Watcher::Options options)
 
 void WatchWorkspace::showItem(const Destination &destination)
 {
-    if (m_sheets->sheet())
-        m_sheets->sheet()->putAside();
     const KeyRange range =
         destination.isFolder ? KeyRange::prefix(destination.item) : KeyRange::single(destination.item);
     for (Link *const link : m_session.links()) {
@@ -308,6 +310,7 @@ void WatchWorkspace::follow()
                    : QString());
 
     m_actions.record->setText(m_recorder ? tr("Stop &Recording") : tr("&Record…"));
+    m_actions.record->setIconText(ActionRegistry::plainTextOf(m_actions.record));
     m_actions.pause->setText(!source || source->isActive() ? tr("&Pause") : tr("Re&sume"));
     m_actions.notify->setChecked(source && m_notifier->isWanted(source->id()));
     for (QAction *const action : {m_actions.pause, m_actions.notify, m_actions.remove})

@@ -42,6 +42,7 @@ public:
 
     [[nodiscard]] QString title() const override { return tr("Watch"); }
     [[nodiscard]] QIcon icon() const override;
+    [[nodiscard]] int runCount() const override { return m_recorder ? 1 : 0; }
     void focusFirst() override;
     /// Watches the key or the folder from now on.
     void showItem(const Destination &destination) override;

@@ -32,6 +32,14 @@ void GroupedListModel::setGroups(std::vector<ListGroup> groups)
         return;
     }
 
+    constexpr size_t many = 20'000;
+    if (ids.size() + m_ids.size() > many &&
+        (ids.empty() || m_ids.empty())) { // no row stays, and a reset costs half
+        beginResetModel();
+        m_ids = std::move(ids);
+        m_groups = std::move(groups);
+        return endResetModel();
+    }
     const size_t count = ids.size();
     if (count > m_ids.size()) {
         beginInsertRows({}, rowCount(), int(count) - 1);

@@ -147,8 +147,11 @@ void MainWindow::updateEditActions()
 
 void MainWindow::pressAtFocus(const QKeySequence &keys)
 {
+    // While the menu bar has the focus, these keys are the shortcut of the very action that sends them.
+    if (menuBar()->hasFocus() && m_beforeMenu)
+        m_beforeMenu->setFocus(Qt::OtherFocusReason);
     QWidget *focus = focusWidget();
-    if (!focus || keys.isEmpty())
+    if (!focus || focus == menuBar() || keys.isEmpty())
         return;
     const QKeyCombination key = keys[0];
     QKeyEvent wanted(QEvent::ShortcutOverride, key.key(), key.keyboardModifiers());

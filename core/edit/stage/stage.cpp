@@ -223,7 +223,7 @@ void Stage::update(std::vector<Replacement> replacements)
                 unlink(*other, edits);
         }
     }
-    take(withEdits(changes, edits));
+    take(edits.empty() ? changes : withEdits(changes, edits));
 }
 
 void Stage::setEndedLeases(const QSet<qint64> &leases)

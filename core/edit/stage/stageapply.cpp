@@ -209,7 +209,7 @@ void StageApply::write()
     m_run->keepGroupsApart();
     if (hasDirectories || m_keys.stage().counts().deletions > 0)
         m_run->keepOrder();
-    connect(m_run.get(), &WriteRun::rested, this, &StageApply::written);
+    connect(m_run.get(), &WriteRun::rested, this, &StageApply::written, Qt::QueuedConnection);
     m_run->start();
     setState(State::Writing);
 }
@@ -217,6 +217,7 @@ void StageApply::write()
 void StageApply::updateStage()
 {
     std::vector<Stage::Replacement> replacements;
+    replacements.reserve(size_t(m_keys.stage().changes().size()));
     std::map<quint64, qint64> takenBack;
     for (quint32 part = 0; part < m_parts.size(); ++part) {
         for (const SharedChange &change : m_parts.at(part)) {
@@ -237,8 +238,8 @@ void StageApply::updateStage()
 void StageApply::written()
 {
     updateStage();
-    WriteRun &run = *m_run.release();
-    run.deleteLater(); // it speaks here
+    const std::unique_ptr<WriteRun> ended = std::move(m_run);
+    const WriteRun &run = *ended;
     m_report.position = run.position();
     m_report.settledByReading |= run.settledByReading() > 0;
     m_report.error = run.exceptions().empty() ? run.error() : run.exceptions().front().error;

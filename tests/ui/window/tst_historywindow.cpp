@@ -153,8 +153,13 @@ private slots:
         QTest::keyClick(w->part("travelRevision"), Qt::Key_Return);
         ETCDSCOPE_SOON(w->says("restoreStage", "2 Key") && textOf("pastRows").contains("- 2\n+ 1"));
         QVERIFY(w->click("restoreSelected") && w->says("restoreStage", "1 Key"));
+        const QSignalSpy undone(w->view->findChild<QAction *>(u"changes.undoWrite"_s), &QAction::triggered);
+        w->part("restoreTable")->setFocus();
+        QTest::keyClick(w->part("restoreTable"), Qt::Key_Z, Qt::ControlModifier);
+        QVERIFY(undone.isEmpty());
         ctl("compact 4");
-        ETCDSCOPE_SOON(w->says("travelMessage", "3 has been compacted") && w->says("travelTitle", "r 4"));
+        ETCDSCOPE_SOON(w->says("travelMessage", "3 has been compacted") && w->says("travelTitle", "r 4") &&
+                       w->says("restoreTitle", "2 key") && w->says("restoreStage", "1 Key"));
         QTest::keyClick(w->part("revisionSlider"), Qt::Key_End);
         ETCDSCOPE_SOON(w->says("restoreTitle", "nothing"));
         QVERIFY(w->click("travelBack") && w->part("valueText"));

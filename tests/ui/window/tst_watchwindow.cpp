@@ -29,6 +29,13 @@ class TestWatchWindow : public QObject, ChangesFixture
     Q_OBJECT
 
 private slots:
+    /// libdbus reads the address only once, when the first session opens.
+    void initTestCase()
+    {
+        if (m_bus.says("guid="))
+            qputenv("DBUS_SESSION_BUS_ADDRESS",
+                    m_bus.output().mid(m_bus.output().indexOf("unix:")).split('\n').first());
+    }
     void init() { begin(); }
     void cleanup() { end(); }
 
@@ -59,7 +66,7 @@ private slots:
         const QByteArray lease = QByteArray::number(leaseWithKeys(*server, 600, {"/doot/watch", "/z"}), 16);
         ctl("lease revoke " + lease);
         ETCDSCOPE_SOON(rows() == "8 /doot/watch deleted had lease " + lease.rightJustified(16, '0') + '|');
-        QVERIFY(w->select("watchList", "All events"));
+        QVERIFY(w->select("watchList", "All watches"));
         ETCDSCOPE_SOON(model().rowCount() == 4);
         QVERIFY(w->type("eventFilter", "OF /"));
         ETCDSCOPE_SOON(model().rowCount() == 1);
@@ -120,7 +127,7 @@ private slots:
         ctl("compact 4");
         QCOMPARE(rows(), "");
         QVERIFY(w->trigger("watch.pause"));
-        ETCDSCOPE_SOON(rows() == " 2 to 4 are missing missed |5 /a changed 4 → 5|");
+        ETCDSCOPE_SOON(rows() == " Changes 2 to 4 are missing missed |5 /a changed 4 → 5|");
     }
 
     void aWatchGoesThroughTheGrpcProxy()
@@ -142,6 +149,8 @@ private slots:
         const Watcher &watcher = show().watch(link(), {.since = {1}, .probeInterval = 500});
         ctl("put /a 1");
         ETCDSCOPE_SOON(watcher.count() == 1);
+        QTest::qWait(1'200); // the watch is silent, so it is probed
+        QVERIFY(!proxy->output().contains("panic"));
         proxy.reset();
         ctl("put /a 2");
         proxy = startProxy();
@@ -181,7 +190,7 @@ private slots:
         for (const char *row :
              {" /n/a created 1|", " /n/a changed 1 → 2|", " /n/a compare-and-swap 2 → 3|",
               " /n/a compare-and-delete was 3|", " /n/d/b created 4|", " /n/d/b expired was 4|"})
-            expected += indexes[expected.count('|')] + row;
+            expected += "v2 " + indexes[expected.count('|')] + row;
         QTRY_COMPARE_WITH_TIMEOUT(rows(), expected, 30'000);
         QVERIFY(w->trigger("watch.pause") &&
                 OtherClient::python(*server, "import etcd\nc = etcd.Client(port=port)\nfor n in range(1010): "
@@ -202,7 +211,8 @@ private slots:
         server->etcdctl({"txn"}, "\nput \"/\\xff\" \"\\xfe\\r\\n\"\nput /nul \"a\\x00b\"\nput /mark "
                                  "\"\\ufeffa\"\nput /many/1001 \"\"\ndel --prefix /many/102\n\n\n");
         ETCDSCOPE_SOON(watcher.count() == 164);
-        QVERIFY(w->trigger("watch.record"));
+        QCOMPARE(show().runCount(), 1);
+        QVERIFY(w->says("watch.recordButton", "Stop") && w->trigger("watch.record"));
         ETCDSCOPE_SOON(w->says("watchMessage", "Recorded 164"));
         QVERIFY(!(QFile::permissions(path) & QFile::ReadOther));
         const QByteArray first = ctl("get --prefix /");
@@ -239,10 +249,6 @@ private slots:
     {
         if (QStandardPaths::findExecutable(u"dbus-monitor"_s).isEmpty())
             QSKIP("no dbus-monitor");
-        OtherClient bus(u"dbus-daemon"_s, {u"--session"_s, u"--print-address"_s});
-        QVERIFY(bus.says("guid="));
-        qputenv("DBUS_SESSION_BUS_ADDRESS",
-                bus.output().mid(bus.output().indexOf("unix:")).split('\n').first());
         OtherClient monitor(u"dbus-monitor"_s, {});
         QVERIFY(monitor.says("NameLost"));
         ctl("put /<b> secret");
@@ -315,6 +321,8 @@ private:
         OtherClient theirs(*server, "watch --prefix / --rev=" + QByteArray::number(revision));
         QTRY_COMPARE_WITH_TIMEOUT(theirs.output(), ours, 30'000);
     }
+
+    OtherClient m_bus{u"dbus-daemon"_s, {u"--session"_s, u"--print-address"_s}};
 };
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestWatchWindow, QApplication)

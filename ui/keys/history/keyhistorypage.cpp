@@ -175,9 +175,13 @@ void KeyHistoryPage::showVersions(const std::vector<Entry> &stored, qint64 oldes
         m_versions.back().value = stored.back().value;
     const int count = int(m_versions.size());
     int place = int(std::ranges::find(m_versions, revision, &KeyVersion::revision) - m_versions.begin());
-    if (place == count) // people come for the value before the present one
-        place = count > 1 && m_versions[size_t(count - 2)].source != KeyVersion::Source::Gone ? count - 2
-                                                                                              : count - 1;
+    if (place == count) { // people come for the value before the present one
+        const auto isValue = [](const KeyVersion &one) {
+            return !one.isDeletion && one.source != KeyVersion::Source::Gone;
+        };
+        const auto former = std::find_if(m_versions.rbegin() + (count > 0), m_versions.rend(), isValue);
+        place = (former == m_versions.rend() ? count : int(m_versions.rend() - former)) - 1;
+    }
 
     const QSignalBlocker still(m_slider);
     const QSignalBlocker quiet(m_other);
@@ -208,7 +212,7 @@ void KeyHistoryPage::showSummary()
     for (const KeyVersion &one : m_versions)
         counts[size_t(one.source)] += one.source == KeyVersion::Source::Gone ? one.version : !one.isDeletion;
     QList<Fact> facts{{QStringLiteral("%1"), tr("History")},
-                      {tr("%1 in the cluster"), formatNumber(counts[0])}};
+                      {tr("versions: %1 in the cluster"), formatNumber(counts[0])}};
     if (counts[1] > 0)
         facts += Fact{tr("%1 kept on this computer"), formatNumber(counts[1])};
     if (counts[2] > 0)
@@ -306,6 +310,7 @@ void KeyHistoryPage::updateButtons()
     const std::optional<Entry> &now = m_key.current();
     const bool isRead = one && one->value && (now || m_key.state() == OpenKey::State::Absent);
     const QString objection = !isRead                           ? QString()
+                              : !m_key.mayWrite()               ? tr("This user may not write this key.")
                               : m_key.draft()                   ? tr("Save or revert your edit first.")
                               : now && now->value == one->value ? tr("The key has this value now.")
                                                                 : QString();

@@ -17,7 +17,8 @@ void RestoreModel::setChanges(const StagedChanges &changes)
     m_changes = changes;
     m_ticks.clear();
     for (const SharedChange &change : changes)
-        m_ticks += change->write.wanted != Write::Wanted::Gone;
+        m_ticks += change->write.wanted != Write::Wanted::Gone &&
+                   m_byHand.value(change->write.key, m_rule(change->write));
     endResetModel();
 }
 
@@ -33,6 +34,8 @@ StagedChanges RestoreModel::ticked() const
 
 void RestoreModel::tickIf(const std::function<bool(const Write &)> &test)
 {
+    m_rule = test;
+    m_byHand.clear();
     for (qsizetype i = 0; i < m_changes.size(); ++i)
         m_ticks[i] = test(m_changes.at(i)->write);
     if (!m_changes.isEmpty())
@@ -105,6 +108,7 @@ bool RestoreModel::setData(const QModelIndex &index, const QVariant &value, int 
     if (role != Qt::CheckStateRole || index.column() != KeyColumn)
         return false;
     m_ticks[index.row()] = value.toInt() == Qt::Checked;
+    m_byHand[m_changes.at(index.row())->write.key] = m_ticks[index.row()];
     emit dataChanged(index, index, {role});
     return true;
 }

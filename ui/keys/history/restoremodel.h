@@ -13,7 +13,8 @@
 
 namespace etcdscope {
 
-/// What restoring changes, one key in each row, with a tick. Deletions are not ticked at first.
+/// What restoring changes, one key in each row, with a tick. Deletions are not ticked at first. What the
+/// person has left out stays out at the next comparison.
 class RestoreModel final : public QAbstractTableModel
 {
     Q_OBJECT
@@ -52,6 +53,8 @@ public:
 private:
     StagedChanges m_changes;
     QList<bool> m_ticks;
+    std::function<bool(const Write &)> m_rule = [](const Write &) { return true; };
+    QHash<QByteArray, bool> m_byHand; // by key
 };
 
 } // namespace etcdscope

@@ -37,7 +37,7 @@ RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
     , m_all(new QCheckBox(tr("All"), this))
     , m_title(new CutLabel(this))
     , m_selected(new QPushButton(tr("Tick Only the Selection"), this))
-    , m_table(new RowTable(*m_model, {0, 22, 22}, this))
+    , m_table(new RowTable(*m_model, {0, 20, 20}, this))
     , m_view(new ValueChangeView(QStringLiteral("past"), this))
     , m_stage(new QPushButton(this))
 {
@@ -161,8 +161,8 @@ void RestorePanel::tickSelected()
     std::vector<KeyRange> ranges;
     for (const BulkPart &part : m_tree->browser().selection().parts)
         ranges.push_back(part.range);
-    m_model->tickIf([this, chosen = KeyRanges(ranges)](const Write &write) {
-        return chosen.isEmpty() ? write.key == m_key
+    m_model->tickIf([key = m_key, chosen = KeyRanges(ranges)](const Write &write) {
+        return chosen.isEmpty() ? write.key == key
                                 : write.wanted != Write::Wanted::Gone && chosen.contains(write.key);
     });
 }
@@ -174,7 +174,7 @@ void RestorePanel::countTicks()
     m_all->setEnabled(m_model->rowCount() > 0);
     m_selected->setEnabled(m_model->rowCount() > 0);
     m_stage->setEnabled(ticked > 0);
-    m_stage->setText(tr("Stage %Ln Key(s)", nullptr, ticked));
+    m_stage->setText(ticked == 0 ? tr("Stage") : tr("Stage %Ln Key(s)", nullptr, ticked));
 }
 
 void RestorePanel::stage()
@@ -192,7 +192,7 @@ void RestorePanel::stage()
 
 void RestorePanel::resizeEvent(QResizeEvent *)
 {
-    m_table->setColumnHidden(RestoreModel::NowColumn, width() < 640);
+    m_table->setColumnHidden(RestoreModel::NowColumn, width() < 500);
 }
 
 } // namespace etcdscope

@@ -14,11 +14,10 @@
 namespace etcdscope {
 
 RevisionSlider::RevisionSlider(QWidget *parent)
-    : TimeSlider(parent)
+    : TimeSlider(1, parent)
 {
     setObjectName(QStringLiteral("revisionSlider"));
     setAccessibleName(tr("Revision"));
-    setToolTip(tr("The bars are changes that this window has seen."));
     setTracking(false);
     setRange(0, 0);
 }
@@ -57,6 +56,9 @@ void RevisionSlider::paintEvent(QPaintEvent *)
     paintGround(painter, m_span.oldest > 1 ? left() : 0, m_span.oldest);
     if (m_span.newest == 0)
         return;
+    painter.setPen(toneText(palette(), Tone::Muted));
+    painter.drawText(rect().adjusted(0, 2, -12, 0), Qt::AlignTop | Qt::AlignRight,
+                     tr("bars: only changes seen since connecting"));
     const int handle = xOf(revision());
     std::map<int, int> bars;
     int most = 1;
@@ -74,10 +76,14 @@ void RevisionSlider::paintEvent(QPaintEvent *)
     for (int i = 0; tick < (m_span.newest - m_span.oldest) / 2 && xOf(m_span.oldest + tick) - left() < room;
          ++i)
         tick = i % 3 == 1 ? tick / 2 * 5 : tick * 2; // 1, 2, 5, 10
-    for (qint64 at = (m_span.oldest + tick - 1) / tick * tick; xOf(at) < left() + length() - room; at += tick)
-        paintLabel(painter, xOf(at), 0, tr("r %1").arg(formatNumber(at)), false);
-    paintLabel(painter, left() + length(), 0, tr("now"), false);
-    paintLabel(painter, handle, 1, tr("r %1").arg(formatNumber(revision())), true);
+    for (qint64 at = (m_span.oldest + tick - 1) / tick * tick; xOf(at) < left() + length() - room;
+         at += tick) {
+        if (std::abs(xOf(at) - handle) > room * 2 / 3 && xOf(at) - left() > room / 3)
+            paintLabel(painter, xOf(at), 0, tr("r %1").arg(formatNumber(at)), false);
+    }
+    if (left() + length() - handle > room * 2 / 3)
+        paintLabel(painter, left() + length(), 0, tr("now"), false);
+    paintLabel(painter, handle, 0, tr("r %1").arg(formatNumber(revision())), true);
     paintHandle(painter, handle);
 }
 

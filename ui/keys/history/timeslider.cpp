@@ -13,13 +13,13 @@
 
 namespace etcdscope {
 
-TimeSlider::TimeSlider(QWidget *parent)
+TimeSlider::TimeSlider(int rows, QWidget *parent)
     : QAbstractSlider(parent)
 {
     setOrientation(Qt::Horizontal);
     setLayoutDirection(Qt::LeftToRight);
     setFocusPolicy(Qt::StrongFocus);
-    setFixedHeight(3 * fontMetrics().height() + 38);
+    setFixedHeight((rows + 1) * fontMetrics().height() + 38);
 }
 
 void TimeSlider::paintGround(QPainter &painter, int boundary, qint64 oldest) const

@@ -19,11 +19,12 @@ class TimeSlider : public QAbstractSlider
     Q_DISABLE_COPY_MOVE(TimeSlider)
 
 protected:
-    explicit TimeSlider(QWidget *parent);
+    /// `rows` of labels stand below the line.
+    TimeSlider(int rows, QWidget *parent);
 
     /// The value that belongs to a place on the line.
     [[nodiscard]] virtual int valueAt(int x) const = 0;
-    [[nodiscard]] int lineY() const { return height() - 2 * fontMetrics().height() - 16; }
+    [[nodiscard]] int lineY() const { return fontMetrics().height() + 22; }
     [[nodiscard]] QColor accent() const { return palette().color(QPalette::Active, QPalette::Highlight); }
     /// Paints the background. It is hatched left of `boundary`, and names `oldest` there.
     void paintGround(QPainter &painter, int boundary, qint64 oldest) const;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/history/timetravelpage.h"
 
+#include "core/edit/stage/stageapply.h"
 #include "core/history/pastcomparison.h"
 #include "ui/keys/history/restorepanel.h"
 #include "ui/keys/history/revisionslider.h"
@@ -62,6 +63,7 @@ TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint
     connect(m_panel, &RestorePanel::noted, this,
             [this](const QString &text) { m_message->showMessage(MessageBar::Severity::Warning, text); });
     connect(&present.feed(), &LiveFeed::historyReplaced, this, &TimeTravelPage::left);
+    connect(&present.apply(), &StageApply::finished, this, [this] { choose(m_revision, 0); });
     connect(m_number, &QLineEdit::returnPressed, this, [this] {
         if (const qint64 typed = readPosition(m_number->text()); typed > 0)
             choose(typed, 0);
@@ -107,6 +109,8 @@ void TimeTravelPage::buildLayout()
     (new QVBoxLayout(m_left))->setContentsMargins(0, 0, 0, 0);
     auto *const sides = new QSplitter(this);
     sides->setChildrenCollapsible(false);
+    sides->setSizePolicy(QSizePolicy::Preferred,
+                         QSizePolicy::Ignored); // the window must not outgrow a small screen
     sides->addWidget(m_left);
     sides->addWidget(m_panel);
     sides->setSizes({4'500, 7'500});
@@ -248,6 +252,15 @@ void TimeTravelPage::keyPressEvent(QKeyEvent *event)
         emit left();
     else
         QWidget::keyPressEvent(event);
+}
+
+/// Elsewhere, Ctrl+Z takes back a write. No key may write from the past.
+bool TimeTravelPage::event(QEvent *event)
+{
+    if (event->type() != QEvent::ShortcutOverride || static_cast<QKeyEvent *>(event)->key() != Qt::Key_Z)
+        return QWidget::event(event);
+    event->accept();
+    return true;
 }
 
 } // namespace etcdscope

@@ -16,7 +16,7 @@
 namespace etcdscope {
 
 VersionSlider::VersionSlider(const std::vector<KeyVersion> &versions, QWidget *parent)
-    : TimeSlider(parent)
+    : TimeSlider(2, parent)
     , m_versions(versions)
 {
     setObjectName(QStringLiteral("versionSlider"));
@@ -64,6 +64,13 @@ void VersionSlider::paintEvent(QPaintEvent *)
     const int stored = int(std::ranges::find(m_versions, Store, &KeyVersion::source) - m_versions.begin());
     paintGround(painter, m_oldest > 1 && stored >= m_first ? std::max(xOf(stored) - step() / 2, 8) : 0,
                 m_oldest);
+    painter.setPen(toneText(palette(), Tone::Muted));
+    if (const int later = count - m_first - shown(); later > 0)
+        painter.drawText(rect().adjusted(8, 2, -8, 0), Qt::AlignTop | Qt::AlignRight,
+                         tr("%1 later").arg(formatNumber(later)));
+    if (m_first > stored)
+        painter.drawText(rect().adjusted(8, 2, -8, 0), Qt::AlignTop | Qt::AlignLeft,
+                         tr("%1 earlier").arg(formatNumber(m_first)));
     paintLine(painter, std::max(xOf(0), 0), xOf(value()), std::min(xOf(count - 1), width()));
     painter.setRenderHint(QPainter::Antialiasing);
     for (int place = m_first; place < m_first + shown(); ++place) {
