@@ -40,15 +40,16 @@ inline const Method watch{"etcdserverpb.Watch/Watch", "/watch", false,
 
 inline const Method leaseGrant{"etcdserverpb.Lease/LeaseGrant", "/lease/grant", true,
                                detail::instance<etcdserverpb::LeaseGrantResponse>};
-inline const Method leaseRevoke{"etcdserverpb.Lease/LeaseRevoke", "/lease/revoke", true,
+// The gateway of etcd 3.3 has three of these only below /kv. Later ones have both paths.
+inline const Method leaseRevoke{"etcdserverpb.Lease/LeaseRevoke", "/kv/lease/revoke", true,
                                 detail::instance<etcdserverpb::LeaseRevokeResponse>};
 // Counts as a change, because it keeps keys alive that would otherwise expire.
 inline const Method leaseKeepAlive{"etcdserverpb.Lease/LeaseKeepAlive", "/lease/keepalive", true,
                                    detail::instance<etcdserverpb::LeaseKeepAliveResponse>,
                                    Method::Kind::BidiStream};
-inline const Method leaseTimeToLive{"etcdserverpb.Lease/LeaseTimeToLive", "/lease/timetolive", false,
+inline const Method leaseTimeToLive{"etcdserverpb.Lease/LeaseTimeToLive", "/kv/lease/timetolive", false,
                                     detail::instance<etcdserverpb::LeaseTimeToLiveResponse>};
-inline const Method leaseLeases{"etcdserverpb.Lease/LeaseLeases", "/lease/leases", false,
+inline const Method leaseLeases{"etcdserverpb.Lease/LeaseLeases", "/kv/lease/leases", false,
                                 detail::instance<etcdserverpb::LeaseLeasesResponse>};
 
 inline const Method memberAdd{"etcdserverpb.Cluster/MemberAdd", "/cluster/member/add", true,

@@ -37,6 +37,7 @@ void Watcher::resume()
 {
     if (m_options.timeout > 0)
         m_timeout.start(int(m_options.timeout));
+    m_wasDenied = false;
     m_heard.clear();
     setState(State::Connecting);
     open();
@@ -71,6 +72,7 @@ void Watcher::open()
                  .revision = now.value,
                  .missedFrom = 1});
         hear(std::min(now, m_options.delivered()));
+        m_wasDenied = false;
         m_probe.start(m_options.probeInterval);
         setState(State::Running);
     });
@@ -152,7 +154,9 @@ void Watcher::lose(const Error &error)
 {
     close();
     m_heard.clear();
-    if (error.kind == ErrorKind::Compacted)
+    // To a watch with a dead token, etcd 3.3 says "permission denied". The read of bridge() renews the token.
+    m_wasDenied = error.kind == ErrorKind::PermissionDenied && !m_wasDenied;
+    if (error.kind == ErrorKind::Compacted || m_wasDenied)
         return bridge();
     if (!error.mayPass() && !error.isOfEndpoint())
         return rest(State::Failed, error);
@@ -166,7 +170,7 @@ void Watcher::bridge()
         // The history of v2 moves on with every write. A watch that has just failed at its edge goes on from
         // now.
         const qint64 next = m_backoff.pauses() > 0 && !m_store.features().history ? span.newest : span.oldest;
-        if (next <= m_position.value || m_next < m_end)
+        if (m_wasDenied || next <= m_position.value || m_next < m_end)
             return;
         add({.kind = WatchEvent::Kind::Missed,
              .time = QDateTime::currentMSecsSinceEpoch(),

@@ -69,6 +69,7 @@ private:
     qsizetype m_next = 0;
     qsizetype m_end = 0;
     bool m_missedStart = false; // of another history, while it was not active
+    bool m_wasDenied = false;   // by the last attempt
     bool m_isSilent = false;
     Slicer m_slicer;
     QTimer m_retry;
