@@ -15,6 +15,7 @@ namespace {
 // In revisions. From further back, a server may still be catching up, and asking again would hold up its
 // writes.
 constexpr qint64 longestRenewal = 50'000;
+constexpr qint64 floodEvents = 2'000; // between two probes
 
 } // namespace
 
@@ -48,6 +49,7 @@ void Watcher::restart()
     m_slicer.cancel();
     while (m_next < m_end)
         (void)addNext();
+    m_recent.clear();
     m_missedStart = !isActive();
     m_position = {};
     m_heard.clear();
@@ -61,7 +63,7 @@ void Watcher::open()
     close();
     m_stream = m_store.watch({.range = m_options.range,
                               .since = m_position,
-                              .wantPrevious = true,
+                              .wantPrevious = !m_isFlooded,
                               .puts = m_options.puts,
                               .deletes = m_options.deletes});
     connect(m_stream.get(), &ChangeStream::opened, this, [this](Position now) {
@@ -73,6 +75,7 @@ void Watcher::open()
                  .missedFrom = 1});
         hear(std::min(now, m_options.delivered()));
         m_wasDenied = false;
+        m_openedAt = now;
         m_probe.start(m_options.probeInterval);
         setState(State::Running);
     });
@@ -120,8 +123,35 @@ void Watcher::take()
         while (m_batch.at(m_end - 1).isPrevious || m_batch.at(m_end - 1).modRevision > m_position.value)
             --m_end;
         rest(State::Ended);
+    } else if (!m_isFlooded && fallsBehind()) {
+        m_isFlooded = true;
+        m_countAtProbe = count();
+        open();
     }
     m_slicer.start([this] { return addNext(); });
+}
+
+bool Watcher::fallsBehind()
+{
+    constexpr qint64 longestLag = 80; // milliseconds
+    if (m_position <= m_openedAt || count() - m_countAtProbe < floodEvents || !m_store.features().history)
+        return false;
+    if (m_position <= m_ahead)
+        return steadyNow() - m_aheadSince > longestLag;
+    m_ahead = m_options.delivered();
+    m_aheadSince = steadyNow();
+    return false;
+}
+
+void Watcher::recall(WatchEvent &event)
+{
+    if (const std::unique_ptr<Entry> last(m_recent.take(event.key));
+        last && !event.previous && event.kind != WatchEvent::Kind::Created) {
+        event.previous = last->value;
+        event.lease = event.isDeletion() ? last->lease : event.lease;
+    }
+    if (m_isFlooded && !event.isDeletion())
+        m_recent.insert(event.key, new Entry{.value = event.value, .lease = event.lease}, event.bytes());
 }
 
 bool Watcher::addNext()
@@ -146,6 +176,7 @@ bool Watcher::addNext()
     event.revision = item.modRevision;
     event.key = m_batch.key(m_next).toByteArray();
     event.value = m_batch.value(m_next).toByteArray();
+    recall(event);
     add(std::move(event));
     return ++m_next < m_end;
 }
@@ -176,6 +207,7 @@ void Watcher::bridge()
              .time = QDateTime::currentMSecsSinceEpoch(),
              .revision = next,
              .missedFrom = m_position.value + 1});
+        m_recent.clear();
         m_position = {next};
     });
     m_call.then(this, [this](const Result<void> &read) {
@@ -206,6 +238,8 @@ void Watcher::probe()
     m_backoff.reset();
     if (!m_store.features().history)
         return; // long polls renew themselves
+    if (count() - std::exchange(m_countAtProbe, count()) < floodEvents && std::exchange(m_isFlooded, false))
+        return open();
     if (!std::exchange(m_isSilent, true))
         return m_stream->requestProgress();
     if (m_call.isActive())

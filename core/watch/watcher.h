@@ -6,6 +6,7 @@
 #include "core/history/historyspan.h"
 #include "core/watch/eventsource.h"
 
+#include <QCache>
 #include <QTimer>
 
 #include <deque>
@@ -19,6 +20,10 @@ namespace etcdscope {
 ///
 /// A proxy can keep a stream open that is dead. So a silent watch is asked for its progress. If that brings
 /// no answer while the store moves on, the stream is opened anew.
+///
+/// etcd 3.4 reads the value before each event so slowly that a watch falls behind a flood. Such a watch stops
+/// asking for these values until the flood is over, and takes them from its own recent events where it has
+/// them.
 class Watcher final : public EventSource
 {
     Q_OBJECT
@@ -55,6 +60,8 @@ private:
     void rest(State state, const std::optional<Error> &error = {});
     void take();
     [[nodiscard]] bool addNext();
+    [[nodiscard]] bool fallsBehind();
+    void recall(WatchEvent &event);
     void lose(const Error &error);
     void bridge();
     void probe();
@@ -65,6 +72,12 @@ private:
     std::unique_ptr<ChangeStream> m_stream;
     Position m_position;          // all changes up to here are in the log or in m_batch
     std::deque<Position> m_heard; // what the store said of its position since the last change
+    Position m_openedAt;
+    Position m_ahead;        // Options::delivered a moment ago
+    qint64 m_aheadSince = 0; // as steadyNow()
+    bool m_isFlooded = false;
+    qint64 m_countAtProbe = 0;
+    QCache<QByteArray, Entry> m_recent{16 * 1024 * 1024}; // in a flood; the cost is in bytes
     EntryBatch m_batch;
     qsizetype m_next = 0;
     qsizetype m_end = 0;

@@ -171,6 +171,27 @@ private slots:
         ETCDSCOPE_SOON(watcher.count() == 1);
     }
 
+    void aWatchThatFallsBehindStillKnowsRecentValues()
+    {
+        open();
+        SilencedStore store(keys().store());
+        EventLog log;
+        const Watcher watcher(store, log, 1,
+                              {.probeInterval = 600'000, .delivered = [] { return Position{1'000'000}; }});
+        ETCDSCOPE_SOON(watcher.state() == Watcher::State::Running);
+        for (qint64 events = 100; store.wantsPrevious && events < 100'000; events += 100) {
+            fill(100);
+            ETCDSCOPE_SOON(watcher.count() == events);
+        }
+        QVERIFY(!store.wantsPrevious);
+        const qint64 first = log.end();
+        for (const char *words : {"put /a 1", "put /a 2", "del /a"})
+            ctl(words);
+        ETCDSCOPE_SOON(log.end() == first + 3);
+        QCOMPARE(log.find(first + 1)->previous.value_or(""), "1");
+        QCOMPARE(log.find(first + 2)->previous.value_or(""), "2");
+    }
+
     void v2BesidePythonEtcd()
     {
         if (!EtcdServer::hasV2() || !OtherClient::hasPythonModule("etcd"))
@@ -282,11 +303,13 @@ private:
         {
             auto stream = store.watch(query);
             newest = stream.get();
+            wantsPrevious = query.wantPrevious;
             return stream;
         }
 
         KeyStore &store;
         ChangeStream *newest = nullptr;
+        bool wantsPrevious = false;
     };
 
     WatchWorkspace &show()
