@@ -164,7 +164,7 @@ def a_call_of_the_log(me):
     me.fills("Filter requests", "Maintenance/Status")
     me.clicks("Requests", "table")
     me.presses("Down")
-    me.clicks("Copy as etcdctl Command")
+    me.clicks("Copy as Command")
     for shell in SHELLS:
         answer = me.pastes_into(shell)
         assert me.cluster.endpoint.encode() in answer, answer
