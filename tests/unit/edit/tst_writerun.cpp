@@ -60,7 +60,7 @@ void TestWriteRun::aGroupGoesInOneTransaction()
     const Transaction &sent = m_store.transactions.back();
     QCOMPARE(sent.conditions.size(), size_t(5)); // revision and value of two keys, absence of one
     QCOMPARE(sent.success.size(), size_t(3));
-    QCOMPARE(sent.failure.size(), size_t(3));
+    QVERIFY(sent.failure.empty()); // the keys of a large group are read only after a comparison has failed
     m_store.commits.back().finish(answerWith(true));
     QCOMPARE(run.state(), RunState::Finished);
     QCOMPARE(run.outcomeOf(0), KeyOutcome::Done);
