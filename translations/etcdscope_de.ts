@@ -8591,7 +8591,7 @@ Not available: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Not staged for %1: another change is</source>
+        <source>Not staged for %1: see Changes</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -13034,11 +13034,11 @@ The certificate claims, without proof: %3</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Not staged: its deletion is</source>
+        <source>When this directory expires, everything in it is deleted. That cannot be undone.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>When this directory expires, everything in it is deleted. That cannot be undone.</source>
+        <source>Not staged: leave out its deletion in Changes first</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -8,6 +8,7 @@
 #include "ui/widgets/format.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/pagestack.h"
+#include "ui/widgets/palette.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/storetext.h"
 
@@ -40,6 +41,11 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
     layout->setSpacing(0);
     layout->addWidget(m_spaces);
     layout->addWidget(m_stack, 1);
+    // The shape of a tab alone does not say clearly which key space Apply will write to.
+    connect(m_spaces, &QTabBar::currentChanged, this, [this](int current) {
+        for (int i = 0; i < m_spaces->count(); ++i)
+            m_spaces->setTabIcon(i, i == current ? glyphIcon(Glyph::Check, Tone::Information) : QIcon());
+    });
     addViews();
 
     const auto add = [&](const char *id, const QString &text, const QKeySequence &keys) {

@@ -199,7 +199,7 @@ void LeasePanel::setTimeToLive(const std::vector<Entry> &entries, TimeToLive tim
         writes.push_back(Write::setTimeToLive(entry, timeToLive));
     if (stages()) {
         const qint64 leftOut = m_keys.stage().put(writes);
-        say(leftOut > 0 ? tr("Not staged for %1: another change is").arg(keysText(leftOut))
+        say(leftOut > 0 ? tr("Not staged for %1: see Changes").arg(keysText(leftOut))
                         : tr("Staged for %1").arg(keysText(qint64(writes.size()))));
         return check();
     }
