@@ -32,6 +32,7 @@ target_link_libraries(
           etcdscope_store
           etcdscope_keys
           etcdscope_edit
+          etcdscope_preferences
           etcdscope_profiles
           etcdscope_session
           etcdscope_keychain

@@ -4,6 +4,7 @@
 #include "core/base/background.h"
 #include "core/base/printable.h"
 #include "core/edit/savedwork.h"
+#include "core/preferences/preferences.h"
 #include "core/session/session.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/plaintext.h"
@@ -12,6 +13,7 @@
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
+#include <QFileInfo>
 #include <QMessageBox>
 #include <QPushButton>
 
@@ -90,6 +92,7 @@ void WorkShelf::look()
         if (!status || status->clusterId == 0 || m_done.contains(link))
             continue;
         m_done.insert(link);
+        keepPreferences(*link);
         if (m_view.session().settings().keepWork)
             keep(link->keys(), pathFor(*link));
         else
@@ -178,6 +181,19 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
                            detail);
     });
     keeper.start();
+}
+
+/// They belong to the connection, whichever cluster answers there.
+void WorkShelf::keepPreferences(Link &link)
+{
+    Preferences &preferences = link.keys().preferences();
+    connect(&preferences, &Preferences::failed, this, [this](const QString &path) {
+        m_view.showProblem(tr("Your choice could not be saved to disk. It lasts until this tab is closed."),
+                           path);
+    });
+    const QString name = baseName() + QLatin1String(link.api() == Api::V2 ? "-v2.ini" : ".ini");
+    preferences.keepIn(QFileInfo(m_folder).dir().filePath(QLatin1String("preferences/") + name),
+                       m_view.session().settings().keepWork);
 }
 
 } // namespace etcdscope

@@ -30,6 +30,7 @@ public:
 private:
     void look();
     void keep(KeySpace &space, const QString &path);
+    void keepPreferences(Link &link);
     void clear();
     void askAbout(const SavedWork &left, const QString &path);
     [[nodiscard]] QString baseName() const;

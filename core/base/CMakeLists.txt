@@ -16,6 +16,7 @@ etcdscope_room(
   foreachcall.h
   heartbeat.cpp
   heartbeat.h
+  onworker.h
   printable.cpp
   printable.h
   result.h

@@ -58,5 +58,6 @@ etcdscope_room(
   writerun.h
   USES
   base
+  preferences
   store
   keys)

@@ -3,6 +3,7 @@
 
 #include "core/edit/bulk/bulkcopy.h"
 #include "core/edit/stage/stageapply.h"
+#include "core/preferences/preferences.h"
 
 namespace etcdscope {
 
@@ -38,6 +39,7 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
     , m_feed(*m_store, m_index)
     , m_writer(*m_store, m_journal)
     , m_bulk(*m_store, m_journal)
+    , m_preferences(std::make_unique<Preferences>())
     , m_apply(std::make_unique<StageApply>(*this))
 {
     connect(&m_feed, &LiveFeed::historyReplaced, &m_bulk, &BulkRunner::forgetHistory);

@@ -18,6 +18,7 @@
 
 namespace etcdscope {
 
+class Preferences;
 class StageApply;
 
 /// The keys of one API of a cluster, with everything that a window needs to show and change them.
@@ -41,6 +42,7 @@ public:
     [[nodiscard]] Stage &stage() { return m_stage; }
     [[nodiscard]] StageApply &apply() { return *m_apply; }
     [[nodiscard]] TemplateStore &templates() { return m_templates; }
+    [[nodiscard]] Preferences &preferences() { return *m_preferences; }
 
     /// `leases` is borrowed; null = the store has none. See KeyWriter::useLeases().
     void useLeases(Leases *leases);
@@ -65,6 +67,7 @@ private:
     BulkRunner m_bulk;
     Stage m_stage;
     TemplateStore m_templates;
+    std::unique_ptr<Preferences> m_preferences;
     Leases *m_leases = nullptr;
     std::unique_ptr<StageApply> m_apply;
     std::unique_ptr<WorkKeeper> m_work; // destroyed first, because its destructor saves drafts and journal

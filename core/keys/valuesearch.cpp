@@ -24,9 +24,8 @@ qsizetype characterStart(QByteArrayView bytes, qsizetype at)
     return at;
 }
 
-ValueMatch matchOf(const EntryBatch &batch, qsizetype i, const KeyMatcher &matcher)
+ValueMatch matchOf(const EntryBatch &batch, qsizetype i, QByteArrayView value, const KeyMatcher &matcher)
 {
-    const QByteArrayView value = batch.value(i);
     // All marks are looked for, but only the first one is shown.
     std::vector<ByteRange> marks = matcher.marks(value.first(std::min(value.size(), nearBeginning)));
     if (marks.empty())
@@ -38,7 +37,7 @@ ValueMatch matchOf(const EntryBatch &batch, qsizetype i, const KeyMatcher &match
             .excerpt = value.sliced(from, to - from).toByteArray(),
             .mark = {mark.begin - from, std::min(mark.end, to) - from},
             .isCut = from > 0,
-            .valueSize = value.size(),
+            .valueSize = batch.value(i).size(),
             .modRevision = batch.at(i).modRevision};
 }
 
@@ -127,18 +126,22 @@ void ValueSearch::match(EntryBatch &batch)
     const size_t wanted = m_matches.size() < mostMatches ? mostMatches - m_matches.size() : 0;
     inBackground(
         this,
-        [batch = std::move(batch), matcher = m_matcher, wanted, bytes] {
+        [batch = std::move(batch), matcher = m_matcher, decoder = m_decoder, wanted, bytes] {
             Findings found;
             found.bytes = bytes;
             for (qsizetype i = 0; i < batch.size(); ++i) {
                 if (batch.at(i).kind != Entry::Kind::Value)
                     continue;
                 ++found.searched;
-                const KeyMatcher::Answer answer = matcher.match(batch.value(i));
+                const QByteArray decoded = decoder ? decoder(batch.key(i), batch.value(i)) : QByteArray();
+                const QByteArrayView text =
+                    !decoded.isEmpty() && matcher.match(decoded) == KeyMatcher::Answer::Yes ? decoded
+                                                                                            : batch.value(i);
+                const KeyMatcher::Answer answer = matcher.match(text);
                 if (answer == KeyMatcher::Answer::Undecided)
                     ++found.undecided;
                 if (answer == KeyMatcher::Answer::Yes && ++found.matchCount <= qint64(wanted))
-                    found.matches.push_back(matchOf(batch, i, matcher));
+                    found.matches.push_back(matchOf(batch, i, text, matcher));
             }
             return found;
         },

@@ -52,6 +52,12 @@ public:
     ValueSearch(KeyStore &store, const KeyIndex &index, QObject *parent = nullptr);
     ~ValueSearch() override;
 
+    /// Returns the text of a value that is compressed or binary; empty if it has none. It runs on other
+    /// threads.
+    using Decoder = std::function<QByteArray(QByteArrayView key, QByteArrayView value)>;
+    /// The decoded text is searched before the bytes.
+    void setDecoder(Decoder decoder) { m_decoder = std::move(decoder); }
+
     /// Starts a new search and forgets the old results. An empty matcher ends the search.
     void start(KeyMatcher matcher, const KeyRanges &ranges);
     /// Stops reading and keeps the results.
@@ -85,6 +91,7 @@ private:
 
     RangeScan m_scan;
     KeyMatcher m_matcher;
+    Decoder m_decoder;
     State m_state = State::Idle;
     std::optional<Error> m_error;
     qint64 m_pendingBytes = 0; // that wait for another thread

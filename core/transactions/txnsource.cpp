@@ -63,11 +63,6 @@ QString asciiLiteral(QByteArrayView bytes)
     return QString::fromLatin1(text);
 }
 
-QString pythonLiteral(QByteArrayView bytes)
-{
-    return QStringLiteral("b\"%1\"").arg(asciiLiteral(bytes));
-}
-
 QString when(bool holds, const QString &text)
 {
     return holds ? text : QString();
@@ -283,6 +278,11 @@ QString pythonSource(const Transaction &transaction)
     return Language{pythonCompare, pythonStep, QStringLiteral("    ")}.fill(
         QStringLiteral("succeeded, responses = etcd.transaction(compare=[%1], success=[%2], failure=[%3])\n"),
         transaction);
+}
+
+QString pythonLiteral(QByteArrayView bytes)
+{
+    return QStringLiteral("b\"%1\"").arg(asciiLiteral(bytes));
 }
 
 } // namespace etcdscope

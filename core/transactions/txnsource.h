@@ -10,6 +10,8 @@ namespace etcdscope {
 /// Returns a string literal of Go with exactly these bytes. It has no invisible characters: a line break is
 /// `\n`.
 [[nodiscard]] QString goLiteral(QByteArrayView bytes);
+/// The same as a bytes literal of Python.
+[[nodiscard]] QString pythonLiteral(QByteArrayView bytes);
 
 /// Returns the text from which parseTxn() makes the same transaction.
 [[nodiscard]] QString txnText(const Transaction &transaction);

@@ -1,34 +1,67 @@
 etcdscope_room(
   values
   SOURCES
+  coding.cpp
+  coding.h
+  datum.cpp
+  datum.h
   decodingerror.cpp
   decodingerror.h
   difference.cpp
   difference.h
+  encoding.h
+  formats/cbor.cpp
+  formats/flatbuffers.cpp
+  formats/formats.h
+  formats/json.cpp
+  formats/kubernetes.cpp
+  formats/messagepack.cpp
+  formats/pickle.cpp
+  formats/picklereader.cpp
+  formats/picklereader.h
+  formats/protobuf.cpp
+  formats/protobuf.h
+  formats/protobufwriter.cpp
+  formats/scalars.cpp
+  formats/schema.cpp
+  formats/schema.h
+  formats/wrappers.cpp
+  formats/yaml.cpp
+  formats/yaml.h
   hexdump.cpp
   hexdump.h
-  jsondecoder.cpp
-  jsondecoder.h
   jsonline.cpp
   jsonline.h
   jsonrewriter.cpp
   jsonrewriter.h
   jsonscanner.cpp
   jsonscanner.h
+  jsonstyle.cpp
+  jsonstyle.h
   linematch.cpp
   linematch.h
   merge.cpp
   merge.h
+  notation.cpp
+  notation.h
   safefilename.cpp
   safefilename.h
+  scalartype.cpp
+  scalartype.h
   textconversion.cpp
   textconversion.h
   textreader.cpp
   textreader.h
   textsearch.cpp
   textsearch.h
+  valuedecoder.cpp
   valuedecoder.h
   valuedetector.cpp
   valuedetector.h
+  valuetext.cpp
+  valuetext.h
   USES
-  base)
+  base
+  LIBRARIES
+  PkgConfig::Formats
+  protobuf::libprotobuf)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QString>
 #include <QtGlobal>
 
 namespace etcdscope {
@@ -18,8 +19,16 @@ enum class DecodingProblem {
     InvalidEscape,
     InvalidUtf8,
     InvalidNumber,
-    TooDeep,  ///< nested deeper than the decoder follows
-    TooLarge, ///< the decoded text would be out of proportion to the value
+    TooDeep,       ///< nested deeper than the decoder follows
+    TooLarge,      ///< the decoded text would be out of proportion to the value
+    UnknownType,   ///< a type byte or an opcode that the format does not have
+    InvalidLength, ///< a length or an offset that does not fit
+    Malformed,     ///< `detail` may have a library's words for it
+    NoSchema,      ///< the schema cannot be used; `detail` says why
+    Encrypted,     ///< by Kubernetes; `detail` is "provider:key"
+    CannotStore,   ///< when writing: the format has no way to say `detail`
+    OnlyScalars,   ///< when writing: nothing but numbers and texts can be changed safely
+    ReadOnly,      ///< when writing: the decoder has no encode()
 };
 
 /// The first problem and its place. Line and column count from 1; the column counts characters (code points).
@@ -30,6 +39,8 @@ struct DecodingError
     qsizetype offset = 0;
     qsizetype line = 0;
     qsizetype column = 0;
+    QString detail = {}; ///< not translated
+    QString step = {};   ///< the name of the format or compression in whose bytes `offset` counts
 };
 
 /// An error in a text, with the line and column of `offset`.

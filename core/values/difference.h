@@ -6,6 +6,7 @@
 #include <QByteArray>
 #include <QByteArrayView>
 #include <QList>
+#include <QString>
 
 namespace etcdscope {
 
@@ -32,6 +33,7 @@ struct Difference
     bool coarse = false;   ///< a limit (MatchLimits) was reached: correct, but maybe not the shortest
     qsizetype removed = 0; ///< lines; bytes if binary
     qsizetype added = 0;
+    QString decodedAs; ///< the encoding whose texts `left` and `right` are; empty = they are the values
 
     [[nodiscard]] bool isEmpty() const { return removed == 0 && added == 0; }
 };

@@ -1,26 +1,83 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/values/decodingerror.h"
+#include "core/values/coding.h"
 
-#include <QByteArray>
+#include <QByteArrayList>
 
-#include <atomic>
 #include <optional>
+#include <span>
 
 namespace etcdscope {
 
-/// What a decoder makes of a value: a text to read, or the error that stands in its place.
-struct DecodedValue
+/// A format of values. Its functions touch nothing but their arguments and schema files, and run on any
+/// thread.
+struct ValueDecoder
 {
-    QByteArray text = {}; ///< UTF-8
-    std::optional<DecodingError> error = {};
-    bool isJson = false; ///< the reader colours JSON, also in a value with an error
+    /// What a quick look says about some bytes.
+    enum class Guess {
+        No,
+        Maybe,  ///< they are in this format if decode() succeeds
+        Surely, ///< they have its magic bytes, so an error of decode() is shown
+    };
+
+    const char *id; ///< choices are saved by it
+    const char
+        *name; ///< on screen; marked for translation in the context "ValueDecoder" if it has common words
+    Guess (*recognises)(const QByteArray &bytes, bool isText) = nullptr; ///< null = never detected
+    Datum (*decode)(Coding &coding) = nullptr;
+    /// Returns the bytes of `wanted`. `former` is what decode() made of `coding.source`, or null for a new
+    /// value. Parts that are equal in both keep their bytes. Null = the format is read-only.
+    QByteArray (*encode)(Coding &coding, const Datum &wanted, const Datum *former) = nullptr;
+    TextSyntax syntax = TextSyntax::Notation;
+    bool isText = false; ///< the bytes themselves are the text
+    /// decode() may spell what was encoded in another way, such as 1.0 for 1. All other formats are read back
+    /// and compared before their bytes are used.
+    bool normalises = false;
 };
 
-/// Turns the bytes of a value into a text to read. A decoder runs on a worker and touches nothing but its
-/// arguments. It works in slices of about a millisecond and looks at `isCancelled` after each. Once that is
-/// true it returns at once, and nobody looks at the result.
-using ValueDecoder = DecodedValue (*)(const QByteArray &value, const std::atomic<bool> &isCancelled);
+/// A compression, or Base64.
+struct ValueWrapper
+{
+    const char *id;
+    const char *name;
+    ValueDecoder::Guess (*recognises)(const QByteArray &bytes);
+    QByteArray (*unwrap)(Coding &coding);
+    /// `former` are the wrapped bytes from before, whose options are kept as far as they show. It may be
+    /// empty.
+    QByteArray (*wrap)(const QByteArray &content, const QByteArray &former);
+};
+
+/// In the order in which they are tried.
+[[nodiscard]] std::span<const ValueDecoder *const> valueDecoders();
+[[nodiscard]] std::span<const ValueWrapper> valueWrappers();
+/// The decoder "binary" if there is none with this id.
+[[nodiscard]] const ValueDecoder &decoderOf(const QByteArray &id);
+/// "gzip > JSON", translated.
+[[nodiscard]] QString encodingName(const Encoding &encoding);
+
+struct DecodedValue
+{
+    Encoding encoding = {};     ///< never automatic
+    QByteArrayList layers = {}; ///< the value, and then the content of each wrapper that could be undone
+    Datum datum = {};
+    std::optional<DecodingError> error = {};
+};
+
+struct EncodedValue
+{
+    QByteArray bytes = {};
+    std::optional<DecodingError> error = {};
+};
+
+/// Undoes the wrappers and reads the format. A chosen encoding that does not fit is an error. Detection ends
+/// with "text" or "binary". Takes some 20 ms for 1 MiB.
+[[nodiscard]] DecodedValue decodeValue(const QByteArray &value, const Encoding &encoding = {},
+                                       const DecodingLimits &limits = {});
+/// Returns the value that holds `wanted` instead of `former.datum`. For a new value, `former` has only an
+/// encoding.
+[[nodiscard]] EncodedValue encodeValue(const DecodedValue &former, const Datum &wanted);
+/// Puts the wrappers of `former` around `content`. The same content gives the very same bytes.
+[[nodiscard]] QByteArray wrapValue(const DecodedValue &former, QByteArray content);
 
 } // namespace etcdscope

@@ -115,3 +115,4 @@ etcdscope_bench(bench_cluster Qt6::Network Qt6::Widgets etcdscope_qttest etcdsco
 etcdscope_bench(bench_keeping Qt6::Network Qt6::Widgets etcdscope_ui_cluster etcdscope_ui_access)
 etcdscope_bench(bench_changes Qt6::Network Qt6::Widgets etcdscope_ui_changes)
 etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_watch)
+etcdscope_bench(bench_tables Qt6::Network Qt6::Widgets etcdscope_ui_tables)

@@ -4,7 +4,6 @@
 // whole. JSON also in the view that lays it out, where keys leaf through it. One JSON object a case. Runs
 // offscreen unless QT_QPA_PLATFORM says otherwise.
 #include "core/base/heartbeat.h"
-#include "core/values/jsondecoder.h"
 #include "tests/bench/benchsupport.h"
 #include "ui/values/valuereader.h"
 #include "ui/widgets/codeeditor.h"
@@ -106,7 +105,7 @@ QJsonObject figuresOf(const char *name, const char *view, const Opening &opening
 void measure(const char *name, const QByteArray &value, CodeEditor::Highlighting highlighting)
 {
     CodeEditor editor;
-    editor.setHighlighting(highlighting);
+    editor.setSyntax(highlighting);
     Heartbeat heartbeat;
     QJsonObject figures =
         figuresOf(name, "text", measureOpening(editor, heartbeat, [&] { editor.setBytes(value); }));
@@ -128,7 +127,7 @@ void measureLaidOut(const char *name, const QByteArray &value)
     ValueReader viewer;
     Heartbeat heartbeat;
     QJsonObject figures =
-        figuresOf(name, "json", measureOpening(viewer, heartbeat, [&] { viewer.decode(value, decodeJson); }));
+        figuresOf(name, "json", measureOpening(viewer, heartbeat, [&] { viewer.decode(value, {"json"}); }));
     heartbeat.reset();
     figures.insert(QStringLiteral("slowest_key_ms"), measureKeys(viewer, Qt::Key_PageDown, {}));
     figures.insert(QStringLiteral("longest_gap_typing_ms"), double(heartbeat.longestGap()) / 1000);
@@ -154,15 +153,15 @@ int main(int argc, char *argv[])
     QByteArray one = line;
     one.chop(1);
     using Highlighting = CodeEditor::Highlighting;
-    measure("10 MiB of lines", sized(line, 10 * mebibyte), Highlighting::None);
-    measure("10 MiB in one line", sized(one, 10 * mebibyte), Highlighting::None);
-    measure("1.5 MiB in one line", sized(one, 3 * mebibyte / 2), Highlighting::None);
-    measure("2 MiB of JSON, coloured", sized(json, 2 * mebibyte), Highlighting::Json);
-    measure("10 MiB of JSON, coloured", sized(json, 10 * mebibyte), Highlighting::Json);
+    measure("10 MiB of lines", sized(line, 10 * mebibyte), TextSyntax::Plain);
+    measure("10 MiB in one line", sized(one, 10 * mebibyte), TextSyntax::Plain);
+    measure("1.5 MiB in one line", sized(one, 3 * mebibyte / 2), TextSyntax::Plain);
+    measure("2 MiB of JSON, coloured", sized(json, 2 * mebibyte), TextSyntax::Json);
+    measure("10 MiB of JSON, coloured", sized(json, 10 * mebibyte), TextSyntax::Json);
     QByteArray inOneLine = "[" + sized(json, 10 * mebibyte);
     inOneLine.replace('\n', ' ');
     inOneLine += "{}]";
-    measure("10 MiB of JSON in one line", inOneLine, Highlighting::Json);
+    measure("10 MiB of JSON in one line", inOneLine, TextSyntax::Json);
     measureLaidOut("10 MiB of JSON in one line", inOneLine);
     measureLaidOut("10 MiB of numbers in one line", "[" + QByteArray("7,").repeated(5 * mebibyte) + "7]");
     measureLaidOut("10 MiB of one JSON text", "{\"text\": \"" + sized(one, 10 * mebibyte) + "\"}");

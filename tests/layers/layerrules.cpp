@@ -40,7 +40,9 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/v3"), rooms("base net rpc store")},
         {QStringLiteral("core/v2"), rooms("base net store")},
         {QStringLiteral("core/keys"), rooms("base store")},
-        {QStringLiteral("core/edit"), rooms("base store keys")},
+        {QStringLiteral("core/preferences"), rooms("base values")},
+        {QStringLiteral("core/edit"), rooms("base preferences store keys")},
+        {QStringLiteral("core/tables"), rooms("base values preferences store keys edit")},
         {QStringLiteral("core/transactions"), rooms("base store keys edit")},
         {QStringLiteral("core/history"), rooms("base store keys edit")},
         {QStringLiteral("core/watch"), rooms("base store keys edit history")},
@@ -71,7 +73,8 @@ const Rooms &knownToUi()
         QStringLiteral("core/diagnosis"),    QStringLiteral("core/models"),
         QStringLiteral("core/maintenance"),  QStringLiteral("core/access"),
         QStringLiteral("core/transactions"), QStringLiteral("core/history"),
-        QStringLiteral("core/watch"),
+        QStringLiteral("core/watch"),        QStringLiteral("core/tables"),
+        QStringLiteral("core/preferences"),
     };
     return rooms;
 }

@@ -90,7 +90,7 @@ def look_at_json_and_edit_it(me):
     me.has("settings.json", SETTINGS)
     me.opens("settings.json")
     me.looks_at("JSON")
-    me.clicks("Edit as Text")
+    me.looks_at("Text")
     me.sees_value(SETTINGS)
     me.presses("ctrl+End", "BackSpace")
     me.types(", \"new\": 1}")

@@ -14,8 +14,6 @@ etcdscope_room(
   endpointsgroup.h
   environmentchip.cpp
   environmentchip.h
-  filefield.cpp
-  filefield.h
   formgroup.cpp
   formgroup.h
   generalgroup.cpp

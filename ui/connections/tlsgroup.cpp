@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/tlsgroup.h"
 
-#include "ui/connections/filefield.h"
 #include "ui/connections/tlstext.h"
+#include "ui/widgets/filefield.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 

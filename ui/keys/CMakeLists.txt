@@ -27,6 +27,8 @@ etcdscope_room(
   history/versionslider.h
   key/changenote.cpp
   key/changenote.h
+  key/comparepage.cpp
+  key/comparepage.h
   key/conflictsheet.cpp
   key/conflictsheet.h
   key/deletekeysheet.cpp
@@ -35,10 +37,14 @@ etcdscope_room(
   key/directorypage.h
   key/expirypanel.cpp
   key/expirypanel.h
+  key/folderpage.cpp
+  key/folderpage.h
   key/keycopier.cpp
   key/keycopier.h
   key/keyfooter.cpp
   key/keyfooter.h
+  key/keyformat.cpp
+  key/keyformat.h
   key/keyheader.cpp
   key/keyheader.h
   key/keymessages.cpp
@@ -53,6 +59,8 @@ etcdscope_room(
   key/mergepanel.h
   key/newkeypage.cpp
   key/newkeypage.h
+  key/putsource.cpp
+  key/putsource.h
   key/savesheet.cpp
   key/savesheet.h
   key/threesides.cpp
@@ -67,8 +75,11 @@ etcdscope_room(
   keyfinder.h
   keypanel.cpp
   keypanel.h
+  keyplaces.cpp
+  keyplaces.h
   keyspaceview.cpp
   keyspaceview.h
+  keyspaceviewactions.cpp
   keysworkspace.cpp
   keysworkspace.h
   listbuttons.cpp
@@ -133,6 +144,9 @@ etcdscope_room(
   keys
   edit
   history
+  preferences
+  tables
+  transactions
   coordination
   profiles
   session
@@ -141,6 +155,8 @@ etcdscope_room(
   ui_workspace
   ui_leases
   ui_values
+  ui_tables
+  ui_review
   LIBRARIES
   Qt6::Gui
   Qt6::Network

@@ -52,6 +52,8 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     travel = add(workspace, "keys.travel", tr("Ti&me Travel"), Effect::Reads,
                  {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_H)});
     watch = add(workspace, "keys.watch", tr("&Watch This"), Effect::Reads);
+    compare = add(workspace, "keys.compare", tr("Compare With…"), Effect::Reads);
+    table = add(workspace, "keys.table", tr("Show as Ta&ble"), Effect::Reads);
 
     section = MenuSection::CopyKey;
     copyKey = add(lists, "keys.copyKey", tr("&Copy Key"), Effect::Local, {ctrl(Qt::Key_C)});
@@ -62,6 +64,10 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     copyPut = add(lists, "keys.copyPut", tr("etcdctl &put Command"), Effect::Reads);
     copyRemove = add(lists, "keys.copyDelete", tr("etcdctl &del Command"), Effect::Local);
     copyJson = add(lists, "keys.copyJson", tr("&JSON"), Effect::Reads);
+    copyYaml = add(lists, "keys.copyYaml", tr("&YAML"), Effect::Reads);
+    copyCurl = add(lists, "keys.copyCurl", tr("&curl put Command"), Effect::Reads);
+    copyGo = add(lists, "keys.copyGo", tr("G&o put Statement"), Effect::Reads);
+    copyPython = add(lists, "keys.copyPython", tr("Py&thon put Statement"), Effect::Reads);
     copyHex = add(lists, "keys.copyHex", tr("&Hex"), Effect::Reads);
     copyBase64 = add(lists, "keys.copyBase64", tr("&Base64"), Effect::Reads);
     copyRevision =
@@ -93,6 +99,11 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     section = MenuSection::Find;
     filter = add(workspace, "keys.filter", tr("&Search Keys"), Effect::Local, {ctrl(Qt::Key_F)});
     goTo = add(workspace, "keys.goto", tr("&Go to Key…"), Effect::Reads, {ctrl(Qt::Key_L)});
+    places =
+        add(workspace, "keys.places", tr("Favourites and Recent &Keys…"), Effect::Local, {ctrl(Qt::Key_E)});
+    favourite = add(workspace, "keys.favourite", tr("Fav&ourite"), Effect::Local, {ctrl(Qt::Key_D)});
+    favourite->setCheckable(true);
+    favourite->setIcon(glyphIcon(Glyph::Star));
     find = add(workspace, "keys.find", tr("Find in &Value"), Effect::Local);
     findNext =
         add(workspace, "keys.findNext", tr("Find &Next in Value"), Effect::Local, {QKeySequence(Qt::Key_F3)});
@@ -100,6 +111,9 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
                        {QKeySequence(QKeyCombination(Qt::SHIFT, Qt::Key_F3))});
 
     section = MenuSection::Panels;
+    typedTables = add(workspace, "keys.typedTables", tr("T&yped Tables"), Effect::Reads);
+    if (!m_features.binaryKeysAndValues)
+        ActionRegistry::setUnavailable(typedTables, tr("The v2 API has no binary keys."));
     values = add(workspace, "keys.values", tr("Values in the &List"), Effect::Reads);
     values->setCheckable(true);
     values->setChecked(true);
@@ -127,6 +141,7 @@ void KeyActions::setTarget(const KeyTarget &target)
 {
     m_target = target;
     updateAvailability();
+    emit targetChanged(target);
 }
 
 void KeyActions::setHasSeveral(bool hasSeveral)
@@ -157,9 +172,10 @@ void KeyActions::updateAvailability()
                               : hasNul             ? tr("The key has a NUL byte. Commands cannot contain it.")
                                                    : notKey;
     const QString forDirectory = target.isDirectory() ? QString() : tr("Select a directory first.");
-    for (QAction *const action : {copyKey, copyKeyOnly})
+    for (QAction *const action : {copyKey, copyKeyOnly, favourite, table})
         ActionRegistry::setUnavailable(action, nothing);
-    for (QAction *const action : {copyValue, copyJson, copyHex, copyBase64, copyRevision})
+    for (QAction *const action : {compare, copyValue, copyJson, copyYaml, copyCurl, copyGo, copyPython,
+                                  copyHex, copyBase64, copyRevision})
         ActionRegistry::setUnavailable(action, notThis);
     ActionRegistry::setUnavailable(copyGet, noCommand);
     ActionRegistry::setUnavailable(copyPut, noCommand.isEmpty() ? notThis : noCommand);
@@ -190,7 +206,8 @@ QMenu *KeyActions::makeMenu(QWidget *parent) const
     QList<QAction *> actions{newKeyHere,   rename,       duplicate, remove,      copyKey,       copyValue,
                              copyKeyOnly,  copyGet,      copyPut,   copyRemove,  copyJson,      copyHex,
                              copyBase64,   copyRevision, saveFile,  expandBelow, collapseBelow, readAgain,
-                             readOnDemand, history,      watch};
+                             readOnDemand, history,      watch,     compare,     table,         copyYaml,
+                             copyCurl,     copyGo,       copyPython};
     if (m_features.explicitDirectories)
         actions += newDirectory;
     if (m_features.hiddenKeys)

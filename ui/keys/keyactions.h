@@ -47,6 +47,11 @@ public:
     QAction *history;
     QAction *travel;
     QAction *watch;
+    QAction *table;
+    QAction *typedTables;
+    QAction *compare;
+    QAction *favourite;
+    QAction *places;
     QAction *goTo;
     QAction *filter;
     QAction *newKey;
@@ -62,6 +67,10 @@ public:
     QAction *copyPut;
     QAction *copyRemove;
     QAction *copyJson;
+    QAction *copyYaml;
+    QAction *copyCurl;
+    QAction *copyGo;
+    QAction *copyPython;
     QAction *copyHex;
     QAction *copyBase64;
     QAction *copyRevision;
@@ -78,6 +87,9 @@ public:
     QAction *find;
     QAction *findNext;
     QAction *findPrevious;
+
+signals:
+    void targetChanged(const etcdscope::KeyTarget &target);
 
 private:
     void updateAvailability();

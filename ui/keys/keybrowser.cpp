@@ -6,6 +6,8 @@
 #include "core/models/keytreemodel.h"
 #include "core/models/searchresults.h"
 #include "core/models/valuematches.h"
+#include "core/preferences/preferences.h"
+#include "core/values/valuetext.h"
 #include "ui/keys/listbuttons.h"
 #include "ui/keys/nokeysnotice.h"
 #include "ui/keys/search/exactrow.h"
@@ -151,6 +153,12 @@ void KeyBrowser::setHeads(const std::vector<QWidget *> &heads)
 
 void KeyBrowser::connectSearch()
 {
+    connect(m_values, &ValueSearch::restarted, this, [this] {
+        m_values->setDecoder(
+            [rules = m_keys.preferences().rules()](QByteArrayView key, QByteArrayView value) {
+                return searchText(value, rules.ruleOf(key).encoding);
+            });
+    });
     connect(m_search, &SearchBar::changed, this, &KeyBrowser::searchChanged);
     connect(m_search, &SearchBar::entered, this, &KeyBrowser::enter);
     connect(m_exact, &QAbstractButton::clicked, this, [this] {

@@ -2,7 +2,6 @@
 #include "ui/keys/keypanel.h"
 
 #include "core/base/background.h"
-#include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "core/session/link.h"
@@ -12,28 +11,35 @@
 #include "ui/keys/bulk/renamesheet.h"
 #include "ui/keys/history/keyhistorypage.h"
 #include "ui/keys/key/deletekeysheet.h"
-#include "ui/keys/key/directorypage.h"
+#include "ui/keys/key/folderpage.h"
 #include "ui/keys/key/keypage.h"
 #include "ui/keys/key/newkeypage.h"
 #include "ui/keys/keyactions.h"
+#include "ui/tables/tableactions.h"
+#include "ui/tables/tablepanel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
+#include <QApplication>
 #include <QPushButton>
 #include <QVBoxLayout>
 
 namespace etcdscope {
 
-KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &target, QWidget *parent)
+KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &target,
+                   ActionRegistry &registry, QWidget *parent)
     : QWidget(parent)
     , m_keys(link.keys())
     , m_key(key)
     , m_target(target)
+    , m_actions(actions)
+    , m_registry(registry)
     , m_stack(new PageStack(this))
     , m_empty(new EmptyView(this))
     , m_page(new KeyPage(key, target, actions, link, this))
@@ -44,11 +50,6 @@ KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &t
     m_empty->setObjectName(QStringLiteral("panelEmpty"));
     m_stack->addWidget(m_empty);
     m_stack->addWidget(m_page);
-    if (m_keys.store().features().explicitDirectories) {
-        m_directoryPage = new DirectoryPage(m_keys, actions, target, this);
-        m_stack->addWidget(m_directoryPage);
-        connect(m_directoryPage, &DirectoryPage::left, this, &KeyPanel::left);
-    }
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_kept);
@@ -64,16 +65,17 @@ KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &t
     connect(&m_keys.bulk(), &BulkRunner::currentChanged, this, &KeyPanel::watchRun);
     watchRun();
 
-    connect(m_page, &KeyPage::left, this, &KeyPanel::left);
+    connect(m_page, &KeyPage::left, this, [this] {
+        if (m_fromTable.isEmpty())
+            return emit left();
+        const TableScope scope = m_folder->table().table().scope();
+        emit tableRequested(scope.prefix, scope.isSlot);
+    });
     connect(m_page, &KeyPage::createRequested, this, &KeyPanel::newKeyRequested);
-    connect(m_empty, &EmptyView::activated, this, [this] { emit newKeyRequested(m_directory); });
+    connect(m_empty, &EmptyView::activated, this, [this] { emit newKeyRequested({}); });
     connect(&target, &WriteTarget::changed, this, [this] {
-        if (m_stack->currentWidget() != m_empty || m_several > 0)
-            return;
-        if (m_directory.isEmpty())
+        if (m_stack->currentWidget() == m_empty && m_several == 0)
             showNothing();
-        else
-            m_empty->setContent(m_empty->title(), m_empty->explanation(), writeOffer(tr("New Key Here…")));
     });
     showNothing();
 }
@@ -119,32 +121,66 @@ void KeyPanel::showHistory()
     m_history->setFocus(Qt::OtherFocusReason);
 }
 
+FolderPage &KeyPanel::folderPage()
+{
+    if (m_folder)
+        return *m_folder;
+    m_folder = new FolderPage(m_keys, m_actions, m_target, m_registry, this);
+    m_stack->addWidget(m_folder);
+    orderTabsByLayout(*this);
+    TablePanel *const table = &m_folder->table();
+    connect(m_folder, &FolderPage::left, this, &KeyPanel::left);
+    connect(&table->rowActions(), &TableActions::noted, this, &KeyPanel::noted);
+    connect(table, &TablePanel::folderRequested, this,
+            [this](const QByteArray &prefix) { emit tableRequested(prefix, false); });
+    connect(table, &TablePanel::keyRequested, this, [this](const QByteArray &key) {
+        emit openRequested(key);
+        m_fromTable = key;
+        focusValue();
+    });
+    return *m_folder;
+}
+
 void KeyPanel::showDirectory(const KeyTarget &directory)
 {
-    m_directory = directory.bytes;
-    m_several = 0;
-    if (m_directoryPage && directory.isExplicit) {
-        m_directoryPage->showDirectory(directory);
-        show(m_directoryPage);
-        return;
-    }
-    const QString count =
-        directory.count == 1 ? tr("1 key") : tr("%1 keys").arg(formatNumber(directory.count));
-    m_empty->setContent(printable(directory.bytes), count, writeOffer(tr("New Key Here…")));
-    show(m_empty);
+    folderPage().showFolder(directory);
+    show(m_folder);
 }
 
 void KeyPanel::updateDirectory(const KeyTarget &directory)
 {
-    if (m_directoryPage && m_stack->currentWidget() == m_directoryPage)
-        m_directoryPage->updateDirectory(directory);
-    else if (m_stack->currentWidget() == m_empty && directory.bytes == m_directory)
-        showDirectory(directory);
+    if (m_stack->currentWidget() == m_folder)
+        m_folder->updateFolder(directory);
+}
+
+void KeyPanel::showSlot(const QByteArray &slot)
+{
+    folderPage().showSlot(slot);
+    show(m_folder);
+}
+
+bool KeyPanel::focusTableFilter()
+{
+    const bool hasKeyboard = m_folder && m_folder->isAncestorOf(QApplication::focusWidget());
+    if (hasKeyboard)
+        m_folder->table().focusFilter();
+    return hasKeyboard;
+}
+
+void KeyPanel::showComparison(const QList<ComparePage::Source> &sources, const QByteArray &left,
+                              const QByteArray &right)
+{
+    if (!m_compare) {
+        m_compare = new ComparePage(this);
+        m_stack->addWidget(m_compare);
+        connect(m_compare, &ComparePage::left, this, &KeyPanel::sheetLeft);
+    }
+    m_compare->present(sources, left, right);
+    show(m_compare);
 }
 
 void KeyPanel::showNothing()
 {
-    m_directory.clear();
     m_several = 0;
     m_empty->setContent(tr("No key selected"), tr("Select a key, or press Ctrl+L to enter one."),
                         writeOffer(tr("New Key…")));
@@ -154,9 +190,8 @@ void KeyPanel::showNothing()
 void KeyPanel::showSeveral(qint64 rows)
 {
     const QWidget *shown = m_stack->currentWidget();
-    if (shown != m_empty && shown != m_page && shown != m_directoryPage)
+    if (shown != m_empty && shown != m_page && shown != m_folder)
         return;
-    m_directory.clear();
     m_several = rows;
     m_empty->setContent(tr("%1 rows selected").arg(formatNumber(rows)),
                         tr("You can copy, rename or delete them together."), {});
@@ -287,8 +322,10 @@ void KeyPanel::show(QWidget *page)
         m_delete->abandon();
     if (m_rename && page != m_rename)
         m_rename->abandon();
-    if (m_directoryPage && page != m_directoryPage)
-        m_directoryPage->leave();
+    if (m_folder && page != m_folder)
+        m_folder->leave();
+    if (m_fromTable != m_key.key())
+        m_fromTable.clear();
     m_stack->setCurrentWidget(page);
     updateNote();
 }
@@ -330,8 +367,6 @@ void KeyPanel::focusValue()
 {
     if (m_stack->currentWidget() == m_page)
         m_page->focusValue();
-    else if (m_directoryPage && m_stack->currentWidget() == m_directoryPage)
-        m_directoryPage->focusFirst();
     else
         m_stack->currentWidget()->setFocus(Qt::OtherFocusReason);
 }

@@ -3,6 +3,7 @@
 
 #include "core/edit/bulk/bulkpreview.h"
 #include "core/edit/stage/stagedchange.h"
+#include "ui/keys/key/comparepage.h"
 #include "ui/keys/key/newkeypage.h"
 #include "ui/keys/tree/keytarget.h"
 #include "ui/keys/tree/selectedkeys.h"
@@ -17,11 +18,12 @@ class QStackedWidget;
 
 namespace etcdscope {
 
+class ActionRegistry;
 class BulkRunView;
 class DeleteKeySheet;
 class DeleteSheet;
-class DirectoryPage;
 class EmptyView;
+class FolderPage;
 class KeyActions;
 class KeyHistoryPage;
 class KeyPage;
@@ -41,7 +43,8 @@ class KeyPanel final : public QWidget
 
 public:
     /// All are borrowed and outlive this panel.
-    KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &target, QWidget *parent = nullptr);
+    KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &target, ActionRegistry &registry,
+             QWidget *parent = nullptr);
 
     void showKey();
     /// The versions of the open key.
@@ -49,6 +52,13 @@ public:
     void showDirectory(const KeyTarget &directory);
     /// Its count has changed; does nothing while something else is shown.
     void updateDirectory(const KeyTarget &directory);
+    /// The typed table with this prefix.
+    void showSlot(const QByteArray &slot);
+    /// See ComparePage::present().
+    void showComparison(const QList<ComparePage::Source> &sources, const QByteArray &left,
+                        const QByteArray &right);
+    /// Gives the focus to the search field of the table, if the focus is on that page.
+    [[nodiscard]] bool focusTableFilter();
     void showNothing();
     /// Says how many rows are selected, when there is more than one. Forms and sheets stay.
     void showSeveral(qint64 rows);
@@ -77,6 +87,8 @@ signals:
     /// As the signals of NewKeyPage.
     void created(const QByteArray &key, etcdscope::Position position);
     void openRequested(const QByteArray &key);
+    /// The user wants the table of this folder or slot.
+    void tableRequested(const QByteArray &prefix, bool isSlot);
     /// The selected row is being renamed or duplicated.
     void renaming(const QByteArray &newName);
     /// A sheet was left: what the list stands on is to be shown again.
@@ -84,6 +96,7 @@ signals:
 
 private:
     void makeNewKeyPage();
+    [[nodiscard]] FolderPage &folderPage();
     void show(QWidget *page);
     /// Says what was typed into a form that the user has left. `resume` shows the form again.
     void showKept(const QString &kept, const std::function<void()> &resume);
@@ -97,19 +110,22 @@ private:
     KeySpace &m_keys;
     OpenKey &m_key;
     WriteTarget &m_target;
-    QByteArray m_directory;
-    qint64 m_several = 0; // selected rows, while their number is shown
+    KeyActions &m_actions;
+    ActionRegistry &m_registry;
+    QByteArray m_fromTable; // the key that was opened from the table; Escape goes back there
+    qint64 m_several = 0;   // selected rows, while their number is shown
     QStackedWidget *m_stack;
     EmptyView *m_empty;
     KeyPage *m_page;
-    NewKeyPage *m_newKey = nullptr;           // made when it is needed
-    DirectoryPage *m_directoryPage = nullptr; // where directories are more than names
-    MessageBar *m_kept;                       // what was typed and left
+    NewKeyPage *m_newKey = nullptr; // made when it is needed
+    MessageBar *m_kept;             // what was typed and left
     MessageBar *m_note;
     DeleteSheet *m_delete = nullptr; // these are made when they are needed
     DeleteKeySheet *m_deleteKey = nullptr;
     RenameSheet *m_rename = nullptr;
     KeyHistoryPage *m_history = nullptr;
+    FolderPage *m_folder = nullptr;
+    ComparePage *m_compare = nullptr;
     BulkRunView *m_run = nullptr;
     QTimer m_noteTime; // a bar that changes at every turn cannot be read
 };

@@ -10,20 +10,17 @@
 #include "ui/keys/key/keycopier.h"
 #include "ui/keys/key/keymessages.h"
 #include "ui/keys/key/keypage.h"
-#include "ui/keys/key/newkeypage.h"
 #include "ui/keys/keyactions.h"
 #include "ui/keys/keybrowser.h"
 #include "ui/keys/keyfinder.h"
 #include "ui/keys/keypanel.h"
 #include "ui/keys/rightstext.h"
-#include "ui/keys/rowcopying.h"
 #include "ui/keys/tree/directoryopener.h"
 #include "ui/keys/tree/keycolumns.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
-#include "ui/workspace/shellcommand.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
@@ -59,8 +56,7 @@ KeySpaceView::KeySpaceView(Session &session, Link &link, ActionRegistry &registr
     , m_keys(link.keys())
     , m_target(new WriteTarget(session, this, link.api()))
     , m_openKey(new OpenKey(m_keys, this))
-    , m_copier(new KeyCopier(
-          m_keys.store(), [&session] { return etcdctlAccess(session); }, this))
+    , m_copier(new KeyCopier(session, link, this))
     , m_browser(new KeyBrowser(m_keys, session.settings().environment, this))
     , m_finder(new KeyFinder(
           m_keys,
@@ -72,7 +68,7 @@ KeySpaceView::KeySpaceView(Session &session, Link &link, ActionRegistry &registr
     , m_parts(nullptr)
     , m_left(nullptr)
     , m_actions(new KeyActions(this, m_browser->lists(), m_keys.store(), registry))
-    , m_panel(new KeyPanel(link, *m_openKey, *m_actions, *m_target, this))
+    , m_panel(new KeyPanel(link, *m_openKey, *m_actions, *m_target, registry, this))
 {
     setObjectName(QStringLiteral("keySpaceView"));
     buildLayout(registry);
@@ -163,79 +159,6 @@ void KeySpaceView::connectParts()
     };
     connect(&m_keys.feed(), &LiveFeed::applied, this, scheduleUpdate);
     connect(&m_keys.feed(), &LiveFeed::progressed, this, scheduleUpdate);
-}
-
-void KeySpaceView::connectActions()
-{
-    const auto on = [this](const QAction *action, auto act) {
-        connect(action, &QAction::triggered, this, act);
-    };
-    on(m_actions->save, [this] {
-        m_parts->turnToPage();
-        m_panel->showKey(); // something else can be in its place
-        m_panel->page().startSave();
-    });
-    on(m_actions->stage, [this] { m_panel->page().stage(); });
-    on(m_actions->revert, [this] { m_panel->page().revert(); });
-    on(m_actions->goTo, [this] {
-        m_parts->turnToList();
-        m_browser->focusAddress(m_shown.bytes);
-    });
-    on(m_actions->filter, [this] {
-        m_parts->turnToList();
-        m_browser->focusFilter();
-    });
-    m_browser->setHeadActions(*m_actions->newKey,
-                              {m_actions->expandBelow, m_actions->collapseBelow, m_actions->readAgain,
-                               m_actions->readOnDemand, m_actions->showHidden, m_actions->travel});
-    on(m_actions->newKey, [this] { startNewKey({}); });
-    on(m_actions->newKeyHere, [this] { startNewKeyHere(); });
-    on(m_actions->newDirectory, [this] { startNewKeyHere(true); });
-    on(m_actions->showHidden, [this] { m_browser->showHidden(m_actions->showHidden->isChecked()); });
-    on(m_actions->history, [this] {
-        if (const KeyTarget target = currentTarget(); target.isKey())
-            showHistory(target.bytes);
-        else
-            Workspace::lead(this,
-                            {.workspace = "keys", .item = target.bytes, .revision = 0, .isFolder = true});
-    });
-    on(m_actions->travel,
-       [this] { Workspace::lead(this, {.workspace = "keys", .item = m_openKey->key(), .revision = 0}); });
-    on(m_actions->watch, [this] {
-        Workspace::lead(this, {.workspace = "watch",
-                               .item = currentTarget().bytes,
-                               .api = m_link.api(),
-                               .isFolder = currentTarget().isDirectory()});
-    });
-    on(m_actions->remove, [this] { startDelete(); });
-    on(m_actions->rename, [this] { startRename(false); });
-    on(m_actions->duplicate, [this] { startRename(true); });
-    const auto *const copying =
-        new RowCopying(*m_actions, *m_copier, *m_browser, [this] { return currentTarget(); });
-    connect(copying, &RowCopying::refused, this, &KeySpaceView::messageRequested);
-    on(m_actions->expandBelow, [this] {
-        if (!m_browser->tree().expandAllBelow())
-            emit messageRequested(tr("Too many keys to expand everything"));
-    });
-    on(m_actions->collapseBelow, [this] { m_browser->tree().collapseAllBelow(); });
-    on(m_actions->readAgain, [this] { refresh(); });
-    on(m_actions->stopReading, [this] { m_keys.feed().cancelReading(); });
-    const auto offerToStop = [this] {
-        const LiveFeed::State state = m_keys.feed().state();
-        m_actions->setReading(state == LiveFeed::State::Loading || state == LiveFeed::State::Comparing);
-    };
-    connect(&m_keys.feed(), &LiveFeed::stateChanged, this, offerToStop);
-    offerToStop();
-    m_actions->readOnDemand->setChecked(m_session.settings().loadMode == LoadMode::OnDemand);
-    on(m_actions->readOnDemand, [this] {
-        m_session.setLoadMode(m_actions->readOnDemand->isChecked() ? LoadMode::OnDemand
-                                                                   : LoadMode::Everything);
-    });
-    for (const QAction *const viewer : std::as_const(m_actions->viewers))
-        on(viewer, [this, viewer] {
-            m_parts->turnToPage();
-            m_panel->page().editor().chooseViewer(viewer->data().toByteArray());
-        });
 }
 
 /// What the tree has beside the keys.
@@ -417,53 +340,6 @@ void KeySpaceView::openFolderInstead()
 bool KeySpaceView::isDirectory(const QByteArray &key) const
 {
     return features().explicitDirectories && key.endsWith(m_keys.index().separator());
-}
-
-// --- new ---
-
-void KeySpaceView::startNewKey(const QByteArray &beginning, bool directory)
-{
-    m_panel->page().flush();
-    m_browser->stopAwaiting();
-    m_parts->turnToPage();
-    m_panel->showNewKey(beginning, directory ? NewKeyPage::Make::Directory : NewKeyPage::Make::Key);
-}
-
-void KeySpaceView::startNewKeyHere(bool directory)
-{
-    const KeyTarget target = currentTarget();
-    const qsizetype separator = target.bytes.lastIndexOf(m_keys.index().separator());
-    startNewKey(target.isDirectory() ? target.bytes : target.bytes.first(separator + 1), directory);
-}
-
-void KeySpaceView::keyCreated(const QByteArray &key, Position position)
-{
-    goToKey(key);
-    focusValue();
-    emit messageRequested(
-        tr("Created at %1: %2").arg(positionText(features(), position.value), printable(key)));
-}
-
-// --- delete ---
-
-void KeySpaceView::startDelete()
-{
-    const SelectedKeys selected = selection();
-    m_panel->page().flush();
-    m_parts->turnToPage();
-    if (selected.only.isKey() && !m_target->asksToType(1))
-        m_panel->showDeleteKey(selected.only.bytes);
-    else if (!selected.isEmpty())
-        m_panel->showDelete(selected);
-}
-
-void KeySpaceView::startRename(bool duplicate)
-{
-    const SelectedKeys selected = selection();
-    m_panel->page().flush();
-    m_parts->turnToPage();
-    if (!selected.isEmpty())
-        m_panel->showRename(selected, duplicate ? BulkKind::Duplicate : BulkKind::Rename);
 }
 
 void KeySpaceView::watchBulk()

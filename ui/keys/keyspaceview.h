@@ -88,6 +88,9 @@ private:
     void startNewKey(const QByteArray &beginning, bool directory = false);
     void startNewKeyHere(bool directory = false);
     void keyCreated(const QByteArray &key, Position position);
+    void showTable(const QByteArray &prefix, bool isSlot);
+    void showTableOfCurrent();
+    void startComparison();
     void startDelete();
     void startRename(bool duplicate);
     void watchBulk();

@@ -30,6 +30,10 @@ RowCopying::RowCopying(const KeyActions &actions, KeyCopier &copier, const KeyBr
     onCopy(actions.copyPut, &KeyCopier::copyPut);
     onCopy(actions.copyRemove, &KeyCopier::copyRemove);
     onCopy(actions.copyJson, &KeyCopier::copyJson);
+    onCopy(actions.copyYaml, &KeyCopier::copyYaml);
+    onCopy(actions.copyCurl, &KeyCopier::copyCurl);
+    onCopy(actions.copyGo, &KeyCopier::copyGo);
+    onCopy(actions.copyPython, &KeyCopier::copyPython);
     onCopy(actions.copyHex, &KeyCopier::copyHex);
     onCopy(actions.copyBase64, &KeyCopier::copyBase64);
     onCopy(actions.copyRevision, &KeyCopier::copyRevisions);

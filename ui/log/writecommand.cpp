@@ -34,26 +34,15 @@ std::vector<const JournalEntry *> writtenBy(const Operation &operation, const Jo
     return entries;
 }
 
-QString keysUrlOf(const Link &link, const SessionSettings &settings)
-{
-    return link.endpoint().toString(QUrl::StripTrailingSlash) + settings.basePath +
-           (settings.versionPrefix.isEmpty() ? QStringLiteral("/v2") : settings.versionPrefix) +
-           QStringLiteral("/keys");
-}
-
 /// etcdctl has lost the v2 API in 3.6.
 QString curlCommand(const JournalEntry &entry, bool isRecursive, const QString &keysUrl,
                     const EtcdctlAccess &access)
 {
-    QString line = entry.after ? QStringLiteral("curl -X PUT") : QStringLiteral("curl -X DELETE");
+    QString line = curlStart(entry.after ? "PUT" : "DELETE", access);
     const auto add = [&line](const char *option, const QString &value) {
         if (!value.isEmpty())
             line += QStringLiteral(" %1 %2").arg(QLatin1String(option), shellWord(value));
     };
-    add("--user", access.user);
-    add("--cacert", access.tls.authorityFile);
-    add("--cert", access.tls.certificateFile);
-    add("--key", access.tls.keyFile);
     add("--url",
         keysUrl + QString::fromLatin1(entry.key.toPercentEncoding("/") + (isRecursive ? "?recursive=true"
                                                                           : entry.isDirectory ? "?dir=true"
@@ -104,9 +93,10 @@ CommandSource commandsOf(Session &session)
                 return QStringLiteral("# %1\n%2")
                     .arg(QCoreApplication::translate("WriteCommand",
                                                      "This repeats the write without its comparisons."),
-                         api == Api::V3 ? etcdctlWrites(entries, access)
-                                        : curlCommand(*entries.front(), entries.size() > 1,
-                                                      keysUrlOf(*link, session.settings()), access));
+                         api == Api::V3
+                             ? etcdctlWrites(entries, access)
+                             : curlCommand(*entries.front(), entries.size() > 1,
+                                           apiUrl(session, *link) + QLatin1String("/keys"), access));
         }
         return std::nullopt;
     };

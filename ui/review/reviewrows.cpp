@@ -2,6 +2,7 @@
 #include "ui/review/reviewrows.h"
 
 #include "core/values/merge.h"
+#include "core/values/valuetext.h"
 #include "ui/widgets/diffrows.h"
 #include "ui/widgets/linerow.h"
 
@@ -15,30 +16,11 @@ constexpr qsizetype mostReviewRows = 1'000;
 
 QList<TextRow> rowsBetween(const QByteArray &before, const QByteArray &after, qsizetype context)
 {
-    const Difference difference = differenceOf(before, after);
+    const Difference difference = readableDifference(before, after);
     QList<TextRow> rows = unifiedRows(difference, context, mostReviewRows);
-    if (!rows.isEmpty() && !difference.binary)
+    if (!rows.isEmpty() && !difference.binary && difference.decodedAs.isEmpty())
         rows.removeFirst(); // the head of the key stands in place of the first heading
     return rows;
-}
-
-void splitSides(ReviewRows &sides)
-{
-    const auto level = [&sides] {
-        const qsizetype size = std::max(sides.left.size(), sides.right.size());
-        for (QList<TextRow> *const side : {&sides.left, &sides.right})
-            side->resize(size, {.text = {}, .gutter = {}, .kind = RowKind::Filler});
-    };
-    const QList<TextRow> rows = std::exchange(sides.left, {});
-    for (const TextRow &row : rows) {
-        if (row.kind != RowKind::Added && row.kind != RowKind::Removed)
-            level();
-        if (row.kind != RowKind::Added)
-            sides.left += row;
-        if (row.kind != RowKind::Removed)
-            sides.right += row;
-    }
-    level();
 }
 
 } // namespace
@@ -61,8 +43,27 @@ ReviewRows ReviewRows::of(const Source &source)
         rows.left += theirs;
     }
     if (source.isSideBySide)
-        splitSides(rows);
+        rows.splitSides();
     return rows;
+}
+
+void ReviewRows::splitSides()
+{
+    const auto level = [this] {
+        const qsizetype size = std::max(left.size(), right.size());
+        for (QList<TextRow> *const side : {&left, &right})
+            side->resize(size, {.text = {}, .gutter = {}, .kind = RowKind::Filler});
+    };
+    const QList<TextRow> rows = std::exchange(left, {});
+    for (const TextRow &row : rows) {
+        if (row.kind != RowKind::Added && row.kind != RowKind::Removed)
+            level();
+        if (row.kind != RowKind::Added)
+            left += row;
+        if (row.kind != RowKind::Removed)
+            right += row;
+    }
+    level();
 }
 
 } // namespace etcdscope

@@ -31,6 +31,8 @@ public:
 
     /// May be called on any thread.
     [[nodiscard]] static ReviewRows of(const Source &source);
+    /// Spreads the unified rows in `left` over both sides.
+    void splitSides();
 };
 
 } // namespace etcdscope

@@ -1,12 +1,23 @@
 etcdscope_room(
   ui_values
   SOURCES
+  decodingtext.cpp
+  decodingtext.h
+  formatdialog.cpp
+  formatdialog.h
+  formatmenu.cpp
+  formatmenu.h
+  hexinspector.cpp
+  hexinspector.h
+  valueanalysis.cpp
+  valueanalysis.h
   valuebar.cpp
   valuebar.h
   valuechangeview.cpp
   valuechangeview.h
   valueeditor.cpp
   valueeditor.h
+  valueeditorformats.cpp
   valueeditorinput.cpp
   valuefiles.cpp
   valuefiles.h
@@ -21,6 +32,7 @@ etcdscope_room(
   USES
   base
   values
+  preferences
   widgets
   LIBRARIES
   Qt6::Gui

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/valuebar.h"
 
+#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
-#include "ui/widgets/plaintext.h"
+#include "ui/widgets/menubutton.h"
 
 #include <QButtonGroup>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QMenu>
-#include <QPushButton>
 #include <QStyleOptionToolButton>
 #include <QToolButton>
 
@@ -35,17 +34,13 @@ protected:
 
 ValueBar::ValueBar(const QString &name, QWidget *parent)
     : FrameRow(Kind::Tools, parent)
-    , m_detected(new QLabel(this))
-    , m_edit(new QPushButton(tr("Edit as Text"), this))
+    , m_encoding(new MenuButton(
+          name + QLatin1String("Format"), [this](QMenu &menu) { emit formatsRequested(&menu); }, this))
+    , m_remark(new CutLabel(this))
     , m_more(new DotsButton(this))
 {
-    m_detected->setObjectName(name + QLatin1String("Detected"));
-    m_detected->setTextFormat(Qt::PlainText);
-    m_edit->setObjectName(name + QLatin1String("Edit"));
-    m_edit->setAccessibleName(tr("Edit as Text"));
-    m_edit->setAutoDefault(false);
-    m_edit->setToolTip(tr("The formatted view is read-only. This opens the original text."));
-    connect(m_edit, &QPushButton::clicked, this, &ValueBar::editRequested);
+    m_remark->setObjectName(name + QLatin1String("Remark"));
+    m_encoding->setToolTip(tr("Reads the value in another format. No byte is changed."));
     m_more->setObjectName(name + QLatin1String("More"));
     m_more->setIcon(glyphIcon(Glyph::More));
     m_more->setAutoRaise(true);
@@ -66,10 +61,10 @@ ValueBar::ValueBar(const QString &name, QWidget *parent)
         row->addWidget(button);
     }
     joinButtons(group->buttons());
-    row->addSpacing(12);
-    row->addWidget(m_detected);
-    row->addStretch(1);
-    row->addWidget(m_edit);
+    row->addSpacing(8);
+    row->addWidget(m_encoding);
+    row->addSpacing(8);
+    row->addWidget(m_remark, 1);
     row->addSpacing(4);
     row->addWidget(m_more);
     setViewer(viewerOf(textViewer));
@@ -95,31 +90,6 @@ QToolButton *ValueBar::makeButton(const ValueViewer &viewer)
 void ValueBar::setViewer(const ValueViewer &viewer)
 {
     m_viewers.value(viewer.id)->setChecked(true);
-    m_edit->setVisible(viewer.decoder != nullptr);
-}
-
-void ValueBar::setDetection(const Detection &detection, const QString &doing)
-{
-    const QString content = QString::fromUtf8(contentName(detection.content));
-    QString format;
-    switch (detection.format) {
-    case ValueFormat::Empty:
-        format = tr("empty");
-        break;
-    case ValueFormat::Text:
-        format = content.isEmpty() ? tr("text") : content;
-        break;
-    case ValueFormat::Json:
-        format = tr("JSON");
-        break;
-    case ValueFormat::Binary:
-        format = content.isEmpty() ? tr("binary") : content;
-        break;
-    }
-    m_detected->setText(doing.isEmpty() ? tr("detected: %1").arg(format)
-                                        : tr("detected: %1, %2").arg(format, doing));
-    m_detected->setToolTip(plainToolTip(
-        detection.whole ? QString() : tr("Only the beginning of this large value was checked.")));
 }
 
 void ValueBar::setMenuActions(const QList<QAction *> &actions)
@@ -129,6 +99,18 @@ void ValueBar::setMenuActions(const QList<QAction *> &actions)
     menu->addActions(actions);
     m_more->setMenu(menu);
     m_more->show();
+}
+
+void ValueBar::setEncoding(const QString &encoding, const QString &format)
+{
+    m_encoding->setWords(encoding);
+    m_viewers.value(decodedViewer)->setText(format);
+    m_viewers.value(decodedViewer)->setAccessibleName(format);
+}
+
+void ValueBar::setRemark(const QString &remark)
+{
+    m_remark->setText(remark);
 }
 
 } // namespace etcdscope

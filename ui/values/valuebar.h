@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/values/valuedetector.h"
 #include "ui/values/valueviewer.h"
 #include "ui/widgets/framerow.h"
 
 #include <QHash>
 
 class QAction;
-class QLabel;
-class QPushButton;
+class QMenu;
 class QToolButton;
 
 namespace etcdscope {
+
+class CutLabel;
+class MenuButton;
 
 /// The row above a value: a button for each of valueViewers(), the detected format, and a menu with
 /// everything else that can be done with the value. Owned by the value editor.
@@ -26,23 +27,25 @@ public:
     explicit ValueBar(const QString &name, QWidget *parent = nullptr);
 
     void setViewer(const ValueViewer &viewer);
-    /// `doing` says what goes on with the value ("loading 40 %"). It may be empty.
-    void setDetection(const Detection &detection, const QString &doing);
+    /// `encoding` is named on the button with the menu, and `format` on that of the decoded viewer.
+    void setEncoding(const QString &encoding, const QString &format);
+    /// Says what goes on with the value ("loading 40 %"), or what it is. It may be empty.
+    void setRemark(const QString &remark);
     /// The "…" button offers these actions, which are borrowed.
     void setMenuActions(const QList<QAction *> &actions);
 
 signals:
     /// The user pressed the button of the viewer with this id.
     void viewerChosen(const QByteArray &id);
-    /// The user reads a decoded value and wants to change it.
-    void editRequested();
+    /// The menu of formats is about to open, and has to be filled.
+    void formatsRequested(QMenu *menu);
 
 private:
     [[nodiscard]] QToolButton *makeButton(const ValueViewer &viewer);
 
     QHash<QByteArray, QToolButton *> m_viewers; // by id
-    QLabel *m_detected;
-    QPushButton *m_edit;
+    MenuButton *m_encoding;
+    CutLabel *m_remark;
     QToolButton *m_more;
 };
 

@@ -3,6 +3,7 @@
 
 #include "core/base/background.h"
 #include "core/base/printable.h"
+#include "core/values/valuetext.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/diffrows.h"
@@ -105,9 +106,11 @@ void ValueChangeView::arrange()
     inBackground(
         this,
         [before, after] {
-            const Difference difference = differenceOf(before, after);
+            const Difference difference = readableDifference(before, after);
             return unifiedRows(difference, 8)
-                .mid(difference.binary ? 0 : 1); // the title stands for the first heading
+                .mid(difference.binary || !difference.decodedAs.isEmpty()
+                         ? 0
+                         : 1); // the title stands for the first heading
         },
         [this, run = m_run](const QList<TextRow> &rows) {
             if (run == m_run)

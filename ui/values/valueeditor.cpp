@@ -2,6 +2,8 @@
 #include "ui/values/valueeditor.h"
 
 #include "core/base/background.h"
+#include "ui/values/hexinspector.h"
+#include "ui/values/valueanalysis.h"
 #include "ui/values/valuebar.h"
 #include "ui/values/valuefinder.h"
 #include "ui/values/valuenote.h"
@@ -11,7 +13,6 @@
 #include "ui/widgets/hexview.h"
 #include "ui/widgets/messagebar.h"
 
-#include <QScrollBar>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -29,6 +30,7 @@ constexpr int commitPause = 200;        // milliseconds
 ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     : QWidget(parent)
     , m_viewer(viewerOf(textViewer))
+    , m_analysis(new ValueAnalysis(this))
     , m_bar(new ValueBar(name, this))
     , m_noteBar(new MessageBar(this))
     , m_findBar(new FindBar(name + QLatin1String("Find"), this))
@@ -37,6 +39,7 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     , m_text(new CodeEditor(this))
     , m_reader(new ValueReader(this))
     , m_hex(new HexView(this))
+    , m_inspector(new HexInspector(*m_hex, name + QLatin1String("Inspector"), this))
     , m_note(new ValueNote(*m_noteBar, *m_text, *m_reader, this))
 {
     setObjectName(name + QLatin1String("Editor"));
@@ -59,6 +62,8 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     layout->addWidget(m_bar);
     layout->addWidget(m_noteBar);
     layout->addWidget(m_stack, 1);
+    layout->addWidget(m_inspector);
+    m_inspector->hide();
     layout->addWidget(m_findBar);
 
     m_commit.setSingleShot(true);
@@ -69,7 +74,6 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
         focusViewer();
     };
     connect(m_bar, &ValueBar::viewerChosen, this, &ValueEditor::chooseViewer);
-    connect(m_bar, &ValueBar::editRequested, this, [goTo] { goTo(textViewer); });
     connect(m_note, &ValueNote::hexRequested, this, [goTo] { goTo(hexViewer); });
     connect(m_note, &ValueNote::saveToFileRequested, this, &ValueEditor::saveToFileRequested);
     connect(m_note, &ValueNote::placeRequested, this, [this, goTo](const DecodingError &error) {
@@ -80,6 +84,7 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
             m_hex->select(error.offset, error.offset);
     });
     connectViewers();
+    connectFormats();
     connect(m_findBar, &FindBar::closed, this, &ValueEditor::focusViewer);
 }
 
@@ -93,22 +98,25 @@ void ValueEditor::connectViewers()
         });
         connect(viewer, &CodeEditor::loading, this, &ValueEditor::updateDetection);
         connect(viewer, &CodeEditor::truncated, this, &ValueEditor::updateNote);
+        connect(viewer, &CodeEditor::edited, this,
+                [this, viewer] { hold(viewer->document()->characterCount()); });
+        connect(viewer, &CodeEditor::undoExhausted, this, &ValueEditor::undoReplacement);
+        connect(viewer, &CodeEditor::redoExhausted, this, &ValueEditor::redoReplacement);
+        connect(viewer, &CodeEditor::editRefused, m_note, &ValueNote::sayLoading);
+        connect(viewer, &CodeEditor::pasteRefused, m_note, &ValueNote::sayPasteRefused);
+        connect(viewer, &CodeEditor::pasteLevelled, m_note, &ValueNote::sayPasteLevelled);
     }
-    connect(m_text, &CodeEditor::edited, this, &ValueEditor::textEdited);
-    connect(m_hex, &HexView::dataEdited, this, &ValueEditor::hexEdited);
-    connect(m_text, &CodeEditor::undoExhausted, this, &ValueEditor::undoReplacement);
+    connect(m_hex, &HexView::dataEdited, this, [this] { hold(m_hex->data().size()); });
     connect(m_hex, &HexView::undoExhausted, this, &ValueEditor::undoReplacement);
-    connect(m_text, &CodeEditor::redoExhausted, this, &ValueEditor::redoReplacement);
     connect(m_hex, &HexView::redoExhausted, this, &ValueEditor::redoReplacement);
-    connect(m_text, &CodeEditor::editRefused, m_note, &ValueNote::sayLoading);
-    connect(m_text, &CodeEditor::pasteRefused, m_note, &ValueNote::sayPasteRefused);
-    connect(m_text, &CodeEditor::pasteLevelled, m_note, &ValueNote::sayPasteLevelled);
 }
 
 ValueEditor::~ValueEditor() = default;
 
-void ValueEditor::openValue(const QByteArray &value, const QByteArray &viewer)
+void ValueEditor::openValue(const QByteArray &value, const QByteArray &viewer, const Encoding &encoding)
 {
+    m_chosen = encoding;
+    m_isUnlocked = false;
     m_earlier.clear();
     m_later.clear();
     m_saved.reset();
@@ -117,6 +125,7 @@ void ValueEditor::openValue(const QByteArray &value, const QByteArray &viewer)
     m_text->moveCursor(QTextCursor::Start); // the place in the former value means nothing here
     m_hex->select(0, 0);
     showIn(viewer.isEmpty() ? suitableViewer() : viewer);
+    m_awaitsEncoding = viewer.isEmpty() && m_analysis->encoding().isAutomatic();
 }
 
 void ValueEditor::setValue(const QByteArray &value)
@@ -132,7 +141,7 @@ void ValueEditor::present(const QByteArray &value)
 {
     const bool textIsFresh = m_filled.contains(textViewer) && !m_held && value == m_value;
     const bool hexIsFresh = m_filled.contains(hexViewer) && m_hex->data() == value;
-    const bool isFresh = m_viewer.decoder || (m_viewer.id == hexViewer ? hexIsFresh : textIsFresh);
+    const bool isFresh = m_viewer.decodes() || (m_viewer.id == hexViewer ? hexIsFresh : textIsFresh);
     if (value == m_value && isFresh)
         return;
     take(value);
@@ -191,17 +200,15 @@ void ValueEditor::redoReplacement()
 
 bool ValueEditor::canUndo() const
 {
-    const bool inViewer = m_viewer.id == hexViewer
-                              ? m_hex->canUndo()
-                              : !m_viewer.decoder && m_text->document()->isUndoAvailable();
+    const bool inViewer =
+        m_viewer.id == hexViewer ? m_hex->canUndo() : shownText()->document()->isUndoAvailable();
     return m_editable && (inViewer || hasEarlier());
 }
 
 bool ValueEditor::canRedo() const
 {
-    const bool inViewer = m_viewer.id == hexViewer
-                              ? m_hex->canRedo()
-                              : !m_viewer.decoder && m_text->document()->isRedoAvailable();
+    const bool inViewer =
+        m_viewer.id == hexViewer ? m_hex->canRedo() : shownText()->document()->isRedoAvailable();
     return m_editable && (inViewer || !m_later.empty());
 }
 
@@ -215,6 +222,10 @@ void ValueEditor::flush()
 {
     if (!m_held)
         return;
+    if (m_viewer.decodes()) {
+        const ValueReader::Edit edit = m_reader->encoder()();
+        return takeDecodedEdit(edit.bytes, edit.error);
+    }
     m_value = m_viewer.id == hexViewer ? m_hex->data() : m_text->bytes();
     commit();
 }
@@ -225,6 +236,13 @@ void ValueEditor::commitAside()
     if (m_viewer.id == hexViewer) {
         flush();
         return;
+    }
+    if (m_viewer.decodes()) {
+        return inBackground(this, m_reader->encoder(),
+                            [this, edits = m_edits](const ValueReader::Edit &edit) {
+                                if (m_held && edits == m_edits)
+                                    takeDecodedEdit(edit.bytes, edit.error);
+                            });
     }
     inBackground(
         this, [snapshot = m_text->snapshot()] { return snapshot.bytes(); },
@@ -241,18 +259,18 @@ void ValueEditor::commit()
 {
     m_commit.stop();
     m_held = false;
-    if (m_value.size() <= atOnce) {
+    if (m_value.size() <= atOnce)
         m_detection = detectValue(m_value);
-        updateDetection();
-    }
+    analyse();
     emit edited(m_value);
 }
 
 void ValueEditor::setEditable(bool editable)
 {
     m_editable = editable;
-    m_text->setEditable(editable);
-    m_hex->setReadOnly(!editable);
+    m_text->setEditable(editable && !isLocked());
+    m_reader->setMayEdit(editable);
+    m_hex->setReadOnly(!editable || isLocked());
 }
 
 void ValueEditor::setViewer(const QByteArray &id)
@@ -275,7 +293,10 @@ void ValueEditor::take(const QByteArray &value)
     m_filled.clear();
     m_reader->cancel();
     m_detection = detectValue(value);
-    updateDetection();
+    m_readerError.reset();
+    m_isBlocked = false;
+    m_analysis->forget();
+    analyse();
 }
 
 void ValueEditor::find()
@@ -293,16 +314,6 @@ void ValueEditor::setMenuActions(const QList<QAction *> &actions)
     m_bar->setMenuActions(actions);
 }
 
-QByteArray ValueEditor::suitableViewer() const
-{
-    if (m_detection.format == ValueFormat::Binary)
-        return hexViewer;
-    // JSON that somebody has laid out already is shown as it is, where it can be edited.
-    if (m_detection.format == ValueFormat::Json && !m_value.contains('\n') && m_value.size() > 60)
-        return jsonViewer;
-    return textViewer;
-}
-
 QWidget *ValueEditor::shownWidget() const
 {
     return m_stack->currentWidget();
@@ -317,6 +328,7 @@ void ValueEditor::chooseViewer(const QByteArray &id)
 void ValueEditor::showIn(const QByteArray &id)
 {
     flush();
+    m_awaitsEncoding = false;
     m_viewer = viewerOf(id);
     m_bar->setViewer(m_viewer);
     if (!m_filled.contains(m_viewer.id))
@@ -325,69 +337,46 @@ void ValueEditor::showIn(const QByteArray &id)
         m_stack->setCurrentWidget(m_hex);
         m_finder->lookIn(m_hex);
     } else {
-        CodeEditor *const text = m_viewer.decoder ? m_reader : m_text;
-        m_stack->setCurrentWidget(text);
-        m_finder->lookIn(text);
+        m_stack->setCurrentWidget(shownText());
+        m_finder->lookIn(shownText());
     }
+    m_inspector->setVisible(m_viewer.id == hexViewer);
     setFocusProxy(shownWidget());
     updateNote();
+    updateDetection();
+    emit problemChanged();
+}
+
+CodeEditor *ValueEditor::shownText() const
+{
+    return m_viewer.decodes() ? m_reader : m_text;
 }
 
 void ValueEditor::fill()
 {
-    if (m_viewer.decoder) // all decoders share the reader: it shows one text at a time
-        m_filled.intersect({textViewer, hexViewer});
     m_filled.insert(m_viewer.id);
-    if (m_viewer.decoder)
-        fillReader();
-    else if (m_viewer.id == hexViewer)
-        fillHex();
-    else
-        fillText();
-}
-
-void ValueEditor::fillReader()
-{
-    m_reader->setAccessibleName(tr("Value as formatted %1, read-only").arg(m_viewer.name()));
-    m_reader->decode(m_value, m_viewer.decoder);
-}
-
-void ValueEditor::fillText()
-{
-    const int position = m_text->textCursor().position();
-    const int scroll = m_text->verticalScrollBar()->value();
-    m_text->setHighlighting(m_detection.format == ValueFormat::Json ? CodeEditor::Highlighting::Json
-                                                                    : CodeEditor::Highlighting::None);
-    m_text->setBytes(m_value);
-    if (m_text->isLoading())
-        return;
-    QTextCursor cursor = m_text->textCursor();
-    cursor.setPosition(std::min(position, m_text->document()->characterCount() - 1));
-    m_text->setTextCursor(cursor);
-    m_text->verticalScrollBar()->setValue(scroll);
-}
-
-void ValueEditor::fillHex()
-{
-    const qsizetype cursor = m_hex->cursorOffset();
-    m_hex->setData(m_value);
-    m_hex->select(cursor, cursor);
-}
-
-void ValueEditor::textEdited()
-{
-    m_filled = {textViewer};
-    hold(m_text->document()->characterCount());
-}
-
-void ValueEditor::hexEdited()
-{
-    m_filled = {hexViewer};
-    hold(m_hex->data().size());
+    if (m_viewer.decodes()) {
+        m_readerError.reset();
+        m_isBlocked = false;
+        m_reader->decode(m_value, readerEncoding());
+    } else if (m_viewer.id == hexViewer) {
+        const qsizetype cursor = m_hex->cursorOffset();
+        m_hex->setData(m_value);
+        m_hex->select(cursor, cursor);
+        m_inspector->refresh();
+    } else {
+        m_text->updateBytes(m_value);
+    }
 }
 
 void ValueEditor::hold(qsizetype size)
 {
+    m_filled = {m_viewer.id};
+    m_isBlocked &= m_viewer.decodes();
+    if (m_viewer.decodes()) // the content of a small compressed value can be huge
+        size = std::max(size, m_reader->decoded().value.layers.last().size());
+    m_isUnlocked = true;
+    m_awaitsEncoding = false;
     const bool first = !std::exchange(m_held, true);
     m_later.clear();
     ++m_edits;
@@ -397,22 +386,6 @@ void ValueEditor::hold(qsizetype size)
     else if (first)
         emit holding();
     m_finder->lookAgain();
-}
-
-void ValueEditor::updateNote()
-{
-    m_note->update(m_viewer, m_value.size());
-}
-
-void ValueEditor::updateDetection()
-{
-    const CodeEditor *const shown = m_viewer.decoder ? m_reader : m_text;
-    QString doing;
-    if (m_viewer.decoder && m_reader->isDecoding())
-        doing = tr("formatting…");
-    else if (m_viewer.id != hexViewer && shown->isLoading())
-        doing = tr("loading %1 %").arg(shown->loadedPercent());
-    m_bar->setDetection(m_detection, doing);
 }
 
 } // namespace etcdscope

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/values/decodingerror.h"
+#include "core/values/encoding.h"
 #include "core/values/valuedetector.h"
 #include "ui/values/valueviewer.h"
 
@@ -9,27 +11,31 @@
 #include <QTimer>
 #include <QWidget>
 
+#include <functional>
 #include <optional>
 #include <vector>
 
 class QAction;
 class QDropEvent;
 class QKeyEvent;
+class QMenu;
 class QStackedWidget;
 
 namespace etcdscope {
 
 class CodeEditor;
 class FindBar;
+class HexInspector;
 class HexView;
 class MessageBar;
+class ValueAnalysis;
 class ValueBar;
 class ValueFinder;
 class ValueNote;
 class ValueReader;
 
-/// Shows a value in one of valueViewers(). The text and the hex viewer edit its bytes. All others show a
-/// decoded text to read. Changing the viewer never changes a byte.
+/// Shows a value in one of valueViewers(). The text and the hex viewer edit its bytes. The third edits its
+/// decoded text. Changing the viewer or the encoding never changes a byte.
 class ValueEditor final : public QWidget
 {
     Q_OBJECT
@@ -44,7 +50,20 @@ public:
 
     /// Shows the value of another key in the viewer with the id `viewer`. When that is empty, the value
     /// itself decides: binary data opens as hex, for example.
-    void openValue(const QByteArray &value, const QByteArray &viewer = {});
+    void openValue(const QByteArray &value, const QByteArray &viewer = {}, const Encoding &encoding = {});
+    /// Reads the value in this encoding from now on.
+    void setEncoding(const Encoding &encoding);
+    /// As chosen, or else as detected. Automatic while a large value is being looked at.
+    [[nodiscard]] const Encoding &encoding() const;
+    /// Says what is wrong with the edit; empty if nothing is.
+    [[nodiscard]] QString problem() const;
+    /// Whether the decoded text cannot be encoded. Then value() has the last text that could, and must not be
+    /// saved.
+    [[nodiscard]] bool isBlocked() const { return m_isBlocked; }
+    /// Shows value() in place of such a text.
+    void unblock();
+    /// While blocked: returns a function that shows this text again, after the same value was opened anew.
+    [[nodiscard]] std::function<void()> resumer();
     /// Shows another value of the same key. Viewer, cursor and scroll position stay as far as possible. Does
     /// nothing when the editor shows these bytes already.
     void setValue(const QByteArray &value);
@@ -63,7 +82,7 @@ public:
     void redoReplacement();
     /// The value that was edited, as it is saved now. Undo ends there, also when the editor was opened with
     /// an edit from earlier.
-    void setSaved(const QByteArray &value) { m_saved = value; }
+    void setSaved(const QByteArray &value);
     /// Whether undo and redo in the viewer do anything.
     [[nodiscard]] bool canUndo() const;
     [[nodiscard]] bool canRedo() const;
@@ -99,6 +118,12 @@ signals:
     void saveToFileRequested();
     /// The user asked for the viewer with this id.
     void viewerChosen(const QByteArray &id);
+    /// The user chose an encoding, which is in use already.
+    void encodingChosen(const etcdscope::Encoding &encoding);
+    /// The menu of formats is about to open. The receiver may add to it.
+    void formatsRequested(QMenu *menu);
+    /// problem() or isBlocked() may have changed.
+    void problemChanged();
 
 protected:
     bool event(QEvent *event) override;
@@ -110,11 +135,14 @@ private:
     [[nodiscard]] QWidget *shownWidget() const;
     void showIn(const QByteArray &id);
     void fill();
-    void fillText();
-    void fillHex();
-    void fillReader();
-    void textEdited();
-    void hexEdited();
+    [[nodiscard]] CodeEditor *shownText() const;
+    void connectFormats();
+    void analyse();
+    void analysed();
+    void refillReader();
+    [[nodiscard]] Encoding readerEncoding() const;
+    [[nodiscard]] bool isLocked() const;
+    void takeDecodedEdit(const std::optional<QByteArray> &bytes, const std::optional<DecodingError> &error);
     void hold(qsizetype size);
     void commit();
     void commitAside();
@@ -139,6 +167,12 @@ private:
     std::vector<QByteArray> m_earlier; // whole values that undo brings back, the next one last
     std::vector<QByteArray> m_later;   // the same for redo
     std::optional<QByteArray> m_saved;
+    Encoding m_chosen;
+    std::optional<DecodingError> m_readerError; // of the edited text in the reader
+    bool m_isBlocked = false;
+    bool m_isUnlocked = false;     // a Kubernetes object may be edited
+    bool m_awaitsEncoding = false; // the viewer was picked without knowing it
+    ValueAnalysis *m_analysis;
 
     ValueBar *m_bar;
     MessageBar *m_noteBar;
@@ -148,6 +182,7 @@ private:
     CodeEditor *m_text;
     ValueReader *m_reader;
     HexView *m_hex;
+    HexInspector *m_inspector;
     ValueNote *m_note;
 };
 

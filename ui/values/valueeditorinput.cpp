@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/valueeditor.h"
 
+#include "ui/values/valuereader.h"
+
 #include <QDropEvent>
 #include <QKeyEvent>
 #include <QMimeData>
@@ -34,7 +36,7 @@ bool ValueEditor::eventFilter(QObject *watched, QEvent *event)
 bool ValueEditor::handleUndo(const QKeyEvent &event)
 {
     const bool undo = event.matches(QKeySequence::Undo);
-    if (!m_viewer.decoder || (!undo && !event.matches(QKeySequence::Redo)))
+    if (!m_viewer.decodes() || m_reader->isEditable() || (!undo && !event.matches(QKeySequence::Redo)))
         return false;
     if (event.type() == QEvent::KeyPress && undo)
         undoReplacement();

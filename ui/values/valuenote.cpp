@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/valuenote.h"
 
+#include "ui/values/decodingtext.h"
 #include "ui/values/valuereader.h"
 #include "ui/values/valueviewer.h"
 #include "ui/widgets/codeeditor.h"
@@ -11,41 +12,6 @@
 
 namespace etcdscope {
 
-namespace {
-
-QString problemText(const DecodingError &error)
-{
-    switch (error.problem) {
-    case DecodingProblem::UnexpectedEnd:
-        return ValueNote::tr("unexpected end");
-    case DecodingProblem::ExpectedValue:
-        return ValueNote::tr("value expected");
-    case DecodingProblem::ExpectedName:
-        return ValueNote::tr("name in quotation marks expected");
-    case DecodingProblem::ExpectedColon:
-        return ValueNote::tr("colon expected");
-    case DecodingProblem::ExpectedComma:
-        return ValueNote::tr("comma or closing bracket expected");
-    case DecodingProblem::TrailingContent:
-        return ValueNote::tr("extra text after the end");
-    case DecodingProblem::ControlCharacter:
-        return ValueNote::tr("control character in a string");
-    case DecodingProblem::InvalidEscape:
-        return ValueNote::tr("invalid escape");
-    case DecodingProblem::InvalidUtf8:
-        return ValueNote::tr("not UTF-8");
-    case DecodingProblem::InvalidNumber:
-        return ValueNote::tr("invalid number");
-    case DecodingProblem::TooDeep:
-        return ValueNote::tr("nested too deeply to format");
-    case DecodingProblem::TooLarge:
-        return ValueNote::tr("too large to format");
-    }
-    return {};
-}
-
-} // namespace
-
 ValueNote::ValueNote(MessageBar &bar, const CodeEditor &text, const ValueReader &reader, QObject *parent)
     : QObject(parent)
     , m_bar(bar)
@@ -54,18 +20,28 @@ ValueNote::ValueNote(MessageBar &bar, const CodeEditor &text, const ValueReader 
 {
 }
 
-void ValueNote::update(const ValueViewer &viewer, qint64 size)
+void ValueNote::update(const ValueViewer &viewer, qint64 size, bool isLocked)
 {
     const bool isText = viewer.id == textViewer;
-    if (viewer.decoder && m_reader.error()) {
-        sayNotDecoded(viewer);
+    if (viewer.decodes() && m_reader.error()) {
+        sayNotDecoded();
+    } else if (isLocked) {
+        if (say(tr(
+                "Read-only: the Kubernetes API server owns this object. An edit here bypasses its checks.")))
+            connect(m_bar.addButton(tr("Edit Anyway"), QStringLiteral("noteUnlock")), &QPushButton::clicked,
+                    this, &ValueNote::unlockRequested);
     } else if (isText && m_text.isTruncated()) {
         sayCut(size);
-    } else if (viewer.decoder && m_reader.isTruncated()) {
+    } else if (viewer.decodes() && m_reader.isTruncated()) {
         if (say(tr("The formatted value is too large. Only the beginning is shown.")))
             offerFile();
     } else if (isText && m_text.obstacle() != TextObstacle::None) {
-        sayObstacle();
+        sayObstacle(m_text);
+    } else if (viewer.decodes() && m_reader.obstacle() != TextObstacle::None) {
+        sayObstacle(m_reader);
+    } else if (viewer.decodes() && m_reader.decoded().value.encoding.format == "flatbuffers" &&
+               !m_reader.decoded().isEditable) {
+        (void)say(tr("Without a schema, the types of the fields are guessed, and they cannot be edited."));
     } else {
         m_bar.dismiss();
     }
@@ -92,16 +68,15 @@ void ValueNote::offerFile()
             &ValueNote::saveToFileRequested);
 }
 
-void ValueNote::sayNotDecoded(const ValueViewer &viewer)
+void ValueNote::sayNotDecoded()
 {
     const DecodingError error = m_reader.error().value_or(DecodingError());
-    const QString text = error.line > 0
-                             ? tr("Not valid %1 (line %2, column %3: %4). The original text is shown.")
-                                   .arg(viewer.name(), formatNumber(error.line), formatNumber(error.column),
-                                        problemText(error))
-                             : tr("Not valid %1 (byte %2: %3). The original text is shown.")
-                                   .arg(viewer.name(), formatNumber(error.offset), problemText(error));
-    if (!say(text))
+    const QString text = DecodingText::notDecoded(error);
+    const bool hasPlace = m_reader.decoded().value.layers.size() == 1 &&
+                          error.problem != DecodingProblem::NoSchema &&
+                          error.problem != DecodingProblem::Encrypted;
+    if (!say(m_reader.decoded().text.isEmpty() ? text : tr("%1 The original text is shown.").arg(text)) ||
+        !hasPlace)
         return;
     connect(m_bar.addButton(tr("Go to Error"), QStringLiteral("noteShowPlace")), &QPushButton::clicked, this,
             [this, error] { emit placeRequested(error); });
@@ -121,11 +96,11 @@ void ValueNote::sayCut(qint64 size)
     offerFile();
 }
 
-void ValueNote::sayObstacle()
+void ValueNote::sayObstacle(const CodeEditor &editor)
 {
-    const QString offset = formatNumber(m_text.obstacleOffset());
+    const QString offset = formatNumber(editor.obstacleOffset());
     QString text;
-    switch (m_text.obstacle()) {
+    switch (editor.obstacle()) {
     case TextObstacle::InvalidUtf8:
         text = tr("Byte %1 is not UTF-8, so this value cannot be edited as text.").arg(offset);
         break;

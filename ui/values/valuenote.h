@@ -27,7 +27,7 @@ public:
 
     /// Says what is wrong with a value of `size` bytes in `viewer`, or closes the bar. The editor calls this
     /// when the viewer or the value changes.
-    void update(const ValueViewer &viewer, qint64 size);
+    void update(const ValueViewer &viewer, qint64 size, bool isLocked);
     void sayLoading();
     void sayPasteRefused(qint64 bytes);
     void sayPasteLevelled();
@@ -38,14 +38,16 @@ signals:
     /// The user wants to see the place where the value could not be decoded.
     void placeRequested(const etcdscope::DecodingError &error);
     void saveToFileRequested();
+    /// The user wants to edit a Kubernetes object.
+    void unlockRequested();
 
 private:
     [[nodiscard]] bool say(const QString &text);
     void offerHex();
     void offerFile();
-    void sayNotDecoded(const ValueViewer &viewer);
+    void sayNotDecoded();
     void sayCut(qint64 size);
-    void sayObstacle();
+    void sayObstacle(const CodeEditor &editor);
 
     MessageBar &m_bar;
     const CodeEditor &m_text;

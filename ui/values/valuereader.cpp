@@ -3,8 +3,6 @@
 
 #include "core/base/background.h"
 
-#include <QScrollBar>
-
 #include <utility>
 
 namespace etcdscope {
@@ -17,33 +15,64 @@ ValueReader::ValueReader(QWidget *parent)
 
 ValueReader::~ValueReader()
 {
-    cancel();
+    if (m_isCancelled)
+        *m_isCancelled = true;
 }
 
-void ValueReader::decode(const QByteArray &value, ValueDecoder decoder)
+void ValueReader::decode(const QByteArray &value, const Encoding &encoding)
 {
     cancel();
+    if (value.size() <= quickValue && encoding.schemaFile.isEmpty()) {
+        if (const ValueText quick = textOfValue(value, encoding, quickLimits); !quick.value.error)
+            return present(quick);
+    }
     m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     emit loading();
     inBackground(
-        this, [value, decoder, isCancelled = m_isCancelled] { return decoder(value, *isCancelled); },
-        [this, value, isCancelled = m_isCancelled](const DecodedValue &decoded) {
-            if (*isCancelled)
-                return;
-            m_isCancelled.reset();
-            m_error = decoded.error;
-            setHighlighting(decoded.isJson ? Highlighting::Json : Highlighting::None);
-            const int scroll = verticalScrollBar()->value();
-            setBytes(m_error ? value : decoded.text);
-            verticalScrollBar()->setValue(scroll);
+        this,
+        [value, encoding, isCancelled = m_isCancelled] {
+            return textOfValue(value, encoding, {.isCancelled = isCancelled});
+        },
+        [this, isCancelled = m_isCancelled](const ValueText &decoded) {
+            if (!*isCancelled)
+                present(decoded);
         });
+}
+
+void ValueReader::present(const ValueText &decoded)
+{
+    m_isCancelled.reset();
+    m_decoded = decoded;
+    setMayEdit(m_mayEdit);
+    setSyntax(decoded.syntax);
+    updateBytes(decoded.text);
 }
 
 void ValueReader::cancel()
 {
     if (m_isCancelled)
         *std::exchange(m_isCancelled, nullptr) = true;
-    m_error.reset();
+    m_decoded = {};
+    setEditable(false);
+}
+
+void ValueReader::setMayEdit(bool mayEdit)
+{
+    m_mayEdit = mayEdit;
+    setEditable(mayEdit && m_decoded.isEditable);
+}
+
+std::function<ValueReader::Edit()> ValueReader::encoder() const
+{
+    return [former = m_decoded, typed = snapshot()]() -> Edit {
+        const QByteArray text = typed.bytes();
+        const EncodedValue encoded = valueOfText(former, text);
+        if (encoded.error)
+            return {{}, encoded.error};
+        if (former.syntax == TextSyntax::Notation)
+            return {encoded.bytes};
+        return {encoded.bytes, decodeValue(text, {former.value.encoding.format}, {.needsTree = false}).error};
+    };
 }
 
 } // namespace etcdscope

@@ -1,40 +1,61 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/values/valuedecoder.h"
+#include "core/values/valuetext.h"
 #include "ui/widgets/codeeditor.h"
 
+#include <QWidget>
+
 #include <atomic>
+#include <functional>
 #include <memory>
 #include <optional>
 
 namespace etcdscope {
 
-/// Shows the text that a decoder makes of a value, read-only. When the decoder fails, the reader shows the
-/// value as it is, and error() says why.
+/// Shows the decoded text of a value, and turns edits of that text back into bytes.
 class ValueReader final : public CodeEditor
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ValueReader)
 
 public:
+    /// What an edited text means. With both, the bytes can be saved but are no longer valid.
+    struct Edit
+    {
+        std::optional<QByteArray> bytes = {};
+        std::optional<DecodingError> error = {};
+    };
+
     explicit ValueReader(QWidget *parent = nullptr);
     ~ValueReader() override;
 
-    /// Decodes `value` on a worker and then shows the text. The former text stays until then, and the scroll
-    /// position is kept. A decoding under way is cancelled. loading() comes when the decoding begins,
-    /// loaded() when the whole text is shown.
-    void decode(const QByteArray &value, ValueDecoder decoder);
-    /// Cancels the decoding under way and forgets the error.
+    /// Shows the text of `value`. A small value shows at once. A worker decodes the others; until then the
+    /// former text stays, read-only. A decoding under way is cancelled. loaded() comes when the whole text is
+    /// shown.
+    void decode(const QByteArray &value, const Encoding &encoding);
+    /// Shows what decoded() was earlier.
+    void present(const ValueText &decoded);
+    /// Cancels the decoding under way and forgets the value.
     void cancel();
+    /// Whether the user may edit where the format allows it; false at first.
+    void setMayEdit(bool mayEdit);
 
     [[nodiscard]] bool isDecoding() const { return bool(m_isCancelled); }
-    /// Why the value is shown as it is.
-    [[nodiscard]] const std::optional<DecodingError> &error() const { return m_error; }
+    [[nodiscard]] const ValueText &decoded() const { return m_decoded; }
+    /// Why the value is not decoded.
+    [[nodiscard]] const std::optional<DecodingError> &error() const { return m_decoded.value.error; }
+    /// Returns a function that encodes the text as it is now. It may run on any thread.
+    [[nodiscard]] std::function<Edit()> encoder() const;
 
 private:
-    std::optional<DecodingError> m_error;
+    ValueText m_decoded;
+    bool m_mayEdit = false;
     std::shared_ptr<std::atomic<bool>> m_isCancelled; // shared with the worker; null when nothing is decoded
 };
+
+/// Decoding a value of this size within these limits takes no more than a few milliseconds.
+inline constexpr qsizetype quickValue = 8 * 1024;
+inline const DecodingLimits quickLimits{.bytes = 32 * 1024, .items = 10'000, .needsTree = false};
 
 } // namespace etcdscope

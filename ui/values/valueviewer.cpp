@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/valueviewer.h"
 
-#include "core/values/jsondecoder.h"
-
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -22,7 +20,7 @@ std::vector<ValueViewer> valueViewers()
 {
     return {
         {textViewer, ViewerTitles::tr("&Text")},
-        {jsonViewer, ViewerTitles::tr("&JSON"), decodeJson},
+        {decodedViewer, ViewerTitles::tr("&Formatted")},
         {hexViewer, ViewerTitles::tr("He&x")},
     };
 }

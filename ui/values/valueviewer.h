@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/values/valuedecoder.h"
-
 #include <QByteArray>
 #include <QString>
 
@@ -13,16 +11,16 @@ namespace etcdscope {
 /// The viewers that edit the bytes of a value. Each has a widget of its own.
 inline constexpr char textViewer[] = "Text";
 inline constexpr char hexViewer[] = "Hex";
-/// The viewer for JSON that is hard to read as it is stored.
-inline constexpr char jsonViewer[] = "Json";
+/// The viewer that shows and edits a value in its format, see ValueReader.
+inline constexpr char decodedViewer[] = "Decoded";
 
 /// A way to show a value: a button above the value and an action in the menu.
 struct ValueViewer
 {
-    QByteArray id;                  ///< never translated; the program remembers a choice by it
-    QString title;                  ///< translated, with the mnemonic for the menu: "He&x"
-    ValueDecoder decoder = nullptr; ///< ValueReader shows its text; null for textViewer and hexViewer
+    QByteArray id; ///< never translated; the program remembers a choice by it
+    QString title; ///< translated, with the mnemonic for the menu: "He&x"
 
+    [[nodiscard]] bool decodes() const { return id == decodedViewer; }
     /// The title without the mnemonic.
     [[nodiscard]] QString name() const;
 };

@@ -1,6 +1,8 @@
 etcdscope_room(
   widgets
   SOURCES
+  brackets.cpp
+  brackets.h
   codeeditor.cpp
   codeeditor.h
   codeeditorinput.cpp
@@ -15,6 +17,8 @@ etcdscope_room(
   diffview.h
   emptyview.cpp
   emptyview.h
+  filefield.cpp
+  filefield.h
   filterfield.cpp
   filterfield.h
   findbar.cpp
@@ -23,6 +27,8 @@ etcdscope_room(
   flatshapes.h
   flatstyle.cpp
   flatstyle.h
+  folding.cpp
+  folding.h
   format.cpp
   format.h
   framerow.cpp
@@ -45,8 +51,6 @@ etcdscope_room(
   hexpainting.cpp
   hexview.cpp
   hexview.h
-  jsoncolours.cpp
-  jsoncolours.h
   keyhint.cpp
   keyhint.h
   keylabel.cpp
@@ -57,6 +61,8 @@ etcdscope_room(
   listandpage.h
   listcell.cpp
   listcell.h
+  menubutton.cpp
+  menubutton.h
   messagebar.cpp
   messagebar.h
   noteline.cpp
@@ -74,6 +80,8 @@ etcdscope_room(
   softbreaks.h
   statusdot.cpp
   statusdot.h
+  syntaxcolours.cpp
+  syntaxcolours.h
   taborder.cpp
   taborder.h
   threewayrows.cpp

@@ -2,6 +2,7 @@
 #include "ui/widgets/codeeditor.h"
 
 #include "core/values/textsearch.h"
+#include "ui/widgets/folding.h"
 #include "ui/widgets/gutter.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/softbreaks.h"
@@ -78,6 +79,7 @@ std::vector<TextStretch> TextSnapshot::find(const QString &needle, Qt::CaseSensi
 CodeEditor::CodeEditor(QWidget *parent)
     : QPlainTextEdit(parent)
     , m_breaks(new SoftBreaks(*document(), this))
+    , m_folding(new Folding(*this))
     , m_gutter(new Gutter(this, [this](QPainter &painter, const QRect &area) { paintGutter(painter, area); }))
 {
     setObjectName(QStringLiteral("codeEditor"));
@@ -92,6 +94,7 @@ CodeEditor::CodeEditor(QWidget *parent)
     connect(this, &QPlainTextEdit::cursorPositionChanged, this, [this] {
         if (!m_settingText)
             m_whenLoaded = {}; // the user has gone elsewhere since
+        updateSelections();
         viewport()->update();
         m_gutter->update();
     });
@@ -100,6 +103,10 @@ CodeEditor::CodeEditor(QWidget *parent)
             m_gutter->scroll(0, dy);
         else
             m_gutter->update(0, area.y(), m_gutter->width(), area.height());
+    });
+    connect(m_gutter, &Gutter::clicked, this, [this](int y) {
+        if (m_syntax != TextSyntax::Plain && !isLoading())
+            m_folding->toggle(cursorForPosition({0, y}).block());
     });
     // Every change is an edit, also one that keeps the length: 8080 -> 8081. Colours are no changes.
     connect(document(), &QTextDocument::contentsChange, this, [this] { m_textChanged = true; });
@@ -128,6 +135,7 @@ void CodeEditor::setBytes(const QByteArray &bytes)
     const bool longLines = lines.areLong && lines.count <= mostWrappedLines;
     m_reader.emplace(m_truncated ? utf8Prefix(bytes, shownBytes).toByteArray() : bytes);
     m_form = {};
+    markError(0, 0);
     setMarks({});
     setUndoRedoEnabled(false);
     clear();
@@ -231,11 +239,11 @@ void CodeEditor::updateReadOnly()
         setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
 }
 
-void CodeEditor::setHighlighting(Highlighting highlighting)
+void CodeEditor::setSyntax(TextSyntax syntax)
 {
-    if (highlighting == m_highlighting)
+    if (syntax == m_syntax)
         return;
-    m_highlighting = highlighting;
+    m_syntax = syntax;
     viewport()->update();
 }
 
@@ -245,9 +253,39 @@ void CodeEditor::goTo(qsizetype line, qsizetype column)
         m_whenLoaded = [this, line, column] { goTo(line, column); };
         return;
     }
+    if (const QTextCursor cursor = cursorAt(line, column); !cursor.isNull()) {
+        setTextCursor(cursor);
+        centerCursor();
+    }
+}
+
+void CodeEditor::markError(qsizetype line, qsizetype column)
+{
+    m_error = line > 0 ? cursorAt(line, column) : QTextCursor();
+    m_error.movePosition(m_error.atBlockEnd() ? QTextCursor::PreviousCharacter : QTextCursor::NextCharacter,
+                         QTextCursor::KeepAnchor);
+    updateSelections();
+    m_gutter->update();
+}
+
+void CodeEditor::updateBytes(const QByteArray &bytes)
+{
+    const int position = textCursor().position();
+    const int scroll = verticalScrollBar()->value();
+    setBytes(bytes);
+    if (!isLoading()) {
+        QTextCursor cursor = textCursor();
+        cursor.setPosition(std::min(position, document()->characterCount() - 1));
+        setTextCursor(cursor);
+    }
+    verticalScrollBar()->setValue(scroll);
+}
+
+QTextCursor CodeEditor::cursorAt(qsizetype line, qsizetype column) const
+{
     QTextBlock block = m_breaks->blockOfLine(int(line - 1));
     if (!block.isValid())
-        return;
+        return {};
     QString text = block.text();
     qsizetype units = 0;
     for (qsizetype i = 1; i < column; ++i) {
@@ -262,8 +300,7 @@ void CodeEditor::goTo(qsizetype line, qsizetype column)
     }
     QTextCursor cursor(block);
     cursor.setPosition(block.position() + int(units));
-    setTextCursor(cursor);
-    centerCursor();
+    return cursor;
 }
 
 void CodeEditor::select(const TextStretch &stretch)

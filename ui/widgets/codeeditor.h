@@ -3,7 +3,7 @@
 
 #include "core/base/slicer.h"
 #include "core/values/textreader.h"
-#include "ui/widgets/jsoncolours.h"
+#include "ui/widgets/syntaxcolours.h"
 
 #include <QByteArray>
 #include <QElapsedTimer>
@@ -15,6 +15,7 @@
 
 namespace etcdscope {
 
+class Folding;
 class Gutter;
 class SoftBreaks;
 
@@ -42,22 +43,21 @@ struct TextSnapshot
                                                 qsizetype most) const;
 };
 
-/// Shows and edits a value as text, with line numbers and JSON colours. The bytes stay exact: bytes() returns
+/// Shows and edits a value as text, with line numbers and colours. The bytes stay exact: bytes() returns
 /// what setBytes() got until the user edits, and then only the edited parts differ. Lines may have any
 /// length; a long line is kept in several blocks (SoftBreaks) and wrapped. A value is read-only if it cannot
 /// be converted to text and back exactly (obstacle()). It is also read-only if it is too large
 /// (isTruncated()); then only its beginning is shown.
 ///
 /// Tab leaves the editor. After Ctrl+M, Tab writes a tab, until Ctrl+M is pressed again. Enter keeps the
-/// indentation.
+/// indentation. With a syntax, Ctrl+[ folds the lines around the cursor and Ctrl+] unfolds them, as a click
+/// beside the line number does.
 class CodeEditor : public QPlainTextEdit
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(CodeEditor)
 
 public:
-    enum class Highlighting { None, Json };
-
     /// A value with more bytes or lines is cut off after shownBytes and read-only, because a document needs
     /// some 250 bytes of memory for each line.
     static constexpr qsizetype largestValue = 16 * 1024 * 1024;
@@ -95,11 +95,16 @@ public:
     [[nodiscard]] int loadedPercent() const;
     [[nodiscard]] bool isModified() const;
 
-    void setHighlighting(Highlighting highlighting);
+    void setSyntax(TextSyntax syntax);
 
     /// Puts the cursor on a line and column and shows it. Both count as in DecodingError: from 1, in
     /// characters. If that line is not loaded yet, the cursor goes there when it is.
     void goTo(qsizetype line, qsizetype column);
+    /// Marks a place as wrong until the next call or another value. They count as for goTo(); line 0 = no
+    /// mark.
+    void markError(qsizetype line, qsizetype column);
+    /// As setBytes(), but cursor and scroll position stay as far as possible.
+    void updateBytes(const QByteArray &bytes);
     /// Selects a part of the text and scrolls there.
     void select(const TextStretch &stretch);
     /// Sets the parts that are painted as search results. They must be in order and must not overlap.
@@ -139,6 +144,8 @@ private:
     void keyPressedWhileLoading(const QKeyEvent &event);
     void append(const QString &text);
     void finishLoading();
+    [[nodiscard]] QTextCursor cursorAt(qsizetype line, qsizetype column) const;
+    void updateSelections();
     void updateReadOnly();
     void updateGutter();
     void placeGutter();
@@ -158,10 +165,12 @@ private:
     QElapsedTimer m_announced;
     std::function<void()> m_whenLoaded; // puts the cursor where the user wanted it in the whole text
     SoftBreaks *m_breaks;
+    Folding *m_folding;
     Gutter *m_gutter;
-    JsonColours m_colours;
+    QTextCursor m_error; // null = none
+    SyntaxColours m_colours;
     std::vector<TextStretch> m_marks;
-    Highlighting m_highlighting = Highlighting::None;
+    TextSyntax m_syntax = TextSyntax::Plain;
     bool m_editable = true;
     bool m_truncated = false;
     bool m_settingText = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/codeeditor.h"
 
+#include "ui/widgets/folding.h"
 #include "ui/widgets/softbreaks.h"
 
 #include <QKeyEvent>
@@ -47,6 +48,14 @@ void CodeEditor::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() == Qt::Key_M && event->modifiers() == Qt::ControlModifier) {
         setTabChangesFocus(!tabChangesFocus());
+        return;
+    }
+    if (const int key = event->key(); event->modifiers() & Qt::ControlModifier &&
+                                      !(event->modifiers() & Qt::AltModifier) &&
+                                      (key == Qt::Key_BracketLeft || key == Qt::Key_BracketRight)) {
+        if (m_syntax != TextSyntax::Plain && !isLoading())
+            key == Qt::Key_BracketLeft ? m_folding->foldAround(textCursor().block())
+                                       : m_folding->unfold(textCursor().block());
         return;
     }
     const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;

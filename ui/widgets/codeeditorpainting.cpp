@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/codeeditor.h"
 
+#include "ui/widgets/brackets.h"
+#include "ui/widgets/folding.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/gutter.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/softbreaks.h"
@@ -40,11 +43,13 @@ void CodeEditor::colourVisible()
     const int bottom = viewport()->height();
     qreal top = contentOffset().y();
     for (QTextBlock block = firstVisibleBlock(); block.isValid() && top < bottom; block = block.next()) {
+        if (!block.isVisible())
+            continue;
         QList<QTextLayout::FormatRange> colours;
         // A part of a long line may begin within a token.
-        if (m_highlighting == Highlighting::Json && !SoftBreaks::isContinuation(block) &&
+        if (m_syntax != TextSyntax::Plain && !SoftBreaks::isContinuation(block) &&
             !SoftBreaks::isContinuation(block.next()))
-            colours = m_colours.ofLine(block.text());
+            colours = m_colours.ofLine(block.text(), m_syntax);
         if (block.layout()->formats() != colours) {
             block.layout()->setFormats(colours);
             document()->markContentsDirty(block.position(), block.length());
@@ -143,14 +148,45 @@ void CodeEditor::paintGutter(QPainter &painter, const QRect &area)
         if (block.isVisible() && place.bottom() >= area.top()) {
             const int line = m_breaks->lineOf(block);
             painter.setPen(line == current ? palette().color(QPalette::Text) : muted);
+            const QRectF sign(numbers - 10, place.top(), 10, fontMetrics().height());
+            if (block == m_error.block())
+                paintGlyph(painter, QRectF(1, sign.top(), 12, sign.height()), Glyph::Error,
+                           toneText(palette(), Tone::Error));
+            if (const bool isFolded = Folding::isFolded(block);
+                isFolded || (m_syntax != TextSyntax::Plain && Folding::canFold(block)))
+                painter.drawText(sign, Qt::AlignCenter, isFolded ? QStringLiteral("▸") : QStringLiteral("▾"));
             painter.drawText(QRectF(0, place.top(), numbers - 10, fontMetrics().height()),
                              Qt::AlignRight | Qt::AlignVCenter,
                              SoftBreaks::isContinuation(block) ? QStringLiteral("·")
                                                                : QString::number(line + 1));
         }
-        block = block.next();
-        place = blockBoundingGeometry(block).translated(contentOffset());
+        do
+            block = block.next();
+        while (block.isValid() && !block.isVisible());
+        place = QRectF(place.bottomLeft(), blockBoundingRect(block).size());
     }
+}
+
+void CodeEditor::updateSelections()
+{
+    QList<QTextEdit::ExtraSelection> selections;
+    QTextCharFormat format;
+    format.setBackground(toneEmphasis(palette(), Tone::Information));
+    format.setForeground(palette().text());
+    for (const int position : m_syntax == TextSyntax::Plain || m_settingText || !hasFocus()
+                                  ? QList<int>()
+                                  : matchingBrackets(textCursor())) {
+        QTextCursor bracket(document());
+        bracket.setPosition(position);
+        bracket.setPosition(position + 1, QTextCursor::KeepAnchor);
+        selections.append({bracket, format});
+    }
+    format.setBackground(toneEmphasis(palette(), Tone::Error));
+    format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
+    format.setUnderlineColor(toneText(palette(), Tone::Error));
+    if (!m_error.isNull())
+        selections.append({m_error, format});
+    setExtraSelections(selections);
 }
 
 } // namespace etcdscope

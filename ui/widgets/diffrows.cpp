@@ -162,6 +162,9 @@ QList<TextRow> unifiedRows(const Difference &difference, qsizetype context, qsiz
                 break;
         }
     }
+    if (!difference.decodedAs.isEmpty())
+        rows.first().text =
+            DiffRows::tr("%1 (formatted from %2)").arg(rows.first().text, difference.decodedAs);
     qsizetype fitting = 0;
     for (qsizetype text = 0; fitting < std::min(rows.size(), mostRows) && text < mostShownText; ++fitting)
         text += rows[fitting].text.size();

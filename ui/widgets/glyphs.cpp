@@ -261,6 +261,21 @@ QPainterPath pathOf(Glyph glyph)
         return flagPath();
     case Glyph::Cluster:
         return clusterPath();
+    case Glyph::Star:
+        return strokes({{{8, 2},
+                         {9.9, 6},
+                         {14.2, 6.5},
+                         {11, 9.5},
+                         {11.8, 13.8},
+                         {8, 11.7},
+                         {4.2, 13.8},
+                         {5, 9.5},
+                         {1.8, 6.5},
+                         {6.1, 6},
+                         {8, 2}}});
+    case Glyph::Columns:
+        return strokes(
+            {{{2, 3}, {14, 3}, {14, 13}, {2, 13}, {2, 3}}, {{6, 3}, {6, 13}}, {{10, 3}, {10, 13}}});
     case Glyph::Check:
         return strokes({{{3, 8.5}, {6.5, 12}, {13, 4}}});
     case Glyph::Download:

@@ -40,6 +40,8 @@ enum class Glyph {
     Search,
     GoTo,
     Copy,
+    Star,
+    Columns,
     More, ///< three dots: opens a menu
     Information,
     Warning,

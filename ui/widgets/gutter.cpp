@@ -37,4 +37,10 @@ void Gutter::wheelEvent(QWheelEvent *event)
         QApplication::sendEvent(area->viewport(), event);
 }
 
+void Gutter::mousePressEvent(QMouseEvent *event)
+{
+    if (event->button() == Qt::LeftButton)
+        emit clicked(event->pos().y());
+}
+
 } // namespace etcdscope

@@ -19,7 +19,11 @@ public:
 
     Gutter(QWidget *text, Paint paint);
 
+signals:
+    void clicked(int y);
+
 protected:
+    void mousePressEvent(QMouseEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void wheelEvent(QWheelEvent *event) override;
 

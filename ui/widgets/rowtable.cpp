@@ -10,9 +10,11 @@
 
 namespace etcdscope {
 
-RowTable::RowTable(QAbstractItemModel &model, const QList<int> &digits, QWidget *parent)
+RowTable::RowTable(QAbstractItemModel &model, const QList<int> &digits, QWidget *parent, QHeaderView *head)
     : QTableView(parent)
 {
+    if (head)
+        setHorizontalHeader(head);
     setModel(&model);
     setSelectionBehavior(SelectRows);
     setShowGrid(false);

@@ -76,6 +76,13 @@ void SheetStack::showSheet()
     m_sheet->setFocus(Qt::OtherFocusReason);
 }
 
+bool SheetStack::resume()
+{
+    if (m_sheet)
+        showSheet();
+    return m_sheet;
+}
+
 void SheetStack::closeSheet()
 {
     if (!m_sheet)

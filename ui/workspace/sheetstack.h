@@ -27,6 +27,8 @@ public:
     void present(Sheet *sheet);
     /// The sheet in front, or null.
     [[nodiscard]] Sheet *sheet() const;
+    /// Shows a sheet that was set aside. False if there is none.
+    bool resume();
     /// Destroys the sheet and shows the page.
     void closeSheet();
 

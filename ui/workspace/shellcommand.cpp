@@ -224,4 +224,26 @@ QString etcdctlTxn(const QString &input, const EtcdctlAccess &access)
     return QStringLiteral("%1 <<'END'\n%2END").arg(etcdctlCommand("txn", access), input);
 }
 
+QString apiUrl(const Session &session, const Link &link)
+{
+    const SessionSettings &settings = session.settings();
+    return link.endpoint().toString(QUrl::StripTrailingSlash) + settings.basePath +
+           (link.api() == Api::V3              ? QStringLiteral("/v3")
+            : settings.versionPrefix.isEmpty() ? QStringLiteral("/v2")
+                                               : settings.versionPrefix);
+}
+
+QString curlStart(const char *method, const EtcdctlAccess &access)
+{
+    QString line = QLatin1String("curl -X ") + QLatin1String(method);
+    for (const auto &[option, value] : {std::pair{" --user ", access.user},
+                                        {" --cacert ", access.tls.authorityFile},
+                                        {" --cert ", access.tls.certificateFile},
+                                        {" --key ", access.tls.keyFile}}) {
+        if (!value.isEmpty())
+            line += QLatin1String(option) + shellWord(value);
+    }
+    return line;
+}
+
 } // namespace etcdscope

@@ -11,6 +11,7 @@
 
 namespace etcdscope {
 
+class Link;
 class Session;
 
 /// What etcdctl needs to reach the cluster in the same way as a session. Contains no secrets: etcdctl asks
@@ -48,5 +49,10 @@ struct EtcdctlAccess
 
 /// Returns a text as one word for a POSIX shell, quoted if needed. Line ends at its end are lost.
 [[nodiscard]] QString shellWord(const QString &text);
+
+/// Returns the URL below which a link's API answers HTTP requests: "https://host:2379/v3".
+[[nodiscard]] QString apiUrl(const Session &session, const Link &link);
+/// Returns the beginning of a curl command, with the options for user and TLS.
+[[nodiscard]] QString curlStart(const char *method, const EtcdctlAccess &access);
 
 } // namespace etcdscope

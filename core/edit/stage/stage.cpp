@@ -40,6 +40,8 @@ Write mergedWrite(const Write &staged, Write write)
 
 bool isIdle(const Write &write)
 {
+    if (!write.expected && write.wanted == Write::Wanted::Gone) // of a new key that is only staged
+        return write.guard != Write::Guard::Nothing;
     return write.expected && write.valueAfter() == write.expected->value && !write.changesExpiry();
 }
 

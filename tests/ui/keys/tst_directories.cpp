@@ -127,7 +127,7 @@ void TestDirectories::anEmptyDirectoryIsARowWithAPage()
         page->findChild<QLabel *>(QStringLiteral("keyFacts"))->text().contains(QLatin1String("no TTL")));
     QVERIFY(text("directoryContents").startsWith(QLatin1String("No visible keys")));
     f->store->put("/empty/now", "not");
-    QTRY_VERIFY(text("directoryContents").startsWith(QLatin1String("1 entry")));
+    QTRY_VERIFY(text("folderFacts").startsWith(QLatin1String("1 key")));
 }
 
 void TestDirectories::aDirectoryIsGoneToByItsName()
@@ -137,7 +137,7 @@ void TestDirectories::aDirectoryIsGoneToByItsName()
     f->press(Qt::Key_Return);
     QTRY_VERIFY(f->isShown("directoryPage"));
     QTRY_COMPARE(f->currentKey(), QByteArray("/app/sub/"));
-    QTRY_VERIFY(text("directoryContents").startsWith(QLatin1String("1 entry")));
+    QTRY_VERIFY(text("folderFacts").startsWith(QLatin1String("1 key")));
 }
 
 void TestDirectories::directoriesHaveATimeToLive()

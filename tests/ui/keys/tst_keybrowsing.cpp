@@ -386,7 +386,7 @@ void TestKeyBrowsing::everyFocusableControlHasAName()
 {
     f->select("/app/alpha");
     QCOMPARE(nameless(), QStringList());
-    for (const char *view : {"keys.viewJson", "keys.viewHex", "keys.viewText"}) {
+    for (const char *view : {"keys.viewDecoded", "keys.viewHex", "keys.viewText"}) {
         f->action(view)->trigger();
         QCOMPARE(nameless(), QStringList());
     }

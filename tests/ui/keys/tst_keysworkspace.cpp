@@ -204,7 +204,7 @@ void TestKeysWorkspace::saveIsOffUntilSomethingChanged()
 {
     f->select("/app/c.json");
     for (const char *view :
-         {"keys.viewText", "keys.viewJson", "keys.viewHex", "keys.viewJson", "keys.viewText"}) {
+         {"keys.viewText", "keys.viewDecoded", "keys.viewHex", "keys.viewDecoded", "keys.viewText"}) {
         f->action(view)->trigger();
         QCoreApplication::processEvents();
         QVERIFY(!f->action("keys.save")->isEnabled());

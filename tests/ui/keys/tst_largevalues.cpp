@@ -109,7 +109,7 @@ private slots:
     void undoAndRedoLeadOutOfAnEditFromBefore_data()
     {
         QTest::addColumn<QByteArray>("view");
-        for (const char *const view : {"keys.viewText", "keys.viewHex", "keys.viewJson"})
+        for (const char *const view : {"keys.viewText", "keys.viewHex", "keys.viewDecoded"})
             QTest::newRow(view) << QByteArray(view);
     }
     void undoAndRedoLeadOutOfAnEditFromBefore()

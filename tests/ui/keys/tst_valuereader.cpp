@@ -1,46 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/values/valuereader.h"
-
 #include "tests/support/testclass.h"
 #include "ui/values/valuenote.h"
+#include "ui/values/valuereader.h"
 #include "ui/values/valueviewer.h"
 #include "ui/widgets/messagebar.h"
 
 #include <QApplication>
-#include <QSemaphore>
+#include <QCoreApplication>
 #include <QTest>
-#include <QThread>
+#include <QTextBlock>
 #include <QThreadPool>
 
 using namespace etcdscope;
+using namespace Qt::StringLiterals;
 
-namespace {
-
-QSemaphore begun;
-QSemaphore gaveUp;
-
-DecodedValue decodeUntilCancelled(const QByteArray &, const std::atomic<bool> &isCancelled)
-{
-    begun.release();
-    while (!isCancelled)
-        QThread::yieldCurrentThread();
-    gaveUp.release();
-    return {.text = "too late"};
-}
-
-DecodedValue decodeSize(const QByteArray &value, const std::atomic<bool> &)
-{
-    return {.text = QByteArray::number(value.size()) + " bytes"};
-}
-
-DecodedValue refuse(const QByteArray &, const std::atomic<bool> &)
-{
-    return {.error = DecodingError{.problem = DecodingProblem::TooDeep, .offset = 16}};
-}
-
-} // namespace
-
-class TestValueReader final : public QObject
+/// The decoded text of a value in its editor.
+class TestValueReader : public QObject
 {
     Q_OBJECT
 
@@ -48,50 +23,50 @@ private slots:
     void anotherValueCancelsTheDecoding()
     {
         ValueReader reader;
-        reader.decode("first", decodeUntilCancelled);
-        QVERIFY(begun.tryAcquire(1, 10'000));
+        reader.decode('[' + QByteArray("1,").repeated(100'000) + "1]", {});
         QVERIFY(reader.isDecoding());
-        reader.decode("second", decodeSize);
-        QVERIFY(gaveUp.tryAcquire(1, 10'000));
+        reader.decode("[]", {});
         QThreadPool::globalInstance()->waitForDone();
-        QCoreApplication::sendPostedEvents(); // both results
-        QCOMPARE(reader.toPlainText(), QStringLiteral("6 bytes"));
+        QCoreApplication::sendPostedEvents();
+        QCOMPARE(reader.bytes(), "[]");
         QVERIFY(!reader.isDecoding());
     }
 
-    void theDecodingEndsWithTheReader()
-    {
-        {
-            ValueReader reader;
-            reader.decode("value", decodeUntilCancelled);
-            QVERIFY(begun.tryAcquire(1, 10'000));
-        }
-        QVERIFY(gaveUp.tryAcquire(1, 10'000));
-    }
-
-    void aValueThatCannotBeDecodedIsShownAsItIs()
+    void aValueThatCannotBeDecodedSaysWhere()
     {
         ValueReader reader;
         CodeEditor text;
         MessageBar bar;
         ValueNote note(bar, text, reader, nullptr);
-        reader.decode("value", refuse);
+        reader.setMayEdit(true);
+        reader.decode("\x93\x01\xc1", {"msgpack"});
         QTRY_VERIFY(reader.error());
-        QCOMPARE(reader.toPlainText(), QStringLiteral("value"));
-        note.update({"Cbor", QStringLiteral("&CBOR"), refuse}, 5);
-        QCOMPARE(bar.text(),
-                 QStringLiteral(
-                     "Not valid CBOR (byte 16: nested too deeply to format). The original text is shown."));
+        QVERIFY(reader.isReadOnly());
+        note.update(viewerOf(decodedViewer), 3, false);
+        QCOMPARE(bar.text(), u"Not valid MessagePack (byte 2: unknown type)."_s);
+        reader.decode("[1,", {"json"});
+        QTRY_COMPARE(reader.bytes(), "[1,");
     }
 
-    void everyViewerHasAnIdOfItsOwn()
+    void foldingHidesLinesAndChangesNoByte()
     {
-        const std::vector<ValueViewer> viewers = valueViewers();
-        for (const ValueViewer &viewer : viewers) {
-            QCOMPARE(viewerOf(viewer.id).title, viewer.title);
-            QVERIFY(!viewer.name().isEmpty());
-        }
-        QCOMPARE(viewerOf("no such viewer").id, QByteArray(textViewer));
+        const QByteArray value = "{\"a\":[\"]\",2],\"b\":3}";
+        ValueReader reader;
+        reader.setMayEdit(true);
+        reader.decode(value, {});
+        reader.show();
+        QTRY_VERIFY(reader.hasFocus());
+        reader.goTo(2, 8);
+        QCOMPARE(reader.extraSelections().size(), 2);
+        QCOMPARE(reader.extraSelections()[1].cursor.blockNumber(), 4);
+        const QTextBlock inner = reader.document()->findBlockByNumber(2);
+        QTest::keyClick(&reader, Qt::Key_BracketLeft, Qt::ControlModifier);
+        QVERIFY(!inner.isVisible());
+        QTest::keyClick(&reader, Qt::Key_Down);
+        QCOMPARE(reader.textCursor().blockNumber(), 4);
+        QCOMPARE(reader.encoder()().bytes, value);
+        reader.goTo(3, 1);
+        QVERIFY(inner.isVisible());
     }
 };
 

@@ -249,15 +249,15 @@ private slots:
         CodeEditor editor;
         editor.show();
         QSignalSpy edited(&editor, &CodeEditor::edited);
-        editor.setHighlighting(CodeEditor::Highlighting::Json);
+        editor.setSyntax(TextSyntax::Json);
         editor.setBytes("{\"a\": 1}\n");
         const auto coloured = [&] { return !editor.document()->firstBlock().layout()->formats().isEmpty(); };
         QTRY_VERIFY(coloured());
         touch(editor);
         const auto count = edited.count();
-        editor.setHighlighting(CodeEditor::Highlighting::None);
+        editor.setSyntax(TextSyntax::Plain);
         QTRY_VERIFY(!coloured());
-        editor.setHighlighting(CodeEditor::Highlighting::Json);
+        editor.setSyntax(TextSyntax::Json);
         QTRY_VERIFY(coloured());
         QPalette dark = editor.palette();
         dark.setColor(QPalette::Base, Qt::black);
@@ -271,7 +271,7 @@ private slots:
     {
         CodeEditor editor;
         editor.show();
-        editor.setHighlighting(CodeEditor::Highlighting::Json);
+        editor.setSyntax(TextSyntax::Json);
         editor.setBytes("[1]\n[" + QByteArray(11'000, '1') + "]");
         const QTextDocument &document = *editor.document();
         QTRY_VERIFY(!document.firstBlock().layout()->formats().isEmpty());

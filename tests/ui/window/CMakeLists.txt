@@ -79,4 +79,4 @@ etcdscope_test_classes(
   ui
   integration)
 etcdscope_test_classes(ui_window CLASSES frame LABELS ui integration)
-etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow historywindow watchwindow transactionwindow stagewindow undowindow LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow watchwindow transactionwindow stagewindow undowindow LABELS ui integration TIMEOUT 400)

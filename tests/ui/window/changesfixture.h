@@ -101,6 +101,17 @@ protected:
         return w->part(view) ? w->part(view)->property("plainText").toString().toUtf8() : QByteArray();
     }
 
+    /// Runs Python with a client `etcd` and the modules that write values. Returns whether it came to its
+    /// end.
+    [[nodiscard]] bool python(const QByteArray &script) const
+    {
+        return OtherClient::python(
+                   *server, "import cbor2, etcd3, gzip, json, pickle, snappy, struct, uuid, yaml, zlib\n"
+                            "etcd = etcd3.client('127.0.0.1', port)\n" +
+                                script + "\nprint('came', 'through')")
+            .says("came through");
+    }
+
     std::optional<EtcdServer> server;
     std::optional<TcpRelay> relay;
     SessionSettings settings;

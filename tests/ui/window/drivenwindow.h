@@ -83,7 +83,7 @@ public:
     /// The first row of a list that has this text, as a screen reader gets it; empty if there is none.
     [[nodiscard]] QByteArray row(const char *list, const QByteArray &text, bool selects = false) const
     {
-        auto *const table = part<GroupedList>(list);
+        auto *const table = part<QAbstractItemView>(list);
         for (int row = 0; table && row < table->model()->rowCount(); ++row) {
             QByteArray cells;
             for (int column = 0; column < table->model()->columnCount(); ++column)
@@ -136,6 +136,20 @@ public:
             part<QComboBox>(box)->setCurrentIndex(row);
         return row >= 0;
     }
+    /// Chooses an entry of the menu that is open, or of a submenu.
+    [[nodiscard]] bool pick(const char *entry) const
+    {
+        QWidget *const menu = QApplication::activePopupWidget();
+        for (QAction *const action : menu ? menu->findChildren<QAction *>() : QList<QAction *>()) {
+            if (action->text() == QString::fromUtf8(entry)) {
+                menu->close();
+                action->trigger();
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// Confirms the sheet with this name, and waits until it has closed. Types the cluster's name only if
     /// told to.
     [[nodiscard]] bool confirm(const QByteArray &sheet, bool typesName = false) const

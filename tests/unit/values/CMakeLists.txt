@@ -1,10 +1,14 @@
 etcdscope_tests(values USES base values)
+configure_file(places.h.in places.h)
+target_include_directories(test_values PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 etcdscope_test_classes(
   values
   CLASSES
   difference
   hexdump
-  jsondecoder
+  formatconformance
+  formatedits
+  hostilevalues
   jsonline
   jsonrewriter
   jsonscanner

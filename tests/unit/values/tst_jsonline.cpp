@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/jsonline.h"
 
-#include "core/values/jsondecoder.h"
 #include "core/values/jsonscanner.h"
+#include "core/values/valuetext.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>
@@ -20,7 +20,7 @@ private slots:
     {
         const QByteArray source =
             "{\"a\":[1,-2.5e3,true,null,\"x\\\"y\"],\"b\":{},\"c d\":{\"e\":[]},\"f\":0}";
-        const QByteArray text = decodeJson(source, false).text;
+        const QByteArray text = textOfValue(source, {"json"}).text;
         JsonScanner scanner(text);
         qsizetype budget = std::numeric_limits<qsizetype>::max();
         QList<JsonToken> scanned;

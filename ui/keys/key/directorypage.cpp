@@ -17,7 +17,6 @@
 
 #include <QAction>
 #include <QHBoxLayout>
-#include <QKeyEvent>
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
@@ -57,6 +56,7 @@ DirectoryPage::DirectoryPage(KeySpace &keys, const KeyActions &actions, WriteTar
     m_message->setObjectName(QStringLiteral("directoryMessage"));
     m_header->setFeatures(keys.store().features());
     setButtonRole(*m_newKey, ButtonRole::Main);
+    m_contents->setText(tr("No visible keys. Names starting with “_” are hidden."));
     m_contents->setContentsMargins(16, 8, 16, 8);
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
     buttons->parts().addStretch(1);
@@ -71,8 +71,6 @@ DirectoryPage::DirectoryPage(KeySpace &keys, const KeyActions &actions, WriteTar
     layout->addWidget(m_timeToLive);
     layout->addWidget(m_message);
     layout->addWidget(m_contents);
-    layout->addStretch(1);
-    layout->addWidget(buttons);
     connect(m_header, &KeyHeader::menuRequested, this,
             [this, &actions](const QPoint &place) { actions.makeMenu(this)->popup(place); });
     connect(m_timeToLive, &TimeToLivePanel::written, this, &DirectoryPage::read);
@@ -119,9 +117,9 @@ void DirectoryPage::leave()
     m_timeToLive->setEntry({}, std::nullopt, 0);
 }
 
-void DirectoryPage::focusFirst()
+QWidget &DirectoryPage::buttons() const
 {
-    m_newKey->setFocus(Qt::OtherFocusReason);
+    return *m_newKey->parentWidget();
 }
 
 void DirectoryPage::read()
@@ -158,28 +156,7 @@ void DirectoryPage::showFacts()
     m_header->setFacts(m_entry, m_isRead ? tr("does not exist") : tr("loading…"));
     const KeyIndex &index = m_keys.index();
     const auto directory = index.findDirectory(m_directory);
-    if (!directory || *directory == rootDirectory) {
-        m_contents->clear();
-        return;
-    }
-    const int rows = index.rowCount(*directory);
-    const qint64 keys = index.keyCount(*directory);
-    if (index.isPartial(*directory))
-        m_contents->setText(tr("Open the directory in the tree to load its keys."));
-    else if (rows == 0)
-        m_contents->setText(tr("No visible keys. Names starting with “_” are hidden."));
-    else
-        m_contents->setText(rows == 1
-                                ? tr("1 entry, %1 in total").arg(keysText(keys))
-                                : tr("%1 entries, %2 in total").arg(formatNumber(rows), keysText(keys)));
-}
-
-void DirectoryPage::keyPressEvent(QKeyEvent *event)
-{
-    if (event->key() == Qt::Key_Escape && event->modifiers() == Qt::NoModifier)
-        emit left();
-    else
-        QWidget::keyPressEvent(event);
+    m_contents->setVisible(directory && !index.isPartial(*directory) && index.rowCount(*directory) == 0);
 }
 
 } // namespace etcdscope

@@ -22,7 +22,7 @@ class MessageBar;
 class TimeToLivePanel;
 class WriteTarget;
 
-/// A directory that exists by itself: since when, how many entries it has, how long it lives, and what can be
+/// A directory that exists by itself: since when, how long it lives, and what can be
 /// made in it.
 class DirectoryPage final : public QWidget
 {
@@ -38,14 +38,8 @@ public:
     void updateDirectory(const KeyTarget &directory);
     /// Something else is shown now.
     void leave();
-    void focusFirst();
-
-signals:
-    /// Escape: back to the list.
-    void left();
-
-protected:
-    void keyPressEvent(QKeyEvent *event) override;
+    /// The row of buttons, for the owner to place below the table.
+    [[nodiscard]] QWidget &buttons() const;
 
 private:
     void read();

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/keycopier.h"
 
+#include "core/base/background.h"
 #include "core/base/printable.h"
 #include "core/base/utf8.h"
+#include "core/preferences/preferences.h"
+#include "core/session/link.h"
+#include "core/values/formats/yaml.h"
 #include "core/values/hexdump.h"
 #include "core/values/jsonscanner.h"
 #include "core/values/textconversion.h"
+#include "core/values/valuedecoder.h"
+#include "ui/keys/key/putsource.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 
@@ -55,10 +61,11 @@ QString jsonValue(const QByteArray &value)
 
 } // namespace
 
-KeyCopier::KeyCopier(KeyStore &store, std::function<EtcdctlAccess()> access, QObject *parent)
+KeyCopier::KeyCopier(const Session &session, Link &link, QObject *parent)
     : QObject(parent)
-    , m_store(store)
-    , m_access(std::move(access))
+    , m_store(link.keys().store())
+    , m_session(session)
+    , m_link(link)
 {
 }
 
@@ -79,12 +86,15 @@ void KeyCopier::copyKeys(const QByteArrayList &keys)
 
 void KeyCopier::copyGet(const QByteArrayList &keys)
 {
-    copyCommands(keys, [access = m_access()](const QByteArray &key) { return etcdctlGet(key, access); });
+    copyCommands(
+        keys, [access = etcdctlAccess(m_session)](const QByteArray &key) { return etcdctlGet(key, access); });
 }
 
 void KeyCopier::copyRemove(const QByteArrayList &keys)
 {
-    copyCommands(keys, [access = m_access()](const QByteArray &key) { return etcdctlRemove(key, access); });
+    copyCommands(keys, [access = etcdctlAccess(m_session)](const QByteArray &key) {
+        return etcdctlRemove(key, access);
+    });
 }
 
 void KeyCopier::copyCommands(const QByteArrayList &keys, const Command &command)
@@ -105,7 +115,7 @@ void KeyCopier::copyCommands(const QByteArrayList &keys, const Command &command)
 void KeyCopier::copyPut(const QByteArrayList &keys)
 {
     withEntries(keys, [this](const std::vector<Entry> &entries) {
-        const EtcdctlAccess access = m_access();
+        const EtcdctlAccess access = etcdctlAccess(m_session);
         QStringList lines;
         QString note;
         for (const Entry &entry : entries) {
@@ -154,6 +164,61 @@ void KeyCopier::copyJson(const QByteArrayList &keys)
                        jsonValue(entry.value);
         put({QLatin1String("{\n") + members.join(QLatin1String(",\n")) + QLatin1String("\n}")},
             tr("%n key(s) copied as JSON", nullptr, int(members.size())));
+    });
+}
+
+void KeyCopier::copyYaml(const QByteArrayList &keys)
+{
+    withEntries(keys, [this](const std::vector<Entry> &entries) {
+        inBackground(
+            this,
+            [entries, rules = m_link.keys().preferences().rules()] {
+                QByteArray text;
+                for (const Entry &entry : entries) {
+                    Datum one{Datum::Kind::Map};
+                    // YAML stays a text, so that its comments, anchors and types stay too.
+                    DecodedValue value = decodeValue(entry.value, rules.ruleOf(entry.key).encoding);
+                    one.add(Datum::ofText(printable(entry.key).toUtf8()),
+                            value.error || value.encoding.format == "yaml"
+                                ? Datum::ofTextOrBytes(value.layers.last())
+                                : std::move(value.datum));
+                    if (text += yamlOf(one); text.size() >= 32 * 1024 * 1024)
+                        return QString();
+                }
+                return QString::fromUtf8(text);
+            },
+            [this, count = int(entries.size())](const QString &text) {
+                if (text.isEmpty())
+                    return emit noted(tr("Nothing was copied: the text has more than 32 MiB"));
+                put({text}, tr("%n key(s) copied as YAML", nullptr, count));
+            });
+    });
+}
+
+void KeyCopier::copyCurl(const QByteArrayList &keys)
+{
+    copyPuts(keys, [this](const Entry &entry, Api api) {
+        return curlPut(entry, api, apiUrl(m_session, m_link), etcdctlAccess(m_session));
+    });
+}
+
+void KeyCopier::copyGo(const QByteArrayList &keys)
+{
+    copyPuts(keys, goPut);
+}
+
+void KeyCopier::copyPython(const QByteArrayList &keys)
+{
+    copyPuts(keys, pythonPut);
+}
+
+void KeyCopier::copyPuts(const QByteArrayList &keys, const std::function<QString(const Entry &, Api)> &source)
+{
+    withEntries(keys, [this, source](const std::vector<Entry> &entries) {
+        QStringList lines;
+        for (const Entry &entry : entries)
+            lines += source(entry, m_store.api());
+        put(lines, tr("%n command(s) copied", nullptr, int(lines.size())));
     });
 }
 

@@ -24,8 +24,8 @@ class KeyCopier final : public QObject
     Q_DISABLE_COPY_MOVE(KeyCopier)
 
 public:
-    /// `access` is asked for each command. The store outlives this object.
-    KeyCopier(KeyStore &store, std::function<EtcdctlAccess()> access, QObject *parent = nullptr);
+    /// Both are borrowed.
+    KeyCopier(const Session &session, Link &link, QObject *parent = nullptr);
 
     void copyKeys(const QByteArrayList &keys);
     void copyGet(const QByteArrayList &keys);
@@ -37,6 +37,11 @@ public:
     /// An object with a member for each key. Its value is the JSON that the key holds; any other text is a
     /// string, and binary data is {"base64": "…"}.
     void copyJson(const QByteArrayList &keys);
+    /// A member for each key, with its decoded value.
+    void copyYaml(const QByteArrayList &keys);
+    void copyCurl(const QByteArrayList &keys);
+    void copyGo(const QByteArrayList &keys);
+    void copyPython(const QByteArrayList &keys);
     void copyHex(const QByteArrayList &keys);
     void copyBase64(const QByteArrayList &keys);
     /// The revision (v2: index) of each key's last change, without separators.
@@ -53,11 +58,13 @@ private:
     /// Reads the keys one after the other. Keys that no longer exist are left out.
     void withEntries(const QByteArrayList &keys, const Use &use);
     void readNext();
+    void copyPuts(const QByteArrayList &keys, const std::function<QString(const Entry &, Api)> &source);
     void copyCommands(const QByteArrayList &keys, const Command &command);
     void put(const QStringList &lines, const QString &note);
 
     KeyStore &m_store;
-    const std::function<EtcdctlAccess()> m_access;
+    const Session &m_session;
+    Link &m_link;
     Call<ReadResult> m_reading;
     QByteArrayList m_toRead;
     std::vector<Entry> m_read;

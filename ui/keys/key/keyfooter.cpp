@@ -9,6 +9,7 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
@@ -108,7 +109,7 @@ void KeyFooter::updateNote()
     m_note->setText(noteText());
     m_undo->setVisible(m_run != 0 && !m_passing.isEmpty() && !m_key.draft());
     m_note->setToolTip(plainToolTip(m_note->text()));
-    m_note->setContentsMargins(m_key.draft() ? 2 * draftDotSize : 0, 0, 0, 0);
+    m_note->setContentsMargins(m_key.draft() || m_editor.isBlocked() ? 2 * draftDotSize + 2 : 0, 0, 0, 0);
     update();
 }
 
@@ -116,13 +117,16 @@ void KeyFooter::updateNote()
 void KeyFooter::paintEvent(QPaintEvent *event)
 {
     FrameRow::paintEvent(event);
-    if (!m_key.draft())
+    if (!m_key.draft() && !m_editor.isBlocked())
         return;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     painter.setBrush(palette().color(QPalette::Active, QPalette::Highlight));
     const QRect note = m_note->geometry();
+    if (!m_editor.problem().isEmpty())
+        return glyphIcon(Glyph::Error)
+            .paint(&painter, QStyle::alignedRect(layoutDirection(), Qt::AlignVCenter, {14, 14}, note));
     painter.drawEllipse(QStyle::visualRect(
         layoutDirection(), note,
         QRect(note.left(), note.center().y() - draftDotSize / 2 + 1, draftDotSize, draftDotSize)));
@@ -133,6 +137,8 @@ QString KeyFooter::noteText()
     if (m_key.isWriting())
         return tr("Saving…");
     const Draft *draft = m_key.draft();
+    if (!m_editor.problem().isEmpty() && (draft || m_editor.isBlocked()))
+        return m_editor.problem();
     if (!draft && m_passing.isEmpty() && !m_key.mayWrite())
         return tr("This user may not write this key");
     if (!draft)

@@ -136,11 +136,12 @@ void KeyHeader::addBesideFacts(QWidget *link)
     m_facts->parentWidget()->layout()->addWidget(link);
 }
 
-void KeyHeader::addHeadButton(QAction *action)
+QToolButton *KeyHeader::addHeadButton(QAction *action)
 {
     QToolButton *const button = newHeadButton(action, this);
     static_cast<FrameRow *>(m_copy->parentWidget())->parts().insertWidget(1, button);
     setTabOrder(m_key, button);
+    return button;
 }
 
 } // namespace etcdscope

@@ -35,7 +35,7 @@ public:
     /// Takes a link for the end of the second row.
     void addBesideFacts(QWidget *link);
     /// Adds a button behind the name. `action` is borrowed.
-    void addHeadButton(QAction *action);
+    QToolButton *addHeadButton(QAction *action);
 
 signals:
     /// The user wants to see what else can be done with the key.

@@ -7,6 +7,7 @@
 #include "ui/keys/key/changenote.h"
 #include "ui/keys/key/conflictsheet.h"
 #include "ui/keys/key/keyfooter.h"
+#include "ui/keys/key/keyformat.h"
 #include "ui/keys/key/keyheader.h"
 #include "ui/keys/key/keymessages.h"
 #include "ui/keys/key/leasepanel.h"
@@ -29,6 +30,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QSplitter>
+#include <QToolButton>
 #include <QVBoxLayout>
 
 #include <utility>
@@ -68,6 +70,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     layout->setSpacing(0);
     layout->addWidget(m_header);
     m_header->addHeadButton(actions.history);
+    m_header->addHeadButton(actions.favourite)->setToolButtonStyle(Qt::ToolButtonIconOnly);
     m_header->setFeatures(key.features());
     connect(m_header, &KeyHeader::menuRequested, this,
             [this](const QPoint &place) { m_actions.makeMenu(this)->popup(place); });
@@ -84,6 +87,8 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     }
     m_lock = new LockNote(link.lockObserver(), this);
     layout->addWidget(m_lock);
+    m_format = new KeyFormat(key, *m_editor, *actions.table, this);
+    layout->addWidget(m_format);
     layout->addWidget(new ChangeNote(key, this));
     auto *const stale = new NoteLine(Glyph::Warning, QStringLiteral("keyStale"), this);
     stale->setContentsMargins(16, 4, 12, 4);
@@ -99,11 +104,17 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
         m_messages->dismissPassing();
         m_footer->forgetPassing();
         m_key.edit(value);
+        m_unfinished.remove(m_key.key());
+        if (m_editor->isBlocked()) { // as a draft, it is not replaced by what others write
+            m_key.startEdit();
+            m_unfinished[m_key.key()] = m_editor->resumer();
+        }
     });
     connect(m_editor, &ValueEditor::holding, this, [this] {
         m_key.startEdit();
         updateFooter(); // it can be saved at once
     });
+    connect(m_editor, &ValueEditor::problemChanged, this, &KeyPage::updateFooter);
     connect(m_editor, &ValueEditor::viewerChosen, this,
             [this](const QByteArray &viewer) { m_viewers.insert(m_key.key(), viewer); });
     connect(m_messages, &KeyMessages::compareRequested, this, &KeyPage::compare);
@@ -158,8 +169,10 @@ void KeyPage::showKey()
     const OpenKey::State state = m_key.state();
     if (m_key.hasValue()) {
         if (m_body->currentIndex() == NoticePage) {
-            m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()));
+            m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()), m_format->encoding());
             m_body->setCurrentIndex(EditorPage);
+            if (const auto resume = m_unfinished.take(m_key.key()); resume && m_key.draft())
+                resume();
             if (std::exchange(m_focusWhenRead, false) && isVisible())
                 focusValue();
         } else {
@@ -320,21 +333,22 @@ void KeyPage::startSave()
 {
     flush();
     const Draft *draft = m_key.draft();
-    if (!draft || m_key.isWriting() || m_body->currentIndex() == SavePage)
+    if (!draft || m_key.isWriting() || m_editor->isBlocked() || m_body->currentIndex() == SavePage)
         return;
     if (m_key.isOvertaken()) {
         compare(); // the cluster would refuse it, and this is what would be shown then
         return;
     }
     m_body->setCurrentIndex(SavePage);
-    m_save->present(draft->base, draft->value, m_key.features());
+    m_save->present(draft->base, draft->value, m_key.features(), m_format->encoding());
     updateFooter();
 }
 
 void KeyPage::stage()
 {
     flush();
-    if (!valueProblem(m_key.features(), m_key.value()).isEmpty())
+    if (!valueProblem(m_key.features(), m_key.value()).isEmpty() ||
+        (!m_editor->problem().isEmpty() && m_body->currentIndex() == EditorPage))
         return startSave(); // which says it
     m_body->setCurrentIndex(EditorPage);
     focusValue();
@@ -374,6 +388,8 @@ void KeyPage::compare()
 
 void KeyPage::revert()
 {
+    flush();
+    m_editor->unblock();
     putAside();
 }
 
@@ -403,7 +419,7 @@ void KeyPage::merge(const QByteArray &value, bool byHand)
     m_key.rebase();
     m_key.edit(value);
     m_editor->setValue(m_key.value());
-    if (m_editor->viewer().decoder) // which cannot be edited
+    if (byHand && m_editor->viewer().decodes()) // the markers are in the text
         m_editor->setViewer(textViewer);
     backToEditor();
 }
@@ -453,13 +469,14 @@ void KeyPage::updateFooter()
     QString reason;
     if (m_key.isWriting())
         reason = tr("The key is being saved.");
-    else if (!m_key.draft() && !m_editor->isHolding())
+    else if (!m_key.draft() && !m_editor->isHolding() && !m_editor->isBlocked())
         reason =
             m_key.staged() ? tr("This value is staged. Apply it in Changes.") : tr("Nothing was changed.");
     else if (!editing)
         reason = tr("Confirm or go back to the editor first.");
-    ActionRegistry::setUnavailable(m_actions.save, reason);
-    ActionRegistry::setUnavailable(m_actions.stage, reason);
+    for (QAction *const action : {m_actions.save, m_actions.stage})
+        ActionRegistry::setUnavailable(
+            action, m_editor->isBlocked() && !m_editor->isHolding() ? m_editor->problem() : reason);
     ActionRegistry::setUnavailable(m_actions.revert, reason);
 }
 

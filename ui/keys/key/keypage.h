@@ -15,6 +15,7 @@ class ConflictSheet;
 class EmptyView;
 class KeyActions;
 class KeyFooter;
+class KeyFormat;
 class KeyHeader;
 class KeyMessages;
 class LeasePanel;
@@ -100,6 +101,8 @@ private:
     ConflictSheet *m_conflict = nullptr; // made when it is needed
     EmptyView *m_notice;
     KeyFooter *m_footer;
+    KeyFormat *m_format = nullptr;
+    QHash<QByteArray, std::function<void()>> m_unfinished; // by key: shows a text again that has no bytes yet
 };
 
 } // namespace etcdscope

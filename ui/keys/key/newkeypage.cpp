@@ -254,6 +254,8 @@ QString NewKeyPage::problem() const
     if (const QString wrong = m_timeToLive->problem(); !wrong.isEmpty())
         return wrong;
     if (make() != Make::Directory) {
+        if (m_value->flush(); m_value->isBlocked())
+            return m_value->problem();
         if (const QString wrong = valueProblem(m_features, m_value->value()); !wrong.isEmpty())
             return wrong;
     }

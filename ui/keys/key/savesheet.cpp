@@ -2,10 +2,12 @@
 #include "ui/keys/key/savesheet.h"
 
 #include "core/base/background.h"
-#include "core/values/difference.h"
+#include "core/values/valuetext.h"
+#include "ui/values/decodingtext.h"
 #include "ui/widgets/diffrows.h"
 #include "ui/widgets/diffview.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/keytext.h"
@@ -23,6 +25,7 @@ namespace etcdscope {
 SaveSheet::SaveSheet(WriteTarget &target, QWidget *parent)
     : Sheet(target, QStringLiteral("save"), Kind::Form, parent)
     , m_limit(new MessageBar(this))
+    , m_damage(new MessageBar(this))
     , m_stack(new QStackedWidget(this))
     , m_difference(new DiffView(this))
 {
@@ -35,22 +38,33 @@ SaveSheet::SaveSheet(WriteTarget &target, QWidget *parent)
     m_stack->addWidget(waiting);
     m_stack->addWidget(m_difference);
     add(m_limit);
+    add(m_damage);
+    m_damage->setObjectName(QStringLiteral("saveDamage"));
+    m_damage->setClosable(false);
     addWide(m_stack);
     connect(addStageButton(QStringLiteral("save")), &QPushButton::clicked, this, &SaveSheet::staged);
     backButton().setText(tr("Back to the Editor"));
-    target.showText(this, [this](const QString &text) {
-        confirmButton().setText(tr("Save to %1").arg(text));
-        confirmButton().setAccessibleName(confirmButton().text());
-    });
+    target.showText(this, [this](const QString &) { nameButton(); });
 }
 
-void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreFeatures &features)
+void SaveSheet::nameButton()
+{
+    confirmButton().setText((m_isWarned ? tr("Save Anyway to %1") : tr("Save to %1")).arg(target().text()));
+    confirmButton().setAccessibleName(confirmButton().text());
+    setButtonRole(confirmButton(), m_isWarned ? ButtonRole::Danger : ButtonRole::Main);
+}
+
+void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreFeatures &features,
+                        const Encoding &encoding)
 {
     const bool isNew = base.modRevision == 0;
     const QString bytes =
         tr("%1 → %2").arg(formatExactSize(base.value.size()), formatExactSize(value.size()));
     title().setText(tr("Changes: %1").arg(bytes));
     m_difference->setSides(isNew ? tr("nothing") : positionText(features, base.modRevision), tr("your edit"));
+    m_isWarned = false;
+    m_damage->dismiss();
+    nameButton();
     m_compared = false;
     check();
     m_problem = valueProblem(features, value);
@@ -66,14 +80,19 @@ void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreF
     setFocus(); // Enter must not go back because it came too soon
     inBackground(
         this,
-        [left = base.value, right = value] {
-            const Difference difference = differenceOf(left, right);
-            return std::pair(difference, unifiedRows(difference));
+        [left = base.value, right = value, encoding] {
+            const Difference difference = readableDifference(left, right, encoding);
+            return std::tuple(difference, unifiedRows(difference), damageOf(left, right, encoding));
         },
-        [this, run = ++m_run](const std::pair<Difference, QList<TextRow>> &compared) {
+        [this, run = ++m_run](const auto &compared) {
             if (run != m_run)
                 return;
-            m_difference->setDifference(compared.first, compared.second);
+            const auto &[difference, rows, damage] = compared;
+            if (damage)
+                m_damage->showMessage(MessageBar::Severity::Warning,
+                                      tr("%1, counted in the stored value. Saving it takes a second click.")
+                                          .arg(DecodingText::damage(*damage)));
+            m_difference->setDifference(difference, rows);
             m_stack->setCurrentIndex(1);
             m_compared = true;
             check();
@@ -91,6 +110,8 @@ QString SaveSheet::objection() const
 
 void SaveSheet::confirm()
 {
+    if (!m_damage->isHidden() && !std::exchange(m_isWarned, true))
+        return nameButton();
     m_compared = false;
     check();
     emit confirmed();

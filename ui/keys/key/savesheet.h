@@ -3,6 +3,7 @@
 
 #include "core/store/keystore.h"
 
+#include "core/values/encoding.h"
 #include "ui/workspace/sheet.h"
 
 class QStackedWidget;
@@ -24,8 +25,10 @@ public:
 
     /// Compares on a worker and takes the focus when the difference is there.
     /// A request above the store's limit can be sent, but it is said that it may well be refused. What the
-    /// store cannot have at all is not offered to be saved.
-    void present(const Entry &base, const QByteArray &value, const StoreFeatures &features);
+    /// store cannot have at all is not offered to be saved. An edit that is no longer valid in its format
+    /// takes a second click.
+    void present(const Entry &base, const QByteArray &value, const StoreFeatures &features,
+                 const Encoding &encoding);
 
 signals:
     void confirmed();
@@ -36,12 +39,16 @@ protected:
     [[nodiscard]] QString objection() const override;
 
 private:
+    void nameButton();
+
     MessageBar *m_limit;
+    MessageBar *m_damage;
     QStackedWidget *m_stack;
     DiffView *m_difference;
     QString m_problem; // why the store cannot have the value
     bool m_compared = false;
-    int m_run = 0; // the last comparison that was started
+    bool m_isWarned = false; // the first of two clicks was made
+    int m_run = 0;           // the last comparison that was started
 };
 
 } // namespace etcdscope

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/connections/filefield.h"
+#include "ui/widgets/filefield.h"
 
 #include "ui/widgets/plaintext.h"
 

@@ -1,21 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/values/encoding.h"
+
 #include <QTextCharFormat>
 #include <QTextLayout>
 
 namespace etcdscope {
 
-/// Colours the lines of a JSON text with the tokens of jsonTokensOfLine(). The editor asks only for the lines
+/// Colours the lines of JSON, YAML and the notation, each by itself. The editor asks only for the lines
 /// that it paints. A QSyntaxHighlighter would lay out every line of the document, which takes seconds and
 /// hundreds of MiB for 10 MiB. Lines of more than 10,000 characters are not coloured.
-class JsonColours final
+class SyntaxColours final
 {
 public:
     static constexpr qsizetype longestLine = 10'000;
 
     void setPalette(const QPalette &palette);
-    [[nodiscard]] QList<QTextLayout::FormatRange> ofLine(const QString &text) const;
+    [[nodiscard]] QList<QTextLayout::FormatRange> ofLine(const QString &text, TextSyntax syntax) const;
 
 private:
     QTextCharFormat m_name;

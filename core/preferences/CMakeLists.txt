@@ -1,0 +1,10 @@
+etcdscope_room(
+  preferences
+  SOURCES
+  formatrules.cpp
+  formatrules.h
+  preferences.cpp
+  preferences.h
+  USES
+  base
+  values)

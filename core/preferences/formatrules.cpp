@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/preferences/formatrules.h"
+
+#include "core/base/printable.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+bool matchesPieces(QByteArrayView key, const QByteArrayList &pieces)
+{
+    if (!key.startsWith(pieces.first()))
+        return false;
+    qsizetype at = pieces.first().size();
+    for (qsizetype i = 1; i + 1 < pieces.size(); ++i) {
+        at = key.indexOf(pieces[i], at);
+        if (at < 0)
+            return false;
+        at += pieces[i].size();
+    }
+    return pieces.size() == 1 ? at == key.size() : key.sliced(at).endsWith(pieces.last());
+}
+
+} // namespace
+
+QString keyPattern(const QByteArray &key)
+{
+    return printable(key).replace(u'*', QLatin1String("\\x2a"));
+}
+
+void FormatRules::set(const FormatRule &rule)
+{
+    remove(rule.pattern);
+    QByteArrayList pieces;
+    for (const QString &piece : rule.pattern.split(u'*'))
+        pieces += fromPrintable(piece);
+    const auto rank = [](const auto &one) {
+        return std::tuple(-one.second.join().size(), one.second.size(), one.first.pattern);
+    };
+    const std::pair added(rule, pieces);
+    m_rules.insert(std::ranges::lower_bound(std::as_const(m_rules), rank(added), {}, rank), added);
+}
+
+void FormatRules::remove(const QString &pattern)
+{
+    m_rules.removeIf([&pattern](const auto &one) { return one.first.pattern == pattern; });
+}
+
+QList<FormatRule> FormatRules::all() const
+{
+    QList<FormatRule> rules;
+    for (const auto &[rule, pieces] : m_rules)
+        rules += rule;
+    return rules;
+}
+
+FormatRule FormatRules::ruleOf(QByteArrayView key) const
+{
+    for (const auto &[rule, pieces] : m_rules) {
+        if (matchesPieces(key, pieces))
+            return rule;
+    }
+    return {};
+}
+
+} // namespace etcdscope

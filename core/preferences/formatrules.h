@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/encoding.h"
+
+#include <QByteArrayList>
+#include <QByteArrayView>
+#include <QList>
+
+namespace etcdscope {
+
+/// Says how the values of some keys are encoded.
+struct FormatRule
+{
+    /// A key in printable form, in which * stands for any bytes. An asterisk of the key itself is `\x2a`.
+    QString pattern = {};
+    Encoding encoding = {};
+
+    bool operator==(const FormatRule &) const = default;
+};
+
+/// Returns the pattern for exactly this key.
+[[nodiscard]] QString keyPattern(const QByteArray &key);
+
+/// A plain value that a worker can own.
+class FormatRules final
+{
+public:
+    /// Replaces the rule with the same pattern.
+    void set(const FormatRule &rule);
+    void remove(const QString &pattern);
+    [[nodiscard]] QList<FormatRule> all() const;
+    /// Of the rules that match, the one with the most fixed bytes. An empty rule if none does.
+    [[nodiscard]] FormatRule ruleOf(QByteArrayView key) const;
+
+    bool operator==(const FormatRules &) const = default;
+
+private:
+    QList<std::pair<FormatRule, QByteArrayList>>
+        m_rules; // with the bytes between the asterisks; the most specific first
+};
+
+} // namespace etcdscope

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/preferences/preferences.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QIODevice>
+#include <QMetaObject>
+#include <QSettings>
+#include <QStringList>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype mostRecent = 15;
+
+QString entryName(const char *group, const QByteArray &bytes = {})
+{
+    return QString::fromLatin1(group + ("/k" + bytes.toHex()));
+}
+
+QByteArray bytesOfEntry(const QString &name)
+{
+    return QByteArray::fromHex(name.section(QLatin1String("/k"), 1).toLatin1());
+}
+
+} // namespace
+
+Preferences::Preferences()
+{
+    m_worker.setMaxThreadCount(1);
+}
+
+Preferences::~Preferences()
+{
+    if (m_keepsRecent && !m_recent.isEmpty())
+        save(entryName("recent"), QVariant::fromValue(m_recent));
+}
+
+void Preferences::keepIn(const QString &path, bool keepsRecent)
+{
+    m_path = path;
+    m_keepsRecent = keepsRecent;
+    m_worker.start([this, path, keepsRecent] {
+        QSettings file(path, QSettings::IniFormat);
+        if (!keepsRecent && file.contains(entryName("recent")))
+            file.remove(entryName("recent"));
+        QVariantMap saved;
+        for (const QString &name : file.allKeys())
+            saved[name] = file.value(name);
+        QMetaObject::invokeMethod(
+            this, [this, saved] { take(saved); }, Qt::QueuedConnection);
+    });
+    for (const auto [name, value] : m_entries.asKeyValueRange())
+        save(name, value);
+}
+
+void Preferences::take(const QVariantMap &saved)
+{
+    for (const auto [name, value] : saved.asKeyValueRange()) {
+        if (m_entries.contains(name))
+            continue;
+        m_entries[name] = value;
+        if (const QStringList words = value.toStringList();
+            name.startsWith(entryName("format")) && words.size() >= 3) {
+            Encoding encoding{words[0].toLatin1(), {}, words[1], words[2]};
+            for (const QString &wrapper : words.mid(3))
+                encoding.wrappers += wrapper.toLatin1();
+            m_rules.set({QString::fromUtf8(bytesOfEntry(name)), encoding});
+        }
+    }
+    for (const QByteArray &key : saved[entryName("recent")].value<QByteArrayList>()) {
+        if (!m_recent.contains(key))
+            m_recent += key;
+    }
+    emit changed();
+}
+
+void Preferences::setRule(const FormatRule &rule)
+{
+    m_rules.set(rule);
+    QStringList words{QString::fromLatin1(rule.encoding.format), rule.encoding.schemaFile,
+                      rule.encoding.message};
+    for (const QByteArray &wrapper : rule.encoding.wrappers)
+        words += QString::fromLatin1(wrapper);
+    set(entryName("format", rule.pattern.toUtf8()), words);
+}
+
+void Preferences::choose(const QByteArray &key, const FormatRule &rule)
+{
+    FormatRules others = m_rules;
+    others.remove(rule.pattern);
+    others.ruleOf(key).encoding == rule.encoding ? removeRule(rule.pattern) : setRule(rule);
+}
+
+void Preferences::removeRule(const QString &pattern)
+{
+    m_rules.remove(pattern);
+    set(entryName("format", pattern.toUtf8()), {});
+}
+
+QVariant Preferences::tableChoice(const QByteArray &prefix, const char *name) const
+{
+    return m_entries.value(entryName(name, prefix));
+}
+
+void Preferences::setTableChoice(const QByteArray &prefix, const char *name, const QVariant &choice)
+{
+    set(entryName(name, prefix), choice);
+}
+
+QByteArrayList Preferences::favourites() const
+{
+    QByteArrayList keys;
+    for (const auto [name, value] : m_entries.asKeyValueRange()) {
+        if (name.startsWith(entryName("favourite")) && value.isValid())
+            keys += bytesOfEntry(name);
+    }
+    return keys;
+}
+
+bool Preferences::isFavourite(const QByteArray &key) const
+{
+    return m_entries.value(entryName("favourite", key)).isValid();
+}
+
+void Preferences::setFavourite(const QByteArray &key, bool isFavourite)
+{
+    set(entryName("favourite", key), isFavourite ? QVariant(true) : QVariant());
+}
+
+void Preferences::noteRecent(const QByteArray &key)
+{
+    m_recent.removeAll(key);
+    m_recent = QByteArrayList{key} + m_recent.mid(0, mostRecent - 1);
+}
+
+void Preferences::set(const QString &name, const QVariant &value)
+{
+    m_entries[name] = value;
+    save(name, value);
+    emit changed();
+}
+
+void Preferences::save(const QString &name, const QVariant &value)
+{
+    if (m_path.isEmpty())
+        return;
+    m_worker.start([this, path = m_path, name, value] {
+        constexpr auto ownerOnly = QFile::ReadOwner | QFile::WriteOwner;
+        if (const QString folder = QFileInfo(path).path(); !QFile::exists(folder) && QDir().mkpath(folder))
+            QFile::setPermissions(folder, ownerOnly | QFile::ExeOwner);
+        (void)QFile(path).open(QIODevice::NewOnly, ownerOnly); // QSettings keeps the rights of a file
+        QSettings file(path, QSettings::IniFormat);
+        value.isValid() ? file.setValue(name, value) : file.remove(name);
+        file.sync();
+        if (file.status() != QSettings::NoError)
+            QMetaObject::invokeMethod(
+                this, [this, path] { emit failed(path); }, Qt::QueuedConnection);
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/preferences/formatrules.h"
+
+#include <QByteArrayList>
+#include <QObject>
+#include <QThreadPool>
+#include <QVariant>
+#include <QVariantMap>
+
+namespace etcdscope {
+
+/// What the person has chosen for the keys of one connection: formats, the layouts of tables, favourites.
+/// Also the keys that were opened last. It holds names of keys and fields, but no values. The key space owns
+/// it.
+class Preferences final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(Preferences)
+
+public:
+    Preferences();
+    ~Preferences() override;
+
+    /// Reads the file (0600) on a worker, and saves each later change there. Several windows may use the same
+    /// file: each writes only the entries that it has changed. Recent keys are saved at the end, and only
+    /// with `keepsRecent`.
+    void keepIn(const QString &path, bool keepsRecent);
+
+    [[nodiscard]] const FormatRules &rules() const { return m_rules; }
+    void setRule(const FormatRule &rule);
+    /// As setRule(), but keeps no rule if the others give the same encoding to `key`.
+    void choose(const QByteArray &key, const FormatRule &rule);
+    void removeRule(const QString &pattern);
+
+    /// A choice for the table with this prefix; invalid = none was made.
+    [[nodiscard]] QVariant tableChoice(const QByteArray &prefix, const char *name) const;
+    void setTableChoice(const QByteArray &prefix, const char *name, const QVariant &choice);
+
+    [[nodiscard]] QByteArrayList favourites() const; ///< keys and folders, in byte order
+    [[nodiscard]] bool isFavourite(const QByteArray &key) const;
+    void setFavourite(const QByteArray &key, bool isFavourite);
+
+    [[nodiscard]] const QByteArrayList &recent() const { return m_recent; } ///< the newest first
+    void noteRecent(const QByteArray &key);
+
+signals:
+    void changed(); ///< not for recent keys
+    /// A change could not be saved in this file.
+    void failed(const QString &path);
+
+private:
+    void take(const QVariantMap &saved);
+    void set(const QString &name, const QVariant &value);
+    void save(const QString &name, const QVariant &value);
+
+    QVariantMap m_entries; // as in the file
+    FormatRules m_rules;
+    QByteArrayList m_recent;
+    QString m_path;
+    bool m_keepsRecent = false;
+    QThreadPool m_worker; // one thread, so that writes keep their order; its destructor waits for them
+};
+
+} // namespace etcdscope

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/tables/foldertable.h"
+
+#include "core/base/background.h"
+#include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
+#include "core/tables/slots.h"
+
+#include <QCoreApplication>
+#include <QThreadPool>
+#include <QVariant>
+#include <QVariantList>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Whoever drops the contents last, a worker destroys them: 100,000 rows take some 30 ms.
+SharedContents shareContents(TableContents contents)
+{
+    return {new TableContents(std::move(contents)), [](const TableContents *old) {
+                if (old->rows.size() < 1'000 || QCoreApplication::closingDown())
+                    delete old;
+                else
+                    QThreadPool::globalInstance()->start([old] { delete old; });
+            }};
+}
+
+} // namespace
+
+FolderTable::FolderTable(KeySpace &keys)
+    : m_keys(keys)
+    , m_contents(shareContents({}))
+{
+    m_update.setSingleShot(true);
+    connect(&m_update, &QTimer::timeout, this, &FolderTable::update);
+    connect(&keys.stage(), &Stage::changed, this, &FolderTable::schedule);
+    connect(&keys.preferences(), &Preferences::changed, this, &FolderTable::schedule);
+}
+
+FolderTable::~FolderTable()
+{
+    if (m_isCancelled)
+        *m_isCancelled = true;
+}
+
+void FolderTable::open(const TableScope &scope)
+{
+    if (m_isCancelled)
+        *std::exchange(m_isCancelled, nullptr) = true;
+    m_read.clear();
+    m_query = {};
+    m_reader = std::make_unique<FolderReader>(m_keys, scope);
+    connect(m_reader.get(), &FolderReader::stateChanged, this, &FolderTable::schedule);
+    connect(m_reader.get(), &FolderReader::received, this, [this](const RangeContents &contents) {
+        m_read.push_back(contents);
+        schedule();
+    });
+    m_reader->setPaused(m_isPaused);
+    m_contents = shareContents({.layout = {scope}, .keepsPlaces = false});
+    if (m_keys.feed().state() == LiveFeed::State::Loading) // the size of the table is not known yet
+        connect(
+            &m_keys.feed(), &LiveFeed::stateChanged, m_reader.get(), [this] { readFirst(); },
+            Qt::SingleShotConnection);
+    readFirst();
+}
+
+void FolderTable::readFirst()
+{
+    constexpr qint64 smallTable = 10'000;
+    readUpTo({total() > smallTable ? smallTable / 10 : smallTable, most.bytes / 8});
+}
+
+void FolderTable::readUpTo(const FolderReader::Limit &limit)
+{
+    m_limit = limit;
+    m_isReading = true;
+    m_reader->readUpTo(limit);
+    emit changed();
+}
+
+void FolderTable::readAll()
+{
+    readUpTo(most);
+}
+
+void FolderTable::stopReading()
+{
+    readUpTo({0, m_limit.bytes});
+}
+
+void FolderTable::retry()
+{
+    readUpTo(m_limit);
+}
+
+void FolderTable::setPaused(bool paused)
+{
+    m_isPaused = paused;
+    if (m_reader)
+        m_reader->setPaused(paused);
+    if (m_isStale)
+        schedule();
+}
+
+void FolderTable::setQuery(const TableQuery &query)
+{
+    if (std::exchange(m_query, query).filter != query.filter && m_isCancelled)
+        *m_isCancelled = true;
+    schedule();
+}
+
+void FolderTable::chooseKeyType(const std::optional<KeyType> &type)
+{
+    m_keys.preferences().setTableChoice(scope().prefix, "type", type ? type->id() : QVariant());
+}
+
+void FolderTable::chooseFields(const std::optional<QList<FieldPath>> &fields)
+{
+    QVariantList paths;
+    for (const FieldPath &path : fields.value_or(QList<FieldPath>()))
+        paths += QVariant::fromValue(path);
+    m_keys.preferences().setTableChoice(scope().prefix, "fields", fields ? paths : QVariant());
+}
+
+TableChoices FolderTable::choices() const
+{
+    const Preferences &preferences = m_keys.preferences();
+    TableChoices chosen{preferences.rules()};
+    const QVariant id = preferences.tableChoice(scope().prefix, "type");
+    for (const KeyType &type : id.isValid() ? KeyType::all() : QList<KeyType>()) {
+        if (type.id() == id.toInt())
+            chosen.keyType = type;
+    }
+    if (const QVariant paths = preferences.tableChoice(scope().prefix, "fields"); paths.isValid()) {
+        chosen.fields.emplace();
+        for (const QVariant &path : paths.toList())
+            chosen.fields->append(path.value<FieldPath>());
+    }
+    return chosen;
+}
+
+qint64 FolderTable::total() const
+{
+    const KeyIndex &index = m_keys.index();
+    if (scope().isSlot)
+        return leastRowsOfSlot(index, scope().prefix);
+    const auto folder = index.findDirectory(scope().prefix);
+    return !folder          ? 0
+           : scope().isDeep ? index.keyCount(*folder)
+                            : index.rowCount(*folder) + index.unlistedCount(*folder);
+}
+
+/// An update costs what the table holds, so a large one gathers changes for longer.
+void FolderTable::schedule()
+{
+    m_isStale = true;
+    if (!m_update.isActive())
+        m_update.start(int(m_contents->rows.size() / 1'000));
+}
+
+void FolderTable::update()
+{
+    if (m_isCancelled || m_isPaused || !m_reader)
+        return;
+    m_isStale = false;
+    m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+    const auto news = std::make_shared<TableContents::Update>(TableContents::Update{
+        std::exchange(m_read, {}), m_keys.stage().changes(), choices(), m_query, m_keys.index().separator()});
+    inBackground(
+        this,
+        [before = m_contents, news, isCancelled = m_isCancelled] {
+            return shareContents(before->updated(*news, *isCancelled));
+        },
+        [this, news, isCancelled = m_isCancelled,
+         wasReading = m_reader->isReading()](const SharedContents &contents) {
+            if (isCancelled != m_isCancelled)
+                return;
+            m_isCancelled.reset();
+            if (*isCancelled || m_isPaused) {
+                m_read.insert(m_read.begin(), std::move_iterator(news->read.begin()),
+                              std::move_iterator(news->read.end()));
+                return schedule();
+            }
+            m_contents = contents;
+            m_isReading = wasReading || m_reader->isReading();
+            if (m_isStale)
+                schedule();
+            emit changed();
+        });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/tables/tablecontents.h"
+
+#include "core/values/notation.h"
+
+#include <QRegularExpression>
+#include <QRegularExpressionMatch>
+
+#include <algorithm>
+#include <cmath>
+
+namespace etcdscope {
+
+namespace {
+
+using Rows = std::vector<SharedRow>;
+
+const QByteArray &keyOfRow(const SharedRow &row)
+{
+    return row->entry.key;
+}
+
+/// See TableQuery::filter.
+class RowFilter
+{
+public:
+    RowFilter(const QString &text, const TableLayout &layout)
+        : m_text(text.trimmed())
+    {
+        static const QRegularExpression comparison(QStringLiteral("^(.+?)\\s*(!=|<=|>=|[=<>~])\\s*(.*)$"));
+        const QRegularExpressionMatch parts = comparison.match(m_text);
+        for (const FieldPath &path : layout.offered + layout.fields) {
+            if (parts.hasMatch() && path.join('.') == parts.captured(1).toUtf8()) {
+                m_field = path;
+                m_relation = parts.captured(2);
+                m_text = parts.captured(3);
+            }
+        }
+    }
+
+    [[nodiscard]] bool isEmpty() const { return m_text.isEmpty(); }
+
+    [[nodiscard]] bool matches(const QString &name, const DecodedValue &value) const
+    {
+        if (m_field.isEmpty())
+            return has(name) || isIn(value.datum) ||
+                   (!value.layers.isEmpty() && (value.error || decoderOf(value.encoding.format).isText) &&
+                    has(QString::fromUtf8(value.layers.last())));
+        const Datum *const field = findField(value.datum, m_field);
+        if (!field || m_relation == u'~')
+            return field && isIn(*field);
+        const QString text =
+            meaningOf(*field).isEmpty() ? QString::fromUtf8(fieldText(*field)) : meaningOf(*field);
+        bool isNumber = false;
+        bool wantsNumber = false;
+        const double number = text.toDouble(&isNumber);
+        const double wanted = m_text.toDouble(&wantsNumber);
+        if (wantsNumber && !isNumber)
+            return m_relation.contains(u'!');
+        const bool isRounded = number == wanted && std::abs(number) > 1e15;
+        const std::partial_ordering order =
+            wantsNumber && !isRounded ? number <=> wanted : text.compare(m_text, Qt::CaseInsensitive) <=> 0;
+        return m_relation.contains(u'!') ? order != 0
+                                         : m_relation.contains(order < 0   ? u'<'
+                                                               : order > 0 ? u'>'
+                                                                           : u'=');
+    }
+
+private:
+    [[nodiscard]] bool has(const QString &text) const { return text.contains(m_text, Qt::CaseInsensitive); }
+
+    [[nodiscard]] bool isIn(const Datum &datum) const
+    {
+        return has(QString::fromStdString(datum.text)) || has(meaningOf(datum)) ||
+               (datum.kind == Datum::Kind::Bytes && has(QString::fromLatin1(datum.bytes().toHex()))) ||
+               std::ranges::any_of(datum.items, [this](const Datum &item) { return isIn(item); });
+    }
+
+    QString m_text;
+    FieldPath m_field;
+    QString m_relation;
+};
+
+SharedRow decodedRow(TableRow row, const TableLayout &layout, const RowFilter &filter)
+{
+    const QByteArray &key = row.entry.key;
+    const DecodedValue value = row.isFolder() ? DecodedValue() : layout.decode(key, row.value());
+    row.matches = filter.isEmpty() || filter.matches(layout.nameOf(key), value);
+    if (value.error) {
+        row.problem = value.error->problem;
+        row.problemDetail =
+            row.problem == DecodingProblem::Encrypted ? value.error->detail : value.error->step;
+    } else if (!row.isFolder()) {
+        const Datum saved = row.staged ? layout.decode(key, row.entry.value).datum : Datum();
+        row.cells.reserve(layout.fields.size());
+        for (const FieldPath &path : layout.fields) {
+            TableCell &cell = row.cells.emplace_back();
+            if (const Datum *const field = findField(value.datum, path)) {
+                const QByteArray text = fieldText(*field, TableCell::mostBytes);
+                const bool isWhole = text.size() < TableCell::mostBytes &&
+                                     std::ranges::none_of(text, [](uchar c) { return c < ' '; });
+                cell = {text.toStdString(), field->kind, isWhole,
+                        row.staged && (!findField(saved, path) || *findField(saved, path) != *field)};
+            }
+        }
+    }
+    return std::make_shared<TableRow>(std::move(row));
+}
+
+void replaceRange(Rows &rows, const RangeContents &contents)
+{
+    const auto first = std::ranges::lower_bound(rows, contents.range.begin, {}, keyOfRow);
+    const auto last = std::partition_point(first, rows.end(), [&contents](const SharedRow &row) {
+        return contents.range.contains(row->entry.key);
+    });
+    Rows fresh;
+    for (const Entry &entry : contents.entries)
+        fresh.push_back(std::make_shared<TableRow>(TableRow{entry}));
+    if (last - first == qsizetype(fresh.size()))
+        std::ranges::move(fresh, first);
+    else
+        rows.insert(rows.erase(first, last), fresh.begin(), fresh.end());
+}
+
+/// A new key that is staged has a row too.
+void addStagedKeys(Rows &rows, const TableScope &scope, const TableContents::Update &update)
+{
+    const auto known = qsizetype(rows.size());
+    for (qsizetype i = placeOf(update.staged, scope.prefix);
+         i < update.staged.size() && update.staged[i]->write.key.startsWith(scope.prefix); ++i) {
+        const Write &write = update.staged[i]->write;
+        if (!write.expected && write.wanted == Write::Wanted::Value &&
+            !scope.isBelow(write.key, update.separator) &&
+            !std::ranges::binary_search(rows.begin(), rows.begin() + known, write.key, {}, keyOfRow))
+            rows.push_back(std::make_shared<TableRow>(TableRow{{.key = write.key}}));
+    }
+    std::ranges::inplace_merge(rows, rows.begin() + known, {}, keyOfRow);
+}
+
+void proposeLayout(TableContents &table, const StagedChanges &staged)
+{
+    constexpr qsizetype sampleBytes = 2 * 1024 * 1024;
+    std::vector<Entry> samples;
+    qsizetype bytes = 0;
+    table.isSettled = false;
+    for (size_t i = 0; i < table.rows.size() && !table.isSettled; ++i) {
+        if (table.rows[i]->isFolder())
+            continue;
+        Entry &sample = samples.emplace_back(table.rows[i]->entry);
+        if (sample.modRevision == 0)
+            sample.value = changeOf(staged, sample.key)->write.value;
+        bytes += sample.value.size();
+        table.isSettled = samples.size() >= TableLayout::sampleSize || bytes > sampleBytes;
+    }
+    table.layout = TableLayout::propose(table.layout.scope, table.choices, samples);
+}
+
+/// Subfolders, numbers, texts, and last the rows without the field.
+struct SortKey
+{
+    int group = 1;
+    double number = 0;
+    QString text = {};
+};
+
+SortKey sortKey(const TableRow &row, TableColumn::Kind kind, qsizetype field, int index)
+{
+    using enum TableColumn::Kind;
+    if (row.isFolder() || kind != Field)
+        return {!row.isFolder(), double(kind == Size       ? row.value().size()
+                                        : kind == Revision ? row.entry.modRevision
+                                                           : index)};
+    if (size_t(field) >= row.cells.size() || !row.cells[field].kind)
+        return {3};
+    const QString text = cellMeaning(row.cells[field]);
+    bool isNumber = false;
+    const double number = text.toDouble(&isNumber);
+    return isNumber && !std::isnan(number) ? SortKey{1, number, text} : SortKey{2, 0, text.toCaseFolded()};
+}
+
+void sortRows(TableContents &table)
+{
+    const TableQuery &query = table.query;
+    const qsizetype field = table.layout.fields.indexOf(query.sorted.path);
+    std::vector<SortKey> keys(table.rows.size());
+    for (const int index : table.shown)
+        keys[index] = sortKey(*table.rows[index], query.sorted.kind, field, index);
+    const auto isBefore = [&](int one, int other) {
+        if (keys[one].group != keys[other].group)
+            return keys[one].group < keys[other].group;
+        if (query.isDescending)
+            std::swap(one, other);
+        return keys[one].number != keys[other].number ? keys[one].number < keys[other].number
+                                                      : keys[one].text < keys[other].text;
+    };
+    if (!std::ranges::is_sorted(table.shown, isBefore))
+        std::ranges::stable_sort(table.shown, isBefore);
+    table.places.assign(table.rows.size(), -1);
+    for (size_t place = 0; place < table.shown.size(); ++place)
+        table.places[table.shown[place]] = int(place);
+}
+
+} // namespace
+
+QString cellMeaning(const TableCell &cell)
+{
+    if (cell.kind == Datum::Kind::Tagged && cell.isWhole) {
+        Coding notation(QByteArray::fromStdString(cell.text));
+        if (const QString meaning = meaningOf(parseNotation(notation)); !meaning.isEmpty())
+            return meaning;
+    }
+    return QString::fromStdString(cell.text);
+}
+
+TableContents TableContents::updated(const Update &update, const std::atomic<bool> &isCancelled) const
+{
+    TableContents next{.layout = layout,
+                       .choices = update.choices,
+                       .query = update.query,
+                       .rows = rows,
+                       .isSettled = isSettled};
+    for (const RangeContents &contents : update.read)
+        replaceRange(next.rows, contents);
+    std::erase_if(next.rows,
+                  [](const SharedRow &row) { return !row->isFolder() && row->entry.modRevision == 0; });
+    addStagedKeys(next.rows, layout.scope, update);
+    if (!isSettled || next.choices != choices || next.rows.empty())
+        proposeLayout(next, update.staged);
+
+    const bool isAllNew = next.layout != layout || next.query.filter != query.filter;
+    const RowFilter filter(next.query.filter, next.layout);
+    for (size_t i = 0; i < next.rows.size() && !isCancelled; ++i) {
+        SharedRow &row = next.rows[i];
+        const SharedChange staged = changeOf(update.staged, row->entry.key);
+        if (isAllNew || staged != row->staged || (row->cells.empty() && !row->problem))
+            row = decodedRow({row->entry, staged}, next.layout, filter);
+        if (row->matches)
+            next.shown.push_back(int(i));
+        next.keys += row->entry.modRevision > 0;
+        next.folders += row->isFolder();
+        next.bytes += row->entry.value.size();
+        next.leased += row->entry.lease != 0;
+        next.newest = std::max(next.newest, row->entry.modRevision);
+        next.stagedRows += bool(staged);
+    }
+    sortRows(next);
+    next.keepsPlaces =
+        next.shown.size() >= shown.size() &&
+        std::equal(shown.begin(), shown.end(), next.shown.begin(), [&](int before, int now) {
+            return rows[before] == next.rows[now] || rows[before]->entry.key == next.rows[now]->entry.key;
+        });
+    return next;
+}
+
+int TableContents::placeOf(const QByteArray &key) const
+{
+    const auto found = std::ranges::lower_bound(rows, key, {}, keyOfRow);
+    return found != rows.end() && keyOfRow(*found) == key ? places[found - rows.begin()] : -1;
+}
+
+} // namespace etcdscope

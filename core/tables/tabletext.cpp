@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/tables/tabletext.h"
+
+#include "core/values/notation.h"
+
+#include <QByteArrayList>
+
+namespace etcdscope {
+
+namespace {
+
+QByteArray tableLine(QByteArrayList cells, TableFormat format)
+{
+    const char separator = format == TableFormat::Csv ? ',' : '\t';
+    for (QByteArray &cell : cells) {
+        if (format == TableFormat::Markdown)
+            cell.replace('\\', "\\\\")
+                .replace('|', "\\|")
+                .replace('<', "\\<")
+                .replace('\r', "")
+                .replace('\n', "<br>");
+        else if (cell.contains(separator) || cell.contains('"') || cell.contains('\n') || cell.contains('\r'))
+            cell = '"' + cell.replace('"', "\"\"") + '"';
+    }
+    return format == TableFormat::Markdown ? "| " + cells.join(" | ") + " |\n" : cells.join(separator) + '\n';
+}
+
+} // namespace
+
+QByteArray tableText(const TableContents &table, const std::vector<int> &places, TableFormat format)
+{
+    const TableLayout &layout = table.layout;
+    QByteArrayList names{"key"};
+    for (const FieldPath &path : layout.fields) {
+        const QByteArray name = path.isEmpty() ? "value" : path.join('.');
+        names += names.contains(name) ? "value." + name : name;
+    }
+    QByteArrayList lines;
+    if (format == TableFormat::Csv || format == TableFormat::Markdown)
+        lines += tableLine(names, format);
+    if (format == TableFormat::Markdown)
+        lines += tableLine(QByteArrayList(names.size(), "---"), format);
+    qsizetype room = 64 * 1024 * 1024;
+    for (const int place : places) {
+        const TableRow &row = *table.rows[table.shown[place]];
+        Datum value =
+            row.problem ? Datum::ofTextOrBytes(row.value()) : layout.decode(row.entry.key, row.value()).datum;
+        QByteArrayList cells{layout.nameOf(row.entry.key).toUtf8()};
+        Datum object{Datum::Kind::Map};
+        object.add(Datum::ofText(names[0]), Datum::ofText(cells[0]));
+        for (const FieldPath &path : layout.fields) {
+            const Datum *const field = row.isFolder() ? nullptr : findField(value, path);
+            const QByteArray meaning = field ? meaningOf(*field).toUtf8() : QByteArray();
+            if (field)
+                object.add(Datum::ofText(names[cells.size()]),
+                           meaning.isEmpty() ? asJson(*field) : Datum::ofText(meaning));
+            cells += field && meaning.isEmpty() ? fieldText(*field) : meaning;
+        }
+        lines += format == TableFormat::Json ? "\n  " + notationLine(object) : tableLine(cells, format);
+        if (room -= lines.last().size(); room < 0)
+            return {};
+    }
+    return format == TableFormat::Json ? '[' + lines.join(',') + "\n]\n" : lines.join();
+}
+
+} // namespace etcdscope

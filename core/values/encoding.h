@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArrayList>
+#include <QString>
+
+namespace etcdscope {
+
+/// How the bytes of a value are to be read.
+struct Encoding
+{
+    QByteArray format = {};       ///< the id of a ValueDecoder; empty = detect format and wrappers
+    QByteArrayList wrappers = {}; ///< ids of ValueWrappers, the outermost first
+    QString schemaFile = {};      ///< for protobuf and FlatBuffers; empty = fields by number
+    QString message = {};         ///< the full name of a message or table in `schemaFile`
+
+    [[nodiscard]] bool isAutomatic() const { return format.isEmpty(); }
+    /// Whether the value is in this format with nothing around it.
+    [[nodiscard]] bool isBare(const char *id) const { return wrappers.isEmpty() && format == id; }
+    bool operator==(const Encoding &) const = default;
+};
+
+/// The text in which a person sees a format.
+enum class TextSyntax { Plain, Json, Yaml, Notation };
+
+} // namespace etcdscope

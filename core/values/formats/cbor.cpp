@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/formats/formats.h"
+#include "core/values/textconversion.h"
+
+#include <QCborError>
+#include <QCborStreamReader>
+
+#include <cmath>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr char lowestCborInteger[] = "-18446744073709551616";
+
+/// RFC 8949. Qt parses; this adds places and limits.
+class CborReader
+{
+public:
+    explicit CborReader(Coding &coding)
+        : m_coding(coding)
+        , m_stream(coding.source)
+    {
+    }
+
+    Datum read()
+    {
+        Datum datum = item(0);
+        if (datum.end < m_coding.source.size())
+            m_coding.fail(DecodingProblem::TrailingContent, datum.end);
+        return datum;
+    }
+
+private:
+    bool isSound()
+    {
+        if (const QCborError error = m_stream.lastError(); error != QCborError::NoError)
+            m_coding.fail(error == QCborError::EndOfFile ? DecodingProblem::UnexpectedEnd
+                                                         : DecodingProblem::Malformed,
+                          m_stream.currentOffset());
+        return m_coding.ok();
+    }
+
+    Datum item(int depth)
+    {
+        const qint64 begin = m_stream.currentOffset();
+        if (!isSound() || !m_coding.admit(depth, begin))
+            return {};
+        Datum datum = m_stream.isContainer()                          ? container(depth)
+                      : m_stream.isString() || m_stream.isByteArray() ? string()
+                      : m_stream.isTag()                              ? tag(depth)
+                                                                      : scalar();
+        return placed(std::move(datum), begin, m_stream.currentOffset());
+    }
+
+    Datum container(int depth)
+    {
+        Datum datum{m_stream.isMap() ? Datum::Kind::Map : Datum::Kind::List};
+        if (m_stream.isLengthKnown())
+            datum.items.reserve(std::min<quint64>(m_stream.length(), 1'000) * (m_stream.isMap() ? 2 : 1));
+        m_stream.enterContainer();
+        while (isSound() && m_stream.hasNext())
+            datum.items.push_back(item(depth + 1));
+        if (datum.kind == Datum::Kind::Map && datum.items.size() % 2 != 0)
+            m_coding.fail(DecodingProblem::ExpectedValue, m_stream.currentOffset());
+        if (m_coding.ok())
+            m_stream.leaveContainer();
+        return datum;
+    }
+
+    Datum tag(int depth)
+    {
+        const auto number = quint64(m_stream.toTag());
+        m_stream.next();
+        return Datum::tagged(std::to_string(number), item(depth + 1));
+    }
+
+    Datum string()
+    {
+        Datum datum{m_stream.isString() ? Datum::Kind::Text : Datum::Kind::Bytes};
+        const qint64 begin = m_stream.currentOffset();
+        for (auto state = QCborStreamReader::Ok; state == QCborStreamReader::Ok;) {
+            const qsizetype size = m_stream.currentStringChunkSize();
+            if (size < 0 || size > m_coding.source.size() - m_stream.currentOffset())
+                return m_coding.fail(DecodingProblem::InvalidLength, begin);
+            const size_t known = datum.text.size();
+            datum.text.resize(known + size_t(size));
+            state = m_stream.readStringChunk(datum.text.data() + known, size).status;
+            if (state == QCborStreamReader::Error)
+                return m_coding.fail(DecodingProblem::InvalidLength, begin);
+        }
+        if (datum.kind == Datum::Kind::Text && firstInvalidUtf8(datum.text) >= 0)
+            m_coding.fail(DecodingProblem::InvalidUtf8, begin);
+        return datum;
+    }
+
+    Datum scalar()
+    {
+        Datum datum;
+        if (m_stream.isUnsignedInteger()) {
+            datum = Datum::ofUnsigned(m_stream.toUnsignedInteger());
+        } else if (m_stream.isNegativeInteger()) {
+            const auto size = quint64(m_stream.toNegativeInteger());
+            datum = {Datum::Kind::Integer, size == 0 ? lowestCborInteger : '-' + std::to_string(size)};
+        } else if (m_stream.isDouble()) {
+            datum = Datum::ofDouble(m_stream.toDouble());
+        } else if (m_stream.isFloat() || m_stream.isFloat16()) {
+            datum = Datum::ofDouble(m_stream.isFloat() ? m_stream.toFloat() : float(m_stream.toFloat16()));
+        } else if (m_stream.isBool()) {
+            datum = Datum::ofBoolean(m_stream.toBool());
+        } else if (!m_stream.isSimpleType()) {
+            return m_coding.fail(DecodingProblem::UnknownType, m_stream.currentOffset());
+        } else if (!m_stream.isNull()) {
+            datum = Datum::tagged("simple", Datum::ofUnsigned(quint8(m_stream.toSimpleType())));
+        }
+        m_stream.next();
+        return datum;
+    }
+
+    Coding &m_coding;
+    QCborStreamReader m_stream;
+};
+
+/// The shortest head of an item.
+QByteArray cborHead(QCborStreamReader::Type type, quint64 number)
+{
+    if (number < 24)
+        return bigEndian(type | number, 1);
+    const int power = (number > 0xff) + (number > 0xffff) + (number > 0xffffffff);
+    return char(type | (24 + power)) + bigEndian(number, 1 << power);
+}
+
+QByteArray cborNumber(Coding &coding, const Datum &wanted, const Datum *former)
+{
+    if (wanted.kind == Datum::Kind::Float && wanted.toDouble()) {
+        const double number = *wanted.toDouble();
+        if (!std::isfinite(number))
+            return '\xf9' + bigEndian(std::isnan(number) ? 0x7e00 : number > 0 ? 0x7c00 : 0xfc00, 2);
+        if (former && coding.sourceOf(*former).startsWith('\xfa') && wanted.toFloatBits(4) &&
+            double(float(number)) == number)
+            return '\xfa' + bigEndian(*wanted.toFloatBits(4), 4);
+        return '\xfb' + bigEndian(*wanted.toFloatBits(8), 8);
+    }
+    if (const auto number = wanted.toUnsigned())
+        return cborHead(QCborStreamReader::UnsignedInteger, *number);
+    const auto size = Datum{wanted.kind, wanted.text.substr(1)}.toUnsigned();
+    if (wanted.text[0] == '-' && (size || wanted.text == lowestCborInteger))
+        return cborHead(QCborStreamReader::NegativeInteger, size.value_or(0) - 1);
+    return coding.refuse(wanted);
+}
+
+QByteArray encodeCbor(Coding &coding, const Datum &wanted, const Datum *former)
+{
+    using enum Datum::Kind;
+    if (former && wanted == *former && former->end > 0)
+        return coding.sourceOf(*former).toByteArray();
+    if (wanted.isNumber())
+        return cborNumber(coding, wanted, former);
+    if (wanted.kind == Text || wanted.kind == Bytes)
+        return cborHead(wanted.kind == Text ? QCborStreamReader::String : QCborStreamReader::ByteArray,
+                        wanted.text.size()) +
+               wanted.bytes();
+    if (wanted.isScalar())
+        return wanted.kind == Null ? "\xf6" : wanted.text == "true" ? "\xf5" : "\xf4";
+    const size_t count = wanted.items.size();
+    if (wanted.hasTag("simple") && count == 1 && wanted.items[0].toUnsigned(1))
+        return cborHead(QCborStreamReader::SimpleType, *wanted.items[0].toUnsigned());
+
+    QByteArray items;
+    const auto formers = counterparts(wanted, former);
+    for (size_t i = 0; i < count; ++i)
+        items += encodeCbor(coding, wanted.items[i], formers[i]);
+    if (former && former->kind == wanted.kind && former->text == wanted.text) {
+        const QByteArray bytes = coding.sourceOf(*former).toByteArray();
+        if ((bytes[0] & 31) == 31) // of indefinite length
+            return bytes[0] + items + '\xff';
+        if (former->items.size() == count)
+            return bytes.left(former->items[0].begin - former->begin) + items;
+    }
+    if (wanted.kind != Tagged)
+        return (wanted.kind == Map ? cborHead(QCborStreamReader::Map, count / 2)
+                                   : cborHead(QCborStreamReader::Array, count)) +
+               items;
+    const auto tag = Datum{Integer, wanted.text}.toUnsigned();
+    return tag && count == 1 ? cborHead(QCborStreamReader::Tag, *tag) + items : coding.refuse(wanted);
+}
+
+/// Only lists, maps and tags: too many short values are a valid number or string.
+ValueDecoder::Guess recogniseCbor(const QByteArray &bytes, bool isText)
+{
+    return bytes.startsWith("\xd9\xd9\xf7")
+               ? surelyIf(true)
+               : maybeIf(!isText && bytes.size() > 2 && uchar(bytes[0]) >= 0x80 && uchar(bytes[0]) < 0xdc);
+}
+
+} // namespace
+
+const ValueDecoder cborDecoder{"cbor", "CBOR", recogniseCbor,
+                               [](Coding &coding) { return CborReader(coding).read(); }, encodeCbor};
+
+} // namespace etcdscope

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/valuedecoder.h"
+
+namespace etcdscope {
+
+// A new format is a file in this folder, a line here, and a place in valueDecoders().
+extern const ValueDecoder kubernetesDecoder;
+extern const ValueDecoder jsonDecoder;
+extern const ValueDecoder pickleDecoder;
+extern const ValueDecoder cborDecoder;
+extern const ValueDecoder messagePackDecoder;
+extern const ValueDecoder flatBuffersDecoder;
+extern const ValueDecoder protobufDecoder;
+extern const ValueDecoder yamlDecoder;
+extern const ValueDecoder textDecoder;
+extern const ValueDecoder binaryDecoder;
+extern const ValueDecoder kubernetesFieldsDecoder;
+extern const ValueDecoder oidDecoder;
+extern const ValueDecoder uuidDecoder;
+extern const ValueDecoder timestampDecoder;
+extern const ValueDecoder oidSetDecoder;
+extern const ValueDecoder uuidSetDecoder;
+extern const ValueDecoder stringSetDecoder;
+
+[[nodiscard]] inline ValueDecoder::Guess maybeIf(bool fits)
+{
+    return fits ? ValueDecoder::Guess::Maybe : ValueDecoder::Guess::No;
+}
+
+[[nodiscard]] inline ValueDecoder::Guess surelyIf(bool fits)
+{
+    return fits ? ValueDecoder::Guess::Surely : ValueDecoder::Guess::No;
+}
+
+} // namespace etcdscope

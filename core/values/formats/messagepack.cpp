@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/formats/formats.h"
+
+#include <QByteArrayView>
+
+#include <bit>
+
+namespace etcdscope {
+
+namespace {
+
+/// Follows the table "Formats" of the MessagePack specification. An extension is ext(type, bytes).
+class MessagePackReader
+{
+public:
+    explicit MessagePackReader(Coding &coding)
+        : m_coding(coding)
+    {
+    }
+
+    Datum read()
+    {
+        Datum datum = item(0);
+        if (m_at < m_coding.source.size())
+            m_coding.fail(DecodingProblem::TrailingContent, m_at);
+        return datum;
+    }
+
+private:
+    /// Reads a number of 2^power bytes.
+    quint64 number(int power) { return m_coding.takeBig(m_at, 1 << power); }
+    QByteArrayView bytes(quint64 size) { return m_coding.take(m_at, size); }
+
+    Datum item(int depth)
+    {
+        const qsizetype begin = m_at;
+        Datum datum = m_coding.admit(depth, begin) ? content(int(number(0)), depth) : Datum();
+        return placed(std::move(datum), begin, m_at);
+    }
+
+    Datum content(int type, int depth)
+    {
+        using enum Datum::Kind;
+        if (type < 0x80 || type >= 0xe0)
+            return Datum::ofSigned(type, 1);
+        if (type < 0xa0)
+            return items(type < 0x90 ? Map : List, type & 15, depth);
+        if (type < 0xc0)
+            return Datum::ofTextOrBytes(bytes(type & 31));
+        if (type < 0xc2)
+            return type == 0xc0 ? Datum() : m_coding.fail(DecodingProblem::UnknownType, m_at - 1);
+        if (type < 0xc4)
+            return Datum::ofBoolean(type == 0xc3);
+        if (type < 0xc7)
+            return Datum::ofBytes(bytes(number(type - 0xc4)));
+        if (type < 0xca)
+            return extension(number(type - 0xc7));
+        if (type < 0xcc)
+            return Datum::ofDouble(type == 0xca ? std::bit_cast<float>(quint32(number(2)))
+                                                : std::bit_cast<double>(number(3)));
+        if (type < 0xd0)
+            return Datum::ofUnsigned(number(type - 0xcc));
+        if (type < 0xd4)
+            return Datum::ofSigned(number(type - 0xd0), 1 << (type - 0xd0));
+        if (type < 0xd9)
+            return extension(1 << (type - 0xd4));
+        if (type < 0xdc)
+            return Datum::ofTextOrBytes(bytes(number(type - 0xd9)));
+        return items(type < 0xde ? List : Map, number(1 + type % 2), depth);
+    }
+
+    Datum extension(quint64 size)
+    {
+        Datum datum = Datum::tagged("ext", Datum::ofSigned(number(0), 1));
+        datum.items.push_back(Datum::ofBytes(bytes(size)));
+        return datum;
+    }
+
+    Datum items(Datum::Kind kind, quint64 count, int depth)
+    {
+        Datum datum{kind};
+        count *= kind == Datum::Kind::Map ? 2 : 1;
+        datum.items.reserve(std::min<quint64>(count, 1'000));
+        while (m_coding.ok() && datum.items.size() < count)
+            datum.items.push_back(item(depth + 1));
+        return datum;
+    }
+
+    Coding &m_coding;
+    qsizetype m_at = 0;
+};
+
+/// The shortest head of a family of types. `first` is the type whose number has 2^leastPower bytes.
+QByteArray packedHead(int first, quint64 number, int leastPower = 0)
+{
+    const int power = std::max(leastPower, (number > 0xff) + (number > 0xffff) + (number > 0xffffffff));
+    return char(first + power - leastPower) + bigEndian(number, 1 << power);
+}
+
+QByteArray packedNumber(Coding &coding, const Datum &wanted, const Datum *former)
+{
+    if (const auto number = wanted.toDouble(); number && wanted.kind == Datum::Kind::Float) {
+        const bool isNarrow = former && coding.sourceOf(*former).startsWith('\xca') &&
+                              wanted.toFloatBits(4) && double(float(*number)) == *number;
+        return isNarrow ? '\xca' + bigEndian(*wanted.toFloatBits(4), 4)
+                        : '\xcb' + bigEndian(*wanted.toFloatBits(8), 8);
+    }
+    if (const auto number = wanted.toSigned(1); number && *number >= -32)
+        return bigEndian(*number, 1);
+    if (const auto number = wanted.toUnsigned())
+        return packedHead(0xcc, *number);
+    for (int power = 0; power < 4; ++power) {
+        if (const auto number = wanted.toSigned(1 << power))
+            return char(0xd0 + power) + bigEndian(*number, 1 << power);
+    }
+    return coding.refuse(wanted);
+}
+
+QByteArray packedExtension(Coding &coding, const Datum &wanted)
+{
+    if (!wanted.hasTag("ext") || wanted.items.size() != 2 || !wanted.items[0].toSigned(1))
+        return coding.refuse(wanted);
+    const size_t size = wanted.items[1].text.size();
+    const QByteArray head = size <= 16 && std::has_single_bit(size)
+                                ? bigEndian(0xd4 + std::countr_zero(size), 1)
+                                : packedHead(0xc7, size);
+    return head + char(*wanted.items[0].toSigned()) + wanted.items[1].bytes();
+}
+
+QByteArray encodeMessagePack(Coding &coding, const Datum &wanted, const Datum *former)
+{
+    using enum Datum::Kind;
+    if (former && wanted == *former)
+        return coding.sourceOf(*former).toByteArray();
+    const size_t size = wanted.text.size();
+    switch (wanted.kind) {
+    case Null:
+        return "\xc0";
+    case Boolean:
+        return wanted.text == "true" ? "\xc3" : "\xc2";
+    case Integer:
+    case Float:
+        return packedNumber(coding, wanted, former);
+    case Text:
+        return (size < 32 ? bigEndian(0xa0 + size, 1) : packedHead(0xd9, size)) + wanted.bytes();
+    case Bytes:
+        return packedHead(0xc4, size) + wanted.bytes();
+    case Tagged:
+        return packedExtension(coding, wanted);
+    case List:
+    case Map:
+        break;
+    }
+    const bool isMap = wanted.kind == Map;
+    const size_t count = wanted.items.size() / (isMap ? 2 : 1);
+    QByteArray bytes =
+        count < 16 ? bigEndian((isMap ? 0x80 : 0x90) + count, 1) : packedHead(isMap ? 0xde : 0xdc, count, 1);
+    if (former && former->kind == wanted.kind && former->items.size() == wanted.items.size())
+        bytes = coding.source.sliced(former->begin, former->items[0].begin - former->begin);
+    const auto formers = counterparts(wanted, former);
+    for (size_t i = 0; i < formers.size(); ++i)
+        bytes += encodeMessagePack(coding, wanted.items[i], formers[i]);
+    return bytes;
+}
+
+/// Only lists and maps.
+ValueDecoder::Guess recogniseMessagePack(const QByteArray &bytes, bool isText)
+{
+    return maybeIf(!isText && bytes.size() > 2 && ((bytes[0] & 0xe0) == 0x80 || (bytes[0] & 0xfc) == 0xdc));
+}
+
+} // namespace
+
+const ValueDecoder messagePackDecoder{"msgpack", "MessagePack", recogniseMessagePack,
+                                      [](Coding &coding) { return MessagePackReader(coding).read(); },
+                                      encodeMessagePack};
+
+} // namespace etcdscope

@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/formats/protobuf.h"
+
+#include "core/values/formats/formats.h"
+#include "core/values/textconversion.h"
+
+#include <QByteArrayView>
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <bit>
+#include <memory>
+#include <span>
+#include <utility>
+
+#include <google/protobuf/io/coded_stream.h>
+
+namespace etcdscope {
+
+namespace {
+
+using google::protobuf::io::CodedInputStream;
+
+const uchar *bytesAt(const Coding &coding, qsizetype offset)
+{
+    return reinterpret_cast<const uchar *>(coding.source.constData()) + offset;
+}
+
+bool readBits(CodedInputStream &stream, WireType type, quint64 &bits)
+{
+    uint64_t wide = 0;
+    uint32_t narrow = 0;
+    const bool isRead =
+        type == WireType::Fixed32 ? stream.ReadLittleEndian32(&narrow)
+        : type == WireType::Fixed64
+            ? stream.ReadLittleEndian64(&wide)
+            : (type == WireType::Varint || type == WireType::Counted) && stream.ReadVarint64(&wide);
+    bits = wide | narrow;
+    return isRead;
+}
+
+Datum wireNumber(const MessageField &field, quint64 bits)
+{
+    using enum MessageField::Type;
+    for (const auto &[name, number] : field.enumerators) {
+        if (number == qint32(bits))
+            return {Datum::Kind::Text, name};
+    }
+    switch (field.type) {
+    case Double:
+        return Datum::ofDouble(std::bit_cast<double>(bits));
+    case Float:
+        return Datum::ofFloat(std::bit_cast<float>(quint32(bits)));
+    case Bool:
+        return Datum::ofBoolean(bits != 0);
+    case Int32:
+    case Sfixed32:
+    case Enum:
+        return Datum::ofSigned(bits, 4);
+    case Unknown:
+    case Int64:
+    case Sfixed64:
+        return Datum::ofSigned(bits);
+    case Sint32:
+    case Sint64:
+        return Datum::ofSigned(bits >> 1 ^ (0 - (bits & 1)));
+    default:
+        return Datum::ofUnsigned(bits);
+    }
+}
+
+class MessageReader
+{
+public:
+    explicit MessageReader(Coding &coding)
+        : m_coding(coding)
+    {
+    }
+
+    Datum message(qsizetype begin, qsizetype end, const MessageType *type, int depth)
+    {
+        std::vector<WireRecord> records;
+        if (const qsizetype reached = splitRecords(m_coding, begin, end, records); reached != end)
+            return m_coding.fail(qsizetype(records.size()) < m_coding.limits.items
+                                     ? DecodingProblem::Malformed
+                                     : DecodingProblem::TooLarge,
+                                 reached);
+        return placed(members(records, type, depth), begin, end);
+    }
+
+private:
+    Datum members(std::vector<WireRecord> &records, const MessageType *type, int depth)
+    {
+        if (!std::ranges::is_sorted(records, {}, &WireRecord::number))
+            std::ranges::stable_sort(records, {}, &WireRecord::number);
+        Datum map{Datum::Kind::Map};
+        map.items.reserve(2 * std::min<size_t>(records.size(), 16));
+        for (auto first = records.begin(); first != records.end() && m_coding.admit(depth, first->begin);) {
+            const auto last =
+                std::ranges::upper_bound(first, records.end(), first->number, {}, &WireRecord::number);
+            const MessageField &field = fieldOf(type, first->number);
+            map.add(field.name.empty() ? Datum::ofUnsigned(first->number) : Datum::ofText(field.name),
+                    field.isRepeated || last - first > 1 ? repeated({first, last}, field, depth + 2)
+                                                         : element(*first, field, depth + 1));
+            first = last;
+        }
+        return map;
+    }
+
+    Datum repeated(std::span<const WireRecord> records, const MessageField &field, int depth)
+    {
+        Datum all{field.isMap ? Datum::Kind::Map : Datum::Kind::List};
+        for (size_t i = 0; i < records.size() && m_coding.ok(); ++i) {
+            if (field.isMap)
+                addEntry(all, element(records[i], field, depth), *field.message);
+            else if (field.isRepeated && records[i].type == WireType::Counted &&
+                     wireTypeOf(field.type) != WireType::Counted)
+                unpack(all, records[i], field);
+            else
+                all.items.push_back(element(records[i], field, depth));
+        }
+        return all;
+    }
+
+    /// A writer may leave out a name or a value that is zero. That shows as null.
+    static void addEntry(Datum &map, Datum entry, const MessageType &type)
+    {
+        map.add({}, {});
+        for (size_t i = 0; i < entry.items.size(); i += 2) {
+            if (entry.items[i].kind == Datum::Kind::Text)
+                map.items[map.items.size() - (entry.items[i].text == fieldOf(&type, 1).name ? 2 : 1)] =
+                    std::move(entry.items[i + 1]);
+        }
+    }
+
+    void unpack(Datum &list, const WireRecord &record, const MessageField &field)
+    {
+        CodedInputStream stream(bytesAt(m_coding, record.content), int(record.end - record.content));
+        for (qsizetype at = record.content; at < record.end && m_coding.admit(0, at);) {
+            quint64 bits = 0;
+            if (!readBits(stream, wireTypeOf(field.type), bits))
+                m_coding.fail(DecodingProblem::Malformed, at);
+            const qsizetype begin = std::exchange(at, record.content + stream.CurrentPosition());
+            list.items.push_back(placed(wireNumber(field, bits), begin, at));
+        }
+    }
+
+    Datum element(const WireRecord &record, const MessageField &field, int depth)
+    {
+        return m_coding.admit(depth, record.begin)
+                   ? placed(content(record, field, depth), record.content, record.end)
+                   : Datum();
+    }
+
+    Datum content(const WireRecord &record, const MessageField &field, int depth)
+    {
+        const bool isKnown = field.type != MessageField::Type::Unknown;
+        if (isKnown && record.type != wireTypeOf(field.type))
+            return m_coding.fail(
+                DecodingProblem::Malformed, record.begin,
+                QCoreApplication::translate("ValueDecoder", "the field %1 has another type in the schema")
+                    .arg(QString::fromStdString(field.name)));
+        if (record.type != WireType::Counted)
+            return isKnown || record.type == WireType::Varint
+                       ? wireNumber(field, record.bits)
+                       : Datum::tagged(record.type == WireType::Fixed32 ? "fixed32" : "fixed64",
+                                       Datum::ofUnsigned(record.bits));
+        if (field.message)
+            return message(record.content, record.end, field.message, depth);
+        const QByteArrayView bytes =
+            QByteArrayView(m_coding.source).sliced(record.content, record.end - record.content);
+        if (isKnown)
+            return field.type == MessageField::Type::String ? Datum::ofTextOrBytes(bytes)
+                                                            : Datum::ofBytes(bytes);
+
+        // The bytes do not say whether they are a text or a message. Most messages begin with '\n', the tag
+        // of field 1.
+        const bool isText =
+            std::ranges::none_of(bytes,
+                                 [](uchar c) { return c < ' ' && c != '\n' && c != '\r' && c != '\t'; }) &&
+            firstInvalidUtf8(bytes) < 0;
+        std::vector<WireRecord> records;
+        if ((!isText || bytes.startsWith('\n')) &&
+            splitRecords(m_coding, record.content, record.end, records) == record.end)
+            return members(records, nullptr, depth);
+        return isText ? Datum::ofText(bytes) : Datum::ofBytes(bytes);
+    }
+
+    Coding &m_coding;
+};
+
+/// Null without a schema. The pointer keeps the schema alive.
+std::shared_ptr<const MessageType> chosenMessage(Coding &coding)
+{
+    const auto schema = coding.encoding.schemaFile.isEmpty() ? nullptr : schemaFor(coding);
+    return {schema, schema ? &schema->messages.at(coding.encoding.message.toStdString()) : nullptr};
+}
+
+/// Many random bytes are a valid message. Real ones have low field numbers.
+ValueDecoder::Guess recogniseProtobuf(const QByteArray &bytes, bool isText)
+{
+    if (bytes.size() < 4 || uchar(bytes[0]) >= 0x30 ||
+        (isText && std::ranges::none_of(bytes.left(256), [](uchar c) {
+             return c < ' ' && c != '\n' && c != '\r' && c != '\t';
+         })))
+        return ValueDecoder::Guess::No;
+    std::vector<WireRecord> records;
+    splitRecords(Coding(bytes, {}, {.items = 16}), 0, bytes.size(), records);
+    return maybeIf(
+        std::ranges::all_of(records, [](const WireRecord &record) { return record.number <= 2'000; }));
+}
+
+} // namespace
+
+qsizetype splitRecords(const Coding &coding, qsizetype begin, qsizetype end, std::vector<WireRecord> &records)
+{
+    CodedInputStream stream(bytesAt(coding, begin), int(end - begin));
+    records.reserve(8);
+    qsizetype at = begin;
+    while (at < end && qsizetype(records.size()) < coding.limits.items) {
+        const quint32 tag = stream.ReadTag();
+        WireRecord record{tag >> 3, WireType(tag & 7), at, begin + stream.CurrentPosition()};
+        if (record.number == 0 || !readBits(stream, record.type, record.bits))
+            break;
+        if (record.type == WireType::Counted) {
+            record.content = begin + stream.CurrentPosition();
+            if (record.bits > quint64(end - record.content) || !stream.Skip(int(record.bits)))
+                break;
+        }
+        at = record.end = begin + stream.CurrentPosition();
+        records.push_back(record);
+    }
+    return at;
+}
+
+WireType wireTypeOf(MessageField::Type type)
+{
+    using enum MessageField::Type;
+    if (type == Double || type == Fixed64 || type == Sfixed64)
+        return WireType::Fixed64;
+    if (type == Float || type == Fixed32 || type == Sfixed32)
+        return WireType::Fixed32;
+    return type >= String && type <= Bytes ? WireType::Counted : WireType::Varint;
+}
+
+const MessageField &fieldOf(const MessageType *type, quint32 number)
+{
+    static const MessageField unknown;
+    return type && type->fields.contains(number) ? type->fields.at(number) : unknown;
+}
+
+quint32 fieldNumber(const MessageType *type, const Datum &name)
+{
+    if (const auto number = name.toUnsigned(); number || !type)
+        return number < 1U << 29 ? quint32(number.value_or(0)) : 0;
+    const auto found = std::ranges::find_if(
+        type->fields, [&name](const auto &field) { return field.second.name == name.text; });
+    return found == type->fields.end() ? 0 : found->first;
+}
+
+Datum decodeMessage(Coding &coding, const MessageType *type)
+{
+    return MessageReader(coding).message(0, coding.source.size(), type, 0);
+}
+
+const ValueDecoder protobufDecoder{
+    .id = "protobuf",
+    .name = "Protobuf",
+    .recognises = recogniseProtobuf,
+    .decode = [](Coding &coding) { return decodeMessage(coding, chosenMessage(coding).get()); },
+    .encode =
+        [](Coding &coding, const Datum &wanted, const Datum *former) {
+            return encodeMessage(coding, chosenMessage(coding).get(), wanted, former);
+        },
+    .normalises = true};
+
+} // namespace etcdscope

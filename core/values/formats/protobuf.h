@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/formats/schema.h"
+
+#include <vector>
+
+namespace etcdscope {
+
+/// Reads `coding.source` as a message of `type`, which may be null. Fields that the type does not have are
+/// named by their numbers. Fields that the bytes do not have are not shown.
+[[nodiscard]] Datum decodeMessage(Coding &coding, const MessageType *type);
+/// See ValueDecoder::encode. Fields keep their order, also those that the type does not have.
+[[nodiscard]] QByteArray encodeMessage(Coding &coding, const MessageType *type, const Datum &wanted,
+                                       const Datum *former);
+
+// What reading and writing share.
+
+enum class WireType { Varint = 0, Fixed64 = 1, Counted = 2, Fixed32 = 5 };
+
+/// A field as it stands in the bytes.
+struct WireRecord
+{
+    quint32 number = 0;
+    WireType type = WireType::Varint;
+    qsizetype begin = 0;
+    qsizetype content = 0; ///< after tag and length
+    qsizetype end = 0;
+    quint64 bits = 0; ///< unless it is Counted
+};
+
+/// Appends the records of source[begin, end), but no more than the limits allow. Returns where they end.
+qsizetype splitRecords(const Coding &coding, qsizetype begin, qsizetype end,
+                       std::vector<WireRecord> &records);
+[[nodiscard]] WireType wireTypeOf(MessageField::Type type);
+/// A field of type Unknown if `type` is null or does not have it.
+[[nodiscard]] const MessageField &fieldOf(const MessageType *type, quint32 number);
+
+/// The number of the field with this name or number; 0 = there is none.
+[[nodiscard]] quint32 fieldNumber(const MessageType *type, const Datum &name);
+
+} // namespace etcdscope

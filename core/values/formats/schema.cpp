@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/formats/schema.h"
+
+#include <QByteArrayView>
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QDeadlineTimer>
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QIODevice>
+#include <QMutex>
+#include <QMutexLocker>
+
+#include <vector>
+
+#include <flatbuffers/idl.h>
+#include <google/protobuf/compiler/importer.h>
+#include <google/protobuf/descriptor.pb.h>
+
+namespace etcdscope {
+
+namespace {
+
+namespace pb = google::protobuf;
+
+struct ImportErrors final : pb::compiler::MultiFileErrorCollector
+{
+#if GOOGLE_PROTOBUF_VERSION >= 4022000
+    void RecordError(absl::string_view file, int line, int, absl::string_view message) override
+    {
+        add(std::string(file), line, std::string(message));
+    }
+#else
+    void AddError(const std::string &file, int line, int, const std::string &message) override
+    {
+        add(file, line, message);
+    }
+#endif
+
+    void add(const std::string &file, int line, const std::string &message)
+    {
+        if (first.empty())
+            first = file + (line < 0 ? std::string() : ':' + std::to_string(line + 1)) + ": " + message;
+    }
+
+    std::string first;
+};
+
+const MessageType *addMessage(Schema &schema, const pb::Descriptor &descriptor)
+{
+    const auto [place, isNew] = schema.messages.try_emplace(std::string(descriptor.full_name()));
+    MessageType &message = place->second;
+    if (!isNew)
+        return &message;
+    message.name = place->first;
+    if (!descriptor.options().map_entry())
+        schema.names += QString::fromStdString(message.name);
+    for (int i = 0; i < descriptor.field_count(); ++i) {
+        const pb::FieldDescriptor &source = *descriptor.field(i);
+        MessageField field{.name = std::string(source.name()),
+                           .type = MessageField::Type(source.type()),
+                           .message =
+                               source.message_type() ? addMessage(schema, *source.message_type()) : nullptr,
+                           .oneOf = source.containing_oneof() ? source.containing_oneof()->index() : -1,
+                           .isRepeated = source.is_repeated(),
+                           .isPacked = source.is_packed(),
+                           .isMap = source.is_map()};
+        for (int n = 0; source.enum_type() && n < source.enum_type()->value_count(); ++n)
+            field.enumerators.emplace(source.enum_type()->value(n)->name(),
+                                      source.enum_type()->value(n)->number());
+        message.fields.emplace(source.number(), std::move(field));
+    }
+    for (int i = 0; i < descriptor.nested_type_count(); ++i)
+        addMessage(schema, *descriptor.nested_type(i));
+    return &message;
+}
+
+void readProtobufSchema(Schema &schema, const QFileInfo &file, const QByteArray &bytes)
+{
+    std::vector<std::string> names;
+    pb::SimpleDescriptorDatabase compiled;
+    if (file.suffix() == QLatin1String("proto")) {
+        names.push_back(file.fileName().toStdString());
+    } else if (pb::FileDescriptorSet set; set.ParseFromArray(bytes.constData(), int(bytes.size()))) {
+        for (const pb::FileDescriptorProto &one : set.file()) {
+            compiled.Add(one);
+            names.insert(names.begin(), one.name());
+        }
+    }
+    pb::compiler::DiskSourceTree folders;
+    QDir folder = file.absoluteDir();
+    do
+        folders.MapPath("", folder.path().toStdString());
+    while (!folder.isRoot() && folder.cdUp());
+
+    ImportErrors errors;
+    pb::DescriptorPoolDatabase wellKnown(*pb::DescriptorPool::generated_pool());
+    pb::compiler::SourceTreeDescriptorDatabase sources(&folders, &wellKnown);
+    sources.RecordErrorsTo(&errors);
+    pb::MergedDescriptorDatabase all(&compiled, &sources);
+    const pb::DescriptorPool pool(&all, sources.GetValidationErrorCollector());
+    for (const std::string &name : names) {
+        const pb::FileDescriptor *const read = pool.FindFileByName(name);
+        for (int i = 0; read && i < read->message_type_count(); ++i)
+            addMessage(schema, *read->message_type(i));
+    }
+    schema.error = QString::fromStdString(errors.first);
+}
+
+void readFlatBuffersSchema(Schema &schema, const QFileInfo &file, QByteArray bytes)
+{
+    if (file.suffix() == QLatin1String("fbs")) {
+        flatbuffers::Parser parser;
+        const QByteArray folder = QFile::encodeName(file.absolutePath());
+        const char *folders[] = {folder.constData(), nullptr};
+        if (!parser.Parse(bytes.constData(), folders,
+                          QFile::encodeName(file.absoluteFilePath()).constData())) {
+            schema.error = QString::fromStdString(parser.error_);
+            return;
+        }
+        parser.Serialize();
+        bytes = QByteArrayView(parser.builder_.GetBufferPointer(), parser.builder_.GetSize()).toByteArray();
+    }
+    flatbuffers::Verifier verifier(reinterpret_cast<const uchar *>(bytes.constData()), bytes.size());
+    if (!reflection::VerifySchemaBuffer(verifier))
+        return;
+    schema.reflection = bytes;
+    const reflection::Schema &read = *reflection::GetSchema(bytes.constData());
+    for (const reflection::Object *const object : *read.objects()) {
+        if (!object->is_struct())
+            schema.names.insert(object == read.root_table() ? 0 : schema.names.size(),
+                                QString::fromUtf8(object->name()->c_str()));
+    }
+}
+
+std::shared_ptr<const Schema> readSchema(const QByteArray &format, const QFileInfo &place)
+{
+    constexpr qint64 largestSchema = 32 * 1024 * 1024;
+    const auto schema = std::make_shared<Schema>();
+    QFile file(place.filePath());
+    if (!place.isFile() || !file.open(QIODevice::ReadOnly))
+        schema->error =
+            QCoreApplication::translate("ValueDecoder", "%1 cannot be read").arg(place.filePath());
+    else if (format == "protobuf")
+        readProtobufSchema(*schema, place, file.read(largestSchema));
+    else
+        readFlatBuffersSchema(*schema, place, file.read(largestSchema));
+    if (schema->error.isEmpty() && schema->names.isEmpty())
+        schema->error = QCoreApplication::translate("ValueDecoder", "%1 defines no message or table")
+                            .arg(place.fileName());
+    return schema;
+}
+
+} // namespace
+
+std::shared_ptr<const Schema> schemaOf(const Encoding &encoding)
+{
+    struct Kept
+    {
+        std::shared_ptr<const Schema> schema;
+        QDateTime changed;
+        QDeadlineTimer trusted; // a table asks once for each row
+    };
+    static QMutex mutex;
+    static std::map<std::pair<QByteArray, QString>, Kept> all;
+    const QMutexLocker lock(&mutex);
+    Kept &kept = all[{encoding.format, encoding.schemaFile}];
+    if (kept.trusted.hasExpired()) {
+        const QFileInfo file(encoding.schemaFile);
+        if (!kept.schema || !kept.schema->error.isEmpty() || file.lastModified() != kept.changed)
+            kept.schema = readSchema(encoding.format, file);
+        kept.changed = file.lastModified();
+        kept.trusted.setRemainingTime(1'000);
+    }
+    return kept.schema;
+}
+
+std::shared_ptr<const Schema> schemaFor(Coding &coding)
+{
+    const auto schema = schemaOf(coding.encoding);
+    if (!schema->error.isEmpty())
+        coding.fail(DecodingProblem::NoSchema, 0, schema->error);
+    else if (!schema->names.contains(coding.encoding.message))
+        coding.fail(
+            DecodingProblem::NoSchema, 0,
+            QCoreApplication::translate("ValueDecoder", "%1 is not defined").arg(coding.encoding.message));
+    return coding.ok() ? schema : nullptr;
+}
+
+} // namespace etcdscope

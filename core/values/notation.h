@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/coding.h"
+
+#include <QByteArrayView>
+
+namespace etcdscope {
+
+// A person reads and edits all binary formats in one notation. It is JSON with the additions of CBOR's
+// diagnostic notation (RFC 8949, section 8): bytes as h'00ff', tags as 1(1700000000) or tuple(1, 2), NaN, and
+// names of any kind.
+
+/// Writes a line for each member. Small lists and maps inside stay on one line. Stops soon after `most`
+/// bytes.
+[[nodiscard]] QByteArray notationOf(const Datum &datum, qsizetype most = 64 * 1024 * 1024);
+/// Writes one line. After `most` bytes it is cut and ends with "…".
+[[nodiscard]] QByteArray notationLine(const Datum &datum, qsizetype most = 64 * 1024 * 1024);
+/// Reads `coding.source`. An error has line and column.
+[[nodiscard]] Datum parseNotation(Coding &coding);
+/// Returns what JSON can say of `datum`. Everything else becomes a text with its notation.
+[[nodiscard]] Datum asJson(Datum datum);
+/// Returns a string of JSON. Only what JSON demands is escaped.
+[[nodiscard]] QByteArray jsonQuoted(QByteArrayView text);
+
+} // namespace etcdscope

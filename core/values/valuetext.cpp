@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/valuetext.h"
+
+#include "core/values/formats/yaml.h"
+#include "core/values/jsonrewriter.h"
+#include "core/values/jsonstyle.h"
+#include "core/values/notation.h"
+#include "core/values/valuedetector.h"
+
+#include <QByteArrayView>
+
+#include <utility>
+
+#include <cctype>
+
+namespace etcdscope {
+
+namespace {
+
+QString kubernetesSubject(const Datum &object)
+{
+    const auto member = [](const Datum *map, const char *name) {
+        return map && map->find(name) ? QString::fromStdString(map->find(name)->text).left(253) : QString();
+    };
+    const QString space = member(object.find("metadata"), "namespace");
+    return member(&object, "kind") + u' ' + (space.isEmpty() ? space : space + u'/') +
+           member(object.find("metadata"), "name");
+}
+
+void layOutJson(ValueText &shown, const DecodingLimits &limits)
+{
+    JsonRewriter rewriter(shown.text, JsonLayout::Indented);
+    while (!(limits.isCancelled && *limits.isCancelled) && rewriter.step(128 * 1024)) {
+    }
+    shown.value.error = rewriter.error();
+    if (shown.value.error)
+        shown.value.error->step = encodingName({"json"});
+    else
+        shown.text = rewriter.result();
+}
+
+bool isOneLine(const QByteArray &text)
+{
+    return !QByteArrayView(text).trimmed().contains('\n');
+}
+
+/// std::nullopt if the value has no text in this encoding.
+std::optional<QByteArray> comparedText(const QByteArray &value, const Encoding &encoding)
+{
+    if (value.isEmpty())
+        return value;
+    const ValueText shown = textOfValue(value, encoding);
+    if (!decoderOf(encoding.format).isText)
+        return shown.value.error || shown.text.size() >= longestText
+                   ? std::nullopt
+                   : std::optional(shown.text.endsWith('\n') ? shown.text : shown.text + '\n');
+    if (shown.value.layers.size() <= encoding.wrappers.size())
+        return std::nullopt;
+    const QByteArray &content = shown.value.layers.last();
+    const bool isMinified = shown.syntax == TextSyntax::Json && (shown.value.error || isOneLine(content)) &&
+                            content.count('\n') < 3;
+    return isMinified && content.size() < longestText / 8 ? jsonByMember(content) : content;
+}
+
+} // namespace
+
+ValueText textOfValue(const QByteArray &value, const Encoding &encoding, DecodingLimits limits)
+{
+    limits.needsTree = false;
+    ValueText shown{decodeValue(value, encoding, limits)};
+    const Datum datum = std::exchange(shown.value.datum, {});
+    const ValueDecoder &decoder = decoderOf(shown.value.encoding.format);
+    const QByteArray &content = shown.value.layers.last();
+    shown.syntax = decoder.syntax;
+    if (shown.value.error) {
+        if (decoder.isText && detectValue(content).format != ValueFormat::Binary)
+            shown.text = content;
+    } else if (decoder.isText) {
+        shown.text = content;
+        if (decoder.syntax == TextSyntax::Json)
+            layOutJson(shown, limits);
+    } else if (decoder.syntax == TextSyntax::Yaml) {
+        shown.text = yamlOf(datum);
+        shown.subject = kubernetesSubject(datum);
+    } else {
+        shown.text = notationOf(datum, longestText);
+    }
+    const bool lacksSchema = shown.value.encoding.format == "flatbuffers" && encoding.schemaFile.isEmpty();
+    // No other viewer could mend a text inside a wrapper.
+    const bool needsMending =
+        !shown.text.isEmpty() && shown.value.layers.size() > std::max<qsizetype>(1, encoding.wrappers.size());
+    shown.isEditable = decoder.encode && (!shown.value.error || needsMending) && !lacksSchema &&
+                       shown.text.size() < longestText;
+    return shown;
+}
+
+EncodedValue valueOfText(const ValueText &former, const QByteArray &edited)
+{
+    const DecodedValue &value = former.value;
+    if (edited == former.text)
+        return {value.layers.first()};
+    if (former.syntax != TextSyntax::Notation)
+        return {wrapValue(
+            value, former.syntax == TextSyntax::Json ? jsonInStyleOf(value.layers.last(), edited) : edited)};
+    Coding notation(edited);
+    const Datum wanted = parseNotation(notation);
+    EncodedValue encoded = notation.ok()
+                               ? encodeValue(decodeValue(value.layers.first(), value.encoding), wanted)
+                               : EncodedValue{.error = notation.error};
+    if (auto &error = encoded.error) {
+        const QString detail = error->detail;
+        error = errorInText(error->problem, std::min(error->offset, edited.size()), edited);
+        error->detail = detail;
+        error->step = encodingName({value.encoding.format});
+    }
+    return encoded;
+}
+
+Difference readableDifference(const QByteArray &left, const QByteArray &right, const Encoding &encoding)
+{
+    constexpr qsizetype readableLine = 60;
+    const QByteArray &example = left.isEmpty() ? right : left;
+    const Encoding used =
+        encoding.isAutomatic() ? decodeValue(example, {}, {.needsTree = false}).encoding : encoding;
+    const bool isReadable = used.isBare("json") ? !isOneLine(example) || right.count('\n') >= 3 ||
+                                                      std::max(left.size(), right.size()) <= readableLine
+                                                : used.isBare("text") || used.isBare("yaml");
+    if (isReadable || used.format == "binary")
+        return differenceOf(left, right);
+    const auto before = comparedText(left, used);
+    const auto after = comparedText(right, used);
+    if (!before || !after || (before == after && left != right))
+        return differenceOf(left, right);
+    Difference difference = differenceOf(*before, *after);
+    difference.decodedAs = encodingName(used);
+    return difference;
+}
+
+std::optional<DecodingError> damageOf(const QByteArray &saved, const QByteArray &edited,
+                                      const Encoding &encoding)
+{
+    const DecodedValue before = decodeValue(saved, encoding, {.needsTree = false});
+    if (before.error || before.encoding.isBare("text"))
+        return std::nullopt;
+    return decodeValue(edited, before.encoding, {.needsTree = false}).error;
+}
+
+QByteArray searchText(QByteArrayView bytes, const Encoding &encoding)
+{
+    // A million values are searched. Most are plain text, which shows in their first bytes.
+    const QByteArrayView start = bytes.first(std::min<qsizetype>(bytes.size(), 32));
+    const bool mayBeBase64 = start.size() >= 12 && std::ranges::all_of(start, [](uchar c) {
+                                 return std::isalnum(c) || c == '+' || c == '/' || c == '=';
+                             });
+    if (encoding.isAutomatic() && !mayBeBase64 &&
+        std::ranges::all_of(start, [](uchar c) { return (c >= ' ' && c < 0x7f) || c == '\n'; }))
+        return {};
+    const DecodedValue value =
+        decodeValue(bytes.toByteArray(), encoding, {.bytes = 16 * 1024 * 1024, .needsTree = false});
+    if (!value.error && !decoderOf(value.encoding.format).isText && value.encoding.format != "binary")
+        return notationLine(value.datum);
+    return value.layers.size() > 1 ? value.layers.last() : QByteArray();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/difference.h"
+#include "core/values/valuedecoder.h"
+
+#include <optional>
+
+namespace etcdscope {
+
+/// In bytes; more than an editor takes. A longer text may be cut.
+inline constexpr qsizetype longestText = 17 * 1024 * 1024;
+
+/// A value as a person reads and edits it.
+struct ValueText
+{
+    DecodedValue value = {}; ///< without its datum, which is costly to keep and to destroy
+    QByteArray text = {};    ///< after an error: the innermost content if that is text, else empty
+    TextSyntax syntax = TextSyntax::Plain;
+    bool isEditable = false;
+    QString subject = {}; ///< of a Kubernetes object: "Pod default/web"
+};
+
+/// Decodes a value and lays it out. Call it on a worker.
+[[nodiscard]] ValueText textOfValue(const QByteArray &value, const Encoding &encoding = {},
+                                    DecodingLimits limits = {});
+
+/// Returns the value after its text was edited. Only the edited parts differ from the former bytes. A text
+/// format gives bytes also if it is no longer valid. For the others that is an error, whose place is in
+/// `edited`.
+[[nodiscard]] EncodedValue valueOfText(const ValueText &former, const QByteArray &edited);
+
+/// Compares two values as a person reads them: minified JSON by member, and binary formats decoded. Where
+/// that would show no difference, or one side cannot be decoded, it is differenceOf(). Call it on a worker.
+[[nodiscard]] Difference readableDifference(const QByteArray &left, const QByteArray &right,
+                                            const Encoding &encoding = {});
+
+/// Returns the error of `edited` if `saved` is valid in a format and `edited` is not. Call it on a worker.
+[[nodiscard]] std::optional<DecodingError> damageOf(const QByteArray &saved, const QByteArray &edited,
+                                                    const Encoding &encoding = {});
+
+/// Returns the decoded value in one line, for searching. Empty where the bytes themselves are the text, or
+/// have none.
+[[nodiscard]] QByteArray searchText(QByteArrayView bytes, const Encoding &encoding);
+
+} // namespace etcdscope

@@ -1,0 +1,244 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/preferences/preferences.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/changesfixture.h"
+#include "ui/tables/tablemodel.h"
+
+#include <QAbstractItemModelTester>
+#include <QApplication>
+#include <QByteArrayList>
+#include <QClipboard>
+#include <QFile>
+#include <QGuiApplication>
+#include <QItemSelectionModel>
+#include <QTableView>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Folders and typed tables in the window. Python is the other party.
+class TestTableWindow : public QObject, ChangesFixture
+{
+    Q_OBJECT
+
+private slots:
+    void init() { begin(); }
+    void cleanup() { end(); }
+
+    void initTestCase()
+    {
+        if (!OtherClient::hasPythonModule("cbor2, etcd3, snappy, yaml"))
+            QSKIP("the other writers are not installed, see ./dev");
+    }
+
+    /// As txaioetcd's documented example: MapUuidCbor in slot 1 and MapOidPickle in slot 2. Slot 3 is an
+    /// index.
+    void typedTablesAreWrittenAsTheLibraryWould()
+    {
+        const QByteArray program =
+            "class User:\n def __init__(s, name, age): s.name, s.age = name, age\n"
+            "ids = [uuid.UUID('2f%02d0000-0000-4000-8000-000000000000' % i).bytes for i in range(4)]\n"
+            "def tables(users, old):\n t = {}\n for i, (name, age) in users.items():\n"
+            "  t[b'\\0\\1' + ids[i]] = cbor2.dumps({'name': name, 'age': age}); t[b'\\0\\3' + name.encode()] "
+            "= ids[i]\n"
+            " for i, u in old.items(): t[struct.pack('>HQ', 2, i)] = pickle.dumps(User(*u), 2)\n return t\n";
+        QVERIFY(python(program + "for k, v in tables({0: ('ada', 36), 1: ('bob', 9), 2: ('cy', 50)}, {47: "
+                                 "('dee', 1)}).items(): etcd.put(k, v)"));
+        open();
+        QVERIFY(w->trigger("keys.typedTables"));
+        ETCDSCOPE_SOON(has("2f000000-0000-4000-8000-000000000000|ada|36|") &&
+                       w->says("tableFormat", "CBOR") &&
+                       w->says("tableIndex", "Slot 3 is an index by “name”"));
+        QVERIFY(editCell("|ada|", 1, "bob"));
+        ETCDSCOPE_SOON(w->says("tableMessage", "for another row") && w->says("tableCell", "bob"));
+        QTest::keyClick(w->part("tableCell"), Qt::Key_Escape);
+        QVERIFY(editCell("|ada|", 1, "eva") && editCell("|eva|", 1, "eve") && editCell("|eve|", 2, "300") &&
+                w->select("tableRows", "|eve|300|"));
+        QVERIFY(w->select("tableRows", "|bob|"));
+        QTest::keyClick(rows(), Qt::Key_Delete);
+        ETCDSCOPE_SOON(has("to delete"));
+        QVERIFY(w->trigger("table.new") && w->type("rowKey0", "2f03"));
+        QVERIFY(!w->part("rowConfirm")->isEnabled());
+        QVERIFY(w->type("rowKey0", "2F030000-0000-4000-8000-000000000000") &&
+                w->type("rowValueReader", R"({"name": "fay", "age": -1})") && w->confirm("row"));
+        QVERIFY(w->click("folderSlot") && w->pick("Slot 2") && editCell("47|dee|1|", 2, "2") &&
+                w->select("tableRows", "47|dee|2|"));
+        QVERIFY(w->trigger("table.new") && w->type("rowKey0", "47") && w->click("rowConfirm"));
+        ETCDSCOPE_SOON(w->says("tableMessage", "exists already"));
+        QVERIFY(w->type("rowKey0", "48") && w->confirm("row") && apply());
+        QVERIFY(python(program + "assert {m.key: v for v, m in etcd.get_all()} == tables({0: ('eve', 300), "
+                                 "2: ('cy', 50), 3: ('fay', -1)}, {47: ('dee', 2), 48: ('dee', 2)})"));
+
+        QVERIFY(w->trigger("view.keys") && w->click("folderSlot") && w->pick("Slot 3") &&
+                w->select("tableRows", "fay|2f03") && w->click("tableIndexLink"));
+        ETCDSCOPE_SOON(textOf("tableValue").contains("\"age\": -1"));
+    }
+
+    void typesAreProposedAndChoicesKept()
+    {
+        QVERIFY(python(
+            "u = uuid.UUID('11111111-1111-4111-8111-111111111111').bytes; t = 1700000000 * 10**9; p = "
+            "struct.pack\n"
+            "for i, (k, v) in enumerate([(p('>QQ', 1, 2), p('>Q', 9)), (u + b'ab', u + u), (p('>q', t) + u, "
+            "zlib.compress(b'{\"a\":1}')), (p('>Q', 5) + p('<q', t), snappy.compress(cbor2.dumps({'b': "
+            "2}))), (b'\\xee' * 20, b'a\\0b')]): etcd.put(p('>H', i + 1) + k, v)"));
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"a.ini"_s);
+        open();
+        keys().preferences().keepIn(file, false);
+        QVERIFY(w->trigger("keys.typedTables"));
+        int slot = 0;
+        for (const char *row :
+             {"1, 2|9|", "111, ab|[\"1111", "2023-11-14T22:13:20Z, 11111111-1111-4111-8111-111111111111|1|",
+              "5, 2023-11-14T22:13:20Z|2|", "eeee|[\"a\", \"b\"]|"})
+            QVERIFY2(w->click("folderSlot") && w->pick(("Slot " + QByteArray::number(++slot)).constData()) &&
+                         w->select("tableRows", row),
+                     row);
+        QVERIFY(w->trigger("keys.typedTables") && w->select("tableRows", "1, 2|") &&
+                w->click("tableKeyType") && w->pick("UUID") && w->click("tableFormat") && w->pick("CBOR"));
+        open();
+        keys().preferences().keepIn(file, false);
+        QVERIFY(w->trigger("keys.typedTables") &&
+                w->select("tableRows", "00000000-0000-0001-0000-000000000002|not CBOR, 8 bytes"));
+        QVERIFY(!(QFile::permissions(file) & QFile::ReadOther));
+        w.reset();
+    }
+
+    void aFolderIsALiveTable_data() { bothTransports(); }
+
+    void aFolderIsALiveTable()
+    {
+        QFETCH(Transport, transport);
+        settings.transport = transport;
+        QVERIFY(python("etcd.put('/f/a', '{ \"n\":10,\"s\":\"x,y\"}', etcd.lease(600)); etcd.put('/f/b', 'n: "
+                       "9 # nine\\ns: z\\n')\n"
+                       "etcd.put('/f/c', gzip.compress(cbor2.dumps({'n': 100, 's': 'packed'}))); "
+                       "etcd.put('/f/sub/d', zlib.compress(b'deep packed'))"));
+        open();
+        QVERIFY(goTo("/f/"));
+        ETCDSCOPE_SOON(names() == "sub/ a b c" && has("sub/|1 key|") &&
+                       w->row("tableRows", "a|10|x,y|19 B|2|").contains(" min"));
+        new QAbstractItemModelTester(rows()->model(), rows()->model());
+        rows()->setCurrentIndex(rows()->model()->index(1, 1));
+        QVERIFY(w->trigger("table.sort"));
+        ETCDSCOPE_SOON(names() == "sub/ b a c" && rows()->currentIndex().row() == 2);
+        QVERIFY(w->type("tableFilter", "n < 50"));
+        ETCDSCOPE_SOON(names() == "b a" && w->says("folderFacts", "2 of 4 match"));
+        rows()->selectAll();
+        for (const auto &format : {std::pair{"table.copyCsv", "key,n,s\nb,9,z\na,10,\"x,y\"\n"},
+                                   {"table.copyMarkdown", "| b | 9 | z |"},
+                                   {"table.copyJson", "{\"key\": \"b\", \"n\": 9, \"s\": \"z\"},"}}) {
+            QVERIFY(w->trigger(format.first));
+            ETCDSCOPE_SOON(QGuiApplication::clipboard()->text().toUtf8().contains(format.second));
+        }
+        rows()->selectionModel()->setCurrentIndex(rows()->model()->index(0, 1),
+                                                  QItemSelectionModel::NoUpdate);
+        QVERIFY(typeCell("7"));
+        ETCDSCOPE_SOON(w->says("tableStaged", "2 row"));
+        QVERIFY(apply());
+        QCOMPARE(entry("/f/a").value + entry("/f/b").value, "{ \"n\":7,\"s\":\"x,y\"}n: 7 # nine\ns: z\n");
+        QVERIFY(entry("/f/a").lease != 0);
+
+        ctl("del /f/b");
+        ctl("put /f/0 {\"n\":1}");
+        QVERIFY(w->trigger("view.keys"));
+        ETCDSCOPE_SOON(names() == "0 a");
+        QVERIFY(w->type("tableFilter", "PACKED"));
+        ETCDSCOPE_SOON(names() == "c");
+        QVERIFY(w->click("tableProgressLink") && w->select("tableRows", "sub/d"));
+        QTest::keyClick(rows(), Qt::Key_Return);
+        ETCDSCOPE_SOON(textOf("valueReader") == "deep packed");
+        QTest::keyClick(w->part("valueReader"), Qt::Key_Escape);
+        ETCDSCOPE_SOON(w->says("tableRowName", "sub/d"));
+    }
+
+    void aCellThatWasOvertakenIsAConflict()
+    {
+        ctl("put /f/a {\"n\":1}");
+        open();
+        QVERIFY(goTo("/f/") && w->select("tableRows", "a|1|"));
+        QTest::keyClick(rows(), Qt::Key_Right);
+        QVERIFY(w->trigger("table.edit"));
+        ctl("put /f/a {\"n\":2}");
+        ETCDSCOPE_SOON(keys().feed().position().value == 3);
+        QVERIFY(typeCell("5"));
+        ETCDSCOPE_SOON(has("|conflict|"));
+    }
+
+    void aLargeFolderSaysWhatWasRead_data()
+    {
+        QTest::addColumn<bool>("isOnDemand");
+        QTest::newRow("all keys") << false;
+        QTest::newRow("on demand") << true;
+    }
+
+    void aLargeFolderSaysWhatWasRead()
+    {
+        QFETCH(bool, isOnDemand);
+        settings.loadMode = isOnDemand ? LoadMode::OnDemand : LoadMode::Everything;
+        QVERIFY(python("for i in range(101): etcd.transaction([], [etcd.transactions.put('/f/%05d' % (100 * "
+                       "i + n), 'v') for n in range(100)], [])"));
+        open();
+        ETCDSCOPE_SOON(keys().index().keyCount() == 10'100);
+        QVERIFY(goTo("/f/"));
+        ETCDSCOPE_SOON(w->says("tableProgress", "1,000 of 10,100 read. Search"));
+        QVERIFY(w->click("tableProgressLink"));
+        ETCDSCOPE_SOON(rows()->model()->rowCount() == 10'100 && !w->part("tableProgress"));
+        ctl("del /f/00001 /f/10099");
+        ETCDSCOPE_SOON(names() == "00000 10099");
+    }
+
+    void aDirectoryOfV2IsATableToo()
+    {
+        if (!EtcdServer::hasV2() || !OtherClient::hasPythonModule("etcd"))
+            QSKIP("no v2 API, or no python-etcd");
+        begin(v2Options().arguments);
+        const auto other = [this](const QByteArray &script) {
+            return python("import etcd as v2; c = v2.Client('127.0.0.1', port)\n" + script);
+        };
+        QVERIFY(other("c.write('/f/a', '{\"n\":1}', ttl=600); c.write('/f/old/x', 'x')"));
+        settings.api = Profile::ApiChoice::V2;
+        open();
+        QVERIFY(goTo("/f/"));
+        ETCDSCOPE_SOON(names() == "old/ a" && has(" min"));
+        QVERIFY(other("c.delete('/f/old', recursive=True); c.write('/f/new', None, dir=True); "
+                      "c.write('/f/b', '{\"n\":2}')"));
+        ETCDSCOPE_SOON(names() == "new/ a b");
+        QVERIFY(editCell("a|1|", 1, "3") && w->select("tableRows", "|staged|") && apply());
+        QVERIFY(other("assert c.read('/f/a').value == '{\"n\":3}' and c.read('/f/a').ttl > 400"));
+    }
+
+private:
+    [[nodiscard]] QTableView *rows() const { return w->part<QTableView>("tableRows"); }
+    [[nodiscard]] bool has(const QByteArray &text) const { return !w->row("tableRows", text).isEmpty(); }
+
+    [[nodiscard]] QByteArray names() const
+    {
+        QByteArrayList all;
+        for (int row = 0; rows() && row < std::min(10, rows()->model()->rowCount()); ++row)
+            all += rows()->model()->index(row, 0).data().toByteArray();
+        return all.join(' ');
+    }
+
+    [[nodiscard]] bool typeCell(const QByteArray &text) const
+    {
+        QTest::keyClick(rows(), Qt::Key_F2);
+        if (!w->type("tableCell", text))
+            return false;
+        QTest::keyClick(w->part("tableCell"), Qt::Key_Return);
+        return QTest::qWaitFor([this] { return !w->part("tableCell"); });
+    }
+
+    [[nodiscard]] bool editCell(const QByteArray &row, int column, const QByteArray &text) const
+    {
+        if (!w->select("tableRows", row))
+            return false;
+        rows()->setCurrentIndex(rows()->currentIndex().siblingAtColumn(column));
+        return typeCell(text);
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestTableWindow, QApplication)
+#include "tst_tablewindow.moc"

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/support/testclass.h"
+#include "tests/unit/values/formatsupport.h"
+
+#include <QByteArrayList>
+#include <QCoreApplication>
+#include <QDir>
+#include <QDirIterator>
+#include <QFile>
+#include <QIODevice>
+#include <QTest>
+
+#include <algorithm>
+#include <string>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// The decoders against data that others wrote. It lies in $ETCDSCOPE_CONFORMANCE, or beside the project.
+class TestFormatConformance : public QObject
+{
+    Q_OBJECT
+
+    const QDir m_folder{qEnvironmentVariable(
+        "ETCDSCOPE_CONFORMANCE", QStringLiteral(ETCDSCOPE_SOURCE_FOLDER "/../shared/conformance"))};
+
+    QByteArray read(const QString &name) const
+    {
+        QFile file(m_folder.filePath(name));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+    /// A line for each scalar, in any order of the members.
+    static QByteArrayList leaves(const Datum &datum, const QByteArray &path = {})
+    {
+        QByteArrayList all;
+        const bool isMap = datum.kind == Datum::Kind::Map;
+        for (size_t i = isMap; i < datum.items.size(); i += 1 + isMap)
+            all += leaves(datum.items[i],
+                          path + '.' + (isMap ? datum.items[i - 1].bytes() : QByteArray::number(i)));
+        std::ranges::sort(all);
+        return all.isEmpty() ? QByteArrayList{path + '=' + notationLine(datum)} : all;
+    }
+
+private slots:
+    void initTestCase()
+    {
+        if (!m_folder.exists())
+            QSKIP("the conformance data is not here");
+    }
+
+    void cbor()
+    {
+        const Datum examples = datumOf(read(u"cbor/appendix_a.json"_s));
+        QVERIFY(examples.items.size() > 80);
+        for (const Datum &example : examples.items) {
+            const QByteArray hex = example.find("hex")->bytes();
+            const DecodedValue value = decodeValue(QByteArray::fromHex(hex), {"cbor"});
+            QVERIFY2(value.error.has_value() == (hex == "f818"),
+                     hex.constData()); // RFC 8949 has withdrawn that one
+            const bool isSpelledOtherwise = value.error || value.datum.hasTag("2") ||
+                                            value.datum.hasTag("3") || hex == "f7" || hex.startsWith("5f");
+            const Datum expected = example.find("decoded") ? *example.find("decoded")
+                                                           : datumOf(example.find("diagnostic")->bytes());
+            QVERIFY2(isSpelledOtherwise || value.datum == expected, hex.constData());
+            const EncodedValue again = encodeValue({{"cbor"}}, datumOf(notationOf(value.datum)));
+            QVERIFY2(!again.error, hex.constData());
+            if (!value.error && example.find("roundtrip")->text == "true" &&
+                value.datum.kind != Datum::Kind::Float)
+                QCOMPARE(again.bytes.toHex(), hex);
+        }
+    }
+
+    void messagePack()
+    {
+        int count = 0;
+        for (const Datum &group : datumOf(read(u"msgpack/msgpack-test-suite.json"_s)).items) {
+            for (const Datum &example : group.items) {
+                const std::string &type = example.items[0].text;
+                const Datum &expected = example.items[1];
+                QByteArrayList spellings;
+                for (const Datum &hex : example.find("msgpack")->items)
+                    spellings += QByteArray::fromHex(hex.bytes());
+                for (const QByteArray &bytes : std::as_const(spellings)) {
+                    const Datum got = decodeValue(bytes, {"msgpack"}).datum;
+                    QVERIFY2(type == "number"   ? got.toDouble() == expected.toDouble()
+                             : type == "bignum" ? got.text == expected.text
+                             : type == "binary" ? got.bytes() == QByteArray::fromHex(expected.bytes())
+                             : type == "ext" || type == "timestamp" ? got.hasTag("ext")
+                                                                    : got == expected,
+                             bytes.toHex().constData());
+                    QVERIFY2(spellings.contains(encodeValue({{"msgpack"}}, got).bytes),
+                             bytes.toHex().constData());
+                    ++count;
+                }
+            }
+        }
+        QVERIFY(count > 200);
+    }
+
+    void json()
+    {
+        int count = 0;
+        for (QDirIterator files(m_folder.filePath(u"json"_s), {u"*.json"_s}, QDir::Files,
+                                QDirIterator::Subdirectories);
+             files.hasNext(); ++count) {
+            const QByteArray bytes = read(files.next());
+            QVERIFY2(!files.fileName().startsWith(decodeValue(bytes, {"json"}).error ? u"y_" : u"n_"),
+                     qPrintable(files.fileName()));
+            if (const ValueText shown = textOfValue(bytes, {"json"}); shown.isEditable)
+                QCOMPARE(valueOfText(shown, shown.text + ' ').bytes, bytes);
+        }
+        QVERIFY(count >= 318);
+    }
+
+    void kubernetes()
+    {
+        for (const QString &kind : {u"pod"_s, u"job"_s}) {
+            QByteArray stored = read(u"kubernetes/storage/%1.bin"_s.arg(kind));
+            stored.chop(stored.endsWith('\n')); // etcdctl has printed it
+            const ValueText shown = textOfValue(stored);
+            QVERIFY(!shown.isEditable);
+            QVERIFY2(shown.subject.contains(u" default/pi"), qPrintable(shown.subject));
+            QCOMPARE(leaves(decodeValue(shown.text, {"yaml"}).datum),
+                     leaves(datumOf(read(u"kubernetes/json/%1.json"_s.arg(kind)))));
+            QCOMPARE(retyped(stored, "Never", "Later", {"kubernetes-fields"}).bytes,
+                     QByteArray(stored).replace("Never", "Later"));
+        }
+        // k8s.io/api has an object of each kind with all fields in its folder testdata.
+        for (QDirIterator files(m_folder.filePath(u"kubernetes/testdata"_s), {u"*.pb"_s}); files.hasNext();) {
+            const QByteArrayList got = leaves(decodeValue(read(files.next())).datum);
+            for (const QByteArray &leaf : leaves(datumOf(read(files.filePath().chopped(2) + u"json"_s))))
+                QVERIFY2(got.contains(leaf), qPrintable(files.fileName() + QString::fromUtf8(leaf)));
+        }
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestFormatConformance, QCoreApplication)
+#include "tst_formatconformance.moc"

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/support/testclass.h"
+#include "tests/unit/values/formatsupport.h"
+
+#include <QByteArrayList>
+#include <QCoreApplication>
+#include <QRandomGenerator>
+#include <QTest>
+
+#include <optional>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Values that are made to do harm, and random mutations. $ETCDSCOPE_FUZZ_RUNS says how many each decoder
+/// gets; a long run belongs into the preset asan.
+class TestHostileValues : public QObject
+{
+    Q_OBJECT
+
+    static QByteArray mutated(QByteArray bytes, QRandomGenerator &random)
+    {
+        for (int left = 1 + random.bounded(3); left > 0 && !bytes.isEmpty(); --left) {
+            const qsizetype at = random.bounded(bytes.size());
+            switch (random.bounded(7)) {
+            case 0:
+                bytes.remove(at, 1 + random.bounded(8));
+                break;
+            case 1:
+                bytes.insert(at, bytes.mid(random.bounded(bytes.size()), random.bounded(24)));
+                break;
+            case 2:
+                bytes.replace(at, 4, QByteArray(4, random.bounded(2) ? '\xff' : '\0'));
+                break;
+            case 3:
+                bytes[at] = char(bytes[at] + random.bounded(9) - 4);
+                break;
+            case 4:
+                bytes.insert(at, char(random.bounded(256)));
+                break;
+            default:
+                bytes[at] = char(random.bounded(256));
+            }
+        }
+        bytes.truncate(random.bounded(20) == 0 ? random.bounded(bytes.size() + 1) : bytes.size());
+        bytes.squeeze(); // so that a sanitizer sees a read beyond the end
+        return bytes;
+    }
+
+private slots:
+    void areRefused()
+    {
+        using enum DecodingProblem;
+        const auto problem = [](const QByteArray &bytes, const Encoding &encoding) {
+            const auto error = decodeValue(bytes, encoding, {.bytes = 1'000'000, .items = 100'000}).error;
+            return error ? std::optional(error->problem) : std::nullopt;
+        };
+        for (const auto &[format, byte] :
+             {std::pair{"cbor", '\x81'}, {"cbor", '\xc6'}, {"msgpack", '\x91'}, {"json", '['}, {"yaml", '['}})
+            QCOMPARE(problem(QByteArray(1'000'000, byte), {format}), TooDeep);
+        QCOMPARE(problem('N' + QByteArray(50'000, '\x85') + '.', {"pickle"}), TooDeep);
+        QCOMPARE(problem('N' + QByteArray("2\x86").repeated(100) + '.', {"pickle"}), TooLarge);
+        for (const auto &[format, hex] : {std::pair{"cbor", "5b7fffffffffffffff"},
+                                          {"cbor", "9affffff00"},
+                                          {"msgpack", "ddffffffff"},
+                                          {"protobuf", "0affffffff0f"},
+                                          {"pickle", "8effffffffffffffff"}})
+            QVERIFY2(problem(QByteArray::fromHex(hex), {format}), hex);
+        for (const char *wrapper : {"gzip", "zlib", "zstd", "lz4", "snappy"})
+            QCOMPARE(problem(wrapValue({{"binary", {wrapper}}}, QByteArray(2'000'000, '\0')), {}), TooLarge);
+        QCOMPARE(decodeValue("k8s:enc:aescbc:v1:key1:\xff\xfe").error.value_or(DecodingError()).detail,
+                 u"aescbc:key1"_s);
+    }
+
+    void mutationsDoNoHarm_data()
+    {
+        QTest::addColumn<Encoding>("encoding");
+        QTest::addColumn<QByteArray>("seed");
+        const auto row = [](const char *name, const Encoding &encoding, const QByteArray &text) {
+            const QByteArray seed = encodeValue({encoding}, datumOf(text)).bytes;
+            QTest::newRow(name) << encoding << seed;
+            return seed;
+        };
+        const QByteArray map = R"({"a": [1, -300, 1.5, null, true], "ü": {"a": "text"}, "c": )";
+        row("json", {"json"}, map + "\"\\n\"}");
+        row("cbor", {"cbor"}, map + "[1(5), h'00', simple(3)]}");
+        row("msgpack", {"msgpack"}, map + "ext(1, h'00')}");
+        row("pickle", {"pickle"}, map + "object(\"m:C\", tuple(h'ff', 99999999999), items([1]), {})}");
+        QTest::newRow("pickle 0") << Encoding{"pickle"}
+                                  << "(dp0\nVa\\u00fc\np1\n(lp2\nI1\naF1.5\nag1\naS'x'\naL5L\nas."_ba;
+        QTest::newRow("pickle 4")
+            << Encoding{"pickle"}
+            << QByteArray::fromHex(
+                   "80049519000000000000005d94288c016d948c014393298194 8f284b0190 6801 4b05 652e");
+        QTest::newRow("yaml") << Encoding{"yaml"}
+                              << "# ü\na: &x [1, {b: 'c'}]\nd: *x\ne: |\n  f\ng:\n- !t \"h\"\n"_ba;
+        const QByteArray message = row(
+            "protobuf", protobufOrder(),
+            R"({"customer": "a", "sizes": [1, 2], "lines": [{"price": 1}], "stock": {"k": 1}, "voucher": 2})");
+        QTest::newRow("protobuf by number") << Encoding{"protobuf"} << message;
+        const QByteArray buffer = row("flatbuffers", flatOrder(), flatOrderText);
+        QTest::newRow("flatbuffers by number") << Encoding{"flatbuffers"} << buffer;
+        const QByteArray pod =
+            QByteArray("k8s\0", 4) +
+            encodeValue(
+                {{"protobuf"}},
+                datumOf(
+                    R"({1: {1: "v1", 2: "Pod"}, 2: {1: {1: "a", 8: {1: 5}, 11: {1: "k", 2: "v"}, 17: {7: {1: "{}"}}}, 2: {1: {2: {1: {1: "/"}}}}}})"))
+                .bytes;
+        for (const char *format : {"kubernetes", "kubernetes-fields"})
+            QTest::newRow(format) << Encoding{format} << pod;
+        for (const char *format :
+             {"text", "binary", "oid", "uuid", "timestamp", "oid-set", "uuid-set", "string-set"})
+            QTest::newRow(format) << Encoding{format} << QByteArray(format[0] == 'u' ? 16 : 8, '\0');
+        for (const ValueWrapper &wrapper : valueWrappers())
+            row(wrapper.id, {"cbor", {wrapper.id}}, map + map + "1}}");
+        QTest::newRow("snappy frames")
+            << Encoding{"text", {"snappy"}}
+            << QByteArray::fromHex("ff060000734e61507059 010d0000 e5b08ac7 313233343536373839");
+    }
+
+    void mutationsDoNoHarm()
+    {
+        QFETCH(Encoding, encoding);
+        QFETCH(QByteArray, seed);
+        QVERIFY(!seed.isEmpty() && !decodeValue(seed, encoding).error);
+        QRandomGenerator random(1);
+        QByteArrayList valid(64, seed);
+        const DecodingLimits limits{.bytes = 100'000, .items = 5'000};
+        for (int run = std::max(3'000, qEnvironmentVariableIntValue("ETCDSCOPE_FUZZ_RUNS")); run > 0; --run) {
+            const QByteArray bytes =
+                mutated(random.bounded(4) == 0 ? seed : valid[random.bounded(64)], random);
+            const ValueText shown = textOfValue(bytes, encoding, limits);
+            if (run % 16 == 0)
+                (void)textOfValue(bytes, {}, limits);
+            if (!shown.value.error && bytes.size() < 2 * seed.size())
+                valid[random.bounded(64)] = bytes;
+            if (!shown.isEditable || run % 4 != 0)
+                continue;
+            if (shown.syntax == TextSyntax::Notation || shown.syntax == TextSyntax::Json)
+                QVERIFY2(valueOfText(shown, shown.text + ' ').bytes == bytes, bytes.toHex().constData());
+            const EncodedValue edited = valueOfText(shown, mutated(shown.text, random));
+            QVERIFY2(edited.error || shown.syntax != TextSyntax::Notation ||
+                         !decodeValue(edited.bytes, encoding).error,
+                     bytes.toHex().constData());
+        }
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestHostileValues, QCoreApplication)
+#include "tst_hostilevalues.moc"

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/key/keyformat.h"
+
+#include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
+#include "core/preferences/preferences.h"
+#include "core/tables/slots.h"
+#include "ui/values/formatdialog.h"
+#include "ui/values/valueeditor.h"
+
+#include <QMenu>
+
+namespace etcdscope {
+
+KeyFormat::KeyFormat(OpenKey &key, ValueEditor &editor, QAction &showTable, QWidget *parent)
+    : NoteLine(Glyph::Columns, QStringLiteral("keySlot"), parent)
+    , m_key(key)
+    , m_editor(editor)
+{
+    setContentsMargins(16, 4, 12, 4);
+    connect(this, &NoteLine::linkClicked, &showTable, &QAction::trigger);
+    connect(&key, &OpenKey::opened, this, [this] {
+        const QByteArray slot = slotOf(m_key.key());
+        setText(slot.isEmpty() ? QString()
+                               : tr("This key looks like a row of the typed table in slot %1. An edit here "
+                                    "changes no index.")
+                                     .arg(slotNumber(slot)),
+                tr("Show as Table"));
+    });
+    connect(&key.keys().preferences(), &Preferences::changed, this, [this] {
+        if (m_key.hasValue())
+            m_editor.setEncoding(encoding());
+    });
+    connect(&editor, &ValueEditor::encodingChosen, this, [this](const Encoding &chosen) {
+        m_key.keys().preferences().choose(m_key.key(), {keyPattern(m_key.key()), chosen});
+    });
+    connect(&editor, &ValueEditor::formatsRequested, this, [this](QMenu *menu) {
+        menu->addAction(tr("Schema and Key Pattern…"), this, &KeyFormat::editRule);
+    });
+}
+
+Encoding KeyFormat::encoding() const
+{
+    return m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding;
+}
+
+void KeyFormat::editRule()
+{
+    Preferences &preferences = m_key.keys().preferences();
+    const QByteArray &key = m_key.key();
+    QString pattern = preferences.rules().ruleOf(key).pattern;
+    if (!pattern.contains(u'*'))
+        pattern = keyPattern(slotOf(key).isEmpty()
+                                 ? key.first(key.lastIndexOf(m_key.keys().index().separator()) + 1)
+                                 : slotOf(key)) +
+                  u'*';
+    (new FormatDialog(preferences, key, {pattern, m_editor.encoding()}, parentWidget()))->open();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/encoding.h"
+#include "ui/widgets/noteline.h"
+
+#include <QAction>
+#include <QWidget>
+
+namespace etcdscope {
+
+class OpenKey;
+class ValueEditor;
+
+/// Gives the editor the encoding that the connection's rules have for the open key, and keeps what the user
+/// chooses there. As a line on the page, it leads from a row of a typed table to that table.
+class KeyFormat final : public NoteLine
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(KeyFormat)
+
+public:
+    /// All are borrowed.
+    KeyFormat(OpenKey &key, ValueEditor &editor, QAction &showTable, QWidget *parent);
+
+    [[nodiscard]] Encoding encoding() const;
+
+private:
+    void editRule();
+
+    OpenKey &m_key;
+    ValueEditor &m_editor;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/base/printable.h"
+#include "core/edit/openkey.h"
+#include "core/session/session.h"
+#include "core/tables/slots.h"
+#include "ui/keys/key/keypage.h"
+#include "ui/keys/keyactions.h"
+#include "ui/keys/keybrowser.h"
+#include "ui/keys/keypanel.h"
+#include "ui/keys/keyplaces.h"
+#include "ui/keys/keyspaceview.h"
+#include "ui/keys/rowcopying.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/widgets/listandpage.h"
+#include "ui/workspace/storetext.h"
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAction>
+#include <QList>
+
+namespace etcdscope {
+
+void KeySpaceView::connectActions()
+{
+    const auto on = [this](const QAction *action, auto act) {
+        connect(action, &QAction::triggered, this, act);
+    };
+    on(m_actions->save, [this] {
+        m_parts->turnToPage();
+        m_panel->showKey(); // something else can be in its place
+        m_panel->page().startSave();
+    });
+    on(m_actions->stage, [this] { m_panel->page().stage(); });
+    on(m_actions->revert, [this] { m_panel->page().revert(); });
+    on(m_actions->goTo, [this] {
+        m_parts->turnToList();
+        m_browser->focusAddress(m_shown.bytes);
+    });
+    on(m_actions->filter, [this] {
+        if (m_panel->focusTableFilter())
+            return;
+        m_parts->turnToList();
+        m_browser->focusFilter();
+    });
+    m_browser->setHeadActions(*m_actions->newKey,
+                              {m_actions->places, m_actions->typedTables, m_actions->expandBelow,
+                               m_actions->collapseBelow, m_actions->readAgain, m_actions->readOnDemand,
+                               m_actions->showHidden, m_actions->travel});
+    on(m_actions->newKey, [this] { startNewKey({}); });
+    on(m_actions->newKeyHere, [this] { startNewKeyHere(); });
+    on(m_actions->newDirectory, [this] { startNewKeyHere(true); });
+    on(m_actions->showHidden, [this] { m_browser->showHidden(m_actions->showHidden->isChecked()); });
+    on(m_actions->history, [this] {
+        if (const KeyTarget target = currentTarget(); target.isKey())
+            showHistory(target.bytes);
+        else
+            Workspace::lead(this,
+                            {.workspace = "keys", .item = target.bytes, .revision = 0, .isFolder = true});
+    });
+    on(m_actions->travel,
+       [this] { Workspace::lead(this, {.workspace = "keys", .item = m_openKey->key(), .revision = 0}); });
+    on(m_actions->watch, [this] {
+        Workspace::lead(this, {.workspace = "watch",
+                               .item = currentTarget().bytes,
+                               .api = m_link.api(),
+                               .isFolder = currentTarget().isDirectory()});
+    });
+    on(m_actions->table, [this] { showTableOfCurrent(); });
+    on(m_actions->typedTables,
+       [this] { showTable(slotsOf(m_keys.index()).value(0, bigEndian(1, 2)), true); });
+    on(m_actions->compare, [this] { startComparison(); });
+    connect(m_panel, &KeyPanel::tableRequested, this, &KeySpaceView::showTable);
+    connect(new KeyPlaces(m_keys.preferences(), *m_actions, *this), &KeyPlaces::chosen, this,
+            [this](const QByteArray &key) { openTyped(key, false); });
+    on(m_actions->remove, [this] { startDelete(); });
+    on(m_actions->rename, [this] { startRename(false); });
+    on(m_actions->duplicate, [this] { startRename(true); });
+    const auto *const copying =
+        new RowCopying(*m_actions, *m_copier, *m_browser, [this] { return currentTarget(); });
+    connect(copying, &RowCopying::refused, this, &KeySpaceView::messageRequested);
+    on(m_actions->expandBelow, [this] {
+        if (!m_browser->tree().expandAllBelow())
+            emit messageRequested(tr("Too many keys to expand everything"));
+    });
+    on(m_actions->collapseBelow, [this] { m_browser->tree().collapseAllBelow(); });
+    on(m_actions->readAgain, [this] { refresh(); });
+    on(m_actions->stopReading, [this] { m_keys.feed().cancelReading(); });
+    const auto offerToStop = [this] {
+        const LiveFeed::State state = m_keys.feed().state();
+        m_actions->setReading(state == LiveFeed::State::Loading || state == LiveFeed::State::Comparing);
+    };
+    connect(&m_keys.feed(), &LiveFeed::stateChanged, this, offerToStop);
+    offerToStop();
+    m_actions->readOnDemand->setChecked(m_session.settings().loadMode == LoadMode::OnDemand);
+    on(m_actions->readOnDemand, [this] {
+        m_session.setLoadMode(m_actions->readOnDemand->isChecked() ? LoadMode::OnDemand
+                                                                   : LoadMode::Everything);
+    });
+    for (const QAction *const viewer : std::as_const(m_actions->viewers))
+        on(viewer, [this, viewer] {
+            m_parts->turnToPage();
+            m_panel->page().editor().chooseViewer(viewer->data().toByteArray());
+        });
+}
+
+void KeySpaceView::startNewKey(const QByteArray &beginning, bool directory)
+{
+    m_panel->page().flush();
+    m_browser->stopAwaiting();
+    m_parts->turnToPage();
+    m_panel->showNewKey(beginning, directory ? NewKeyPage::Make::Directory : NewKeyPage::Make::Key);
+}
+
+void KeySpaceView::startNewKeyHere(bool directory)
+{
+    const KeyTarget target = currentTarget();
+    const qsizetype separator = target.bytes.lastIndexOf(m_keys.index().separator());
+    startNewKey(target.isDirectory() ? target.bytes : target.bytes.first(separator + 1), directory);
+}
+
+void KeySpaceView::keyCreated(const QByteArray &key, Position position)
+{
+    goToKey(key);
+    focusValue();
+    emit messageRequested(
+        tr("Created at %1: %2").arg(positionText(features(), position.value), printable(key)));
+}
+
+void KeySpaceView::startDelete()
+{
+    const SelectedKeys selected = selection();
+    m_panel->page().flush();
+    m_parts->turnToPage();
+    if (selected.only.isKey() && !m_target->asksToType(1))
+        m_panel->showDeleteKey(selected.only.bytes);
+    else if (!selected.isEmpty())
+        m_panel->showDelete(selected);
+}
+
+void KeySpaceView::startRename(bool duplicate)
+{
+    const SelectedKeys selected = selection();
+    m_panel->page().flush();
+    m_parts->turnToPage();
+    if (!selected.isEmpty())
+        m_panel->showRename(selected, duplicate ? BulkKind::Duplicate : BulkKind::Rename);
+}
+
+void KeySpaceView::showTable(const QByteArray &prefix, bool isSlot)
+{
+    if (isSlot) { // it has no row in the tree
+        m_browser->reveal(prefix);
+        targetChanged({});
+        m_panel->showSlot(prefix);
+    } else if (m_browser->openFolder(prefix)) {
+        targetChanged(currentTarget());
+    } else {
+        m_browser->reveal(prefix);
+        targetChanged(
+            {.kind = KeyTarget::Kind::Directory, .bytes = prefix, .isExplicit = isDirectory(prefix)});
+    }
+    focusValue();
+}
+
+void KeySpaceView::showTableOfCurrent()
+{
+    const QByteArray key = currentTarget().bytes;
+    const QByteArray folder = key.first(directorySize(key, m_keys.index().separator()));
+    if (!slotOf(key).isEmpty())
+        showTable(slotOf(key), true);
+    else if (!folder.isEmpty())
+        showTable(folder, false);
+    else
+        emit messageRequested(tr("This key is in no folder"));
+}
+
+void KeySpaceView::startComparison()
+{
+    QList<ComparePage::Source> sources;
+    QList<ComparePage::Source> ofOtherApi;
+    for (const KeySpaceView *const view : window()->findChildren<KeySpaceView *>()) {
+        QList<ComparePage::Source> &list = view->m_link.api() == m_link.api() ? sources : ofOtherApi;
+        list.insert(view == this ? 0 : list.size(), {view->m_target->text(), &view->m_keys});
+    }
+    QList<KeyTarget> rows = m_browser->selectedRows(2);
+    if (rows.size() < 2 || m_browser->isElsewhere())
+        rows = {currentTarget()};
+    m_panel->page().flush();
+    m_panel->showComparison(sources + ofOtherApi, rows.first().bytes, rows.last().bytes);
+    focusValue();
+}
+
+} // namespace etcdscope

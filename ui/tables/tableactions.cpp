@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/tables/tableactions.h"
+
+#include "core/base/background.h"
+#include "core/edit/keyspace.h"
+#include "ui/tables/rowsheet.h"
+#include "ui/tables/tablemodel.h"
+#include "ui/tables/tableview.h"
+#include "ui/values/decodingtext.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/sheetstack.h"
+
+#include <QAction>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QHeaderView>
+#include <QKeySequence>
+#include <QLineEdit>
+#include <QMenu>
+#include <QModelIndex>
+#include <QPoint>
+
+#include <functional>
+#include <vector>
+
+#include <numeric>
+
+namespace etcdscope {
+
+TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
+    : QObject(&parts.view)
+    , m_parts(parts)
+    , m_stager(parts.keys)
+{
+    const auto add = [&](const QByteArray &id, const QString &text, const QKeySequence &key,
+                         const std::function<void()> &act = {}) {
+        QAction *const action = registry.add(&parts.view, {.id = "table." + id,
+                                                           .text = text,
+                                                           .group = tr("Table"),
+                                                           .effect = ActionRegistry::Effect::Reads});
+        if (!key.isEmpty())
+            parts.view.bindKey(key, action);
+        action->setData(key);
+        if (act)
+            connect(action, &QAction::triggered, this, act);
+        m_all += action;
+        return action;
+    };
+    open = add("open", tr("&Open Key"), Qt::Key_Return);
+    parts.view.bindKey(Qt::Key_Enter, open);
+    m_edit =
+        add("edit", tr("&Edit Cell"), Qt::Key_F2, [this] { m_parts.view.edit(m_parts.view.currentIndex()); });
+    newRow = add("new", tr("&New Row…"), Qt::Key_Insert, [this] { startRow(); });
+    newRow->setIcon(glyphIcon(Glyph::Add));
+    m_remove = add("delete", tr("Stage &Deletion"), Qt::Key_Delete,
+                   [this] { stage({RowStager::Edit::Kind::Remove}); });
+    m_undo = add("undo", tr("&Undo Staging"), Qt::CTRL | Qt::Key_Z, [this] {
+        m_parts.keys.stage().undoLast();
+        emit noted(tr("The last staging was undone"));
+    });
+    m_redo = add("redo", tr("&Redo Staging"), Qt::CTRL | Qt::SHIFT | Qt::Key_Z,
+                 [this] { m_parts.keys.stage().redo(); });
+    add("copy", tr("&Copy Rows"), Qt::CTRL | Qt::Key_C, [this] { copy(TableFormat::Tabs); });
+    add("copyCsv", tr("Copy Rows as CS&V"), {}, [this] { copy(TableFormat::Csv); });
+    add("copyJson", tr("Copy Rows as &JSON"), {}, [this] { copy(TableFormat::Json); });
+    add("copyMarkdown", tr("Copy Rows as &Markdown"), {}, [this] { copy(TableFormat::Markdown); });
+    add("sort", tr("&Sort by This Column"), {}, [this] { sortBy(m_parts.view.currentIndex().column()); });
+    subfolders = add("subfolders", tr("&Include Subfolders"), {});
+    subfolders->setCheckable(true);
+
+    connect(parts.view.horizontalHeader(), &QHeaderView::sectionClicked, this, &TableActions::sortBy);
+    connect(&parts.view, &TableView::refused, this,
+            [this](const QAction *action) { warn(ActionRegistry::reasonOf(action)); });
+    connect(&parts.view, &TableView::doubleClicked, this,
+            [this] { (m_edit->isEnabled() ? m_edit : open)->trigger(); });
+    connect(&parts.view, &QWidget::customContextMenuRequested, this, [this](const QPoint &place) {
+        auto *const menu = new QMenu(&m_parts.view);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        for (QAction *const action : std::as_const(m_all)) { // with their keys, which are no shortcuts
+            if (action != subfolders)
+                menu->addAction(action->text() + u'\t' +
+                                    action->data().value<QKeySequence>().toString(QKeySequence::NativeText),
+                                action, &QAction::trigger)
+                    ->setEnabled(action->isEnabled());
+        }
+        menu->popup(m_parts.view.viewport()->mapToGlobal(place));
+    });
+    connectEdits();
+}
+
+void TableActions::connectEdits()
+{
+    connect(&m_parts.model, &TableModel::typed, this, [this](const QModelIndex &cell, const QString &text) {
+        stage({.path = m_parts.model.columns()[cell.column()].path,
+               .typed = text.toUtf8(),
+               .isText = m_parts.model.kindOf(cell.column()) == Datum::Kind::Text});
+    });
+    connect(&m_stager, &RowStager::refused, this,
+            [this](const RowStager::Refusal &refusal, const RowStager::Edit &edit) {
+                sayRefusal(refusal);
+                // What was typed comes back, if the user is still there.
+                const QModelIndex cell = m_parts.view.currentIndex();
+                if (edit.kind != RowStager::Edit::Kind::SetField || !m_parts.view.hasFocus() ||
+                    !m_edit->isEnabled() || m_parts.model.columns()[cell.column()].path != edit.path ||
+                    std::ranges::count(edit.rows, m_parts.model.rowAt(cell)->entry) == 0)
+                    return;
+                m_edit->trigger();
+                if (auto *const line = qobject_cast<QLineEdit *>(m_parts.view.indexWidget(cell)))
+                    line->setText(QString::fromUtf8(edit.typed));
+            });
+    connect(&m_stager, &RowStager::staged, this, [this](qint64 rows, qint64 indexRows, bool isNewRow) {
+        if (isNewRow)
+            m_parts.sheets.closeSheet();
+        else if (m_parts.sheets.message().severity() == MessageBar::Severity::Warning)
+            m_parts.sheets.message().dismiss();
+        const QString staged =
+            rows == 0 ? tr("Nothing was changed") : tr("%Ln row(s) staged", nullptr, int(rows));
+        emit noted(indexRows == 0 ? staged
+                                  : tr("%1, and %2 in indexes").arg(staged, formatNumber(indexRows)));
+    });
+}
+
+void TableActions::refresh()
+{
+    const QModelIndex current = m_parts.view.currentIndex();
+    const TableRow *const row = m_parts.model.rowAt(current);
+    const QString hidden = m_parts.view.isVisible() ? QString() : tr("No table is open.");
+    const QString none = !hidden.isEmpty() || (row && m_parts.view.selectionModel()->isSelected(current))
+                             ? hidden
+                             : tr("Select a row first.");
+    const bool isField = m_parts.model.columns().value(current.column()).kind == TableColumn::Kind::Field;
+    const Stage &staged = m_parts.keys.stage();
+    for (QAction *const action : std::as_const(m_all)) {
+        const bool edits = action == m_edit || action == m_remove;
+        ActionRegistry::setUnavailableIf(
+            action,
+            {{!hidden.isEmpty(), hidden},
+             {(edits || action == open) && !none.isEmpty(), none},
+             {edits && row && row->isFolder(), tr("Rename or delete a folder in the tree.")},
+             {action == m_edit && !isField,
+              tr("Go to the cell of a field first. Keys are renamed in the tree.")},
+             {action == m_edit && !(current.flags() & Qt::ItemIsEditable),
+              tr("This cannot be edited in one line. Open the key instead.")},
+             {action == m_undo && !staged.canUndoLast(),
+              tr("No staging can be undone. Applied changes are undone in Changes.")},
+             {action == m_redo && !staged.canRedo(), tr("No staging was undone.")},
+             {action == subfolders && m_parts.table.scope().isSlot, tr("A slot has no subfolders.")}});
+    }
+    subfolders->setChecked(m_parts.table.scope().isDeep && !m_parts.table.scope().isSlot);
+}
+
+void TableActions::stage(RowStager::Edit edit)
+{
+    const TableContents &table = *m_parts.model.contents();
+    const std::vector<int> places = m_parts.view.selectedPlaces();
+    if (qsizetype(places.size()) > RowStager::mostRows)
+        return warn(tr("Nothing was staged. At most %1 rows can be changed at once.")
+                        .arg(formatNumber(RowStager::mostRows)));
+    edit.layout = table.layout;
+    for (const int place : places) {
+        if (const TableRow &row = *table.rows[table.shown[place]]; !row.isFolder())
+            edit.rows.push_back(row.entry);
+    }
+    m_stager.stage(std::move(edit));
+}
+
+void TableActions::startRow()
+{
+    if (m_parts.sheets.resume())
+        return;
+    const TableLayout &layout = m_parts.model.contents()->layout;
+    const TableRow *row = m_parts.model.rowAt(m_parts.view.currentIndex());
+    if (!row && !layout.encoding.isAutomatic())
+        row = m_parts.model.rowAt(m_parts.model.index(m_parts.model.rowCount() - 1, 0));
+    const Entry example = row ? Entry{row->entry.key, row->value()} : Entry();
+    auto *const sheet = new RowSheet(m_parts.target, m_parts.keys.store().features(), layout,
+                                     row && !row->cells.empty() ? &example : nullptr);
+    connect(sheet, &RowSheet::accepted, this, [this, layout](const Entry &made) {
+        m_stager.stage({RowStager::Edit::Kind::Create, layout, {made}});
+    });
+    m_parts.sheets.present(sheet);
+}
+
+void TableActions::sortBy(int column)
+{
+    const TableQuery &query = m_parts.table.query();
+    if (const TableColumn sorted = m_parts.model.columns().value(column);
+        sorted.kind != TableColumn::Kind::Expiry)
+        m_parts.table.setQuery({query.filter, sorted, sorted == query.sorted && !query.isDescending});
+    else
+        emit noted(tr("The time left is only known for the rows on screen, so it cannot be sorted"));
+}
+
+/// Without a selection, all rows are copied.
+void TableActions::copy(TableFormat format)
+{
+    std::vector<int> places = m_parts.view.selectedPlaces();
+    if (places.empty()) {
+        places.resize(m_parts.model.rowCount());
+        std::iota(places.begin(), places.end(), 0);
+    }
+    inBackground(
+        this,
+        [table = m_parts.model.contents(), places, format] {
+            return QString::fromUtf8(tableText(*table, places, format));
+        },
+        [this, count = int(places.size())](const QString &text) {
+            if (text.isEmpty() && count > 0)
+                return warn(tr("Nothing was copied. The rows have more than 64 MiB."));
+            QGuiApplication::clipboard()->setText(text);
+            emit noted(tr("%Ln row(s) copied", nullptr, count));
+        });
+}
+
+void TableActions::warn(const QString &text)
+{
+    m_parts.sheets.message().showMessage(MessageBar::Severity::Warning, text);
+}
+
+void TableActions::sayRefusal(const RowStager::Refusal &refusal)
+{
+    const TableLayout &layout = m_parts.model.contents()->layout;
+    const QString name = layout.nameOf(refusal.key).left(100);
+    if (refusal.reading)
+        warn(tr("Nothing was staged. %1").arg(errorSentence(*refusal.reading)));
+    else if (refusal.isRenamed)
+        warn(tr("Nothing was staged. A renaming of %1 is staged. Apply it first.").arg(name));
+    else if (refusal.encoding && refusal.encoding->step.isEmpty())
+        warn(tr("Nothing was staged. This field of %1 is not a text (%2). To make it one, use quotation "
+                "marks.")
+                 .arg(name, DecodingText::problem(*refusal.encoding)));
+    else if (refusal.encoding)
+        warn(tr("Nothing was staged. In row %1: %2.").arg(name, DecodingText::problem(*refusal.encoding)));
+    else if (refusal.key.startsWith(layout.scope.prefix) || slotOf(refusal.key).isEmpty())
+        warn(tr("Nothing was staged. The row %1 exists already.").arg(name));
+    else
+        warn(tr("Nothing was staged. The index in slot %1 has “%2” for another row.")
+                 .arg(slotNumber(refusal.key))
+                 .arg(shortName(refusal.key.mid(2))));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/tables/rowstager.h"
+#include "core/tables/tabletext.h"
+
+#include <QList>
+#include <QObject>
+
+class QAction;
+
+namespace etcdscope {
+
+class ActionRegistry;
+class FolderTable;
+class SheetStack;
+class TableModel;
+class TableView;
+class WriteTarget;
+
+/// What can be done with the rows of a table, registered under "table.*". Edits are staged, never written.
+/// The view owns it.
+class TableActions final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(TableActions)
+
+public:
+    /// All are borrowed.
+    struct Parts
+    {
+        KeySpace &keys;
+        WriteTarget &target;
+        FolderTable &table;
+        TableModel &model;
+        TableView &view;
+        SheetStack &sheets;
+    };
+
+    TableActions(const Parts &parts, ActionRegistry &registry);
+
+    /// Makes those available that fit the selection.
+    void refresh();
+    [[nodiscard]] const QList<QAction *> &all() const { return m_all; }
+    [[nodiscard]] RowStager &stager() { return m_stager; }
+
+    // The owner connects these two.
+    QAction *open;
+    QAction *subfolders;
+    QAction *newRow;
+
+signals:
+    /// For the status line.
+    void noted(const QString &text);
+
+private:
+    void connectEdits();
+    void stage(RowStager::Edit edit);
+    void startRow();
+    void sortBy(int column);
+    void copy(TableFormat format);
+    void warn(const QString &text);
+    void sayRefusal(const RowStager::Refusal &refusal);
+
+    const Parts m_parts;
+    RowStager m_stager;
+    QList<QAction *> m_all;
+    QAction *m_edit;
+    QAction *m_remove;
+    QAction *m_undo;
+    QAction *m_redo;
+};
+
+} // namespace etcdscope

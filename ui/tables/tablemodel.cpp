@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/tables/tablemodel.h"
+
+#include "core/base/printable.h"
+#include "core/base/steadytime.h"
+#include "core/edit/keyspace.h"
+#include "ui/values/decodingtext.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+
+#include <QFont>
+#include <QModelIndexList>
+#include <QStringList>
+
+#include <set>
+
+namespace etcdscope {
+
+TableModel::TableModel(KeySpace &keys, QObject *parent)
+    : QAbstractTableModel(parent)
+    , m_keys(keys)
+    , m_leases(keys.leases() ? std::make_unique<LeaseTimes>(*keys.leases()) : nullptr)
+{
+    if (m_leases)
+        connect(m_leases.get(), &LeaseTimes::changed, this, [this] {
+            if (m_rows > 0)
+                emit dataChanged(index(0, columnCount() - 1), index(m_rows - 1, columnCount() - 1));
+        });
+}
+
+void TableModel::setContents(const SharedContents &contents)
+{
+    if (contents == m_contents)
+        return;
+    const int count = int(contents->shown.size());
+    if (contents->layout.columns() != m_columns || contents->layout.scope != m_contents->layout.scope ||
+        contents->layout.keyType != m_contents->layout.keyType || m_contents->rows.empty()) {
+        beginResetModel();
+        m_contents = contents;
+        m_columns = contents->layout.columns();
+        m_rows = count;
+        return endResetModel();
+    }
+    if (count > m_rows) {
+        beginInsertRows({}, m_rows, count - 1);
+        m_rows = count;
+        endInsertRows();
+    }
+    if (contents->keepsPlaces)
+        m_contents = contents;
+    else
+        moveRowsTo(contents);
+    if (count < m_rows) {
+        beginRemoveRows({}, count, m_rows - 1);
+        m_rows = count;
+        endRemoveRows();
+    }
+    if (count > 0)
+        emit dataChanged(index(0, 0), index(count - 1, columnCount() - 1));
+    emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
+}
+
+void TableModel::moveRowsTo(const SharedContents &contents)
+{
+    emit rowsAboutToMove();
+    emit layoutAboutToBeChanged({}, VerticalSortHint);
+    const QModelIndexList from = persistentIndexList();
+    QModelIndexList to;
+    for (const QModelIndex &old : from)
+        to += index(rowAt(old) ? contents->placeOf(rowAt(old)->entry.key) : -1, old.column());
+    m_contents = contents;
+    changePersistentIndexList(from, to);
+    emit layoutChanged({}, VerticalSortHint);
+}
+
+const TableRow *TableModel::rowAt(const QModelIndex &index) const
+{
+    return size_t(index.row()) < m_contents->shown.size()
+               ? m_contents->rows[m_contents->shown[index.row()]].get()
+               : nullptr;
+}
+
+const TableCell *TableModel::cellAt(const QModelIndex &index) const
+{
+    const TableRow *const row = rowAt(index);
+    return row && size_t(index.column() - 1) < row->cells.size() ? &row->cells[index.column() - 1] : nullptr;
+}
+
+void TableModel::followLeases(int first, int last)
+{
+    std::set<qint64> leases;
+    for (int i = first; i <= last; ++i) {
+        if (const TableRow *const row = rowAt(index(i, 0)); row && row->entry.lease != 0)
+            leases.insert(row->entry.lease);
+    }
+    if (m_leases)
+        m_leases->follow(leases);
+}
+
+QString TableModel::remark(const TableRow &row) const
+{
+    if (row.isFolder()) {
+        const auto folder = m_keys.index().findDirectory(row.entry.key);
+        return folder && m_keys.index().unreadCount() == 0 ? keysText(m_keys.index().keyCount(*folder))
+                                                           : QString();
+    }
+    if (row.problem == DecodingProblem::NoSchema)
+        return tr("schema not usable");
+    if (row.problem == DecodingProblem::TooLarge || row.problem == DecodingProblem::TooDeep)
+        return tr("too large for a table");
+    if (row.problem == DecodingProblem::Encrypted)
+        return DecodingText::problem({.problem = *row.problem, .detail = row.problemDetail});
+    return tr("not %1, %2").arg(row.problemDetail, formatExactSize(row.value().size()));
+}
+
+QString TableModel::timeLeft(const Entry &entry) const
+{
+    if (entry.lease != 0) {
+        const LeaseTimes::Time *const time = m_leases ? m_leases->find(entry.lease) : nullptr;
+        return time ? timeLeftText(time->ends - steadyNow()) : QStringLiteral("…");
+    }
+    const auto place = m_keys.index().find(entry.key);
+    const qint64 expires = place ? m_keys.index().row(*place).expires : 0;
+    return expires != 0 ? timeLeftText(expires - steadyNow()) : QString();
+}
+
+QString TableModel::text(const TableRow &row, const QModelIndex &index) const
+{
+    using enum TableColumn::Kind;
+    switch (m_columns[index.column()].kind) {
+    case Key:
+        return row.entry.key == m_contents->layout.scope.prefix
+                   ? tr("(no name)")
+                   : m_contents->layout.nameOf(
+                         row.entry.key.left(m_contents->layout.scope.prefix.size() + 400));
+    case Field:
+        if (const TableCell *const cell = cellAt(index))
+            return printable((cell->isWhole ? cellMeaning(*cell) : cellMeaning(*cell).simplified()).toUtf8());
+        return index.column() == 1 ? remark(row) : QString();
+    case Size:
+        return row.isFolder() ? QString() : formatSize(row.value().size());
+    case Revision:
+        if (row.staged)
+            return row.staged->isOvertaken      ? tr("conflict")
+                   : row.isDeleted()            ? tr("to delete")
+                   : row.entry.modRevision == 0 ? tr("new")
+                                                : tr("staged");
+        return row.isFolder() ? QString() : formatNumber(row.entry.modRevision);
+    case Expiry:
+        return timeLeft(row.entry);
+    }
+    return {};
+}
+
+QVariant TableModel::data(const QModelIndex &index, int role) const
+{
+    const TableRow *const row = rowAt(index);
+    if (!row)
+        return {};
+    const TableCell *const cell = cellAt(index);
+    switch (role) {
+    case Qt::DisplayRole:
+    case Qt::AccessibleTextRole:
+        return text(*row, index);
+    case Qt::ToolTipRole:
+        return plainToolTip(text(*row, index));
+    case Qt::EditRole:
+        return cell ? QString::fromStdString(cell->text) : QString();
+    case Qt::TextAlignmentRole:
+        return int(alignmentOf(index.column()));
+    case remarkRole:
+        return index.column() > 0 && !cell;
+    case Qt::DecorationRole:
+        if (index.column() == 0 && (row->staged || row->isFolder()))
+            return glyphIcon(row->isFolder()               ? Glyph::Folder
+                             : row->isDeleted()            ? Glyph::Remove
+                             : row->entry.modRevision == 0 ? Glyph::Add
+                                                           : Glyph::Edit);
+        return {};
+    case Qt::FontRole: {
+        QFont font = index.column() == 0 ? monospaceFont() : QFont();
+        font.setStrikeOut(row->isDeleted() && (cell || index.column() == 0));
+        font.setBold(cell && cell->isStaged);
+        return font;
+    }
+    default:
+        return {};
+    }
+}
+
+std::optional<Datum::Kind> TableModel::kindOf(int column) const
+{
+    for (size_t i = 0; i < std::min<size_t>(m_contents->rows.size(), 50); ++i) {
+        if (const auto &cells = m_contents->rows[i]->cells; size_t(column - 1) < cells.size() &&
+                                                            !m_columns[column].path.isEmpty() &&
+                                                            cells[column - 1].kind > Datum::Kind::Null)
+            return cells[column - 1].kind;
+    }
+    return std::nullopt;
+}
+
+Qt::Alignment TableModel::alignmentOf(int column) const
+{
+    const bool isNumber = m_columns[column].kind > TableColumn::Kind::Field ||
+                          kindOf(column) == Datum::Kind::Integer || kindOf(column) == Datum::Kind::Float;
+    return Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft);
+}
+
+QVariant TableModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation != Qt::Horizontal || section < 0 || section >= m_columns.size())
+        return {};
+    const TableColumn &column = m_columns[section];
+    if (role == Qt::TextAlignmentRole)
+        return int(alignmentOf(section));
+    if (role == Qt::DisplayRole)
+        return QStringList{tr("Key"), column.path.isEmpty() ? tr("Value") : printable(column.path.join('.')),
+                           tr("Size"), m_keys.store().features().history ? tr("Revision") : tr("Index"),
+                           tr("Expires")}[int(column.kind)];
+    if (role == typeRole && section == 0)
+        return m_contents->layout.keyType.name();
+    if (role == typeRole)
+        return QStringList{QString(),   tr("boolean"), tr("number"), tr("number"), tr("text"),
+                           tr("bytes"), tr("list"),    tr("map"),    tr("tagged")}[int(
+            kindOf(section).value_or(Datum::Kind::Null))];
+    return {};
+}
+
+Qt::ItemFlags TableModel::flags(const QModelIndex &index) const
+{
+    const TableCell *const cell = cellAt(index);
+    return QAbstractTableModel::flags(index).setFlag(Qt::ItemIsEditable,
+                                                     cell && cell->isWhole && !rowAt(index)->isDeleted());
+}
+
+bool TableModel::setData(const QModelIndex &index, const QVariant &value, int role)
+{
+    if (role != Qt::EditRole || !cellAt(index))
+        return false;
+    emit typed(index, value.toString());
+    return true;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/tables/tablepanel.h"
+
+#include "core/edit/keyspace.h"
+#include "ui/tables/tableactions.h"
+#include "ui/tables/tablemodel.h"
+#include "ui/tables/tabletools.h"
+#include "ui/tables/tableview.h"
+#include "ui/values/decodingtext.h"
+#include "ui/values/valuereader.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/filterfield.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/itempage.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/sheet.h"
+#include "ui/workspace/sheetstack.h"
+#include "ui/workspace/workspace.h"
+
+#include <QAction>
+#include <QApplication>
+#include <QFrame>
+#include <QHideEvent>
+#include <QItemSelectionModel>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPointer>
+#include <QPushButton>
+#include <QShowEvent>
+#include <QSizePolicy>
+#include <QSplitter>
+#include <QStringList>
+#include <QTimer>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+TablePanel::TablePanel(KeySpace &keys, WriteTarget &target, ActionRegistry &registry, QWidget *parent)
+    : QWidget(parent)
+    , m_keys(keys)
+    , m_table(keys)
+    , m_sheets(new SheetStack(QStringLiteral("table"), this))
+    , m_tools(new TableTools(m_table, keys.preferences(), this))
+    , m_progress(new NoteLine(Glyph::Information, QStringLiteral("tableProgress"), this))
+    , m_indexNote(new NoteLine(Glyph::GoTo, QStringLiteral("tableIndex"), this))
+    , m_staged(new NoteLine(Glyph::Changes, QStringLiteral("tableStaged"), this))
+    , m_model(new TableModel(keys, this))
+    , m_view(new TableView(*m_model, this))
+    , m_actions(new TableActions({keys, target, m_table, *m_model, *m_view, *m_sheets}, registry))
+    , m_name(new CutLabel(this))
+    , m_format(plainLabel({}, this))
+    , m_value(new ValueReader(this))
+{
+    m_table.setPaused(true);
+    setFocusProxy(m_view);
+    buildLayout();
+    connectParts();
+}
+
+/// The parts borrow m_table.
+TablePanel::~TablePanel()
+{
+    m_model->disconnect();
+    delete m_sheets;
+}
+
+void TablePanel::buildLayout()
+{
+    auto *const halves = new QSplitter(Qt::Vertical, this);
+    halves->addWidget(m_view);
+    halves->addWidget(m_preview = makePreview());
+    halves->setCollapsible(0, false);
+    halves->setSizes({3'000, 1'000});
+    halves->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    auto *const page = new QWidget(this);
+    auto *const column = new QVBoxLayout(page);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_tools);
+    column->addWidget(halves, 1);
+    for (NoteLine *const note :
+         {m_indexNote, m_progress, m_staged}) { // below, so that no row moves under the pointer
+        note->setContentsMargins(16, 3, 12, 3);
+        column->addWidget(note);
+    }
+    (new QVBoxLayout(this))->addWidget(m_sheets);
+    layout()->setContentsMargins(0, 0, 0, 0);
+    m_sheets->setPage(page);
+}
+
+QWidget *TablePanel::makePreview()
+{
+    auto *const preview = new QWidget(this);
+    auto *const head = new FrameRow(FrameRow::Kind::Section, preview);
+    QPushButton *const button = newActionButton(m_actions->open, this);
+    setButtonRole(*button, ButtonRole::Link);
+    m_name->setObjectName(QStringLiteral("tableRowName"));
+    m_name->setFont(monospaceFont());
+    head->parts().addWidget(m_name, 1);
+    head->parts().addWidget(m_format);
+    head->parts().addWidget(button);
+    m_value->setObjectName(QStringLiteral("tableValue"));
+    m_value->setAccessibleName(tr("Value of the row"));
+    m_value->setFrameShape(QFrame::NoFrame);
+    m_value->setMinimumHeight(listRowHeight(fontMetrics()));
+    auto *const column = new QVBoxLayout(preview);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(head);
+    column->addWidget(m_value, 1);
+    connect(m_value, &CodeEditor::loaded, this, [this] {
+        const DecodedValue &value = m_value->decoded().value;
+        m_format->setText(value.layers.isEmpty() ? QString()
+                                                 : tr("%1, %2").arg(encodingName(value.encoding),
+                                                                    formatSize(value.layers[0].size())));
+        m_value->setPlaceholderText(value.error ? DecodingText::notDecoded(*value.error) : QString());
+    });
+    return preview;
+}
+
+void TablePanel::connectParts()
+{
+    const auto focusRows = [this] { m_view->setFocus(Qt::OtherFocusReason); };
+    connect(&m_table, &FolderTable::changed, this, &TablePanel::refresh);
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &TablePanel::showCurrent);
+    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, m_actions,
+            &TableActions::refresh);
+    // An edit is based on the row as the user saw it when the edit began.
+    connect(m_view, &TableView::editingChanged, &m_table,
+            [this](bool isEditing) { m_table.setPaused(isEditing || !isVisible()); });
+    for (const auto signal : {&FilterField::listRequested, &FilterField::left})
+        connect(&m_tools->filter(), signal, this, focusRows);
+    connect(&m_tools->filter(), &QLineEdit::returnPressed, this, focusRows);
+    connect(m_sheets, &SheetStack::sheetLeft, this, focusRows);
+    for (const auto signal : {&SheetStack::sheetShown, &SheetStack::sheetLeft})
+        connect(m_sheets, signal, m_actions, &TableActions::refresh);
+    connect(m_progress, &NoteLine::linkClicked, this, [this, focusRows] {
+        focusRows();
+        std::function<void()>{m_progressLink}();
+    });
+    connect(&m_actions->stager(), &RowStager::indexesChanged, this, &TablePanel::sayIndexes);
+    connect(m_indexNote, &NoteLine::linkClicked, this, &TablePanel::followIndex);
+    connect(m_staged, &NoteLine::linkClicked, this, [this] {
+        Workspace::lead(this, {"changes", {}, m_keys.store().api()});
+    });
+    connect(m_actions->subfolders, &QAction::triggered, this, &TablePanel::includeSubfolders);
+    connect(m_actions->open, &QAction::triggered, this, [this] {
+        const Entry entry = m_model->rowAt(m_view->currentIndex())->entry;
+        emit entry.kind == Entry::Kind::Directory ? folderRequested(entry.key) : keyRequested(entry.key);
+    });
+}
+
+void TablePanel::open(const TableScope &scope)
+{
+    if (scope.prefix == m_table.scope().prefix && scope.isSlot == m_table.scope().isSlot)
+        return;
+    if (Sheet *const sheet = m_sheets->sheet()) {
+        const QPointer<QWidget> focus = QApplication::focusWidget();
+        sheet->putAside();
+        if (focus && focus->isVisible())
+            focus->setFocus();
+    } else if (m_sheets->message().severity() == MessageBar::Severity::Warning) {
+        m_sheets->message().dismiss();
+    }
+    m_awaited.clear();
+    m_table.open(scope);
+    if (scope.isSlot)
+        m_actions->stager().lookForIndexes();
+}
+
+void TablePanel::includeSubfolders(bool includes)
+{
+    const TableQuery query = m_table.query();
+    m_table.open({.prefix = m_table.scope().prefix, .isDeep = includes});
+    m_table.setQuery(query);
+}
+
+void TablePanel::focusFilter()
+{
+    m_tools->filter().setFocus(Qt::ShortcutFocusReason);
+    m_tools->filter().selectAll();
+}
+
+void TablePanel::showEvent(QShowEvent *)
+{
+    m_table.setPaused(false);
+    m_actions->refresh();
+}
+
+void TablePanel::hideEvent(QHideEvent *)
+{
+    m_table.setPaused(true);
+    QTimer::singleShot(0, m_actions, &TableActions::refresh); // the view is hidden after its parent
+}
+
+void TablePanel::refresh()
+{
+    const TableContents &contents = *m_table.contents();
+    m_model->setContents(m_table.contents());
+    if (const int place = contents.placeOf(m_awaited); place >= 0) {
+        m_awaited.clear();
+        m_view->setCurrentIndex(m_model->index(place, 0));
+    } else if (!m_awaited.isEmpty() && !m_table.isReading()) {
+        emit keyRequested(std::exchange(m_awaited, {}));
+    }
+    m_staged->setText(contents.stagedRows > 0
+                          ? tr("%Ln row(s) staged, not written yet.", nullptr, int(contents.stagedRows))
+                          : QString(),
+                      tr("Review and Apply"));
+    sayProgress();
+    showCurrent();
+}
+
+void TablePanel::sayProgress()
+{
+    const TableContents &contents = *m_table.contents();
+    const auto count = qint64(contents.rows.size());
+    const QString read = m_table.total() > count && !m_table.scope().isSlot
+                             ? tr("%1 of %2 read.").arg(formatNumber(count), formatNumber(m_table.total()))
+                             : tr("%1 read.").arg(formatNumber(count));
+    const auto say = [this](const QString &text, const QString &link = {},
+                            const std::function<void()> &act = {}) {
+        m_progress->setText(text, link);
+        m_progressLink = act;
+    };
+    if (m_table.error())
+        say(tr("The rows may be old or missing. %1").arg(errorSentence(*m_table.error())), tr("Try Again"),
+            [this] { m_table.retry(); });
+    else if (m_table.isReading())
+        say(count < 1'000 ? QString() : read, tr("Stop"), [this] { m_table.stopReading(); });
+    else if (m_table.canReadMore())
+        say(tr("%1 Search and sorting cover only these rows.").arg(read), tr("Read All"),
+            [this] { m_table.readAll(); });
+    else if (!m_table.isComplete())
+        say(tr("%1 A table holds at most %2 rows and %3. Search and sorting cover only these rows.")
+                .arg(read, formatNumber(FolderTable::most.rows), formatSize(FolderTable::most.bytes)));
+    else if (!contents.query.filter.isEmpty() && contents.folders > 0)
+        say(tr("The keys in subfolders were not searched."), tr("Include Subfolders"),
+            [this] { includeSubfolders(true); });
+    else if (m_table.scope().isDeep && !m_table.scope().isSlot)
+        say(tr("The keys of all subfolders are included."), tr("This Folder Only"),
+            [this] { includeSubfolders(false); });
+    else
+        say({});
+}
+
+void TablePanel::sayIndexes()
+{
+    QStringList sentences;
+    bool isIndex = false;
+    for (const TableIndex &index : m_actions->stager().indexes()) {
+        const QString field = shortName(index.field.value_or(FieldPath()).join('.'));
+        if (index.slot == m_table.scope().prefix) {
+            isIndex = true;
+            sentences +=
+                index.field
+                    ? tr("This is an index of slot %1 by “%2”.").arg(slotNumber(index.table)).arg(field)
+                    : tr("The values look like keys of slot %1.").arg(slotNumber(index.table));
+        } else if (index.table == m_table.scope().prefix) {
+            sentences +=
+                index.field
+                    ? tr("Slot %1 is an index by “%2”. Edits in this table change it too.")
+                          .arg(slotNumber(index.slot))
+                          .arg(field)
+                    : tr("Slot %1 may be an index. Edits do not change it.").arg(slotNumber(index.slot));
+        }
+    }
+    m_indexNote->setText(sentences.mid(0, 4).join(u' '),
+                         isIndex && m_view->currentIndex().isValid() ? tr("Follow to the Row") : QString());
+}
+
+void TablePanel::followIndex()
+{
+    const QList<TableIndex> indexes = m_actions->stager().indexes();
+    const auto index = std::ranges::find(indexes, m_table.scope().prefix, &TableIndex::slot);
+    const TableRow *const row = m_model->rowAt(m_view->currentIndex());
+    if (index == indexes.end() || !row)
+        return;
+    const QByteArray key = index->table + row->value();
+    m_view->setFocus(Qt::OtherFocusReason);
+    open(TableScope::ofSlot(index->table));
+    m_awaited = key;
+}
+
+void TablePanel::showCurrent()
+{
+    m_actions->refresh();
+    sayIndexes();
+    const TableRow *const row = m_model->rowAt(m_view->currentIndex());
+    const TableLayout &table = m_model->contents()->layout;
+    m_preview->setVisible(m_model->contents()->folders < qint64(m_model->contents()->rows.size()));
+    m_name->setText(row ? table.nameOf(row->entry.key).left(400) : QString());
+    const auto previewed = row && !row->isFolder()
+                               ? std::optional(std::pair(row->value(), table.encodingOf(row->entry.key)))
+                               : std::nullopt;
+    if (std::exchange(m_previewed, previewed) == previewed)
+        return;
+    m_value->cancel();
+    m_value->setBytes({});
+    if (previewed)
+        m_value->decode(previewed->first, previewed->second);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/tables/foldertable.h"
+
+#include <QList>
+#include <QWidget>
+
+#include <functional>
+#include <optional>
+
+class QHideEvent;
+class QLabel;
+class QShowEvent;
+
+namespace etcdscope {
+
+class ActionRegistry;
+class CutLabel;
+class NoteLine;
+class SheetStack;
+class TableActions;
+class TableModel;
+class TableTools;
+class TableView;
+class ValueReader;
+class WriteTarget;
+
+/// A folder or a slot as a table, with the value of the current row below. It reads only while it is visible.
+class TablePanel final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(TablePanel)
+
+public:
+    /// All are borrowed.
+    TablePanel(KeySpace &keys, WriteTarget &target, ActionRegistry &registry, QWidget *parent);
+    ~TablePanel() override;
+
+    /// The table that is open already stays as it is.
+    void open(const TableScope &scope);
+    void focusFilter();
+    [[nodiscard]] const FolderTable &table() const { return m_table; }
+    [[nodiscard]] TableActions &rowActions() const { return *m_actions; }
+
+signals:
+    void keyRequested(const QByteArray &key);
+    void folderRequested(const QByteArray &prefix);
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+
+private:
+    void buildLayout();
+    [[nodiscard]] QWidget *makePreview();
+    void connectParts();
+    void refresh();
+    void sayProgress();
+    void sayIndexes();
+    void showCurrent();
+    void followIndex();
+    void includeSubfolders(bool includes);
+
+    KeySpace &m_keys;
+    FolderTable m_table;
+    SheetStack *m_sheets;
+    TableTools *m_tools;
+    NoteLine *m_progress;
+    NoteLine *m_indexNote;
+    NoteLine *m_staged;
+    TableModel *m_model;
+    TableView *m_view;
+    TableActions *m_actions;
+    QWidget *m_preview = nullptr;
+    CutLabel *m_name;
+    QLabel *m_format;
+    ValueReader *m_value;
+    std::optional<std::pair<QByteArray, Encoding>> m_previewed;
+    std::function<void()> m_progressLink;
+    QByteArray m_awaited; // the row that an index leads to
+};
+
+} // namespace etcdscope

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/tables/tabletools.h"
+
+#include "core/preferences/preferences.h"
+#include "core/tables/foldertable.h"
+#include "ui/values/formatdialog.h"
+#include "ui/values/formatmenu.h"
+#include "ui/widgets/filterfield.h"
+#include "ui/widgets/menubutton.h"
+#include "ui/workspace/keytext.h"
+
+#include <QLineEdit>
+#include <QList>
+
+namespace etcdscope {
+
+TableTools::TableTools(FolderTable &table, Preferences &preferences, QWidget *parent)
+    : FrameRow(Kind::Tools, parent)
+    , m_table(table)
+    , m_preferences(preferences)
+    , m_filter(new FilterField(this))
+    , m_keyType(new MenuButton(
+          QStringLiteral("tableKeyType"), [this](QMenu &menu) { fillKeyTypes(menu); }, this))
+    , m_format(new MenuButton(
+          QStringLiteral("tableFormat"), [this](QMenu &menu) { fillFormats(menu); }, this))
+{
+    m_filter->setObjectName(QStringLiteral("tableFilter"));
+    m_filter->setAccessibleName(tr("Search rows"));
+    m_filter->setPlaceholderText(tr("Search rows, or field > 5"));
+    m_filter->setToolTip(
+        tr("Searches names and decoded values. A field can be compared with =, !=, >, < and ~ (contains)."));
+    m_filter->setMinimumWidth(100);
+    m_filter->setMaximumWidth(280);
+    auto *const columns = new MenuButton(
+        QStringLiteral("tableColumns"), [this](QMenu &menu) { fillColumns(menu); }, this);
+    columns->setWords(tr("Columns"));
+    parts().addWidget(m_filter, 100);
+    parts().addStretch(1);
+    for (QWidget *const button : {m_keyType, m_format, columns})
+        parts().addWidget(button);
+    connect(m_filter, &QLineEdit::textChanged, this, [this](const QString &text) {
+        m_table.setQuery({text, m_table.query().sorted, m_table.query().isDescending});
+    });
+    connect(&table, &FolderTable::changed, this, &TableTools::refresh);
+}
+
+void TableTools::refresh()
+{
+    const TableLayout &layout = m_table.contents()->layout;
+    m_keyType->setWords(tr("Keys: %1").arg(layout.keyType.name()));
+    m_format->setWords(layout.encoding.isAutomatic() ? tr("Values: as detected")
+                                                     : tr("Values: %1").arg(encodingName(layout.encoding)));
+    if (m_filter->text() != m_table.query().filter)
+        m_filter->setText(m_table.query().filter);
+}
+
+void TableTools::fillKeyTypes(QMenu &menu)
+{
+    addChoice(menu, tr("Detect"), !m_table.contents()->choices.keyType,
+              [this] { m_table.chooseKeyType({}); });
+    menu.addSeparator();
+    auto *const pairs = new QMenu(tr("Pairs"), &menu);
+    for (const KeyType &type : KeyType::all())
+        addChoice(type.parts.size() > 1 ? *pairs : menu, type.name(),
+                  type == m_table.contents()->layout.keyType, [this, type] { m_table.chooseKeyType(type); });
+    menu.addMenu(pairs);
+}
+
+void TableTools::fillFormats(QMenu &menu)
+{
+    const QByteArray prefix = m_table.scope().prefix;
+    const FormatRule rule{keyPattern(prefix) + u'*', m_table.contents()->layout.encoding};
+    fillFormatMenu(menu, rule.encoding, m_preferences.rules().ruleOf(prefix).encoding.isAutomatic(),
+                   [this, prefix, rule](const Encoding &chosen) {
+                       m_preferences.choose(prefix, {rule.pattern, chosen});
+                   });
+    menu.addAction(tr("Schema and Key Pattern…"), this,
+                   [this, prefix, rule] { (new FormatDialog(m_preferences, prefix, rule, this))->open(); });
+}
+
+void TableTools::fillColumns(QMenu &menu)
+{
+    const TableLayout &layout = m_table.contents()->layout;
+    addChoice(menu, tr("Common Fields"), !m_table.contents()->choices.fields,
+              [this] { m_table.chooseFields({}); });
+    menu.addSeparator();
+    QList<FieldPath> all = QList<FieldPath>{FieldPath()} + layout.offered;
+    for (const FieldPath &path : layout.fields) {
+        if (!all.contains(path))
+            all.append(path);
+    }
+    for (const FieldPath &path : std::as_const(all)) {
+        QList<FieldPath> fields = all;
+        fields.removeIf([&](const FieldPath &one) { return layout.fields.contains(one) == (one == path); });
+        addChoice(menu, path.isEmpty() ? tr("Value") : shortName(path.join('.')),
+                  layout.fields.contains(path), [this, fields] { m_table.chooseFields(fields); });
+    }
+}
+
+} // namespace etcdscope

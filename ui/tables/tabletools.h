@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/widgets/framerow.h"
+
+#include <QMenu>
+#include <QWidget>
+
+namespace etcdscope {
+
+class CutLabel;
+class FilterField;
+class FolderTable;
+class MenuButton;
+class Preferences;
+
+/// The row above a table: the search field, and the choices of key type, format and columns.
+class TableTools final : public FrameRow
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(TableTools)
+
+public:
+    /// Both are borrowed.
+    TableTools(FolderTable &table, Preferences &preferences, QWidget *parent);
+
+    [[nodiscard]] FilterField &filter() const { return *m_filter; }
+
+private:
+    void refresh();
+    void fillKeyTypes(QMenu &menu);
+    void fillFormats(QMenu &menu);
+    void fillColumns(QMenu &menu);
+
+    FolderTable &m_table;
+    Preferences &m_preferences;
+    FilterField *m_filter;
+    MenuButton *m_keyType;
+    MenuButton *m_format;
+};
+
+} // namespace etcdscope

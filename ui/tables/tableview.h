@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/widgets/rowtable.h"
+
+#include <QItemSelection>
+#include <QKeySequence>
+#include <QList>
+#include <QMap>
+#include <QWidget>
+
+#include <vector>
+
+class QAction;
+class QEvent;
+class QFocusEvent;
+class QResizeEvent;
+
+namespace etcdscope {
+
+class TableModel;
+
+/// Shows a TableModel: heads with name and type, the searched text marked, and a frame around the current
+/// cell.
+class TableView final : public RowTable
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(TableView)
+
+public:
+    /// `model` is borrowed.
+    TableView(TableModel &model, QWidget *parent);
+
+    /// In their order.
+    [[nodiscard]] std::vector<int> selectedPlaces() const;
+    /// Makes a key trigger an action here, whatever it is the shortcut of elsewhere. `action` is borrowed.
+    void bindKey(const QKeySequence &key, QAction *action) { m_bound[key] = action; }
+
+signals:
+    /// The editor of a cell was opened or closed.
+    void editingChanged(bool isEditing);
+    /// The key of an action was pressed that is not available.
+    void refused(QAction *action);
+
+protected:
+    bool event(QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+    void focusInEvent(QFocusEvent *event) override;
+    void selectionChanged(const QItemSelection &selected, const QItemSelection &deselected) override;
+
+private:
+    void measureColumns();
+    void fitColumns();
+    void tick();
+
+    TableModel &m_model;
+    QMap<QKeySequence, QAction *> m_bound;
+    QList<int> m_widths;  // that the columns need; empty once the user has set one
+    QByteArray m_current; // the key, during a reset
+    bool m_isFitting = false;
+};
+
+} // namespace etcdscope

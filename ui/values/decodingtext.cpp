@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/values/decodingtext.h"
+
+#include "ui/widgets/format.h"
+
+namespace etcdscope {
+
+QString DecodingText::problem(const DecodingError &error)
+{
+    switch (error.problem) {
+    case DecodingProblem::UnexpectedEnd:
+        return tr("unexpected end");
+    case DecodingProblem::ExpectedValue:
+        return tr("value expected");
+    case DecodingProblem::ExpectedName:
+        return tr("name in quotation marks expected");
+    case DecodingProblem::ExpectedColon:
+        return tr("colon expected");
+    case DecodingProblem::ExpectedComma:
+        return tr("comma or closing bracket expected");
+    case DecodingProblem::TrailingContent:
+        return tr("extra text after the end");
+    case DecodingProblem::ControlCharacter:
+        return tr("control character in a string");
+    case DecodingProblem::InvalidEscape:
+        return tr("invalid escape");
+    case DecodingProblem::InvalidUtf8:
+        return tr("not UTF-8");
+    case DecodingProblem::InvalidNumber:
+        return tr("invalid number");
+    case DecodingProblem::TooDeep:
+        return tr("nested too deeply to format");
+    case DecodingProblem::TooLarge:
+        return tr("too large to format");
+    case DecodingProblem::UnknownType:
+        return tr("unknown type");
+    case DecodingProblem::InvalidLength:
+        return tr("invalid length or offset");
+    case DecodingProblem::Malformed:
+    case DecodingProblem::NoSchema:
+        return error.detail.isEmpty() ? tr("malformed") : error.detail;
+    case DecodingProblem::Encrypted:
+        return tr("encrypted at rest: %1, key %2")
+            .arg(error.detail.section(u':', 0, 0), error.detail.section(u':', 1));
+    case DecodingProblem::CannotStore:
+        return tr("%1 cannot store %2 here").arg(error.step, error.detail);
+    case DecodingProblem::OnlyScalars:
+        return tr("only single numbers and texts can be changed safely in this %1 value").arg(error.step);
+    case DecodingProblem::ReadOnly:
+        return tr("%1 is read-only here").arg(error.step);
+    }
+    return {};
+}
+
+QString DecodingText::place(const DecodingError &error)
+{
+    return error.line > 0 ? tr("line %1, column %2").arg(formatNumber(error.line), formatNumber(error.column))
+                          : tr("byte %1").arg(formatNumber(error.offset));
+}
+
+QString DecodingText::notDecoded(const DecodingError &error)
+{
+    switch (error.problem) {
+    case DecodingProblem::Encrypted:
+        return tr("This Kubernetes object is %1. Only the API server can read it.").arg(problem(error));
+    case DecodingProblem::NoSchema:
+        return tr("The schema cannot be used: %1").arg(error.detail);
+    case DecodingProblem::TooLarge:
+    case DecodingProblem::TooDeep:
+        return tr("This %1 value is %2. Decoding stopped at %3.")
+            .arg(error.step, problem(error), place(error));
+    default:
+        return tr("Not valid %1 (%2: %3).").arg(error.step, place(error), problem(error));
+    }
+}
+
+QString DecodingText::damage(const DecodingError &error)
+{
+    return tr("No longer valid %1: %2 (%3)").arg(error.step, place(error), problem(error));
+}
+
+QString DecodingText::notEncoded(const DecodingError &error)
+{
+    return error.offset > 0 ? tr("Cannot be saved: %1 (%2)").arg(place(error), problem(error))
+                            : tr("Cannot be saved: %1").arg(problem(error));
+}
+
+} // namespace etcdscope

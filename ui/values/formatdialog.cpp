@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/values/formatdialog.h"
+
+#include "core/base/background.h"
+#include "core/base/printable.h"
+#include "core/preferences/preferences.h"
+#include "core/values/formats/schema.h"
+#include "core/values/valuedecoder.h"
+#include "ui/values/formatmenu.h"
+#include "ui/widgets/filefield.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/menubutton.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QComboBox>
+#include <QDialogButtonBox>
+#include <QFileInfo>
+#include <QLabel>
+#include <QLineEdit>
+#include <QList>
+#include <QMenu>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include <memory>
+
+namespace etcdscope {
+
+FormatDialog::FormatDialog(Preferences &preferences, const QByteArray &key, const FormatRule &proposed,
+                           QWidget *parent)
+    : QDialog(parent)
+    , m_preferences(preferences)
+    , m_key(key)
+    , m_pattern(new QComboBox(this))
+    , m_format(new MenuButton(
+          QStringLiteral("ruleFormat"),
+          [this](QMenu &menu) {
+              fillFormatMenu(menu, m_encoding, m_encoding.isAutomatic(),
+                             [this](const Encoding &chosen) { present(chosen); });
+          },
+          this))
+    , m_schema(new FileField("ruleSchema", tr("Schema file"), this))
+    , m_message(new QComboBox(this))
+    , m_note(makeSentences(QStringLiteral("ruleNote"), this))
+{
+    setWindowTitle(tr("Format for a Key Pattern"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    m_format->setAutoRaise(false);
+    m_message->setObjectName(QStringLiteral("ruleMessage"));
+    m_pattern->setObjectName(QStringLiteral("rulePattern"));
+    m_pattern->setEditable(true);
+    m_pattern->setCompleter(nullptr);
+    m_pattern->setInsertPolicy(QComboBox::NoInsert);
+    m_pattern->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_pattern->setMinimumContentsLength(50);
+    const QList<FormatRule> rules = preferences.rules().all();
+    for (const FormatRule &rule : rules)
+        m_pattern->addItem(rule.pattern);
+    m_pattern->setEditText(proposed.pattern);
+    buildLayout();
+    connect(m_pattern, &QComboBox::activated, this, [this, rules](int row) {
+        if (!m_pattern->lineEdit()->isModified()) // otherwise this is Enter
+            present(rules.value(row).encoding);
+    });
+    connect(m_pattern, &QComboBox::editTextChanged, this, &FormatDialog::check);
+    connect(m_schema, &FileField::changed, this, &FormatDialog::readSchema);
+    connect(m_message, &QComboBox::textActivated, this,
+            [this](const QString &name) { m_encoding.message = name; });
+    connect(m_remove, &QPushButton::clicked, this, [this] {
+        m_preferences.removeRule(m_pattern->currentText());
+        reject();
+    });
+    present(proposed.encoding);
+}
+
+void FormatDialog::buildLayout()
+{
+    auto *const column = new QVBoxLayout(this);
+    const auto add = [this, column](const QString &words, QWidget *field) {
+        QLabel *const label = plainLabel(words, this);
+        label->setBuddy(field == m_schema ? m_schema->line() : field);
+        field->setAccessibleName(QString(words).remove(u'&'));
+        column->addWidget(label);
+        column->addWidget(field);
+    };
+    add(tr("&Keys"), m_pattern);
+    add(tr("&Format"), m_format);
+    add(tr("&Schema file"), m_schema);
+    add(tr("&Message or table"), m_message);
+    m_note->setMinimumHeight(3 * fontMetrics().lineSpacing());
+    column->addWidget(m_note, 1);
+    auto *const buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_remove = buttons->addButton(tr("Remove Rule"), QDialogButtonBox::ResetRole);
+    m_remove->setObjectName(QStringLiteral("ruleRemove"));
+    m_save = buttons->addButton(tr("Keep Rule"), QDialogButtonBox::AcceptRole);
+    m_save->setObjectName(QStringLiteral("ruleKeep"));
+    m_save->setDefault(true);
+    setButtonRole(*m_save, ButtonRole::Main);
+    column->addWidget(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, this, &FormatDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+}
+
+void FormatDialog::present(const Encoding &encoding)
+{
+    m_encoding = encoding;
+    const bool isProtobuf = encoding.format == "protobuf";
+    m_format->setWords(encoding.isAutomatic() ? tr("Detect")
+                                              : encodingName({encoding.format, encoding.wrappers}));
+    m_schema->setEnabled(isProtobuf || encoding.format == "flatbuffers");
+    m_schema->line()->setPlaceholderText(isProtobuf              ? tr(".proto file or descriptor set")
+                                         : m_schema->isEnabled() ? tr(".fbs or .bfbs file")
+                                                                 : tr("Only for Protobuf and FlatBuffers"));
+    m_schema->setPath(encoding.schemaFile);
+    readSchema();
+}
+
+void FormatDialog::readSchema()
+{
+    m_encoding.schemaFile =
+        m_schema->path().isEmpty() ? QString() : QFileInfo(m_schema->path()).absoluteFilePath();
+    m_message->clear();
+    m_schemaProblem = m_encoding.schemaFile.isEmpty() ? QString() : tr("Reading the schema…");
+    check();
+    if (m_encoding.schemaFile.isEmpty())
+        return;
+    inBackground(
+        this, [asked = m_encoding] { return schemaOf(asked); },
+        [this, asked = m_encoding](const std::shared_ptr<const Schema> &schema) {
+            if (asked != m_encoding)
+                return;
+            m_schemaProblem = schema->error;
+            m_message->clear();
+            m_message->addItems(schema->names);
+            m_message->setCurrentText(asked.message);
+            check();
+        });
+}
+
+void FormatDialog::check()
+{
+    FormatRules alone;
+    alone.set({m_pattern->currentText()});
+    const bool matches = !alone.ruleOf(m_key).pattern.isEmpty();
+    m_note->setText(!m_schemaProblem.isEmpty() ? m_schemaProblem
+                    : matches ? tr("* stands for any bytes. Of several rules, the most exact one counts. "
+                                   "Rules are kept for this connection and change no value.")
+                              : tr("This pattern does not match %1.").arg(printable(m_key.left(100))));
+    m_message->setEnabled(m_message->count() > 0);
+    m_save->setEnabled(m_schemaProblem.isEmpty() && !m_pattern->currentText().isEmpty());
+    m_remove->setEnabled(m_pattern->findText(m_pattern->currentText()) >= 0);
+}
+
+void FormatDialog::accept()
+{
+    m_encoding.message = m_message->currentText();
+    const FormatRule rule{m_pattern->currentText(), m_encoding};
+    FormatRules alone;
+    alone.set(rule);
+    if (alone.ruleOf(m_key) == rule) // an earlier choice for this key alone would hide the rule
+        m_preferences.removeRule(keyPattern(m_key));
+    m_preferences.setRule(rule);
+    QDialog::accept();
+}
+
+} // namespace etcdscope

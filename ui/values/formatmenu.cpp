@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/values/formatmenu.h"
+
+#include "core/values/valuedecoder.h"
+#include "ui/widgets/menubutton.h"
+
+#include <QCoreApplication>
+#include <QMap>
+
+namespace etcdscope {
+
+void fillFormatMenu(QMenu &menu, const Encoding &used, bool isDetected,
+                    const std::function<void(const Encoding &)> &choose)
+{
+    addChoice(menu, QCoreApplication::translate("FormatMenu", "Detect"), isDetected,
+              [choose] { choose({}); });
+    menu.addSeparator();
+    auto *const others = new QMenu(QCoreApplication::translate("FormatMenu", "More Formats"), &menu);
+    QMap<QString, const ValueDecoder *> byName;
+    for (const ValueDecoder *const decoder : valueDecoders())
+        byName[encodingName({decoder->id})] = decoder;
+    for (const auto [name, decoder] : byName.asKeyValueRange()) {
+        const Encoding encoding = used.format == decoder->id ? used : Encoding{decoder->id, used.wrappers};
+        addChoice(decoder->recognises ? menu : *others, name, encoding == used,
+                  [choose, encoding] { choose(encoding); });
+    }
+    menu.addMenu(others);
+    menu.addSeparator();
+    QMenu *const wrappers = menu.addMenu(QCoreApplication::translate("FormatMenu", "Wrapped In"));
+    wrappers->setEnabled(!used.isAutomatic());
+    for (const ValueWrapper &wrapper : valueWrappers()) {
+        // A compression replaces another one, and Base64 stands around it.
+        const QByteArray id = wrapper.id;
+        Encoding encoding = used;
+        encoding.wrappers.removeIf(
+            [&id](const QByteArray &other) { return (other == "base64") == (id == "base64"); });
+        if (!used.wrappers.contains(id))
+            encoding.wrappers.insert(id == "base64" ? 0 : encoding.wrappers.size(), id);
+        addChoice(*wrappers, QString::fromLatin1(wrapper.name), used.wrappers.contains(id),
+                  [choose, encoding] { choose(encoding); });
+    }
+}
+
+} // namespace etcdscope

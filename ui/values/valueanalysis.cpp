@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/values/valueanalysis.h"
+
+#include "core/base/background.h"
+#include "ui/values/valuereader.h"
+
+#include <utility>
+
+namespace etcdscope {
+
+void ValueAnalysis::forget()
+{
+    m_encoding = {};
+    m_damage.reset();
+}
+
+void ValueAnalysis::look(const QByteArray &value, const QByteArray &saved, const Encoding &chosen)
+{
+    *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>()) = true;
+    const bool isEdited = !value.isSharedWith(saved) && value != saved;
+    if (!isEdited)
+        forget();
+    bool isKnown = !chosen.isAutomatic();
+    if (isKnown) {
+        m_encoding = chosen;
+    } else if (m_encoding.isAutomatic() && value.size() <= quickValue) {
+        const DecodedValue quick = decodeValue(value, {}, quickLimits);
+        m_encoding = quick.encoding;
+        isKnown = !quick.error;
+    }
+    if (isKnown && !isEdited)
+        return;
+    inBackground(
+        this,
+        [=, isCancelled = m_isCancelled] {
+            const auto damage = isEdited && !*isCancelled ? damageOf(saved, value, chosen) : std::nullopt;
+            if (!chosen.isAutomatic() || *isCancelled)
+                return std::pair(chosen, damage);
+            // What is valid for so many items is of that format.
+            return std::pair(decodeValue(damage ? saved : value, {},
+                                         {.items = 50'000, .needsTree = false, .isCancelled = isCancelled})
+                                 .encoding,
+                             damage);
+        },
+        [this, isCancelled = m_isCancelled](const auto &found) {
+            if (*isCancelled)
+                return;
+            std::tie(m_encoding, m_damage) = found;
+            emit changed();
+        });
+}
+
+} // namespace etcdscope

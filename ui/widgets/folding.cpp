@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/widgets/folding.h"
+
+#include "ui/widgets/softbreaks.h"
+
+#include <QAbstractTextDocumentLayout>
+#include <QStringView>
+#include <QTextCursor>
+#include <QTextDocument>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int noIndent = std::numeric_limits<int>::max(); // an empty line belongs to any fold
+
+/// In YAML, the elements of a list may stand right below their name. So a dash counts as half a space.
+int indentOf(const QTextBlock &block)
+{
+    const QString text = block.text();
+    const auto first = std::ranges::find_if_not(text, [](QChar c) { return c.isSpace(); });
+    if (first == text.end() || SoftBreaks::isContinuation(block))
+        return noIndent;
+    return 2 * int(first - text.begin()) + QStringView(first, text.end()).startsWith(u"- ");
+}
+
+void showBlock(QTextBlock block, bool isVisible)
+{
+    block.setVisible(isVisible);
+    block.setLineCount(isVisible);
+}
+
+} // namespace
+
+Folding::Folding(QPlainTextEdit &editor)
+    : QObject(&editor)
+    , m_editor(editor)
+{
+    connect(&editor, &QPlainTextEdit::cursorPositionChanged, this, [this] {
+        if (const QTextBlock block = m_editor.textCursor().block(); !block.isVisible())
+            unfold(block);
+    });
+    connect(
+        editor.document(), &QTextDocument::undoCommandAdded, this,
+        [this] { unfold(m_editor.textCursor().block()); }, Qt::QueuedConnection);
+}
+
+bool Folding::canFold(const QTextBlock &head)
+{
+    return indentOf(head.next()) != noIndent && indentOf(head.next()) > indentOf(head);
+}
+
+void Folding::toggle(const QTextBlock &head)
+{
+    if (isFolded(head) || !canFold(head))
+        return unfold(head);
+    const int indent = indentOf(head);
+    for (QTextBlock block = head.next(); block.isValid() && indentOf(block) > indent; block = block.next())
+        showBlock(block, false);
+    if (!m_editor.textCursor().block().isVisible())
+        m_editor.setTextCursor(QTextCursor(head));
+    relayout();
+}
+
+void Folding::foldAround(QTextBlock block)
+{
+    if (isFolded(block) || !canFold(block)) {
+        for (const int indent = indentOf(block); block.isValid() && indentOf(block) >= indent;)
+            block = block.previous();
+    }
+    if (block.isValid())
+        toggle(block);
+}
+
+void Folding::unfold(QTextBlock block)
+{
+    if (block.isVisible() && !isFolded(block))
+        return;
+    for (QTextBlock below = block.next(); below.isValid() && !below.isVisible(); below = below.next())
+        showBlock(below, true);
+    for (; block.isValid() && !block.isVisible(); block = block.previous())
+        showBlock(block, true);
+    relayout();
+}
+
+void Folding::relayout()
+{
+    QAbstractTextDocumentLayout *const layout = m_editor.document()->documentLayout();
+    emit layout->documentSizeChanged(layout->documentSize());
+    emit layout->update();
+}
+
+} // namespace etcdscope

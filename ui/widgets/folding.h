@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QObject>
+#include <QPlainTextEdit>
+#include <QTextBlock>
+
+namespace etcdscope {
+
+/// Hides the lines below a line that are indented deeper. The text stays as it is. A fold opens when the
+/// cursor enters it, or when its first line is edited. The editor owns this object.
+class Folding final : public QObject
+{
+    Q_DISABLE_COPY_MOVE(Folding)
+
+public:
+    explicit Folding(QPlainTextEdit &editor);
+
+    [[nodiscard]] static bool canFold(const QTextBlock &head);
+    [[nodiscard]] static bool isFolded(const QTextBlock &head)
+    {
+        return head.next().isValid() && !head.next().isVisible();
+    }
+
+    void toggle(const QTextBlock &head);
+    /// Folds this line, or else the nearest line that it is below.
+    void foldAround(QTextBlock block);
+    /// Opens the fold that begins at this line, or that hides it.
+    void unfold(QTextBlock block);
+
+private:
+    void relayout();
+
+    QPlainTextEdit &m_editor;
+};
+
+} // namespace etcdscope
