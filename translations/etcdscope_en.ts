@@ -487,6 +487,13 @@
             <numerusform>%n values copied as Base64</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n key(s) copied as YAML</source>
+        <translation>
+            <numerusform>%n key copied as YAML</numerusform>
+            <numerusform>%n keys copied as YAML</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyPanel</name>
@@ -622,6 +629,33 @@
         <translation>
             <numerusform>%Ln staged change</numerusform>
             <numerusform>%Ln staged changes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TableActions</name>
+    <message numerus="yes">
+        <source>%Ln row(s) staged</source>
+        <translation>
+            <numerusform>%Ln row staged</numerusform>
+            <numerusform>%Ln rows staged</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) copied</source>
+        <translation>
+            <numerusform>%Ln row copied</numerusform>
+            <numerusform>%Ln rows copied</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TablePanel</name>
+    <message numerus="yes">
+        <source>%Ln row(s) staged, not written yet.</source>
+        <translation>
+            <numerusform>%Ln row staged, not written yet.</numerusform>
+            <numerusform>%Ln rows staged, not written yet.</numerusform>
         </translation>
     </message>
 </context>

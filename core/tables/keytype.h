@@ -20,7 +20,7 @@ struct KeyType
     [[nodiscard]] static KeyType propose(const QByteArrayList &names);
 
     [[nodiscard]] int id() const;
-    [[nodiscard]] QString name() const; ///< translated
+    [[nodiscard]] QString name() const; ///< in English: "OID, String"
     /// The text of each part; empty if the bytes are not of this type.
     [[nodiscard]] QStringList texts(const QByteArray &bytes) const;
     /// The parts in one line, or the printable form of bytes that are not of this type.

@@ -6,7 +6,6 @@
 #include "core/values/hexdump.h"
 #include "core/values/textconversion.h"
 
-#include <QCoreApplication>
 #include <QDateTime>
 #include <QRegularExpression>
 #include <QRegularExpressionMatch>
@@ -45,13 +44,9 @@ int scalarSize(ScalarType type)
 
 QString scalarName(ScalarType type)
 {
-    constexpr std::array names{
-        QT_TRANSLATE_NOOP("ValueDecoder", "String"),    QT_TRANSLATE_NOOP("ValueDecoder", "Binary"),
-        QT_TRANSLATE_NOOP("ValueDecoder", "OID"),       QT_TRANSLATE_NOOP("ValueDecoder", "UUID"),
-        QT_TRANSLATE_NOOP("ValueDecoder", "Timestamp"), QT_TRANSLATE_NOOP("ValueDecoder", "Timestamp"),
-        QT_TRANSLATE_NOOP("ValueDecoder", "Slot"),      QT_TRANSLATE_NOOP("ValueDecoder", "20 bytes"),
-        QT_TRANSLATE_NOOP("ValueDecoder", "32 bytes")};
-    return QCoreApplication::translate("ValueDecoder", names[size_t(type)]);
+    constexpr std::array names{"String",    "Binary", "OID",      "UUID",    "Timestamp",
+                               "Timestamp", "Slot",   "20 bytes", "32 bytes"};
+    return QString::fromLatin1(names[size_t(type)]);
 }
 
 std::optional<QString> scalarText(ScalarType type, const QByteArray &bytes)

@@ -22,7 +22,7 @@ enum class ScalarType {
 
 /// In bytes; 0 = any.
 [[nodiscard]] int scalarSize(ScalarType type);
-/// Translated.
+/// In English.
 [[nodiscard]] QString scalarName(ScalarType type);
 /// Returns the text that a person reads and types; std::nullopt if the bytes are not of this type.
 [[nodiscard]] std::optional<QString> scalarText(ScalarType type, const QByteArray &bytes);

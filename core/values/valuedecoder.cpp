@@ -4,7 +4,6 @@
 #include "core/values/formats/formats.h"
 #include "core/values/valuedetector.h"
 
-#include <QCoreApplication>
 #include <QStringList>
 
 #include <algorithm>
@@ -26,15 +25,10 @@ const ValueWrapper *wrapperOf(const QByteArray &id)
     return found == wrappers.end() ? nullptr : &*found;
 }
 
-QString translatedName(const char *name)
-{
-    return QCoreApplication::translate("ValueDecoder", name);
-}
-
 std::optional<DecodingError> errorOfStep(Coding &coding, const char *name)
 {
     if (coding.error)
-        coding.error->step = translatedName(name);
+        coding.error->step = QString::fromLatin1(name);
     return coding.error;
 }
 
@@ -120,8 +114,8 @@ QString encodingName(const Encoding &encoding)
 {
     QStringList names;
     for (const QByteArray &id : encoding.wrappers)
-        names += wrapperOf(id) ? translatedName(wrapperOf(id)->name) : QString::fromLatin1(id);
-    names += translatedName(decoderOf(encoding.format).name);
+        names += wrapperOf(id) ? QString::fromLatin1(wrapperOf(id)->name) : QString::fromLatin1(id);
+    names += QString::fromLatin1(decoderOf(encoding.format).name);
     if (!encoding.message.isEmpty())
         names += encoding.message.section(u'.', -1);
     return names.join(QLatin1String(" > "));

@@ -21,9 +21,8 @@ struct ValueDecoder
         Surely, ///< they have its magic bytes, so an error of decode() is shown
     };
 
-    const char *id; ///< choices are saved by it
-    const char
-        *name; ///< on screen; marked for translation in the context "ValueDecoder" if it has common words
+    const char *id;   ///< choices are saved by it
+    const char *name; ///< in English; ui/widgets/formatname.cpp translates those with common words
     Guess (*recognises)(const QByteArray &bytes, bool isText) = nullptr; ///< null = never detected
     Datum (*decode)(Coding &coding) = nullptr;
     /// Returns the bytes of `wanted`. `former` is what decode() made of `coding.source`, or null for a new
@@ -53,7 +52,7 @@ struct ValueWrapper
 [[nodiscard]] std::span<const ValueWrapper> valueWrappers();
 /// The decoder "binary" if there is none with this id.
 [[nodiscard]] const ValueDecoder &decoderOf(const QByteArray &id);
-/// "gzip > JSON", translated.
+/// "gzip > JSON".
 [[nodiscard]] QString encodingName(const Encoding &encoding);
 
 struct DecodedValue

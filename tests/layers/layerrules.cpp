@@ -211,9 +211,11 @@ bool isProtobuf(const QString &include)
     return include.endsWith(QLatin1String(".pb.h")) || include.startsWith(QLatin1String("google/protobuf"));
 }
 
+/// core/values reads the schemas of the user's own messages.
 bool mayKnowProtobuf(const QString &room)
 {
-    return room == QLatin1String("core/rpc") || room == QLatin1String("core/v3");
+    return room == QLatin1String("core/rpc") || room == QLatin1String("core/v3") ||
+           room == QLatin1String("core/values");
 }
 
 QString readAll(const QString &path)

@@ -97,7 +97,7 @@ class Text:
 
     def save(self):
         if self.value != self.saved:
-            self.me.saves()
+            self.me.saves(anyway=True)
             self.saved = self.value
         self.me.expects_on_server(self.key, self.saved)
 

@@ -302,10 +302,17 @@ class Person:
         return wait_until(lambda: next((row for row in self.rows() if row.key == wanted), None),
                           lambda: f"there is no row {wanted} among {[row.key for row in self.rows()]}")
 
-    def saves(self):
-        """Ctrl+S, a look at what changes, and yes."""
+    def saves(self, anyway=False):
+        """Ctrl+S, a look at what changes, and yes. With `anyway`, yes again if the edit breaks JSON or YAML."""
         self.presses("ctrl+s")
-        self.confirms_save()
+        if not anyway:
+            return self.confirms_save()
+        self.clicks("Save to *", "button")
+        wait_until(lambda: self.window.is_saved() or self.window.find("Save Anyway to *", "button"),
+                   "the edit is neither saved nor asked about")
+        if not self.window.is_saved():
+            self.clicks("Save Anyway to *", "button")
+        self.is_saved()
 
     def confirms_save(self):
         self.clicks("Save to *", "button")

@@ -3,6 +3,7 @@
 
 #include "core/tables/slots.h"
 #include "ui/values/valueeditor.h"
+#include "ui/widgets/formatname.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/keytext.h"
@@ -65,8 +66,9 @@ RowSheet::RowSheet(WriteTarget &target, const StoreFeatures &features, const Tab
         else if (type == ScalarType::Timestamp || type == ScalarType::LittleTimestamp)
             field->setText(utcText(QDateTime::currentSecsSinceEpoch()));
         field->selectAll();
-        addField((m_parts.isEmpty() ? tr("Ke&y (%1)") : tr("Second &part (%1)")).arg(scalarName(type)),
-                 field);
+        addField(
+            (m_parts.isEmpty() ? tr("Ke&y (%1)") : tr("Second &part (%1)")).arg(formatName(scalarName(type))),
+            field);
         connect(field, &QLineEdit::textChanged, this, edited);
         m_parts += field;
     }
@@ -96,8 +98,8 @@ QString RowSheet::objection() const
             !scalarBytes(type, m_parts[i]->text()) || key() == m_layout.scope.prefix)
             return type == ScalarType::Oid ? tr("Enter an OID: a whole number from 0 to 2^53.")
                    : type == ScalarType::Binary || scalarSize(type) > 16
-                       ? tr("Enter the key as hexadecimal digits (%1).").arg(scalarName(type))
-                       : tr("Enter a key of the type %1.").arg(scalarName(type));
+                       ? tr("Enter the key as hexadecimal digits (%1).").arg(formatName(scalarName(type)))
+                       : tr("Enter a key of the type %1.").arg(formatName(scalarName(type)));
     }
     if (const QString problem = valueProblem(m_features, m_value->value()); !problem.isEmpty())
         return problem;

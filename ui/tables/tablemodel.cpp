@@ -6,6 +6,7 @@
 #include "core/edit/keyspace.h"
 #include "ui/values/decodingtext.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/formatname.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
@@ -114,7 +115,7 @@ QString TableModel::remark(const TableRow &row) const
         return tr("too large for a table");
     if (row.problem == DecodingProblem::Encrypted)
         return DecodingText::problem({.problem = *row.problem, .detail = row.problemDetail});
-    return tr("not %1, %2").arg(row.problemDetail, formatExactSize(row.value().size()));
+    return tr("not %1, %2").arg(formatName(row.problemDetail), formatExactSize(row.value().size()));
 }
 
 QString TableModel::timeLeft(const Entry &entry) const
@@ -222,7 +223,7 @@ QVariant TableModel::headerData(int section, Qt::Orientation orientation, int ro
                            tr("Size"), m_keys.store().features().history ? tr("Revision") : tr("Index"),
                            tr("Expires")}[int(column.kind)];
     if (role == typeRole && section == 0)
-        return m_contents->layout.keyType.name();
+        return formatName(m_contents->layout.keyType.name());
     if (role == typeRole)
         return QStringList{QString(),   tr("boolean"), tr("number"), tr("number"), tr("text"),
                            tr("bytes"), tr("list"),    tr("map"),    tr("tagged")}[int(

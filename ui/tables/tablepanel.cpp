@@ -12,6 +12,7 @@
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/formatname.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
@@ -121,7 +122,7 @@ QWidget *TablePanel::makePreview()
     connect(m_value, &CodeEditor::loaded, this, [this] {
         const DecodedValue &value = m_value->decoded().value;
         m_format->setText(value.layers.isEmpty() ? QString()
-                                                 : tr("%1, %2").arg(encodingName(value.encoding),
+                                                 : tr("%1, %2").arg(formatName(encodingName(value.encoding)),
                                                                     formatSize(value.layers[0].size())));
         m_value->setPlaceholderText(value.error ? DecodingText::notDecoded(*value.error) : QString());
     });

@@ -6,6 +6,7 @@
 #include "ui/values/formatdialog.h"
 #include "ui/values/formatmenu.h"
 #include "ui/widgets/filterfield.h"
+#include "ui/widgets/formatname.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/workspace/keytext.h"
 
@@ -47,9 +48,10 @@ TableTools::TableTools(FolderTable &table, Preferences &preferences, QWidget *pa
 void TableTools::refresh()
 {
     const TableLayout &layout = m_table.contents()->layout;
-    m_keyType->setWords(tr("Keys: %1").arg(layout.keyType.name()));
-    m_format->setWords(layout.encoding.isAutomatic() ? tr("Values: as detected")
-                                                     : tr("Values: %1").arg(encodingName(layout.encoding)));
+    m_keyType->setWords(tr("Keys: %1").arg(formatName(layout.keyType.name())));
+    m_format->setWords(layout.encoding.isAutomatic()
+                           ? tr("Values: as detected")
+                           : tr("Values: %1").arg(formatName(encodingName(layout.encoding))));
     if (m_filter->text() != m_table.query().filter)
         m_filter->setText(m_table.query().filter);
 }
@@ -61,7 +63,7 @@ void TableTools::fillKeyTypes(QMenu &menu)
     menu.addSeparator();
     auto *const pairs = new QMenu(tr("Pairs"), &menu);
     for (const KeyType &type : KeyType::all())
-        addChoice(type.parts.size() > 1 ? *pairs : menu, type.name(),
+        addChoice(type.parts.size() > 1 ? *pairs : menu, formatName(type.name()),
                   type == m_table.contents()->layout.keyType, [this, type] { m_table.chooseKeyType(type); });
     menu.addMenu(pairs);
 }

@@ -2,6 +2,7 @@
 #include "ui/values/decodingtext.h"
 
 #include "ui/widgets/format.h"
+#include "ui/widgets/formatname.h"
 
 namespace etcdscope {
 
@@ -43,11 +44,12 @@ QString DecodingText::problem(const DecodingError &error)
         return tr("encrypted at rest: %1, key %2")
             .arg(error.detail.section(u':', 0, 0), error.detail.section(u':', 1));
     case DecodingProblem::CannotStore:
-        return tr("%1 cannot store %2 here").arg(error.step, error.detail);
+        return tr("%1 cannot store %2 here").arg(formatName(error.step), error.detail);
     case DecodingProblem::OnlyScalars:
-        return tr("only single numbers and texts can be changed safely in this %1 value").arg(error.step);
+        return tr("only single numbers and texts can be changed safely in this %1 value")
+            .arg(formatName(error.step));
     case DecodingProblem::ReadOnly:
-        return tr("%1 is read-only here").arg(error.step);
+        return tr("%1 is read-only here").arg(formatName(error.step));
     }
     return {};
 }
@@ -68,15 +70,15 @@ QString DecodingText::notDecoded(const DecodingError &error)
     case DecodingProblem::TooLarge:
     case DecodingProblem::TooDeep:
         return tr("This %1 value is %2. Decoding stopped at %3.")
-            .arg(error.step, problem(error), place(error));
+            .arg(formatName(error.step), problem(error), place(error));
     default:
-        return tr("Not valid %1 (%2: %3).").arg(error.step, place(error), problem(error));
+        return tr("Not valid %1 (%2: %3).").arg(formatName(error.step), place(error), problem(error));
     }
 }
 
 QString DecodingText::damage(const DecodingError &error)
 {
-    return tr("No longer valid %1: %2 (%3)").arg(error.step, place(error), problem(error));
+    return tr("No longer valid %1: %2 (%3)").arg(formatName(error.step), place(error), problem(error));
 }
 
 QString DecodingText::notEncoded(const DecodingError &error)

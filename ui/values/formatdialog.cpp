@@ -9,6 +9,7 @@
 #include "ui/values/formatmenu.h"
 #include "ui/widgets/filefield.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/formatname.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/plaintext.h"
 
@@ -105,8 +106,9 @@ void FormatDialog::present(const Encoding &encoding)
 {
     m_encoding = encoding;
     const bool isProtobuf = encoding.format == "protobuf";
-    m_format->setWords(encoding.isAutomatic() ? tr("Detect")
-                                              : encodingName({encoding.format, encoding.wrappers}));
+    m_format->setWords(encoding.isAutomatic()
+                           ? tr("Detect")
+                           : formatName(encodingName({encoding.format, encoding.wrappers})));
     m_schema->setEnabled(isProtobuf || encoding.format == "flatbuffers");
     m_schema->line()->setPlaceholderText(isProtobuf              ? tr(".proto file or descriptor set")
                                          : m_schema->isEnabled() ? tr(".fbs or .bfbs file")

@@ -2,6 +2,7 @@
 #include "ui/values/formatmenu.h"
 
 #include "core/values/valuedecoder.h"
+#include "ui/widgets/formatname.h"
 #include "ui/widgets/menubutton.h"
 
 #include <QCoreApplication>
@@ -18,7 +19,7 @@ void fillFormatMenu(QMenu &menu, const Encoding &used, bool isDetected,
     auto *const others = new QMenu(QCoreApplication::translate("FormatMenu", "More Formats"), &menu);
     QMap<QString, const ValueDecoder *> byName;
     for (const ValueDecoder *const decoder : valueDecoders())
-        byName[encodingName({decoder->id})] = decoder;
+        byName[formatName(encodingName({decoder->id}))] = decoder;
     for (const auto [name, decoder] : byName.asKeyValueRange()) {
         const Encoding encoding = used.format == decoder->id ? used : Encoding{decoder->id, used.wrappers};
         addChoice(decoder->recognises ? menu : *others, name, encoding == used,

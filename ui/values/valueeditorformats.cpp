@@ -6,6 +6,7 @@
 #include "ui/values/valueeditor.h"
 #include "ui/values/valuenote.h"
 #include "ui/values/valuereader.h"
+#include "ui/widgets/formatname.h"
 
 #include <QByteArrayView>
 #include <QMenu>
@@ -175,13 +176,13 @@ void ValueEditor::updateNote()
 
 void ValueEditor::updateDetection()
 {
-    QString name = encoding().isAutomatic() ? QStringLiteral("…") : encodingName(encoding());
+    QString name = encoding().isAutomatic() ? QStringLiteral("…") : formatName(encodingName(encoding()));
     if (m_chosen.isAutomatic() && hasNoFormat(encoding()) && m_detection.content != KnownContent::None)
         name = QString::fromUtf8(contentName(m_detection.content));
     const QString format = readerEncoding().format == "text" || readerEncoding().format == "binary" ||
                                    readerEncoding().isAutomatic()
                                ? tr("Content")
-                               : encodingName({readerEncoding().format});
+                               : formatName(encodingName({readerEncoding().format}));
     m_bar->setEncoding(m_chosen.isAutomatic() ? tr("detected: %1").arg(m_value.isEmpty() ? tr("empty") : name)
                                               : tr("chosen: %1").arg(name),
                        format);

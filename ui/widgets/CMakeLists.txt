@@ -31,6 +31,8 @@ etcdscope_room(
   folding.h
   format.cpp
   format.h
+  formatname.cpp
+  formatname.h
   framerow.cpp
   framerow.h
   glyphs.cpp

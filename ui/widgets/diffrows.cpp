@@ -3,6 +3,7 @@
 
 #include "core/values/hexdump.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/formatname.h"
 #include "ui/widgets/linerow.h"
 
 #include <QCoreApplication>
@@ -164,7 +165,7 @@ QList<TextRow> unifiedRows(const Difference &difference, qsizetype context, qsiz
     }
     if (!difference.decodedAs.isEmpty())
         rows.first().text =
-            DiffRows::tr("%1 (formatted from %2)").arg(rows.first().text, difference.decodedAs);
+            DiffRows::tr("%1 (formatted from %2)").arg(rows.first().text, formatName(difference.decodedAs));
     qsizetype fitting = 0;
     for (qsizetype text = 0; fitting < std::min(rows.size(), mostRows) && text < mostShownText; ++fitting)
         text += rows[fitting].text.size();

@@ -60,6 +60,8 @@ const MessageType *kubernetesType(const std::string &name)
         Schema all;
         for (const char *const line : kubernetesFields)
             addKubernetesType(all, QByteArray(line).split(' '));
+        // Older servers store this field in every object.
+        addKubernetesType(all, {"meta/v1.ObjectMeta", "15:clusterName:string:omit"});
         addKubernetesType(all, {"other", "1:metadata:meta/v1.ObjectMeta"});
         return all;
     }();
@@ -117,11 +119,13 @@ std::optional<Datum> apiScalar(Coding &coding, const Datum &message, const Messa
         const Datum *const found = message.find(fieldOf(&type, number).name);
         return found ? *found : Datum();
     };
-    if (type.name == "meta/v1.Time" || type.name == "meta/v1.MicroTime")
+    if (const bool isFine = type.name == "meta/v1.MicroTime"; isFine || type.name == "meta/v1.Time") {
+        const qint64 nanoseconds =
+            isFine ? member(2).toSigned().value_or(0) : 0; // as the API server reads it
         return message.items.empty()
                    ? Datum()
-                   : Datum::ofText(utcText(member(1).toSigned().value_or(0), member(2).toSigned().value_or(0))
-                                       .toLatin1());
+                   : Datum::ofText(utcText(member(1).toSigned().value_or(0), nanoseconds).toLatin1());
+    }
     if (type.name == "resource.Quantity" || type.name.ends_with(".ExtraValue"))
         return member(1);
     if (type.name == "intstr.IntOrString")
@@ -160,6 +164,8 @@ Datum apiForm(Coding &coding, Datum stored, const MessageType *type)
         } else {
             value = apiForm(coding, std::move(value), field.message);
         }
+        if (field.name == "creationTimestamp" && value.kind == Datum::Kind::Null)
+            continue; // of a template
         if ((field.isInline || type->name == "runtime.Unknown") && value.kind == Datum::Kind::Map)
             std::ranges::move(value.items, std::back_inserter(shown.items));
         else if (type->name != "runtime.Unknown" || !value.text.empty())
@@ -198,7 +204,7 @@ ValueDecoder::Guess recogniseKubernetes(const QByteArray &bytes, bool)
 const ValueDecoder kubernetesDecoder{"kubernetes",     "Kubernetes", recogniseKubernetes,
                                      decodeKubernetes, nullptr,      TextSyntax::Yaml};
 const ValueDecoder kubernetesFieldsDecoder{.id = "kubernetes-fields",
-                                           .name = QT_TRANSLATE_NOOP("ValueDecoder", "Kubernetes Fields"),
+                                           .name = "Kubernetes Fields",
                                            .decode =
                                                [](Coding &coding) {
                                                    MessageType type;

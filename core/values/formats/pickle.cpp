@@ -52,9 +52,10 @@ QByteArray pickledLine(const Datum &scalar)
     if (scalar.kind == Datum::Kind::Boolean)
         return scalar.text == "true" ? "I01\n" : "I00\n";
     if (scalar.isNumber())
-        return scalar.kind == Datum::Kind::Float ? 'F' + scalar.bytes() + '\n'
-               : scalar.toSigned(4)              ? 'I' + scalar.bytes() + '\n'
-                                                 : 'L' + scalar.bytes() + "L\n";
+        return scalar.kind == Datum::Kind::Float
+                   ? 'F' + Datum::ofDouble(scalar.toDouble().value_or(0)).bytes() + '\n'
+               : scalar.toSigned(4) ? 'I' + scalar.bytes() + '\n'
+                                    : 'L' + scalar.bytes() + "L\n";
     QByteArray line = "V";
     for (const uint c : QString::fromStdString(scalar.text).toUcs4())
         line += c > 0xffff                         ? "\\U" + bigEndian(c, 4).toHex()

@@ -5,7 +5,6 @@
 #include "core/values/textconversion.h"
 
 #include <QByteArrayView>
-#include <QCoreApplication>
 
 #include <algorithm>
 #include <bit>
@@ -156,10 +155,9 @@ private:
     {
         const bool isKnown = field.type != MessageField::Type::Unknown;
         if (isKnown && record.type != wireTypeOf(field.type))
-            return m_coding.fail(
-                DecodingProblem::Malformed, record.begin,
-                QCoreApplication::translate("ValueDecoder", "the field %1 has another type in the schema")
-                    .arg(QString::fromStdString(field.name)));
+            return m_coding.fail(DecodingProblem::Malformed, record.begin,
+                                 QStringLiteral("the field %1 has another type in the schema")
+                                     .arg(QString::fromStdString(field.name)));
         if (record.type != WireType::Counted)
             return isKnown || record.type == WireType::Varint
                        ? wireNumber(field, record.bits)

@@ -99,24 +99,20 @@ template<ScalarType type> constexpr ValueDecoder setDecoder(const char *id, cons
 } // namespace
 
 const ValueDecoder textDecoder{.id = "text",
-                               .name = QT_TRANSLATE_NOOP("ValueDecoder", "Text"),
+                               .name = "Text",
                                .recognises = [](const QByteArray &, bool isText) { return maybeIf(isText); },
                                .decode = decodeText,
                                .encode = encodeAsItIs,
                                .syntax = TextSyntax::Plain,
                                .isText = true};
-const ValueDecoder binaryDecoder{"binary", QT_TRANSLATE_NOOP("ValueDecoder", "Binary"),
-                                 [](const QByteArray &, bool) { return surelyIf(true); },
+const ValueDecoder binaryDecoder{"binary", "Binary", [](const QByteArray &, bool) { return surelyIf(true); },
                                  [](Coding &coding) { return Datum::ofBytes(coding.source); }, encodeAsItIs};
 const ValueDecoder oidDecoder = scalarDecoder<ScalarType::Oid>("oid", "OID");
 const ValueDecoder uuidDecoder = scalarDecoder<ScalarType::Uuid>("uuid", "UUID");
-const ValueDecoder timestampDecoder =
-    scalarDecoder<ScalarType::Timestamp>("timestamp", QT_TRANSLATE_NOOP("ValueDecoder", "Timestamp"));
-const ValueDecoder oidSetDecoder =
-    setDecoder<ScalarType::Oid>("oid-set", QT_TRANSLATE_NOOP("ValueDecoder", "Set of OIDs"));
-const ValueDecoder uuidSetDecoder =
-    setDecoder<ScalarType::Uuid>("uuid-set", QT_TRANSLATE_NOOP("ValueDecoder", "Set of UUIDs"));
-const ValueDecoder stringSetDecoder{"string-set", QT_TRANSLATE_NOOP("ValueDecoder", "Set of Strings"),
-                                    nullptr, decodeStringSet, encodeStringSet};
+const ValueDecoder timestampDecoder = scalarDecoder<ScalarType::Timestamp>("timestamp", "Timestamp");
+const ValueDecoder oidSetDecoder = setDecoder<ScalarType::Oid>("oid-set", "Set of OIDs");
+const ValueDecoder uuidSetDecoder = setDecoder<ScalarType::Uuid>("uuid-set", "Set of UUIDs");
+const ValueDecoder stringSetDecoder{"string-set", "Set of Strings", nullptr, decodeStringSet,
+                                    encodeStringSet};
 
 } // namespace etcdscope

@@ -2,7 +2,6 @@
 #include "core/values/formats/schema.h"
 
 #include <QByteArrayView>
-#include <QCoreApplication>
 #include <QDateTime>
 #include <QDeadlineTimer>
 #include <QDir>
@@ -140,15 +139,13 @@ std::shared_ptr<const Schema> readSchema(const QByteArray &format, const QFileIn
     const auto schema = std::make_shared<Schema>();
     QFile file(place.filePath());
     if (!place.isFile() || !file.open(QIODevice::ReadOnly))
-        schema->error =
-            QCoreApplication::translate("ValueDecoder", "%1 cannot be read").arg(place.filePath());
+        schema->error = QStringLiteral("%1 cannot be read").arg(place.filePath());
     else if (format == "protobuf")
         readProtobufSchema(*schema, place, file.read(largestSchema));
     else
         readFlatBuffersSchema(*schema, place, file.read(largestSchema));
     if (schema->error.isEmpty() && schema->names.isEmpty())
-        schema->error = QCoreApplication::translate("ValueDecoder", "%1 defines no message or table")
-                            .arg(place.fileName());
+        schema->error = QStringLiteral("%1 defines no message or table").arg(place.fileName());
     return schema;
 }
 
@@ -182,9 +179,8 @@ std::shared_ptr<const Schema> schemaFor(Coding &coding)
     if (!schema->error.isEmpty())
         coding.fail(DecodingProblem::NoSchema, 0, schema->error);
     else if (!schema->names.contains(coding.encoding.message))
-        coding.fail(
-            DecodingProblem::NoSchema, 0,
-            QCoreApplication::translate("ValueDecoder", "%1 is not defined").arg(coding.encoding.message));
+        coding.fail(DecodingProblem::NoSchema, 0,
+                    QStringLiteral("%1 is not defined").arg(coding.encoding.message));
     return coding.ok() ? schema : nullptr;
 }
 

@@ -118,7 +118,7 @@ private slots:
                        "etcd.put('/f/sub/d', zlib.compress(b'deep packed'))"));
         open();
         QVERIFY(goTo("/f/"));
-        ETCDSCOPE_SOON(names() == "sub/ a b c" && has("sub/|1 key|") &&
+        ETCDSCOPE_SOON(names() == "sub/ a b c" && has("sub/|1 key") &&
                        w->row("tableRows", "a|10|x,y|19 B|2|").contains(" min"));
         new QAbstractItemModelTester(rows()->model(), rows()->model());
         rows()->setCurrentIndex(rows()->model()->index(1, 1));

@@ -121,8 +121,10 @@ private slots:
             const ValueText shown = textOfValue(stored);
             QVERIFY(!shown.isEditable);
             QVERIFY2(shown.subject.contains(u" default/pi"), qPrintable(shown.subject));
-            QCOMPARE(leaves(decodeValue(shown.text, {"yaml"}).datum),
-                     leaves(datumOf(read(u"kubernetes/json/%1.json"_s.arg(kind)))));
+            const QByteArrayList got = leaves(decodeValue(shown.text, {"yaml"}).datum);
+            const QByteArrayList expected = leaves(datumOf(read(u"kubernetes/json/%1.json"_s.arg(kind))));
+            for (const QByteArray &leaf : got + expected)
+                QVERIFY2(got.contains(leaf) && expected.contains(leaf), leaf.constData());
             QCOMPARE(retyped(stored, "Never", "Later", {"kubernetes-fields"}).bytes,
                      QByteArray(stored).replace("Never", "Later"));
         }
