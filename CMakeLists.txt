@@ -21,6 +21,7 @@ find_package(OpenSSL REQUIRED COMPONENTS Crypto)
 find_package(Protobuf REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(Nghttp2 REQUIRED IMPORTED_TARGET libnghttp2)
+pkg_check_modules(Zstd REQUIRED IMPORTED_TARGET libzstd)
 pkg_check_modules(Formats REQUIRED IMPORTED_TARGET zlib libzstd liblz4 snappy yaml-0.1 flatbuffers)
 
 set(CMAKE_AUTOMOC ON)

@@ -5,6 +5,8 @@ add_library(
   application.h
   arrival.cpp
   arrival.h
+  cacheshelf.cpp
+  cacheshelf.h
   commandline.cpp
   commandline.h
   playgroundlauncher.cpp

@@ -2,6 +2,7 @@
 #include "app/application.h"
 
 #include "app/arrival.h"
+#include "app/cacheshelf.h"
 #include "app/playgroundlauncher.h"
 #include "app/profileservices.h"
 #include "app/sessionrestore.h"
@@ -78,6 +79,9 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     connect(m_window.get(), &MainWindow::playgroundCancelled, this, &Application::cancelPlayground);
     connect(m_window.get(), &MainWindow::closing, &m_profiles->connections, &Connections::forgetRemoved);
     connect(m_window.get(), &MainWindow::themeChosen, this, &Application::chooseTheme);
+    if (!m_stateFolder.isEmpty())
+        m_caches =
+            new CacheShelf(QDir(m_stateFolder).filePath(QStringLiteral("names")), m_profiles->store, this);
     if (!m_stateFolder.isEmpty() && !m_commandLine.opensSession()) {
         m_restore = std::make_unique<SessionRestore>(
             *m_window, QDir(m_stateFolder).filePath(QStringLiteral("tabs.json")));
@@ -386,6 +390,8 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
         m_restore->sessionShown(*view);
     if (!m_stateFolder.isEmpty())
         new WorkShelf(*view, QDir(m_stateFolder).filePath(QStringLiteral("work")));
+    if (m_caches)
+        m_caches->follow(*view);
     m_tabs->follow(view);
     if (!m_firstShown && m_commandLine.opensSession()) {
         const bool waits = m_commandLine.playground;

@@ -15,6 +15,7 @@ class QSettings;
 namespace etcdscope {
 
 class Arrival;
+class CacheShelf;
 class MainWindow;
 class PlaygroundLauncher;
 class ConnectionFinder;
@@ -87,7 +88,8 @@ private:
     std::unique_ptr<SessionRestore> m_restore; // null = tabs are neither saved nor restored
     std::unique_ptr<PlaygroundLauncher> m_playground;
     QPointer<SessionView> m_playgroundView;
-    QString m_loadProblem; // from loading the connections; still to be shown
+    QString m_loadProblem;          // from loading the connections; still to be shown
+    CacheShelf *m_caches = nullptr; // null without a folder for state
     bool m_firstShown = false;
 };
 

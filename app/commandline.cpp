@@ -79,6 +79,10 @@ struct Options
     QCommandLineOption measureSearch{QStringLiteral("measure-search"),
                                      CommandLineText::tr("With --measure: types this into the search field."),
                                      QStringLiteral("TEXT")};
+    QCommandLineOption measureState{
+        QStringLiteral("measure-state"),
+        CommandLineText::tr("With --measure: keeps key names in this folder, and measures closing too."),
+        QStringLiteral("FOLDER")};
     QCommandLineOption measureFolder{
         QStringLiteral("measure-folder"),
         CommandLineText::tr("With --measure: scrolls and selects in this directory while it writes and "
@@ -115,7 +119,7 @@ struct Options
                            playground, theme, screenshot, size, expand, expandChildren, workspace,
                            screenshotDelay, help, version});
         if (use == CommandLine::Use::Measuring)
-            parser.addOptions({measure, measureSeconds, measureSearch, measureFolder});
+            parser.addOptions({measure, measureSeconds, measureSearch, measureFolder, measureState});
     }
 };
 
@@ -279,10 +283,12 @@ void readMeasuring(const QCommandLineParser &parser, const Options &options, Com
     if (!isNumber || line.measureSeconds < 0 || line.measureSeconds > 86'400)
         refusal.addValue(options.measureSeconds, seconds,
                          CommandLineText::tr("must be a number from 0 to 86400"));
+    line.measureState = parser.value(options.measureState);
     line.measureSearch = parser.value(options.measureSearch);
     if (parser.isSet(options.measureFolder))
         line.measureFolder = fromPrintable(parser.value(options.measureFolder));
-    for (const QCommandLineOption *option : {&options.measureSearch, &options.measureFolder}) {
+    for (const QCommandLineOption *option :
+         {&options.measureSearch, &options.measureFolder, &options.measureState}) {
         if (parser.isSet(*option) && line.measure.isEmpty())
             refusal.add(CommandLineText::tr("--%1 needs --measure.").arg(option->names().constLast()));
     }

@@ -41,7 +41,8 @@ struct CommandLine
     QSize size;         ///< size of the window; invalid = as saved
     QString measure;    ///< file to write; empty = none
     int measureSeconds = 5;
-    QString measureSearch;                   ///< text to type into the search while measuring; empty = none
+    QString measureState;  ///< folder for what is kept between runs while measuring; empty = nothing is kept
+    QString measureSearch; ///< text to type into the search while measuring; empty = none
     std::optional<QByteArray> measureFolder; ///< prefix of a directory to move around in while measuring
     QByteArray workspace;                    ///< the id of the workspace to show; empty = the first
     int screenshotDelay = 0;                 ///< seconds, for charts to fill

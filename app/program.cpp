@@ -90,7 +90,7 @@ int run(QApplication &application, const CommandLine &commandLine, const Compani
                                : QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation);
     QSettings settings(QDir(folder).filePath(QStringLiteral("window.ini")), QSettings::IniFormat);
     const QString state = commandLine.runsAnErrand()
-                              ? QString()
+                              ? commandLine.measureState
                               : QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
     Application program(commandLine, settings, state);
     if (companion)

@@ -171,7 +171,8 @@ RememberedTab SessionRestore::tabOf(SessionView &view)
     tab.readOnly = settings.readOnly || session.isReadOnly();
     tab.keepWork = settings.keepWork;
     tab.isFromOthers = settings.isFromOthers;
-    tab.workspaces = view.workspaceStates();
+    if (settings.keepWork) // the states have names of keys
+        tab.workspaces = view.workspaceStates();
     return tab;
 }
 

@@ -54,7 +54,8 @@ WorkShelf::WorkShelf(SessionView &view, const QString &folder)
 void WorkShelf::clear()
 {
     const QDir shelf(m_folder);
-    const auto files = shelf.entryList({baseName() + QLatin1String("-*.work")}, QDir::Files);
+    const auto files =
+        shelf.entryList({shelfName(m_view.session().settings()) + QLatin1String("-*.work")}, QDir::Files);
     for (const QString &file : files) {
         const QString path = shelf.filePath(file);
         inBackground(
@@ -68,9 +69,8 @@ void WorkShelf::clear()
     }
 }
 
-QString WorkShelf::baseName() const
+QString shelfName(const SessionSettings &settings)
 {
-    const SessionSettings &settings = m_view.session().settings();
     if (!settings.profile.isNull())
         return settings.profile.toString(QUuid::WithoutBraces);
     QStringList addresses;
@@ -106,7 +106,7 @@ void WorkShelf::look()
 QString WorkShelf::pathFor(Link &link) const
 {
     return QDir(m_folder).filePath(QStringLiteral("%1-%2%3.work")
-                                       .arg(baseName())
+                                       .arg(shelfName(m_view.session().settings()))
                                        .arg(link.pulse().status()->clusterId, 16, 16, QLatin1Char('0'))
                                        .arg(link.api() == Api::V2 ? QStringLiteral("-v2") : QString()));
 }
@@ -191,7 +191,8 @@ void WorkShelf::keepPreferences(Link &link)
         m_view.showProblem(tr("Your choice could not be saved to disk. It lasts until this tab is closed."),
                            path);
     });
-    const QString name = baseName() + QLatin1String(link.api() == Api::V2 ? "-v2.ini" : ".ini");
+    const QString name =
+        shelfName(m_view.session().settings()) + QLatin1String(link.api() == Api::V2 ? "-v2.ini" : ".ini");
     preferences.keepIn(QFileInfo(m_folder).dir().filePath(QLatin1String("preferences/") + name),
                        m_view.session().settings().keepWork);
 }

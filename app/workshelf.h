@@ -11,7 +11,10 @@ class KeySpace;
 class Link;
 class SessionView;
 struct SavedWork;
-struct Draft;
+struct SessionSettings;
+
+/// The start of the names of a connection's files: the id of its profile, or else a hash of its addresses.
+[[nodiscard]] QString shelfName(const SessionSettings &settings);
 
 /// Saves the unsaved edits and the journal of a session on disk, as soon as it is known which cluster
 /// answers. There is one file for each combination of profile (or address), cluster and API. If work must not
@@ -33,7 +36,6 @@ private:
     void keepPreferences(Link &link);
     void clear();
     void askAbout(const SavedWork &left, const QString &path);
-    [[nodiscard]] QString baseName() const;
     [[nodiscard]] QString pathFor(Link &link) const;
 
     SessionView &m_view;

@@ -17,6 +17,10 @@ etcdscope_room(
   fuzzypattern.h
   historycheck.cpp
   historycheck.h
+  indexcache.cpp
+  indexcache.h
+  indexfile.cpp
+  indexfile.h
   indexloader.cpp
   indexloader.h
   indexwalk.cpp
@@ -43,6 +47,7 @@ etcdscope_room(
   leasetimes.cpp
   leasetimes.h
   livefeed.cpp
+  livefeedcache.cpp
   livefeed.h
   loadmode.h
   prefixsearch.cpp
@@ -53,6 +58,8 @@ etcdscope_room(
   rangewatches.h
   rowdetails.cpp
   rowdetails.h
+  rowscout.cpp
+  rowscout.h
   rowspan.h
   seenchanges.cpp
   seenchanges.h
@@ -63,4 +70,6 @@ etcdscope_room(
   valuesearch.h
   USES
   base
-  store)
+  store
+  LIBRARIES
+  PkgConfig::Zstd)

@@ -15,6 +15,7 @@ namespace {
 constexpr qint64 smallPage = 200; // enough to fill a window, little to throw away
 constexpr qint64 largeDirectoryPage = 4'000;
 constexpr qint64 smallRest = 1'000;
+constexpr qint64 costlyCount = 100'000; // keys; counting them takes as long as some round trips
 constexpr size_t mostRests = 4;
 constexpr qsizetype keysAtOnce = 1'000; // some 0.5 ms of work
 
@@ -89,10 +90,30 @@ void DirectoryReader::go()
         Qt::QueuedConnection);
 }
 
+/// For example, after `svc009/` with a depth of 6 it ends at `svc00;`, and with a depth of 5 at `svc02`.
+KeyRange DirectoryReader::nextRange()
+{
+    const KeyRange &rest = m_ranges.front();
+    for (; m_isBegun && m_total > costlyCount && m_depth > m_prefix.size(); --m_depth) {
+        const QByteArray end = prefixSuccessor(prefixSuccessor(QByteArrayView(m_lastName).first(m_depth)));
+        if (end > rest.begin && rest.contains(end))
+            return KeyRange::span(rest.begin, end);
+    }
+    return rest;
+}
+
+/// All keys of m_asked have come.
+void DirectoryReader::passRange()
+{
+    m_isBegun = m_asked != m_ranges.front();
+    m_ranges = m_isBegun ? startingAt(m_ranges, m_asked.end) : m_ranges.without(m_ranges.front());
+    go();
+}
+
 void DirectoryReader::askPage()
 {
     ListQuery query;
-    query.range = m_ranges.front();
+    query.range = m_asked = nextRange();
     const StoreFeatures features = m_store.features();
     if (features.pages)
         query.limit = std::min<qint64>(m_pageSize, m_store.pageLimit());
@@ -140,14 +161,15 @@ void DirectoryReader::pageEnded(const std::optional<Error> &error)
         m_total += page->total();
         setCount(m_prefix, m_total);
     }
-    if (!page->more()) {
-        m_ranges = m_ranges.without(m_ranges.front());
-        m_isBegun = false;
-        go();
-        return;
-    }
+    if (!page->more())
+        return passRange();
     const QByteArray last = entries.key(entries.size() - 1).toByteArray();
     const KeyPiece piece = keyPiece(last, m_prefix.size(), m_index.separator());
+    const QByteArray before = std::exchange(m_lastName, last.first(piece.end));
+    // The next name may differ some bytes later than the last two did. The first name tells nothing yet.
+    const qsizetype shared = std::ranges::mismatch(m_lastName, before).in1 - m_lastName.begin();
+    m_depth = std::min(m_lastName.size() - piece.isDirectory,
+                       beginsRange ? m_prefix.size() + 16 : shared + (piece.isDirectory ? 3 : 1));
     if (piece.isDirectory) {
         leaveOut(last.first(piece.end), last);
         m_pageSize = smallPage;

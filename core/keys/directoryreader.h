@@ -25,6 +25,9 @@ class KeyIndex;
 /// When a page ends inside a subdirectory, the reader skips the rest of that subdirectory. It still reads a
 /// rest of up to a thousand keys.
 ///
+/// A server counts all that is left of a range for each page. So in a large directory, a page ends soon after
+/// the name that is likely to come next, and reaches further only if there is none.
+///
 /// If the store has no pages, the reader lists only one level, and the subdirectories remain unread, see
 /// KeyIndex::setUnread().
 class DirectoryReader final : public QObject
@@ -74,6 +77,8 @@ private:
 
     void go();
     void askPage();
+    [[nodiscard]] KeyRange nextRange();
+    void passRange();
     void pageEnded(const std::optional<Error> &error);
     void insertLevel(std::shared_ptr<Listing> level);
     bool insertSome(Listing &level, qsizetype *taken);
@@ -95,6 +100,9 @@ private:
     bool m_isBegun = false; ///< a page of the first range has arrived
     std::optional<KeyRange> m_refused;
     std::unique_ptr<Listing> m_page;
+    KeyRange m_asked;      ///< of m_page
+    QByteArray m_lastName; ///< the subdirectory or key at which the last page ended
+    qsizetype m_depth = 0; ///< the next page reaches to the next name that differs in so many bytes of that
     std::vector<std::unique_ptr<Rest>> m_rests;
     std::function<bool(QByteArrayView)> m_isRead;
     Slicer m_slicer;

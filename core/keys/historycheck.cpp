@@ -62,6 +62,7 @@ void HistoryCheck::start(const QByteArray &readable, Extent extent)
             emit finished(result.error(), false);
             return;
         }
+        m_answeredAt = result->position;
         const bool isEarlier =
             result->position < reached || (result->term != 0 && result->term < m_watches.lastTerm());
         const bool isSame = !isEarlier && confirms(result->entry, known, isThen);

@@ -41,6 +41,8 @@ public:
     [[nodiscard]] bool isActive() const { return m_read.isActive() || m_count.isActive(); }
     /// Time since the last question was sent.
     [[nodiscard]] const QElapsedTimer &asked() const { return m_asked; }
+    /// The position of the store when it last answered.
+    [[nodiscard]] Position answeredAt() const { return m_answeredAt; }
 
 signals:
     /// Emitted instead of finished() when a store without history cannot tell, because the newest known key
@@ -58,6 +60,7 @@ private:
     Call<ReadResult> m_read;
     KeyCount m_count;
     QElapsedTimer m_asked;
+    Position m_answeredAt;
 };
 
 } // namespace etcdscope

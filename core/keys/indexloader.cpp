@@ -2,10 +2,12 @@
 #include "core/keys/indexloader.h"
 
 #include "core/keys/keyindex.h"
+#include "core/keys/rowscout.h"
 
 #include <QPointer>
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 namespace etcdscope {
@@ -91,6 +93,8 @@ void IndexLoader::start(const KeyRanges &ranges, bool compare, Position notBefor
     for (const KeyRange &range : ranges)
         m_waiting.push_back({range, firstPage, false});
     pump();
+    if (m_scout && m_index.rowCount(rootDirectory) == 0)
+        m_scout->start(ranges);
     if (m_pages.empty()) // no key can be in the ranges
         QMetaObject::invokeMethod(this, &IndexLoader::takePending, Qt::QueuedConnection);
 }
@@ -110,6 +114,38 @@ void IndexLoader::cancel()
     m_sweep.stop();
     m_pages.clear();
     m_waiting.clear();
+    stopScout({});
+}
+
+void IndexLoader::open(const QByteArray &prefix)
+{
+    const KeyRanges wanted(KeyRange::prefix(prefix));
+    std::ranges::stable_partition(
+        m_waiting, [&wanted](const Interval &interval) { return !wanted.within(interval.range).isEmpty(); });
+}
+
+void IndexLoader::useScout()
+{
+    m_scout = std::make_unique<RowScout>(m_store, m_index);
+    connect(m_scout.get(), &RowScout::found, this, &IndexLoader::takeScouted);
+}
+
+void IndexLoader::takeScouted()
+{
+    const QPointer<IndexLoader> alive(this);
+    if (!std::exchange(m_haveFirstRows, true))
+        emit firstRows();
+    if (alive)
+        emit progressed();
+}
+
+/// Scouted keys that are older than the listing may be gone in it, so they have to be compared. Newer ones
+/// are as good as changes that the watch has brought early.
+void IndexLoader::stopScout(Position listed)
+{
+    const Position scouted = m_scout ? m_scout->stop() : Position();
+    if (scouted.isValid() && scouted < listed && !std::exchange(m_compare, true))
+        m_index.beginComparison();
 }
 
 void IndexLoader::pump()
@@ -278,6 +314,7 @@ bool IndexLoader::isSameHistory(const Page &page)
     if (!isOther && !isContradicted && (!position.isValid() || position >= reached)) {
         if (cluster != 0)
             m_clusterId = cluster;
+        stopScout(position);
         return true;
     }
     m_otherHistory = true;
@@ -426,6 +463,7 @@ void IndexLoader::add(const KeyRange &range)
 
 void IndexLoader::fail(const Error &error)
 {
+    stopScout({std::numeric_limits<qint64>::max()});
     // Other pages go back to the queue from where they are.
     for (const auto &page : m_pages)
         requeue(*page);

@@ -13,6 +13,7 @@
 namespace etcdscope {
 
 class KeyIndex;
+class RowScout;
 
 /// Reads every key of some ranges into a KeyIndex.
 ///
@@ -35,6 +36,13 @@ public:
     void start(const KeyRanges &ranges, bool compare, Position notBefore = {}) override;
     void resume() override;
     void cancel() override;
+    /// The keys of this directory are asked for before the others that wait.
+    void open(const QByteArray &prefix) override;
+    /// From now on, a RowScout looks for rows while an empty index waits for its first page. So the index may
+    /// have some keys that are newer than position().
+    void useScout();
+    /// Says from which cluster the keys in the index are, if this loader has not read them.
+    void setClusterId(quint64 clusterId) { m_clusterId = clusterId; }
     [[nodiscard]] bool isActive() const override { return m_active; }
     /// A store without history has one position for each range. This is that of the first range. The others
     /// were read later, so watches from here on miss no change.
@@ -62,6 +70,8 @@ private:
     };
 
     void pump();
+    void takeScouted();
+    void stopScout(Position listed);
     void startPage(const Interval &interval);
     void startProbe(const QByteArray &lastKey, const KeyRange &rest, qint64 count, qsizetype depth,
                     Probe probe);
@@ -82,6 +92,7 @@ private:
     KeyStore &m_store;
     KeyIndex &m_index;
     BatchPacer m_pacer;
+    std::unique_ptr<RowScout> m_scout;
     QTimer m_sweep;
     std::vector<std::unique_ptr<Page>> m_pages; // in flight
     std::deque<Interval> m_waiting;

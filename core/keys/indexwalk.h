@@ -29,8 +29,13 @@ struct IndexData
     /// Sets the lease or time to live of `record` from `item`. `key` is the key of the record.
     void setTerm(KeyRecord &record, QByteArrayView key, const EntryBatch::Item &item);
     void dropTerm(KeyRecord &record, QByteArrayView key);
-    void tell(const KeyListener::Change &change) const
+    void tell(KeyListener::Change change) const
     {
+        if (untoldFrom && change.key >= *untoldFrom) {
+            if (!change.isGone)
+                return;
+            change.leaseBefore = 0;
+        }
         for (KeyListener *listener : listeners)
             listener->keyChanged(change);
     }
@@ -39,6 +44,7 @@ struct IndexData
     char separator = '/';
     KeyIndexObserver *observer = nullptr;
     std::vector<KeyListener *> listeners;
+    std::optional<QByteArray> untoldFrom; ///< see KeyIndex::tellSome()
     bool isComparing = false;
     bool isContradicted = false; ///< see KeyIndex::isContradicted()
     int goingCount = 0;

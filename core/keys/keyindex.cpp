@@ -6,8 +6,11 @@
 #include "core/keys/keychanges.h"
 #include "core/keys/keycursor.h"
 
+#include <QThreadPool>
+
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 namespace etcdscope {
 
@@ -37,6 +40,7 @@ class KeyIndex::Private final : public IndexData
 public:
     void apply(const EntryBatch &batch, qsizetype first, qsizetype last);
     void applySome(const EntryBatch &batch, ChangesPlace &place, qsizetype last, qsizetype limit);
+    void exchange(Contents &contents);
     void noteNewest(const EntryBatch &batch, qsizetype first, qsizetype last);
     [[nodiscard]] bool removeSomeIn(QByteArrayView directory, qint64 revision, QByteArray &from,
                                     qsizetype limit);
@@ -73,7 +77,12 @@ KeyIndex::KeyIndex(char separator)
     d->separator = separator;
 }
 
-KeyIndex::~KeyIndex() = default;
+KeyIndex::~KeyIndex()
+{
+    d->observer = nullptr;
+    d->listeners.clear();
+    clear();
+}
 
 char KeyIndex::separator() const
 {
@@ -425,23 +434,65 @@ int KeyIndex::goingCount() const
 
 void KeyIndex::clear()
 {
-    if (d->observer)
-        d->observer->aboutToBeReset();
-    d->tree.clear();
-    d->goingKeys.clear();
-    d->goingCount = 0;
-    d->unlisted.clear();
-    d->unlistedCount = 0;
-    d->unread.clear();
-    d->expiries.clear();
-    d->expired.clear();
-    d->isComparing = false;
-    d->isContradicted = false;
-    d->newest = {};
-    for (KeyListener *listener : d->listeners)
+    dispose(takeContents());
+}
+
+void KeyIndex::Private::exchange(Contents &contents)
+{
+    if (observer)
+        observer->aboutToBeReset();
+    tree.swap(*contents.tree);
+    std::swap(newest, contents.newest);
+    untoldFrom = tree.directory(rootDirectory).rowCount > 0 ? std::optional(QByteArray()) : std::nullopt;
+    goingKeys.clear();
+    goingCount = 0;
+    unlisted.clear();
+    unlistedCount = 0;
+    unread.clear();
+    expiries.clear();
+    expired.clear();
+    isComparing = false;
+    isContradicted = false;
+    for (KeyListener *listener : listeners)
         listener->keysForgotten();
-    if (d->observer)
-        d->observer->reset();
+    if (observer)
+        observer->reset();
+}
+
+KeyIndex::Contents KeyIndex::takeContents()
+{
+    Contents contents{std::make_shared<KeyTree>()};
+    d->exchange(contents);
+    return contents;
+}
+
+void KeyIndex::setContents(Contents contents)
+{
+    d->exchange(contents);
+    dispose(std::move(contents));
+}
+
+bool KeyIndex::tellSome(int limit)
+{
+    const std::optional<QByteArray> from = std::exchange(d->untoldFrom, std::nullopt);
+    if (!from)
+        return false;
+    visit(*from, [&](QByteArrayView key, const Row &row) {
+        if (limit-- == 0)
+            d->untoldFrom = key.toByteArray();
+        else
+            d->tell({.key = key, .revision = row.modRevision, .lease = row.lease});
+        return !d->untoldFrom;
+    });
+    return d->untoldFrom.has_value();
+}
+
+void KeyIndex::dispose(Contents contents)
+{
+    constexpr quint32 manyKeys = 100'000; // about a millisecond
+    QThreadPool *const pool = QThreadPool::globalInstance();
+    if (pool && contents.tree->directory(rootDirectory).keyCount > manyKeys)
+        pool->start([tree = std::move(contents.tree)] { tree->clear(); });
 }
 
 void KeyIndex::beginComparison()

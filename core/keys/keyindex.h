@@ -13,6 +13,8 @@
 
 namespace etcdscope {
 
+class KeyTree;
+
 /// Identifies a directory of a KeyIndex as long as that directory exists. The ids of removed directories are
 /// reused.
 using DirectoryId = quint32;
@@ -249,6 +251,23 @@ public:
     /// when there are none left.
     void beginComparison();
     [[nodiscard]] bool sweepUnseen(qint64 revision, int limit);
+
+    // --- all keys at once, for IndexCache ---
+    /// The keys of an index without the index, so that a worker can own them.
+    struct Contents
+    {
+        std::shared_ptr<KeyTree> tree = {};
+        NewestChange newest = {};
+    };
+    /// Like clear(), but returns the keys. O(1).
+    [[nodiscard]] Contents takeContents();
+    /// Replaces all keys, in O(1). The listeners hear of the new keys only through tellSome(). Until then,
+    /// they hear of no change of such a key but its deletion.
+    void setContents(Contents contents);
+    /// Tells the listeners of up to `limit` further keys from setContents(). False when none is left.
+    [[nodiscard]] bool tellSome(int limit);
+    /// Frees the memory, on a worker if that takes long.
+    static void dispose(Contents contents);
 
 private:
     class Private;

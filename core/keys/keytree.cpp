@@ -34,6 +34,15 @@ void KeyTree::clear()
     Q_ASSERT(root == rootDirectory);
 }
 
+void KeyTree::swap(KeyTree &other)
+{
+    std::swap(m_directories, other.m_directories);
+    std::swap(m_blocks, other.m_blocks);
+    std::swap(m_comparison, other.m_comparison);
+    ++m_structure;
+    ++other.m_structure;
+}
+
 void KeyTree::numberBlocks(const Directory &directory, int last) const
 {
     int next = 0;
@@ -55,9 +64,12 @@ RowPlace KeyTree::place(DirectoryId id, int row) const
     const int count = int(in.blocks.size());
     if (row >= in.rowCount)
         return {count, 0};
-    numberBlocks(in, count - 1);
+    // Only as far as the row: a batch of changes goes through a directory from its start to its end.
+    constexpr int blocksAtOnce = 16;
+    while (in.numbered < count && (in.numbered == 0 || in.blocks[in.numbered - 1].firstRow <= row))
+        numberBlocks(in, std::min(in.numbered + blocksAtOnce, count) - 1);
     const auto after =
-        std::upper_bound(in.blocks.cbegin(), in.blocks.cend(), row,
+        std::upper_bound(in.blocks.cbegin(), in.blocks.cbegin() + std::min(in.numbered, count), row,
                          [](int wanted, const auto &listed) { return wanted < listed.firstRow; });
     const int block = int(after - in.blocks.cbegin()) - 1;
     return {block, row - in.blocks[block].firstRow};

@@ -103,6 +103,8 @@ public:
     /// Frees the memory of a directory whose row was removed.
     void release(DirectoryId id);
     void clear();
+    /// Exchanges all directories and rows.
+    void swap(KeyTree &other);
 
     /// A number that grows whenever rows are inserted or removed. If it has changed, places that were found
     /// before may be wrong.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/livefeed.h"
 
+#include "core/keys/indexcache.h"
 #include "core/keys/keyindex.h"
 
 #include <algorithm>
@@ -68,7 +69,12 @@ LiveFeed::LiveFeed(KeyStore &store, KeyIndex &index, QObject *parent)
     connect(&m_fade, &QTimer::timeout, this, &LiveFeed::fade);
 }
 
-LiveFeed::~LiveFeed() = default;
+LiveFeed::~LiveFeed()
+{
+    blockSignals(true);
+    if (m_cache)
+        keepInCache();
+}
 
 void LiveFeed::start(const KeyRanges &ranges, LoadMode mode)
 {
@@ -79,6 +85,7 @@ void LiveFeed::start(const KeyRanges &ranges, LoadMode mode)
         m_index.clear();
     m_loader = mode == LoadMode::Everything ? static_cast<KeyLoader *>(&m_wholeLoader) : &m_demandLoader;
     m_complete = false;
+    m_isFromCache = m_isFromCache && m_index.rowCount(rootDirectory) > 0;
     const Position reached = std::max(m_position, m_watches.applied());
     m_position = {};
     m_gap = {};
@@ -95,6 +102,8 @@ void LiveFeed::start(const KeyRanges &ranges, LoadMode mode)
         setState(State::Idle);
         return;
     }
+    if (mayRestore())
+        return loadOrRestore();
     load(m_index.rowCount(rootDirectory) > 0, reached);
     setState(State::Loading);
 }
@@ -102,6 +111,7 @@ void LiveFeed::start(const KeyRanges &ranges, LoadMode mode)
 /// Ends what is under way, in whatever state.
 void LiveFeed::halt()
 {
+    m_awaitsCache = false;
     m_retry.stop();
     m_probe.cancel();
     m_history.cancel();
@@ -150,7 +160,7 @@ void LiveFeed::cancelReading()
 {
     // The watches go on from where they were, and what was read meanwhile is newer than what they repeat. A
     // directory that was read by half does not allow that.
-    const bool goesOn = m_state == State::Comparing && m_complete && !m_bridging &&
+    const bool goesOn = m_state == State::Comparing && m_complete && !m_bridging && !m_isFromCache &&
                         m_mode == LoadMode::Everything && m_watches.areOf(m_ranges);
     if (!goesOn) {
         stop();
@@ -173,6 +183,8 @@ void LiveFeed::refresh()
     if (!m_complete) {
         m_lastError.reset();
         becomeStale();
+        if (mayRestore())
+            return loadOrRestore(); // the user may have signed in just now
         loadAgain();
         setState(State::Loading);
         return;
@@ -182,7 +194,7 @@ void LiveFeed::refresh()
 
 void LiveFeed::reconnect(qint64 silence)
 {
-    if (m_state != State::Live && m_state != State::Reconnecting)
+    if (m_state != State::Live && m_state != State::Reconnecting && m_state != State::CatchingUp)
         return;
     halt();
     m_backoff.reset();
@@ -240,7 +252,10 @@ void LiveFeed::loaderFinished(const std::optional<Error> &error)
     const Position before = m_position;
     m_complete = true;
     m_position = m_loader->position();
+    m_isFromCache = false;
     m_watches.reset(m_ranges, m_position);
+    if (m_loader == &m_wholeLoader) // a scout may have found newer keys
+        m_watches.noteListed({m_index.newestChange().modRevision});
     if (!m_recentSince.isValid() || compared) {
         m_recentSince = m_position;
         m_recentNext = m_position;
@@ -266,6 +281,11 @@ void LiveFeed::watchesOpened()
 {
     if (m_watches.isOtherThan(m_loader->clusterId())) {
         replaceHistory();
+    } else if (m_state == State::CatchingUp) {
+        m_heard.start();
+        m_opened.start();
+        m_quiet.start();
+        goLiveIfCaughtUp();
     } else if (m_isReturn || m_watches.isBehind()) {
         verify();
     } else { // changes up to now may still be on their way
@@ -286,7 +306,9 @@ void LiveFeed::verified(const std::optional<Error> &error, bool isSame)
 {
     if (!error || isFinal(error->kind))
         m_heard = m_history.asked();
-    if (!error && !isSame) {
+    if (m_state == State::CatchingUp) {
+        catchUp(error, isSame);
+    } else if (!error && !isSame) {
         replaceHistory();
     } else if (!error && m_state != State::Live) {
         goLive();
@@ -316,6 +338,9 @@ void LiveFeed::goLive()
 {
     m_lastError.reset();
     m_isPolling = false;
+    m_isFromCache = false;
+    if (m_cache)
+        m_cache->confirm();
     m_opened.start();
     setState(State::Live);
     applyPending(); // what came during the check
@@ -329,7 +354,19 @@ void LiveFeed::check()
 
 void LiveFeed::replaceHistory()
 {
+    const bool wasFromCache = m_isFromCache;
+    loadAnew();
+    if (wasFromCache) // nothing else in this session has seen that history
+        m_cache->reject(IndexCache::Flaw::OtherHistory);
+    else
+        emit historyReplaced();
+}
+
+void LiveFeed::loadAnew()
+{
     halt();
+    m_isFromCache = false;
+    m_wholeLoader.setClusterId(0);
     m_complete = false;
     m_position = {};
     m_watches.reset(m_ranges, {});
@@ -341,7 +378,6 @@ void LiveFeed::replaceHistory()
     m_index.clear();
     load(false, {});
     setState(State::Loading);
-    emit historyReplaced();
 }
 
 void LiveFeed::applyPending()
@@ -364,6 +400,10 @@ void LiveFeed::applyPending()
         (void)m_pacer.ready(); // asks for wake()
     advance();
     emit applied();
+    if (m_state == State::CatchingUp) {
+        m_quiet.start();
+        goLiveIfCaughtUp();
+    }
     m_watches.settle();
 }
 
@@ -380,7 +420,7 @@ void LiveFeed::watchFinished(const std::optional<Error> &error, const KeyRange &
     m_probe.cancel();
     m_history.cancel();
     if (error && error->kind == ErrorKind::Compacted) {
-        m_bridging = true;
+        m_bridging = !m_isFromCache;
         listAgain();
     } else if (error && isHeldBack(*error)) {
         pollInstead(*error);
@@ -428,6 +468,12 @@ void LiveFeed::refuse(const KeyRange &range)
 
 void LiveFeed::lose(const Error &error)
 {
+    if (m_isFromCache && isFinal(error.kind)) { // names that this user may not read do not stay on screen
+        loadAnew();
+        if (error.kind == ErrorKind::PermissionDenied)
+            m_cache->reject(IndexCache::Flaw::OtherKeys);
+        return;
+    }
     m_lastError = error;
     m_isPolling = false;
     becomeStale(error.silence);
@@ -445,11 +491,13 @@ void LiveFeed::lose(const Error &error)
 
 void LiveFeed::retry()
 {
-    if (m_complete && m_state != State::Comparing) {
+    if (!m_complete || m_state == State::Comparing) {
+        m_loader->resume();
+    } else if (m_isFromCache) {
+        checkCached();
+    } else {
         m_isReturn = true;
         m_watches.open();
-    } else {
-        m_loader->resume();
     }
 }
 

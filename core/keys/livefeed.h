@@ -3,6 +3,7 @@
 
 #include "core/base/backoff.h"
 #include "core/base/error.h"
+#include "core/base/slicer.h"
 #include "core/keys/batchpacer.h"
 #include "core/keys/demandloader.h"
 #include "core/keys/expiryreader.h"
@@ -22,6 +23,8 @@
 
 namespace etcdscope {
 
+class IndexCache;
+
 /// Keeps a KeyIndex equal to the store. The feed loads ranges of keys at one position and watches each range
 /// from there. After a loss it tries again by itself. Slots may stop or restart the feed, but the observer
 /// of the index may not. To destroy the feed from a slot, use deleteLater().
@@ -39,6 +42,8 @@ namespace etcdscope {
 ///   refused() names them, and the feed goes on with the others.
 /// - **Silent renewals:** another client can renew a key's TTL silently. When such a key should have expired,
 ///   the feed reads it again.
+/// - **The second opening** shows the keys from an IndexCache at once, checks the history as after a loss,
+///   and watches from their position. If that lies too far back, the feed lists the ranges and compares.
 /// - **Proxies** may hold back the changes that a watch reports. Then the feed reads the ranges every few
 ///   seconds instead, see isPolling().
 class LiveFeed final : public QObject
@@ -50,6 +55,7 @@ public:
     enum class State {
         Idle,         ///< not started, stopped by the user, or there is no range
         Loading,      ///< the first listing is under way
+        CatchingUp,   ///< the keys are from the cache; they are checked, and their changes are coming
         Live,         ///< the watches stand, and the index is true at position()
         Reconnecting, ///< the watches are lost; the index was true at position()
         Comparing,    ///< listing again, to compare with the index
@@ -59,6 +65,12 @@ public:
 
     LiveFeed(KeyStore &store, KeyIndex &index, QObject *parent = nullptr);
     ~LiveFeed() override;
+
+    /// Takes the keys from `cache` when the feed starts, and leaves them there when it is destroyed. `cache`
+    /// is borrowed. Call this before start(), and only for a store with history.
+    void useCache(IndexCache &cache);
+    /// See IndexLoader::useScout().
+    void useScout() { m_wholeLoader.useScout(); }
 
     /// Loads `ranges`. Keys that the index holds already are compared, and keys outside of `ranges` are
     /// removed. Another mode than before empties the index first. Without any range the index becomes empty.
@@ -104,6 +116,8 @@ public:
     /// Something on the way lets reads through and holds watches back. So the feed reads the ranges again
     /// every few seconds and compares. The state alternates between Comparing and Reconnecting.
     [[nodiscard]] bool isPolling() const { return m_isPolling; }
+    /// The keys are those of an earlier session, and have not been up to date since.
+    [[nodiscard]] bool isFromCache() const { return m_isFromCache; }
     [[nodiscard]] qint64 loadedKeys() const { return m_index.keyCount() - m_index.unlistedCount(); }
     /// How many keys the ranges are known to have, loaded or not.
     [[nodiscard]] qint64 totalKeys() const;
@@ -164,6 +178,15 @@ private:
     void pollInstead(const Error &error);
     [[nodiscard]] QByteArray readableKey() const;
     void fade();
+    void loadAnew();
+
+    // livefeedcache.cpp
+    [[nodiscard]] bool mayRestore() const;
+    void loadOrRestore();
+    void checkCached();
+    void catchUp(const std::optional<Error> &error, bool isSame);
+    void goLiveIfCaughtUp();
+    void keepInCache();
 
     KeyStore &m_store;
     KeyIndex &m_index;
@@ -199,6 +222,13 @@ private:
     bool m_bridging = false; // listing again because history was compacted
     bool m_partlyCompared = false;
     bool m_isPolling = false;
+
+    IndexCache *m_cache = nullptr;
+    Slicer m_telling;      // the listeners of the index hear of the keys from the cache
+    QTimer m_quiet;        // since the last change while catching up
+    Position m_caughtUpAt; // the position of the store when the cached keys were checked
+    bool m_awaitsCache = false;
+    bool m_isFromCache = false;
 };
 
 } // namespace etcdscope

@@ -41,6 +41,14 @@ void RangeWatches::reset(const KeyRanges &ranges, Position position)
         m_watches.push_back({.range = range, .resume = position, .reached = position, .touched = position});
 }
 
+void RangeWatches::restore(const std::vector<KeyCount::Part> &places, quint64 term)
+{
+    reset({}, {});
+    m_lastTerm = term;
+    for (const auto &[range, at] : places)
+        m_watches.push_back({.range = range, .resume = at, .reached = at, .touched = at});
+}
+
 bool RangeWatches::areOf(const KeyRanges &ranges) const
 {
     return std::ranges::equal(m_watches, ranges, {}, &Watch::range);

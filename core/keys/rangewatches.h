@@ -34,6 +34,8 @@ public:
     /// Sets the ranges, which were all read at `position`, and closes the open watches. An invalid `position`
     /// means that everything known about the store is forgotten.
     void reset(const KeyRanges &ranges, Position position);
+    /// The same with what places() and lastTerm() returned in an earlier session.
+    void restore(const std::vector<KeyCount::Part> &places, quint64 term);
     /// Whether `ranges` are those of the last reset().
     [[nodiscard]] bool areOf(const KeyRanges &ranges) const;
     void open();

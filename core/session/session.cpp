@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/session.h"
 
+#include "core/keys/indexcache.h"
 #include "core/session/v2finder.h"
 #include "core/session/v3finder.h"
 
@@ -59,6 +60,13 @@ template<class Act> void Session::forEachOpenLink(Act act)
         if (m_state == State::Open)
             act(*link);
     }
+}
+
+IndexCache &Session::cacheKeysIn(const QString &path)
+{
+    Q_ASSERT(!m_cache && m_links.empty());
+    m_cache = std::make_unique<IndexCache>(path, [this] { return user(); });
+    return *m_cache;
 }
 
 void Session::open()

@@ -52,6 +52,10 @@ public:
     Session(SessionSettings settings, Services services, QObject *parent = nullptr);
     ~Session() override;
 
+    /// Keeps the names of the v3 keys in this file from one session to the next, and starts to read it. Call
+    /// this at most once, before the session has found its cluster.
+    IndexCache &cacheKeysIn(const QString &path);
+
     void open();
     /// While the session is open, reads all keys again, also those that were refused. Otherwise connects now.
     void refresh();
@@ -153,7 +157,8 @@ private:
     SessionPolicy m_policy; // declared before the network, which uses it to the end
     SessionNetwork m_network;
     std::unique_ptr<V3Finder> m_v3;
-    std::unique_ptr<V2Finder> m_v2; // created when it is needed
+    std::unique_ptr<V2Finder> m_v2;      // created when it is needed
+    std::unique_ptr<IndexCache> m_cache; // outlives the links, which leave their keys in it
     std::vector<std::unique_ptr<Link>> m_links;
     QTimer m_retry;
     QTimer m_renewal;

@@ -64,6 +64,10 @@ void Session::v3Found(const QUrl &endpoint)
 {
     m_settings.endpoints.use(endpoint);
     addLink(m_v3->makeLink(m_settings, scopeOf(Api::V3)));
+    LiveFeed &feed = m_links.back()->keys().feed();
+    feed.useScout();
+    if (m_cache)
+        feed.useCache(*m_cache);
     if (m_v2 && m_v2->isFound())
         addV2();
     enterOpen();

@@ -36,7 +36,7 @@ struct SessionSettings
     int callTimeout = 10'000;    ///< milliseconds for one small call
     Environment environment = {};
     bool readOnly = false;     ///< the initial state; see Session::setReadOnly()
-    bool keepWork = true;      ///< whether drafts and journal may be saved on disk
+    bool keepWork = true;      ///< whether drafts, journal and key names may be saved on disk
     QUuid profile = {};        ///< null = opened by its address, without a profile
     bool isFromOthers = false; ///< as Profile::isFromOthers
 };

@@ -45,6 +45,7 @@ etcdscope_test_classes(
   faultscluster
   faultsload
   faultswatch
+  firstrows
   hostileserver
   keywriter
   livefeed
@@ -52,6 +53,7 @@ etcdscope_test_classes(
   ondemand
   prefixsearch
   proxies
+  secondopening
   sessionfaults
   v2admin
   v2cluster

@@ -49,8 +49,8 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     , m_chip(new EnvironmentChip(this))
     , m_readOnly(named(new QCheckBox(tr("Open &read-only"), this), "form.readOnly", tr("Open read-only")))
     , m_autoOpen(named(new QCheckBox(tr("Open at start&up"), this), "form.autoOpen", tr("Open at startup")))
-    , m_keepWork(named(new QCheckBox(tr("&Keep unsaved edits and the journal on disk"), this),
-                       "form.keepWork", tr("Keep unsaved edits and the journal on disk")))
+    , m_keepWork(named(new QCheckBox(tr("&Keep unsaved edits, the journal and key names on disk"), this),
+                       "form.keepWork", tr("Keep unsaved edits, the journal and key names on disk")))
     , m_keepNote(new FieldNote(m_keepWork))
 {
     m_folder->setEditable(true);
@@ -69,8 +69,9 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     m_colourButton->setFocusPolicy(Qt::StrongFocus);
     m_colourButton->setText(tr("&Colour"));
     buildColours();
-    m_keepNote->explain(tr("Unsaved edits come back after a restart. The file can contain values from the "
-                           "cluster. Only you can read it."));
+    m_keepNote->explain(
+        tr("Unsaved edits come back after a restart, and the tree opens at once. The files contain "
+           "names and some values from the cluster. Only you can read them."));
 
     auto *environmentRow = new QHBoxLayout;
     environmentRow->setSpacing(8);

@@ -220,7 +220,8 @@ void KeyBrowser::applied()
         m_purge.start();
     updatePage();
     m_opener->openFirstDirectories();
-    if (m_keys.feed().state() == LiveFeed::State::Live || m_keys.feed().isPolling())
+    if (m_keys.feed().state() == LiveFeed::State::Live || m_keys.feed().isPolling() ||
+        m_keys.feed().isFromCache())
         m_tree->setJoinsDirectories(true);
     if (!m_awaited.isEmpty() && (m_keys.index().find(m_awaited) || m_keys.index().findDirectory(m_awaited)))
         reveal(QByteArray(m_awaited));

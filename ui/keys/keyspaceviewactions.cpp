@@ -86,13 +86,13 @@ void KeySpaceView::connectActions()
     on(m_actions->collapseBelow, [this] { m_browser->tree().collapseAllBelow(); });
     on(m_actions->readAgain, [this] { refresh(); });
     on(m_actions->stopReading, [this] { m_keys.feed().cancelReading(); });
-    const auto offerToStop = [this] {
+    const auto followFeed = [this] {
         const LiveFeed::State state = m_keys.feed().state();
         m_actions->setReading(state == LiveFeed::State::Loading || state == LiveFeed::State::Comparing);
+        m_actions->readOnDemand->setChecked(m_session.settings().loadMode == LoadMode::OnDemand);
     };
-    connect(&m_keys.feed(), &LiveFeed::stateChanged, this, offerToStop);
-    offerToStop();
-    m_actions->readOnDemand->setChecked(m_session.settings().loadMode == LoadMode::OnDemand);
+    connect(&m_keys.feed(), &LiveFeed::stateChanged, this, followFeed);
+    followFeed();
     on(m_actions->readOnDemand, [this] {
         m_session.setLoadMode(m_actions->readOnDemand->isChecked() ? LoadMode::OnDemand
                                                                    : LoadMode::Everything);

@@ -92,6 +92,7 @@ void NoKeysNotice::sayNoKeys()
             feed.lastError()->kind == ErrorKind::PermissionDenied && !m_refusal.isEmpty() ? m_refusal : why,
             Remedy::Refresh, tr("Try Again"));
         break;
+    case LiveFeed::State::CatchingUp:
     case LiveFeed::State::Live:
     case LiveFeed::State::Reconnecting:
     case LiveFeed::State::Comparing:

@@ -21,6 +21,7 @@ constexpr char tls[] = "TLS";
 constexpr char member[] = "member";
 constexpr char settings[] = "settings";
 constexpr char history[] = "history";
+constexpr char size[] = "size";
 } // namespace topic
 
 void SessionView::showProblem(const QString &text, const QString &details)
@@ -95,9 +96,9 @@ void SessionView::showRefusingMember(const QUrl &endpoint, const Error &error)
                       .details = error.toString()});
 }
 
-void SessionView::showInformation(const QString &text)
+void SessionView::showInformation(const QString &text, const QString &details)
 {
-    m_messages->show(topic::information, {.text = text});
+    m_messages->show(topic::information, {.text = text, .details = details});
 }
 
 void SessionView::offerToOpenAgain()
@@ -118,6 +119,28 @@ void SessionView::showGap(Api api, Position from, Position to)
                        : tr("The history from revision %1 to %2 was compacted while this session was "
                             "disconnected. The keys were reloaded, but changes in between cannot be shown.");
     m_messages->show(topic::history, {.text = text.arg(formatNumber(from.value), formatNumber(to.value))});
+}
+
+void SessionView::proposeLoadingOnDemand(const LiveFeed &feed)
+{
+    constexpr qint64 hugeCluster = 2'000'000; // keys
+    constexpr qint64 leastKeyBytes = 32;      // in the index, without the name
+    const qint64 keys = feed.loader().total();
+    if (keys < hugeCluster)
+        return;
+    const bool helps = feed.mode() == LoadMode::Everything && !feed.isComplete();
+    if (std::exchange(m_proposesOnDemand, helps) == helps)
+        return;
+    if (!helps)
+        return m_messages->dismiss(topic::size);
+    m_messages->show(
+        topic::size,
+        {.text = tr("Loading all %1 keys needs more than %2 of memory, and keeps the server busy. "
+                    "You can load only the directories that you open.")
+                     .arg(formatNumber(keys), formatSize(keys * leastKeyBytes)),
+         .buttons = {{.text = tr("Load Directories When Opened"),
+                      .objectName = QStringLiteral("session.loadOnDemand"),
+                      .clicked = [this] { m_session->setLoadMode(LoadMode::OnDemand); }}}});
 }
 
 void SessionView::showReplacedHistory()

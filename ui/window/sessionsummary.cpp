@@ -121,6 +121,10 @@ void describeState(SpaceWords &words, Link &link)
                           : SessionWords::tr("loading");
         words.detail = because();
         break;
+    case LiveFeed::State::CatchingUp:
+        words.level = Level::Busy;
+        words.state = SessionWords::tr("as of r %1, catching up").arg(formatNumber(feed.position().value));
+        break;
     case LiveFeed::State::Live:
         describeLive(words, link);
         break;
@@ -132,6 +136,11 @@ void describeState(SpaceWords &words, Link &link)
         break;
     case LiveFeed::State::Comparing:
         words.level = Level::Busy;
+        if (feed.isFromCache()) {
+            words.state = SessionWords::tr("as of r %1, comparing").arg(formatNumber(feed.position().value));
+            words.detail = because();
+            break;
+        }
         words.state = withAge(feed.totalKeys() > 0
                                   ? SessionWords::tr("comparing %1", "n of total").arg(loadedOfTotal(feed))
                                   : SessionWords::tr("comparing"),

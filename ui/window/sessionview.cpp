@@ -455,6 +455,8 @@ void SessionView::followKeys(KeySpace &space)
     connect(&feed, &LiveFeed::gapBridged, this,
             [this, api = space.store().api()](Position from, Position to) { showGap(api, from, to); });
     connect(&feed, &LiveFeed::historyReplaced, this, &SessionView::showReplacedHistory);
+    for (const auto signal : {&LiveFeed::progressed, &LiveFeed::stateChanged})
+        connect(&feed, signal, this, [this, &feed] { proposeLoadingOnDemand(feed); });
 }
 
 void SessionView::setCurrent(int index)

@@ -29,6 +29,7 @@ class ActionRegistry;
 class ConnectingPage;
 class EndpointLearning;
 class KeySpace;
+class LiveFeed;
 class LogPanel;
 class LogWorkspace;
 class MessageBar;
@@ -91,7 +92,7 @@ public:
 
     /// Shows a problem of the whole session. The message stays until the user closes it.
     void showProblem(const QString &text, const QString &details);
-    void showInformation(const QString &text);
+    void showInformation(const QString &text, const QString &details = {});
     /// Offers to open the session again, because its saved connection has changed.
     void offerToOpenAgain();
 
@@ -142,6 +143,7 @@ private:
     void updateNow();
     void showGap(Api api, Position from, Position to);
     void showReplacedHistory();
+    void proposeLoadingOnDemand(const LiveFeed &feed);
     void showRefusedLogin(const Error &error);
     void sayTlsTrouble();
     void showRefusingMember(const QUrl &endpoint, const Error &error);
@@ -169,6 +171,7 @@ private:
     int m_current = 0;
     SessionSummary m_summary;
     QString m_tlsTrouble; // technical text of the last TLS problem
+    bool m_proposesOnDemand = false;
     QTimer m_update;
     QTimer m_ageing;
 };

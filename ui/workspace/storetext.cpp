@@ -75,6 +75,8 @@ QString spaceState(Link &link)
                                          : StoreWords::tr("not loaded");
     case LiveFeed::State::Loading:
         return StoreWords::tr("loading…");
+    case LiveFeed::State::CatchingUp:
+        return StoreWords::tr("%1 · as of %2, catching up").arg(count, at);
     case LiveFeed::State::Live:
         if (link.silence() > StorePulse::longestSilence)
             return StoreWords::tr("%1 · no answer since %2").arg(count, at);

@@ -13,10 +13,12 @@
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
 
+#include <QAction>
 #include <QDateTime>
 #include <QEvent>
 #include <QJsonDocument>
 #include <QTextStream>
+#include <QThreadPool>
 #include <QWidget>
 
 #include <algorithm>
@@ -35,6 +37,7 @@ Measurement::Measurement(Application &program, const CommandLine &commandLine)
     , m_file(commandLine.measure)
     , m_searchText(commandLine.measureSearch)
     , m_folder(commandLine.measureFolder)
+    , m_measuresClosing(!commandLine.measureState.isEmpty())
 {
     m_after.setSingleShot(true);
     m_after.setInterval(std::chrono::seconds(commandLine.measureSeconds));
@@ -192,8 +195,20 @@ void Measurement::end()
     m_result.insert(QStringLiteral("keys"), keys);
     m_result.insert(QStringLiteral("changes"), changes);
     m_result.insert(QStringLiteral("last_change_unix_ms"), m_lastChange);
+    if (m_measuresClosing)
+        measureClosing();
     write(m_result);
     m_program.end(0);
+}
+
+void Measurement::measureClosing()
+{
+    const double before = elapsed();
+    m_window->findChild<QAction *>(QStringLiteral("file.closeTab"))->trigger();
+    delete m_view;
+    m_result.insert(QStringLiteral("closing_gap_ms"), elapsed() - before);
+    QThreadPool::globalInstance()->waitForDone();
+    m_result.insert(QStringLiteral("closed_ms"), elapsed() - before);
 }
 
 void Measurement::giveUp(const QString &why)

@@ -31,7 +31,8 @@ struct CommandLine;
 /// feeds were live, "arrived" until directories and key of the command line were open, "search" and "folder"
 /// for what the command line asks to be done then, act by act, "after" for the seconds that follow. Times are
 /// milliseconds since the process started; gaps are microseconds. At the end also how many changes the feed
-/// has applied and when it applied the last one, by the clock of the wall.
+/// has applied and when it applied the last one, by the clock of the wall. With --measure-state, also how
+/// long it takes to close the tab and to keep its key names.
 class Measurement final : public QObject
 {
     Q_OBJECT
@@ -54,6 +55,7 @@ private:
     void actNext();
     void act(const QString &stretch, MeasuredActs &acts, std::vector<MeasuredAct> list);
     void end();
+    void measureClosing();
     void giveUp(const QString &why);
     void write(const QJsonObject &object);
     [[nodiscard]] double elapsed() const;
@@ -76,6 +78,7 @@ private:
     int m_gapsAboveAim = 0;
     bool m_haveRows = false;
     bool m_live = false;
+    bool m_measuresClosing;
 };
 
 } // namespace etcdscope

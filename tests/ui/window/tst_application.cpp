@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/program.h"
 #include "app/rememberedtabs.h"
+#include "tests/support/etcdserver.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/programrun.h"
@@ -12,10 +13,12 @@
 #include <QApplication>
 #include <QDialog>
 #include <QDir>
+#include <QDirIterator>
 #include <QFile>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMenuBar>
+#include <QThreadPool>
 
 using namespace etcdscope;
 
@@ -53,6 +56,7 @@ private slots:
     void closedFoldersAreRemembered();
     void whatAnotherProgramWritesIsShown();
     void tabsThatCannotBeKeptAreSaid();
+    void keyNamesAreOnDiskOnlyWithConsent();
     void whatOpensByItselfTakesTheTabItHad();
     void thePaletteOpensConnectionsOrShowsTheirTab();
     void numbersFollowTheLanguageOfTheTexts();
@@ -149,6 +153,65 @@ void TestApplication::whatAnotherProgramWritesIsShown()
     QVERIFY(write(path("profiles.json"), oneConnection(QStringLiteral("h"))));
     QTRY_VERIFY_WITH_TIMEOUT(run.connections()->isVisible(), 30'000);
     QVERIFY2(run.said().contains(QStringLiteral("Another program")), qPrintable(run.said()));
+}
+
+void TestApplication::keyNamesAreOnDiskOnlyWithConsent()
+{
+    ETCDSCOPE_NEEDS_ETCD();
+    EtcdServer server;
+    QVERIFY(server.start());
+    for (int batch = 0; batch < 11; ++batch) {
+        QByteArray puts;
+        for (int i = 0; i < 100; ++i)
+            puts += "put /quokkas/" + QByteArray::number(100 * batch + i) + " v\n";
+        server.etcdctl({"txn"}, '\n' + puts + "\n\n");
+    }
+    const QByteArray consenting = oneConnection(QString::fromLatin1(server.endpoint()), true);
+    const QByteArray refusing =
+        QByteArray(consenting).replace("\"autoOpen\"", "\"keepWork\":false,\"autoOpen\"");
+    const auto filesWithNames = [this] {
+        QThreadPool::globalInstance()->waitForDone();
+        QStringList found;
+        for (QDirIterator files(m_folder->path(), QDir::Files, QDirIterator::Subdirectories);
+             files.hasNext();) {
+            QFile file(files.next());
+            const QByteArray bytes = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+            if (bytes.contains("quokka") || bytes.contains(QByteArray("/quokkas/").toBase64()) ||
+                files.filePath().contains(u"/names/"))
+                found += files.fileInfo().suffix();
+        }
+        found.sort();
+        return found.join(u' ').toUtf8();
+    };
+    // Returns what the status line said while the tree was not live yet, and what the window said then.
+    const auto visit = [this](const QByteArray &profilesMeanwhile = {}) {
+        ProgramRun run(*m_folder);
+        QString said;
+        const bool isLive = QTest::qWaitFor(
+            [&] {
+                SessionView *const view = run.window->currentSession();
+                Link *const link = view ? view->session().firstLink() : nullptr;
+                if (link && link->keys().feed().isFromCache() && link->keys().index().keyCount() == 1'100)
+                    said = SessionSummary::of(view->session()).state;
+                return link && link->keys().feed().state() == LiveFeed::State::Live;
+            },
+            30'000);
+        if (!profilesMeanwhile.isEmpty() && write(path("profiles.json"), profilesMeanwhile))
+            (void)QTest::qWaitFor([this] { return QDir(path("names")).isEmpty(); }, 30'000);
+        return isLive ? said + run.said() : QStringLiteral("not live");
+    };
+    QVERIFY(write(path("profiles.json"), consenting));
+    QCOMPARE(visit(), QString());
+    QVERIFY(filesWithNames().contains("names"));
+    server.etcdctl({"put", "/quokkas/1", "changed"});
+    QCOMPARE(visit(), QStringLiteral("as of r 12, catching up"));
+    QVERIFY(QFile::resize(path("names/11111111-2222-3333-4444-555555555555.names"), 99));
+    QVERIFY(visit().contains(u"was damaged"));
+    server.etcdctl({"put", "/quokkas/1", "again"});
+    visit(refusing);
+    QVERIFY(!filesWithNames().contains("names"));
+    QCOMPARE(visit(), QString());
+    QCOMPARE(filesWithNames(), QByteArray());
 }
 
 void TestApplication::tabsThatCannotBeKeptAreSaid()

@@ -2,6 +2,7 @@ etcdscope_tests(keys SOURCES keyindextesting.h USES base store keys testdoubles)
 etcdscope_test_classes(
   keys
   CLASSES
+  indexfile
   indexloader
   keyexpiry
   keyindex

@@ -13,10 +13,9 @@ DirectoryOpener::DirectoryOpener(KeySpace &keys, KeyTreeView &tree)
     , m_tree(tree)
 {
     connect(&m_tree, &KeyTreeView::expanded, this, [this](const QModelIndex &index) {
-        if (m_keys.feed().mode() != LoadMode::OnDemand)
-            return;
         const QByteArray opened = index.data(KeyTreeModel::KeyBytesRole).toByteArray();
-        m_wanted.insert(opened);
+        if (m_keys.feed().mode() == LoadMode::OnDemand)
+            m_wanted.insert(opened);
         m_keys.feed().openDirectory(opened);
     });
     connect(&m_tree, &KeyTreeView::collapsed, this, [this](const QModelIndex &index) {

@@ -171,6 +171,12 @@ void LoadLine::updateNow()
             button = tr("Cancel");
         }
         break;
+    case LiveFeed::State::CatchingUp:
+        text = tr("%1 as of %2, catching up").arg(count, revision);
+        why =
+            tr("These names were kept when this connection was last closed. What has changed since is being "
+               "read.");
+        break;
     case LiveFeed::State::Live:
         if (feed.isComplete())
             text = tr("%1 at %2").arg(count, revision);
@@ -194,8 +200,12 @@ void LoadLine::updateNow()
     case LiveFeed::State::Comparing:
         if (feed.isPolling())
             return; // too short to be said
-        text = isLoading(feed) ? tr("Reloading: %1 of %2 keys at %3").arg(loaded, total, revision)
-                               : tr("%1, reload interrupted, retrying").arg(count);
+        if (!isLoading(feed))
+            text = tr("%1, reload interrupted, retrying").arg(count);
+        else if (feed.isFromCache())
+            text = tr("%1 as of %2, comparing").arg(count, positionText(features, feed.position().value));
+        else
+            text = tr("Reloading: %1 of %2 keys at %3").arg(loaded, total, revision);
         button = isLoading(feed) ? tr("Cancel") : tr("Try Again");
         break;
     case LiveFeed::State::Failed:

@@ -65,7 +65,7 @@ bool RestoredTree::isUntouched(const KeySpaceView &view) const
 void RestoredTree::proceed()
 {
     const LiveFeed &feed = m_view->keys().feed();
-    if (feed.state() != LiveFeed::State::Live)
+    if (feed.state() != LiveFeed::State::Live && !feed.isFromCache())
         return;
     const KeySpaceView &open = m_workspace.openView();
     if (std::exchange(m_place.isOpen, false) && &open != m_view && isUntouched(open))
