@@ -65,3 +65,5 @@ etcdscope_room(
   LIBRARIES
   PkgConfig::Formats
   protobuf::libprotobuf)
+# GCC 12 follows the path on which a buffer is empty into the header of FlatBuffers, although it was verified before.
+target_compile_options(etcdscope_values PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds>)
