@@ -145,7 +145,6 @@ void FolderReader::readPart(const KeyRange &rest)
     if (!m_keys.store().features().pages || rest.extent == KeyRange::Extent::Single)
         return list(rest);
     const KeyIndex &index = m_keys.index();
-    const auto folder = m_scope.isDeep ? std::nullopt : index.findDirectory(m_scope.prefix);
     m_partRows = std::min(m_partRows, m_limit.rows - m_read.rows);
     std::vector<QByteArray> rows;
     QByteArray end = rest.end;
@@ -165,7 +164,7 @@ void FolderReader::readPart(const KeyRange &rest)
     };
     if (m_scope.isDeep) {
         index.visit(rest.begin, [&add](QByteArrayView key, const KeyIndex::Row &) { return add(key); });
-    } else if (folder && !index.isPartial(*folder)) {
+    } else if (const auto folder = index.findDirectory(m_scope.prefix); folder && !index.isPartial(*folder)) {
         int row = index.lowerBound(*folder, m_next->mid(m_scope.prefix.size()));
         while (row < index.rowCount(*folder) && add(index.key({*folder, row})))
             ++row;

@@ -102,10 +102,10 @@ QJsonObject figuresOf(const char *name, const char *view, const Opening &opening
         {QStringLiteral("longest_gap_open_ms"), opening.gap}};
 }
 
-void measure(const char *name, const QByteArray &value, CodeEditor::Highlighting highlighting)
+void measure(const char *name, const QByteArray &value, TextSyntax syntax)
 {
     CodeEditor editor;
-    editor.setSyntax(highlighting);
+    editor.setSyntax(syntax);
     Heartbeat heartbeat;
     QJsonObject figures =
         figuresOf(name, "text", measureOpening(editor, heartbeat, [&] { editor.setBytes(value); }));
@@ -152,7 +152,6 @@ int main(int argc, char *argv[])
     };
     QByteArray one = line;
     one.chop(1);
-    using Highlighting = CodeEditor::Highlighting;
     measure("10 MiB of lines", sized(line, 10 * mebibyte), TextSyntax::Plain);
     measure("10 MiB in one line", sized(one, 10 * mebibyte), TextSyntax::Plain);
     measure("1.5 MiB in one line", sized(one, 3 * mebibyte / 2), TextSyntax::Plain);
