@@ -9,6 +9,7 @@
 #include <QtEndian>
 
 #include <algorithm>
+#include <cstdlib>
 #include <cstring>
 #include <string>
 #include <utility>
@@ -76,7 +77,7 @@ private:
     std::unique_ptr<ZSTD_CCtx, decltype(&ZSTD_freeCCtx)> m_zstd{ZSTD_createCCtx(), ZSTD_freeCCtx};
 };
 
-/// After anything was wrong, `ok` is false and all reads give zero or nothing.
+/// After anything was wrong, `ok` is false and fill() gives nothing.
 class FrameReader
 {
 public:
@@ -88,8 +89,13 @@ public:
     /// Goes on to the next frame if this one is used up. Returns how many bytes of it are left.
     size_t fill()
     {
-        if (m_at < m_content.size() || !ok)
-            return m_content.size() - m_at;
+        if (ok && m_at == m_content.size())
+            readFrame();
+        return ok ? m_content.size() - m_at : 0;
+    }
+
+    void readFrame()
+    {
         const QByteArray head = m_file.read(4);
         const qint64 size = head.size() == 4 ? qFromLittleEndian<quint32>(head.data()) : 0;
         const QByteArray packed = m_file.read(std::min(size, m_file.bytesAvailable()));
@@ -99,11 +105,12 @@ public:
         m_at = 0;
         ok = ok && ZSTD_decompressDCtx(m_zstd.get(), m_content.data(), unpacked, packed.data(),
                                        packed.size()) == unpacked;
-        return m_content.size();
     }
 
     [[nodiscard]] quint64 takeNumber()
     {
+        if (m_at < m_content.size() && uchar(m_content[m_at]) < 0x80)
+            return uchar(m_content[m_at++]);
         quint64 number = 0;
         for (int shift = 0; ok && shift < 64 && m_at < m_content.size(); shift += 7) {
             const uchar byte = m_content[m_at++];
@@ -231,61 +238,94 @@ private:
     void readDirectory(const Place &place)
     {
         quint64 revision = 0;
-        m_label.clear();
+        quint32 keys = 0;
+        m_used = m_last = 0;
         for (bool isFirst = true; m_in.fill() > 0; isFirst = false) {
             const quint64 head = m_in.takeNumber();
             if (head == 0)
                 break;
-            KeyRecord record;
-            record.isDirectory = (head - 1) & 1;
+            const bool isDirectory = (head - 1) & 1;
             const quint64 shared = m_in.takeNumber();
             const std::string_view rest = m_in.take((head - 1) / 2);
-            m_in.ok = m_in.ok && shared <= m_label.size() && shared + rest.size() <= longestLabel &&
-                      (isFirst || rest > std::string_view(m_label).substr(shared));
+            const std::string_view before(m_labels.data() + m_last, m_used - m_last);
+            m_in.ok = m_in.ok && shared <= before.size() && shared + rest.size() <= longestLabel &&
+                      (isFirst || (!rest.empty() &&
+                                   (shared == before.size() || uchar(rest[0]) > uchar(before[shared]))));
             if (!m_in.ok)
                 return;
-            m_label.resize(shared);
-            m_label += rest;
-            m_in.ok = isOnePiece(place, record.isDirectory);
-            if (record.isDirectory) {
+            const std::string_view label = addLabel(shared, rest);
+            m_in.ok = isOnePiece(label, shared, place, isDirectory);
+            KeyRecord &record = m_rows.emplace_back().record;
+            record.labelOffset = quint32(m_last);
+            record.labelSize = quint32(label.size());
+            record.isDirectory = isDirectory;
+            if (isDirectory) {
                 record.version = m_tree.createDirectory(place.id);
-                m_directories.push_back({record.directory(), place.prefixSize + qsizetype(m_label.size())});
+                m_directories.push_back({record.directory(), place.prefixSize + qsizetype(label.size())});
             } else {
                 const quint64 step = m_in.takeNumber();
                 record.modRevision = qint64(revision += step >> 1 ^ -(step & 1));
                 record.version = qint64(m_in.takeNumber());
                 record.lease = qint64(m_in.takeNumber());
-                ++m_tree.directory(place.id).keyCount;
+                ++keys;
             }
-            record.labelSize = quint32(m_label.size());
-            m_rows.push_back({{}, record});
-            m_labels += m_label;
-            if (m_rows.size() == KeyBlock::mostRows || m_labels.size() >= KeyBlock::mostBytes)
+            if (m_rows.size() == KeyBlock::mostRows || m_used >= KeyBlock::mostBytes)
                 fileRows(place.id);
         }
         fileRows(place.id);
+        m_tree.directory(place.id).keyCount = keys;
     }
 
-    /// Whether keyPiece() would cut a key as the label is cut.
-    [[nodiscard]] bool isOnePiece(const Place &place, bool isDirectory) const
+    std::string_view addLabel(size_t shared, std::string_view rest)
     {
-        const size_t found = std::string_view(m_label)
-                                 .substr(0, longestPrefix - std::min(longestPrefix, place.prefixSize))
-                                 .find(m_separator, place.prefixSize == 0 ? 1 : 0);
-        return found == std::string_view::npos ? !isDirectory : isDirectory && found + 1 == m_label.size();
+        const size_t size = shared + rest.size();
+        if (m_labels.size() < m_used + size)
+            m_labels.resize(m_used + size);
+        char *const label = m_labels.data() + m_used;
+        std::memcpy(label, m_labels.data() + m_last, shared);
+        for (size_t i = 0; i < rest.size(); ++i) // mostly one or two
+            label[shared + i] = rest[i];
+        m_last = std::exchange(m_used, m_used + size);
+        return {label, size};
+    }
+
+    /// Whether keyPiece() would cut a key as the label is cut. Of the shared bytes, only the last one can be
+    /// a separator.
+    [[nodiscard]] bool isOnePiece(std::string_view label, size_t shared, const Place &place,
+                                  bool isDirectory) const
+    {
+        const size_t end =
+            std::min<size_t>(label.size(), longestPrefix - std::min(longestPrefix, place.prefixSize));
+        for (size_t i = std::max<size_t>(shared - (shared > 0), place.prefixSize == 0); i < end; ++i) {
+            if (label[i] == m_separator)
+                return isDirectory && i + 1 == label.size();
+        }
+        return !isDirectory;
     }
 
     void fileRows(DirectoryId id)
     {
-        const char *label = m_labels.data();
-        for (NewKeyRow &row : m_rows) {
-            row.label = {label, qsizetype(row.record.labelSize)};
-            label += row.label.size();
-        }
-        if (!m_rows.empty())
-            m_tree.insertRows(id, m_tree.endOf(id), m_rows);
+        if (m_rows.empty())
+            return;
+        for (NewKeyRow &row : m_rows)
+            row.label = {m_labels.data() + row.record.labelOffset, qsizetype(row.record.labelSize)};
+        growHeap(m_used + m_rows.size() * sizeof(KeyRecord));
+        m_tree.insertRows(id, m_tree.endOf(id), m_rows);
         m_rows.clear();
-        m_labels.clear();
+        m_used -= m_last; // the next label begins like the last
+        std::memmove(m_labels.data(), m_labels.data() + std::exchange(m_last, 0), m_used);
+    }
+
+    /// glibc grows the heap of a thread by one system call for each page, which took a fifth of the time. A
+    /// large piece that is freed at once makes it grow in one step.
+    void growHeap(size_t needed)
+    {
+        constexpr qsizetype piece = 100 * 1024; // below the size from which glibc gives memory back
+        if ((m_heapLeft -= qsizetype(needed)) >= 0)
+            return;
+        void *const volatile memory = std::malloc(piece);
+        std::free(memory);
+        m_heapLeft = piece;
     }
 
     FrameReader &m_in;
@@ -293,8 +333,10 @@ private:
     const char m_separator;
     std::vector<Place> m_directories{Place()};
     std::vector<NewKeyRow> m_rows; // not yet in the tree
-    std::string m_labels;          // of m_rows
-    std::string m_label;
+    std::string m_labels;          // of m_rows, up to m_used
+    size_t m_last = 0;             // where the last label begins
+    size_t m_used = 0;
+    qsizetype m_heapLeft = 0;
 };
 
 } // namespace

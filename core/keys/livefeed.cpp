@@ -325,10 +325,9 @@ void LiveFeed::verified(const std::optional<Error> &error, bool isSame)
     }
 }
 
-/// A key that this user may read. It need not exist.
 QByteArray LiveFeed::readableKey() const
 {
-    const QByteArray &readable = m_ranges.front().begin;
+    const QByteArray readable = m_ranges.hull().begin;
     if (!readable.isEmpty())
         return readable;
     return m_store.features().explicitDirectories ? QByteArrayLiteral("/") : QByteArray(1, '\0');

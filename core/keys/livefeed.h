@@ -101,6 +101,9 @@ public:
     [[nodiscard]] const KeyRanges &ranges() const { return m_ranges; }
     /// The ranges of start() that the server refuses to this user, while it serves others.
     [[nodiscard]] const KeyRanges &refused() const { return m_refused; }
+    /// A key that this user may read. It need not exist.
+    [[nodiscard]] QByteArray readableKey() const;
+    [[nodiscard]] quint64 clusterId() const { return m_loader->clusterId(); } ///< 0 = unknown
     [[nodiscard]] LoadMode mode() const { return m_mode; }
     /// Works in LoadMode::Everything.
     [[nodiscard]] const IndexLoader &loader() const { return m_wholeLoader; }
@@ -176,7 +179,6 @@ private:
     void listAgain();
     [[nodiscard]] bool isHeldBack(const Error &error) const;
     void pollInstead(const Error &error);
-    [[nodiscard]] QByteArray readableKey() const;
     void fade();
     void loadAnew();
 

@@ -73,10 +73,12 @@ void FolderReader::keyChanged(const Change &change)
 {
     if (m_needsPass || !change.key.startsWith(m_scope.prefix))
         return;
-    const QByteArray row = m_scope.rowOf(change.key, m_keys.index().separator()).toByteArray();
-    if (m_next && row >= *m_next && !(m_isBusy && m_isInPass))
+    const QByteArrayView row = m_scope.rowOf(change.key, m_keys.index().separator());
+    // A load tells of a million keys in order, and most of them lie in the subfolder of the one before.
+    if ((!m_changed.empty() && row == QByteArrayView(*m_changed.rbegin())) ||
+        (m_next && row >= QByteArrayView(*m_next) && !(m_isBusy && m_isInPass)))
         return;
-    m_changed.insert(row);
+    m_changed.insert(row.toByteArray());
     m_needsPass = m_changed.size() > mostChanged;
     if (!m_step.isActive())
         m_step.start(followPause);

@@ -14,9 +14,11 @@ namespace {
 
 void appendQuoted(std::string &out, std::string_view text)
 {
-    out += '"';
-    for (const char c : text) {
-        if (uchar(c) >= 0x20 && c != '"' && c != '\\')
+    const auto isPlain = [](char c) { return uchar(c) >= 0x20 && c != '"' && c != '\\'; };
+    const size_t plain = std::ranges::find_if_not(text, isPlain) - text.begin();
+    (out += '"').append(text, 0, plain);
+    for (const char c : text.substr(plain)) {
+        if (isPlain(c))
             out += c;
         else if (const size_t simple = std::string_view("\"\\\b\f\n\r\t").find(c);
                  simple != std::string::npos)
@@ -246,6 +248,7 @@ private:
 QByteArray notationOf(const Datum &datum, qsizetype most)
 {
     NotationWriter writer{size_t(most)};
+    writer.out.reserve(std::min<size_t>(2 * size_t(datum.end - datum.begin), writer.most + 4'096));
     writer.write(datum, 0);
     return QByteArray::fromStdString(writer.out);
 }
@@ -277,6 +280,13 @@ Datum asJson(Datum datum)
                                                                     : asJson(std::move(item));
     }
     return datum;
+}
+
+QByteArray csvCell(QByteArray text, char separator)
+{
+    if (text.contains(separator) || text.contains('"') || text.contains('\n') || text.contains('\r'))
+        return '"' + text.replace('"', "\"\"") + '"';
+    return text;
 }
 
 QByteArray jsonQuoted(QByteArrayView text)

@@ -20,6 +20,8 @@ namespace etcdscope {
 [[nodiscard]] Datum parseNotation(Coding &coding);
 /// Returns what JSON can say of `datum`. Everything else becomes a text with its notation.
 [[nodiscard]] Datum asJson(Datum datum);
+/// Returns a cell of CSV (RFC 4180), in quotation marks where it needs them.
+[[nodiscard]] QByteArray csvCell(QByteArray text, char separator = ',');
 /// Returns a string of JSON. Only what JSON demands is escaped.
 [[nodiscard]] QByteArray jsonQuoted(QByteArrayView text);
 
