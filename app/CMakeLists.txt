@@ -47,6 +47,7 @@ target_link_libraries(
           etcdscope_ui_locks
           etcdscope_ui_watch
           etcdscope_ui_changes
+          etcdscope_ui_transfer
           etcdscope_ui_cluster
           etcdscope_ui_access
           etcdscope_ui_connections

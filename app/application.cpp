@@ -19,6 +19,7 @@
 #include "ui/keys/keysworkspace.h"
 #include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"
+#include "ui/transfer/transferworkspace.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/window/linkprompt.h"
 #include "ui/window/mainwindow.h"
@@ -60,9 +61,10 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     m_theme.apply(theme);
     m_profiles = std::make_unique<ProfileServices>(settings);
     m_loadProblem = m_profiles->loadProblem();
-    m_window = std::make_unique<MainWindow>(
-        settings, std::vector{keysWorkspace(), watchWorkspace(), leasesWorkspace(), locksWorkspace(),
-                              changesWorkspace(), clusterWorkspace(), accessWorkspace()});
+    m_window = std::make_unique<MainWindow>(settings, std::vector{keysWorkspace(), watchWorkspace(),
+                                                                  leasesWorkspace(), locksWorkspace(),
+                                                                  changesWorkspace(), clusterWorkspace(),
+                                                                  accessWorkspace(), transferWorkspace()});
     m_window->setTheme(theme);
     m_finder = std::make_unique<ConnectionFinder>(m_profiles->store,
                                                   [this](const QUuid &id) { showConnection(id); });
@@ -383,6 +385,8 @@ void Application::playgroundFailed(const QString &text, const QString &details)
 
 SessionView *Application::showSession(std::unique_ptr<Session> session, SessionView *replaced)
 {
+    const IndexCache *const cache =
+        m_caches ? m_caches->provide(*session) : nullptr; // reads while the view is made
     RestoredPage *const page = m_restore ? m_restore->pageFor(session->settings()) : nullptr;
     SessionView *view = replaced ? m_window->replaceSession(replaced, std::move(session))
                                  : m_window->addSession(std::move(session), page);
@@ -390,8 +394,8 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
         m_restore->sessionShown(*view);
     if (!m_stateFolder.isEmpty())
         new WorkShelf(*view, QDir(m_stateFolder).filePath(QStringLiteral("work")));
-    if (m_caches)
-        m_caches->follow(*view);
+    if (cache)
+        CacheShelf::tellOf(*cache, *view);
     m_tabs->follow(view);
     if (!m_firstShown && m_commandLine.opensSession()) {
         const bool waits = m_commandLine.playground;

@@ -48,18 +48,25 @@ CacheShelf::CacheShelf(const QString &folder, const ProfileStore &profiles, QObj
     tidy();
 }
 
-void CacheShelf::follow(SessionView &view)
+IndexCache *CacheShelf::provide(Session &session)
 {
-    const SessionSettings &settings = view.session().settings();
-    if (!settings.keepWork)
-        return tidy(shelfName(settings));
+    const SessionSettings &settings = session.settings();
+    if (!settings.keepWork) {
+        tidy(shelfName(settings));
+        return nullptr;
+    }
     IndexCache &cache =
-        view.session().cacheKeysIn(QDir(m_folder).filePath(shelfName(settings) + u'.' + cacheEnding));
+        session.cacheKeysIn(QDir(m_folder).filePath(shelfName(settings) + u'.' + cacheEnding));
+    if (!settings.profile.isNull())
+        m_caches.insert(settings.profile, &cache);
+    return &cache;
+}
+
+void CacheShelf::tellOf(const IndexCache &cache, SessionView &view)
+{
     connect(&cache, &IndexCache::ignored, &view, [&view](IndexCache::Flaw flaw, const QString &detail) {
         view.showInformation(flawText(flaw), detail);
     });
-    if (!settings.profile.isNull())
-        m_caches.insert(settings.profile, &cache);
 }
 
 void CacheShelf::tidy(const QString &unwanted)

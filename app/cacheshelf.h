@@ -11,6 +11,7 @@ namespace etcdscope {
 
 class IndexCache;
 class ProfileStore;
+class Session;
 class SessionView;
 
 /// The folder with the key names of all connections, a file for each; see IndexCache. A file is deleted as
@@ -24,8 +25,10 @@ public:
     /// `profiles` is borrowed.
     CacheShelf(const QString &folder, const ProfileStore &profiles, QObject *parent = nullptr);
 
-    /// Gives the session its cache, or deletes its file. Call this before the event loop comes round.
-    void follow(SessionView &view);
+    /// Gives a session that is not open yet its cache. Without consent, deletes its file and returns null.
+    [[nodiscard]] IndexCache *provide(Session &session);
+    /// Lets the view say why its cache was not used.
+    static void tellOf(const IndexCache &cache, SessionView &view);
 
 private:
     /// Also deletes the files whose names begin with `unwanted`.

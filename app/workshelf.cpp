@@ -56,6 +56,9 @@ void WorkShelf::clear()
     const QDir shelf(m_folder);
     const auto files =
         shelf.entryList({shelfName(m_view.session().settings()) + QLatin1String("-*.work")}, QDir::Files);
+    for (const QString &copy : shelf.entryList(
+             {shelfName(m_view.session().settings()) + QLatin1String("-*.work.copy")}, QDir::Files))
+        QFile::remove(shelf.filePath(copy)); // see CopyRun
     for (const QString &file : files) {
         const QString path = shelf.filePath(file);
         inBackground(

@@ -406,6 +406,23 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::CopyPage</name>
+    <message numerus="yes">
+        <source>Copy %Ln Key(s)…</source>
+        <translation>
+            <numerusform>Copy %Ln Key…</numerusform>
+            <numerusform>Copy %Ln Keys…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln Key(s)</source>
+        <translation>
+            <numerusform>Copy %Ln Key</numerusform>
+            <numerusform>Copy %Ln Keys</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::EndpointLearning</name>
     <message numerus="yes">
         <source>%n endpoint(s) added for this session: %1</source>

@@ -46,6 +46,11 @@ Result<void> WholeFile::Writer::append(QByteArrayView bytes)
     return {};
 }
 
+Result<void> WholeFile::Writer::replaceStart(QByteArrayView bytes)
+{
+    return m_isOpen && m_file->seek(0) ? append(bytes) : Error::local(m_file->errorString());
+}
+
 Result<void> WholeFile::Writer::synchronize()
 {
 #ifdef Q_OS_UNIX

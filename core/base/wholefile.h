@@ -32,6 +32,8 @@ public:
         ~Writer();
 
         [[nodiscard]] Result<void> append(QByteArrayView bytes);
+        /// Overwrites the first bytes. Append nothing afterwards.
+        [[nodiscard]] Result<void> replaceStart(QByteArrayView bytes);
         /// Waits until all bytes are on the disk.
         [[nodiscard]] Result<void> synchronize();
         [[nodiscard]] Result<void> commit();

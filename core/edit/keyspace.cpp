@@ -50,12 +50,17 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
     });
 }
 
-KeySpace::~KeySpace() = default;
+KeySpace::~KeySpace()
+{
+    emit closing();
+}
 
 WorkKeeper &KeySpace::keepWork(const QString &path)
 {
     Q_ASSERT(!m_work);
     m_work = std::make_unique<WorkKeeper>(m_drafts, m_journal, m_stage, m_templates, path);
+    m_workPath = path;
+    emit workKept();
     return *m_work;
 }
 

@@ -51,13 +51,26 @@ public:
     /// Keeps drafts, journal, stage and templates in the file `path` from now on. Call it at most once, and
     /// then WorkKeeper::start().
     WorkKeeper &keepWork(const QString &path);
+    [[nodiscard]] const QString &workPath() const { return m_workPath; } ///< empty = nothing is kept
+
+    /// Whether many keys are being written: by a bulk operation, or by a copy.
+    [[nodiscard]] bool isWritingMany() const { return m_isCopiedTo || m_bulk.isBusy(); }
+    void setIsCopiedTo(bool isCopiedTo) { m_isCopiedTo = isCopiedTo; }
 
     /// The key that an OpenKey was given last. Other workspaces can propose it.
     [[nodiscard]] const QByteArray &lastOpened() const { return m_lastOpened; }
     void noteOpened(const QByteArray &key) { m_lastOpened = key; }
 
+signals:
+    /// Emitted by the destructor, while the store still exists. Readers from other sessions end their calls.
+    void closing();
+    /// workPath() is known now.
+    void workKept();
+
 private:
     QByteArray m_lastOpened;
+    QString m_workPath;
+    bool m_isCopiedTo = false;
     std::unique_ptr<KeyStore> m_store;
     KeyIndex m_index;
     LiveFeed m_feed;

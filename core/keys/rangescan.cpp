@@ -39,10 +39,10 @@ RangeScan::RangeScan(KeyStore &store, const KeyIndex &index, Consistency consist
 
 RangeScan::~RangeScan() = default;
 
-void RangeScan::start(const KeyRanges &ranges)
+void RangeScan::start(const KeyRanges &ranges, Position at)
 {
     m_parts.clear();
-    m_at = {};
+    m_at = at;
     m_isPaused = false;
     m_partSize = firstPart;
     m_ranges.assign(ranges.begin(), ranges.end());
@@ -75,6 +75,16 @@ void RangeScan::setPaused(bool paused)
     for (const auto &part : m_parts)
         part->listing->setPaused(paused);
     pump();
+}
+
+std::optional<QByteArray> RangeScan::firstMissing() const
+{
+    std::vector<QByteArray> starts;
+    for (const auto &part : m_parts)
+        starts.push_back(part->lastKey.isEmpty() ? part->range.begin : successorOf(part->lastKey));
+    for (const KeyRange &range : m_ranges)
+        starts.push_back(range.begin);
+    return starts.empty() ? std::nullopt : std::optional(std::ranges::min(starts));
 }
 
 void RangeScan::pump()

@@ -31,8 +31,9 @@ public:
     RangeScan(KeyStore &store, const KeyIndex &index, Consistency consistency);
     ~RangeScan() override;
 
-    /// Forgets the former scan. With no ranges, finished() comes at once.
-    void start(const KeyRanges &ranges);
+    /// Forgets the former scan. With no ranges, finished() comes at once. With OnePosition, a valid
+    /// `at` is that position.
+    void start(const KeyRanges &ranges, Position at = {});
     /// Cancels the requests. resume() goes on without a key missing or twice, also after an error.
     void stop();
     void resume();
@@ -41,6 +42,8 @@ public:
 
     [[nodiscard]] bool isActive() const { return m_isActive; }
     [[nodiscard]] Position position() const { return m_at; } ///< only with OnePosition
+    /// All keys before this one were received; std::nullopt = all keys were.
+    [[nodiscard]] std::optional<QByteArray> firstMissing() const;
 
 signals:
     /// Keys that follow each other in the store; never none. The slot may take them with swap(), and may call

@@ -19,8 +19,8 @@ QByteArray tableLine(QByteArrayList cells, TableFormat format)
                 .replace('<', "\\<")
                 .replace('\r', "")
                 .replace('\n', "<br>");
-        else if (cell.contains(separator) || cell.contains('"') || cell.contains('\n') || cell.contains('\r'))
-            cell = '"' + cell.replace('"', "\"\"") + '"';
+        else
+            cell = csvCell(cell, separator);
     }
     return format == TableFormat::Markdown ? "| " + cells.join(" | ") + " |\n" : cells.join(separator) + '\n';
 }

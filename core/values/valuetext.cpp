@@ -8,10 +8,11 @@
 #include "core/values/valuedetector.h"
 
 #include <QByteArrayView>
-
-#include <utility>
+#include <QThreadPool>
 
 #include <cctype>
+#include <memory>
+#include <utility>
 
 namespace etcdscope {
 
@@ -68,7 +69,7 @@ ValueText textOfValue(const QByteArray &value, const Encoding &encoding, Decodin
 {
     limits.needsTree = false;
     ValueText shown{decodeValue(value, encoding, limits)};
-    const Datum datum = std::exchange(shown.value.datum, {});
+    Datum datum = std::exchange(shown.value.datum, {});
     const ValueDecoder &decoder = decoderOf(shown.value.encoding.format);
     const QByteArray &content = shown.value.layers.last();
     shown.syntax = decoder.syntax;
@@ -85,6 +86,8 @@ ValueText textOfValue(const QByteArray &value, const Encoding &encoding, Decodin
     } else {
         shown.text = notationOf(datum, longestText);
     }
+    if (constexpr qsizetype large = 1024 * 1024; content.size() > large) // the text need not wait for this
+        QThreadPool::globalInstance()->start([last = std::make_shared<Datum>(std::move(datum))] {});
     const bool lacksSchema = shown.value.encoding.format == "flatbuffers" && encoding.schemaFile.isEmpty();
     // No other viewer could mend a text inside a wrapper.
     const bool needsMending =

@@ -43,6 +43,7 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/preferences"), rooms("base values")},
         {QStringLiteral("core/edit"), rooms("base preferences store keys")},
         {QStringLiteral("core/tables"), rooms("base values preferences store keys edit")},
+        {QStringLiteral("core/transfer"), rooms("base values preferences store keys edit")},
         {QStringLiteral("core/transactions"), rooms("base store keys edit")},
         {QStringLiteral("core/history"), rooms("base store keys edit")},
         {QStringLiteral("core/watch"), rooms("base store keys edit history")},
@@ -74,7 +75,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/maintenance"),  QStringLiteral("core/access"),
         QStringLiteral("core/transactions"), QStringLiteral("core/history"),
         QStringLiteral("core/watch"),        QStringLiteral("core/tables"),
-        QStringLiteral("core/preferences"),
+        QStringLiteral("core/preferences"),  QStringLiteral("core/transfer"),
     };
     return rooms;
 }

@@ -131,7 +131,7 @@ void ChangesWorkspace::offerUndo()
 {
     ChangesView &view = viewOf(m_written.api);
     KeySpace &keys = view.keys();
-    if (keys.bulk().isBusy() || view.isWriting())
+    if (keys.isWritingMany() || view.isWriting())
         return;
     m_quiet.stop();
     if (!isVisible() && badge() == 0)

@@ -35,7 +35,7 @@ QString Undoer::objection(quint64 id) const
     const JournalRun *const run = m_keys.journal().find(id);
     if (!run)
         return tr("There is no write to undo.");
-    if (m_keys.bulk().isBusy() || m_keys.apply().state() != StageApply::State::Idle)
+    if (m_keys.isWritingMany() || m_keys.apply().state() != StageApply::State::Idle)
         return tr("Keys are still being written.");
     return run->size() == 0 ? tr("This cannot be undone: the former values are not known.") : QString();
 }

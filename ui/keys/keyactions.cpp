@@ -77,6 +77,12 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     loadFile = add(workspace, "keys.loadFile", tr("&Load Value from File…"), Effect::Local);
     saveFile = add(workspace, "keys.saveFile", tr("Save Value to &File…"), Effect::Local);
 
+    section = MenuSection::Transfer;
+    exportKeys = add(workspace, "keys.export", tr("E&xport…"), Effect::Reads);
+    exportKeys->setIcon(glyphIcon(Glyph::Download));
+    importKeys = add(workspace, "keys.import", tr("Import…"), Effect::Reads);
+    copyTo = add(workspace, "keys.copyTo", tr("Copy To…"), Effect::Reads);
+    differences = add(workspace, "keys.differences", tr("Compare Folder With…"), Effect::Reads);
     section = MenuSection::Folders;
     expandBelow = add(lists, "keys.expandBelow", tr("&Expand All Below"), Effect::Local);
     collapseBelow = add(lists, "keys.collapseBelow", tr("C&ollapse All Below"), Effect::Local);
@@ -203,11 +209,11 @@ QMenu *KeyActions::makeMenu(QWidget *parent) const
     auto *const menu = new QMenu(parent);
     menu->setObjectName(QStringLiteral("keyMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    QList<QAction *> actions{newKeyHere,   rename,       duplicate, remove,      copyKey,       copyValue,
-                             copyKeyOnly,  copyGet,      copyPut,   copyRemove,  copyJson,      copyHex,
-                             copyBase64,   copyRevision, saveFile,  expandBelow, collapseBelow, readAgain,
-                             readOnDemand, history,      watch,     compare,     table,         copyYaml,
-                             copyCurl,     copyGo,       copyPython};
+    QList<QAction *> actions{newKeyHere,   rename,       duplicate,  remove,      copyKey,       copyValue,
+                             copyKeyOnly,  copyGet,      copyPut,    copyRemove,  copyJson,      copyHex,
+                             copyBase64,   copyRevision, saveFile,   expandBelow, collapseBelow, readAgain,
+                             readOnDemand, history,      watch,      compare,     table,         copyYaml,
+                             copyCurl,     copyGo,       copyPython, exportKeys,  copyTo,        differences};
     if (m_features.explicitDirectories)
         actions += newDirectory;
     if (m_features.hiddenKeys)

@@ -84,6 +84,10 @@ public:
     QList<QAction *> viewers; ///< show the value; one for each of valueViewers(), whose id is its data()
     QAction *loadFile;
     QAction *saveFile;
+    QAction *exportKeys;
+    QAction *importKeys;
+    QAction *copyTo;
+    QAction *differences;
     QAction *find;
     QAction *findNext;
     QAction *findPrevious;

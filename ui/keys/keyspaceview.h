@@ -4,6 +4,7 @@
 #include "core/store/keystore.h"
 #include "ui/keys/tree/keytarget.h"
 #include "ui/keys/tree/selectedkeys.h"
+#include "ui/workspace/transferrequest.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -91,6 +92,7 @@ private:
     void showTable(const QByteArray &prefix, bool isSlot);
     void showTableOfCurrent();
     void startComparison();
+    void startTransfer(TransferRequest::Kind kind);
     void startDelete();
     void startRename(bool duplicate);
     void watchBulk();

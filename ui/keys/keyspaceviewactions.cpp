@@ -10,6 +10,7 @@
 #include "ui/keys/keyplaces.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/rowcopying.h"
+#include "ui/keys/search/searchbar.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/workspace/storetext.h"
@@ -46,7 +47,8 @@ void KeySpaceView::connectActions()
     m_browser->setHeadActions(*m_actions->newKey,
                               {m_actions->places, m_actions->typedTables, m_actions->expandBelow,
                                m_actions->collapseBelow, m_actions->readAgain, m_actions->readOnDemand,
-                               m_actions->showHidden, m_actions->travel});
+                               m_actions->showHidden, m_actions->travel, m_actions->exportKeys,
+                               m_actions->importKeys});
     on(m_actions->newKey, [this] { startNewKey({}); });
     on(m_actions->newKeyHere, [this] { startNewKeyHere(); });
     on(m_actions->newDirectory, [this] { startNewKeyHere(true); });
@@ -70,6 +72,10 @@ void KeySpaceView::connectActions()
     on(m_actions->typedTables,
        [this] { showTable(slotsOf(m_keys.index()).value(0, bigEndian(1, 2)), true); });
     on(m_actions->compare, [this] { startComparison(); });
+    on(m_actions->exportKeys, [this] { startTransfer(TransferRequest::Kind::Export); });
+    on(m_actions->importKeys, [this] { startTransfer(TransferRequest::Kind::Import); });
+    on(m_actions->copyTo, [this] { startTransfer(TransferRequest::Kind::CopyTo); });
+    on(m_actions->differences, [this] { startTransfer(TransferRequest::Kind::Compare); });
     connect(m_panel, &KeyPanel::tableRequested, this, &KeySpaceView::showTable);
     connect(new KeyPlaces(m_keys.preferences(), *m_actions, *this), &KeyPlaces::chosen, this,
             [this](const QByteArray &key) { openTyped(key, false); });
@@ -173,6 +179,32 @@ void KeySpaceView::showTableOfCurrent()
         showTable(folder, false);
     else
         emit messageRequested(tr("This key is in no folder"));
+}
+
+/// An export takes the search if there is one, and otherwise what is selected.
+void KeySpaceView::startTransfer(TransferRequest::Kind kind)
+{
+    const auto request = std::make_shared<TransferRequest>(TransferRequest{kind, &m_keys});
+    const SelectedKeys selected = selection();
+    const SearchBar &search = m_browser->search();
+    if (kind == TransferRequest::Kind::Export && search.isActive()) {
+        request->search = search.pattern();
+        request->searchesValues = search.searchesValues();
+    } else if (selected.only.isDirectory()) {
+        request->prefix = selected.only.bytes;
+    } else if (!selected.parts.empty()) {
+        std::vector<KeyRange> ranges;
+        QByteArray &prefix = request->prefix = selected.parts.front().parent;
+        for (const BulkPart &part : selected.parts) {
+            ranges.push_back(part.range);
+            while (!part.parent.startsWith(prefix))
+                prefix = parentOf(prefix, m_keys.index().separator());
+        }
+        request->selection = KeyRanges(std::move(ranges));
+    }
+    if (kind == TransferRequest::Kind::Import)
+        *request = {kind, &m_keys};
+    Workspace::lead(this, {.workspace = "transfer", .item = {}, .api = m_link.api(), .transfer = request});
 }
 
 void KeySpaceView::startComparison()

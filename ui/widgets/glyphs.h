@@ -34,6 +34,7 @@ enum class Glyph {
     Watch,
     History,
     Changes,
+    Transfer,
     Undo,
     Remove,
     Edit,

@@ -236,7 +236,7 @@ void SessionView::setKept(bool kept)
 void SessionView::resizeEvent(QResizeEvent *event)
 {
     constexpr int leastForTitles = 800;
-    m_rail->setNarrow(width() < leastForTitles);
+    m_rail->setNarrow(width() < leastForTitles || height() - m_status->height() < m_rail->heightWithTitles());
     QWidget::resizeEvent(event);
 }
 

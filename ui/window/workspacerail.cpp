@@ -109,6 +109,7 @@ WorkspaceRail::WorkspaceRail(QWidget *parent)
     m_layout->setContentsMargins(0, 4, 4, 4);
     m_layout->setSpacing(2);
     m_layout->addStretch();
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // where it is too high, it loses its titles
     connect(m_group, &QButtonGroup::idToggled, this, [this](int index, bool checked) {
         if (checked)
             emit chosen(index);
@@ -146,6 +147,13 @@ void WorkspaceRail::setCurrent(int index)
 {
     const QSignalBlocker quiet(m_group);
     m_group->button(index)->setChecked(true);
+}
+
+int WorkspaceRail::heightWithTitles() const
+{
+    return int(m_group->buttons().size()) *
+               (std::max(entryHeight, iconSide + fontMetrics().height() + 12) + 2) +
+           8;
 }
 
 void WorkspaceRail::setNarrow(bool narrow)

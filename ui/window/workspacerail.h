@@ -35,6 +35,9 @@ public:
     /// Greys out an entry and shows the reason in its tooltip. An empty reason makes the entry available.
     void setUnavailable(int index, const QString &reason);
 
+    /// The height that all entries need with their titles, in pixels.
+    [[nodiscard]] int heightWithTitles() const;
+
 signals:
     void chosen(int index);
 

@@ -40,6 +40,7 @@ etcdscope_room(
   targetheader.h
   timetolivefield.cpp
   timetolivefield.h
+  transferrequest.h
   workspace.h
   workspacespec.h
   writetarget.cpp
@@ -48,6 +49,7 @@ etcdscope_room(
   base
   net
   store
+  keys
   values
   profiles
   session

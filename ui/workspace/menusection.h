@@ -37,6 +37,7 @@ enum class MenuSection {
     CopyKey,
     CopyKeyAs, ///< a submenu
     ValueFile,
+    Transfer,
     Folders,
     Reading,
     // Cluster

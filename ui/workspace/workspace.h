@@ -7,11 +7,13 @@
 #include <QJsonObject>
 #include <QWidget>
 
+#include <memory>
 #include <optional>
 
 namespace etcdscope {
 
 class Finder;
+struct TransferRequest;
 
 /// Something that another workspace of the same session can show.
 struct Destination
@@ -25,6 +27,7 @@ struct Destination
     std::optional<qint64> revision = {};
     bool isFolder = false;     ///< for Keys and Watch: `item` is a prefix, and only its keys are meant
     bool wantsHistory = false; ///< for Keys: shows the versions of `item`
+    std::shared_ptr<const TransferRequest> transfer = {}; ///< for Transfer
 };
 
 /// One entry of a session's rail, with its page. Usually a list on the left and the selected item on the

@@ -196,6 +196,18 @@ ValueDecoder::Guess recogniseYaml(const QByteArray &bytes, bool isText)
 
 } // namespace
 
+QByteArray yamlMember(const QByteArray &name, DecodedValue value)
+{
+    Datum one{Datum::Kind::Map};
+    one.add(Datum::ofText(name), value.error || value.encoding.format == "yaml"
+                                     ? Datum::ofTextOrBytes(value.layers.last())
+                                     : std::move(value.datum));
+    // The emitter ends the document after a text that keeps its last line ends. Another member may follow
+    // here.
+    const QByteArray text = yamlOf(one);
+    return text.endsWith("\n...\n") ? text.chopped(4) : text;
+}
+
 QByteArray yamlOf(const Datum &datum)
 {
     QByteArray text;

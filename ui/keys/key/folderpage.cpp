@@ -39,7 +39,8 @@ FolderPage::FolderPage(KeySpace &keys, KeyActions &actions, WriteTarget &target,
     m_facts->setObjectName(QStringLiteral("folderFacts"));
     QToolButton *const favourite = newHeadButton(actions.favourite, this);
     favourite->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    m_folderButtons = {favourite, newHeadButton(actions.history, this)};
+    m_folderButtons = {favourite, newHeadButton(actions.history, this),
+                       newHeadButton(actions.exportKeys, this)};
     const TableActions &rows = m_table->rowActions();
     m_head->parts().setContentsMargins(12, 0, 8, 1);
     m_head->parts().addWidget(m_slot);

@@ -175,14 +175,9 @@ void KeyCopier::copyYaml(const QByteArrayList &keys)
             [entries, rules = m_link.keys().preferences().rules()] {
                 QByteArray text;
                 for (const Entry &entry : entries) {
-                    Datum one{Datum::Kind::Map};
-                    // YAML stays a text, so that its comments, anchors and types stay too.
-                    DecodedValue value = decodeValue(entry.value, rules.ruleOf(entry.key).encoding);
-                    one.add(Datum::ofText(printable(entry.key).toUtf8()),
-                            value.error || value.encoding.format == "yaml"
-                                ? Datum::ofTextOrBytes(value.layers.last())
-                                : std::move(value.datum));
-                    if (text += yamlOf(one); text.size() >= 32 * 1024 * 1024)
+                    text += yamlMember(printable(entry.key).toUtf8(),
+                                       decodeValue(entry.value, rules.ruleOf(entry.key).encoding));
+                    if (text.size() >= 32 * 1024 * 1024)
                         return QString();
                 }
                 return QString::fromUtf8(text);

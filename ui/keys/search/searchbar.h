@@ -38,6 +38,7 @@ public:
     /// Whether the user searches for something, so that the results should be visible.
     [[nodiscard]] bool isActive() const;
     [[nodiscard]] QString text() const;
+    [[nodiscard]] KeyPattern pattern() const; ///< empty unless isActive()
     /// Types the text for the user.
     void setText(const QString &text);
     void clear();
@@ -83,7 +84,6 @@ private:
     QToolButton *addMode(const QString &sign, const QString &name, const QString &help,
                          const char *objectName);
     [[nodiscard]] bool handleKey(const QKeyEvent &event);
-    [[nodiscard]] KeyPattern pattern() const;
     [[nodiscard]] QByteArray serverPrefix() const;
     void startSearch();
     void startValueSearch();

@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/copyrun.h"
+
+#include "core/base/fileclaim.h"
+#include "core/base/foreachcall.h"
+#include "core/base/onworker.h"
+#include "core/base/steadytime.h"
+#include "core/base/wholefile.h"
+#include "core/edit/keyspace.h"
+#include "core/store/leases.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+
+#include <set>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qint64 keepingPause = 500; // milliseconds between two notes of progress
+constexpr size_t grantsAtOnce = 16;
+
+QString jobPath(const KeySpace &to)
+{
+    return to.workPath().isEmpty() ? QString() : to.workPath() + QLatin1String(".copy");
+}
+
+} // namespace
+
+CopyRun::CopyRun(CopyJob job, KeySpace &to)
+    : m_job(std::move(job))
+    , m_to(to)
+    , m_path(jobPath(to))
+    , m_mayFindOwnWrites(m_job.run != 0)
+{
+    if (m_job.run == 0)
+        m_job.run = to.journal().newRun().id;
+    // The revisions of the preview belong to the former history.
+    connect(&to.feed(), &LiveFeed::historyReplaced, this, &CopyRun::stop);
+}
+
+CopyRun::~CopyRun()
+{
+    if (isBusy())
+        m_to.setIsCopiedTo(false);
+}
+
+std::unique_ptr<CopyRun> CopyRun::leftOver(KeySpace &to)
+{
+    QFile file(jobPath(to));
+    if (!file.exists() || !file.open(QIODevice::ReadOnly))
+        return nullptr;
+    const std::optional<CopyJob> job = CopyJob::fromBytes(file.readAll());
+    auto run = job ? std::make_unique<CopyRun>(*job, to) : nullptr;
+    if (!run || !run->claimFile())
+        return nullptr;
+    run->m_isOnDisk = true;
+    return run;
+}
+
+bool CopyRun::claimFile()
+{
+    if (!m_claim && !m_path.isEmpty()) {
+        QDir().mkpath(QFileInfo(m_path).path());
+        m_claim = std::make_unique<FileClaim>(m_path);
+        if (m_claim->take() != FileClaim::Outcome::Ours)
+            m_claim.reset();
+    }
+    return bool(m_claim);
+}
+
+void CopyRun::discard()
+{
+    if (m_claim)
+        QFile::remove(m_path);
+    m_claim.reset();
+    m_isOnDisk = false;
+}
+
+qint64 CopyRun::written() const
+{
+    return m_writes ? m_afterPart.written + m_writes->count(KeyOutcome::Done) : m_job.written;
+}
+
+qint64 CopyRun::unknown() const
+{
+    return m_writes ? m_writes->count(KeyOutcome::Unknown) : 0;
+}
+
+void CopyRun::resume(KeySpace *from)
+{
+    if (isBusy() || m_state == State::Finished)
+        return;
+    m_from = from;
+    m_state = State::Running;
+    m_to.setIsCopiedTo(true);
+    m_writes ? m_writes->resume() : keepJob();
+    emit stateChanged();
+}
+
+void CopyRun::stop()
+{
+    if (m_state != State::Running)
+        return;
+    m_state = State::Stopping;
+    if (m_writes)
+        m_writes->cancel();
+    else if (!m_isKeeping)
+        return rest(State::Stopped);
+    emit stateChanged();
+}
+
+/// Nothing else happens meanwhile, so that no note overtakes another, or the deletion of the file.
+void CopyRun::keepJob()
+{
+    if ((m_kept.isValid() && m_kept.elapsed() < keepingPause && m_state == State::Running) || !claimFile())
+        return readNext();
+    m_isKeeping = true;
+    m_step = onWorker<void>(this, [path = m_path, bytes = m_job.toBytes()] {
+        return WholeFile(path, WholeFile::Rights::Owner).writeDurably(bytes);
+    });
+    m_step.then(this, [this](const Result<void> &kept) {
+        m_isKeeping = false;
+        m_isOnDisk = m_isOnDisk || kept;
+        m_kept.start();
+        readNext();
+    });
+}
+
+void CopyRun::readNext()
+{
+    if (m_state == State::Stopping)
+        return rest(State::Stopped);
+    if (!m_pairing) {
+        if (m_job.source.file.isEmpty() && !m_job.source.at.isValid() && m_job.passed > 0) {
+            // A source without history may have other keys by now, so it is read from its start.
+            m_job.passed = m_job.written = m_job.leftAlone = m_job.refused = 0;
+            m_mayFindOwnWrites = true;
+        }
+        m_pairing = std::make_unique<Pairing>(KeySource::open(m_job.source, m_from), m_to, m_job.mapping,
+                                              m_job.passed);
+        connect(m_pairing.get(), &Pairing::paired, this, &CopyRun::take);
+        connect(m_pairing.get(), &Pairing::ended, this, &CopyRun::finish);
+        connect(m_pairing.get(), &Pairing::failed, this,
+                [this](const TransferFailure &failure) { rest(State::Failed, failure); });
+    }
+    m_pairing->next();
+}
+
+void CopyRun::take(std::vector<KeyPair> &pairs)
+{
+    m_afterPart = m_job;
+    m_afterPart.passed = std::max(m_job.passed, m_pairing->passed());
+    std::erase_if(pairs, [this](const KeyPair &pair) {
+        const bool isTaken = m_job.choices.takes(pair.standing, pair.sort);
+        const bool isNewer = pair.there && pair.there->modRevision > m_job.previewedAt.value;
+        if (isNewer && pair.standing == KeyPair::Standing::Same)
+            m_afterPart.written += m_mayFindOwnWrites;
+        else if (isNewer && !isTaken)
+            ++m_afterPart.leftAlone;
+        return !isTaken;
+    });
+    const auto taken = std::make_shared<std::vector<KeyPair>>(std::move(pairs));
+    m_step = grantLeases(*taken);
+    m_step.then(this, [this, taken](const Result<void> &granted) {
+        granted ? write(*taken) : rest(State::Failed, {TransferFailure::Cause::Destination, granted.error()});
+    });
+}
+
+/// Keys that share a lease in the source share one here. A long copy grants another when half of its time is
+/// over, so that no key meets a lease that has ended.
+Call<void> CopyRun::grantLeases(const std::vector<KeyPair> &pairs)
+{
+    std::set<LeaseName> wanted;
+    for (const KeyPair &pair : pairs) {
+        const LeaseName name{pair.source.lease, pair.seconds};
+        if (pair.seconds > 0 && m_job.choices.expiring == CopyChoices::Expiring::SameTime && m_to.leases() &&
+            m_leases[name].halfOver <= steadyNow())
+            wanted.insert(name);
+    }
+    return forEachCall(wanted.size(), grantsAtOnce, this,
+                       [this, names = std::vector(wanted.begin(), wanted.end())](size_t i) {
+                           return withoutValue(
+                               m_to.leases()->grant(names[i].second),
+                               [this, name = names[i]](const LeaseState &lease) {
+                                   m_leases[name] = {lease.id, steadyNow() + name.second * 500};
+                               });
+                       });
+}
+
+void CopyRun::write(const std::vector<KeyPair> &pairs)
+{
+    std::vector<std::vector<Write>> groups;
+    groups.reserve(pairs.size());
+    for (const KeyPair &pair : pairs) {
+        Write &write = groups.emplace_back().emplace_back(m_job.choices.writeOf(pair));
+        if (m_to.leases() && std::exchange(write.timeToLive, TimeToLive::none()).seconds > 0)
+            write.lease = LeaseChoice::attach(m_leases[{pair.source.lease, pair.seconds}].id);
+    }
+    m_writes = std::make_unique<WriteRun>(m_to.store(), m_to.journal(),
+                                          std::make_unique<WriteList>(std::move(groups)),
+                                          WriteRun::Persistence::UntilDone, nullptr, RunTag{m_job.run});
+    connect(m_writes.get(), &WriteRun::rested, this, &CopyRun::takeOutcomes, Qt::QueuedConnection);
+    m_writes->start();
+}
+
+void CopyRun::takeOutcomes()
+{
+    if (m_writes->state() != WriteRun::State::Finished) {
+        return m_writes->state() == WriteRun::State::Stopped
+                   ? rest(State::Stopped)
+                   : rest(State::Failed,
+                          {TransferFailure::Cause::Destination, m_writes->error().value_or(Error())});
+    }
+    m_job = m_afterPart;
+    m_job.written += m_writes->count(KeyOutcome::Done);
+    m_job.refused += m_writes->count(KeyOutcome::Refused);
+    m_job.leftAlone +=
+        m_writes->total() - m_writes->count(KeyOutcome::Done) - m_writes->count(KeyOutcome::Refused);
+    for (const WriteRun::Exception &exception : m_writes->exceptions()) {
+        if (exception.outcome == KeyOutcome::Refused && !m_refusal)
+            m_refusal = exception;
+    }
+    m_writes.reset();
+    keepJob();
+}
+
+void CopyRun::finish()
+{
+    // The journal reaches the disk some time after a write, so a program that was killed has lost some
+    // entries.
+    const JournalRun *const run = m_to.journal().find(m_job.run);
+    if (const qint64 lost = m_job.written - (run ? run->size() + run->missing : 0); lost > 0)
+        m_to.journal().addMissing({m_job.run}, lost);
+    discard();
+    rest(State::Finished);
+}
+
+void CopyRun::rest(State state, TransferFailure failure)
+{
+    m_step.cancel();
+    m_pairing.reset();
+    m_failure = std::move(failure);
+    m_state = state;
+    m_to.setIsCopiedTo(false);
+    emit stateChanged();
+}
+
+} // namespace etcdscope

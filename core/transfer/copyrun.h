@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/writerun.h"
+#include "core/transfer/copyjob.h"
+#include "core/transfer/pairing.h"
+
+#include <QElapsedTimer>
+#include <QObject>
+#include <QPointer>
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+class FileClaim;
+
+/// Writes a copy, a part of the source at a time. Each key is read in the destination just before, and is
+/// written under a comparison with that. All writes are one run of the journal, so they are undone as one.
+///
+/// Where the destination keeps its work on disk, the job lies beside that until it is finished or discarded.
+/// So a copy goes on after the program was killed. Keys that were written after the last note of progress
+/// are then found to be the same.
+class CopyRun final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(CopyRun)
+
+public:
+    enum class State {
+        Stopped, ///< also before the first resume()
+        Running,
+        Stopping, ///< for at most a second
+        Failed,   ///< see failure(); resume() tries again
+        Finished,
+    };
+    Q_ENUM(State)
+
+    /// `to` is borrowed.
+    CopyRun(CopyJob job, KeySpace &to);
+    ~CopyRun() override;
+
+    /// Returns the copy that an earlier session has left unfinished; null if there is none, or if another tab
+    /// or program has it. Blocks for a few file operations.
+    [[nodiscard]] static std::unique_ptr<CopyRun> leftOver(KeySpace &to);
+
+    /// Starts or goes on. `from` is the key space of the job's source, or null for a file. It may be closed
+    /// at any time.
+    void resume(KeySpace *from);
+    void stop();
+    /// Deletes the job from the disk. Precondition: the run is not busy.
+    void discard();
+
+    [[nodiscard]] State state() const { return m_state; }
+    [[nodiscard]] bool isBusy() const { return m_state == State::Running || m_state == State::Stopping; }
+    [[nodiscard]] const TransferFailure &failure() const { return m_failure; }
+    [[nodiscard]] const CopyJob &job() const { return m_job; }
+    [[nodiscard]] bool isOnDisk() const { return m_isOnDisk; }
+    [[nodiscard]] qint64 written() const; ///< certainly, so far
+    /// False while an earlier run of the program may have written more than the job says.
+    [[nodiscard]] bool knowsAllWrites() const { return !m_mayFindOwnWrites || m_state == State::Finished; }
+    /// Keys that were sent without an answer. resume() finds out what became of them.
+    [[nodiscard]] qint64 unknown() const;
+    /// The first key that the destination has refused in this session, with its error.
+    [[nodiscard]] const std::optional<WriteRun::Exception> &firstRefusal() const { return m_refusal; }
+
+signals:
+    void stateChanged();
+
+private:
+    struct NewLease
+    {
+        qint64 id = 0;
+        qint64 halfOver = 0; ///< as steadyNow()
+    };
+    using LeaseName = std::pair<qint64, qint64>; // the lease in the source, and its seconds
+
+    [[nodiscard]] bool claimFile();
+    void keepJob();
+    void readNext();
+    void take(std::vector<KeyPair> &pairs);
+    [[nodiscard]] Call<void> grantLeases(const std::vector<KeyPair> &pairs);
+    void write(const std::vector<KeyPair> &pairs);
+    void takeOutcomes();
+    void finish();
+    void rest(State state, TransferFailure failure = {});
+
+    CopyJob m_job;
+    CopyJob m_afterPart; // the job once the part in hand is written, without that part's outcomes
+    KeySpace &m_to;
+    QPointer<KeySpace> m_from;
+    const QString m_path; // empty = nothing is kept on disk
+    std::unique_ptr<FileClaim> m_claim;
+    std::unique_ptr<Pairing> m_pairing;
+    std::unique_ptr<WriteRun> m_writes;
+    std::map<LeaseName, NewLease> m_leases;
+    std::optional<WriteRun::Exception> m_refusal;
+    TransferFailure m_failure;
+    State m_state = State::Stopped;
+    QElapsedTimer m_kept;
+    Call<void> m_step;
+    bool m_mayFindOwnWrites; // an earlier attempt has written keys that the job does not count
+    bool m_isKeeping = false;
+    bool m_isOnDisk = false;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transfer/keysource.h"
+
+#include <QByteArray>
+
+#include <optional>
+
+namespace etcdscope {
+
+// An export is JSON Lines: a head, and then a line for each key. docs/export-format.md describes it.
+
+struct ExportCounts
+{
+    qint64 keys = 0;     ///< with empty directories
+    qint64 expiring = 0; ///< keys with a lease or a time to live
+    qint64 bytes = 0;    ///< of the values
+};
+
+/// Has the same length whatever the counts are, so that it can be written again when they are known.
+[[nodiscard]] QByteArray headLine(const SourceFacts &facts, const ExportCounts &counts);
+/// Appends the line of one key, with its line end.
+void appendKeyLine(QByteArray &text, const SourcePart &part, qsizetype i);
+
+/// std::nullopt if the line is not the head of an export of this version.
+[[nodiscard]] std::optional<SourceFacts> readHeadLine(const QByteArray &line);
+/// Appends the key to `part`. False if the line is no key's, or has a member that is not known: that may be a
+/// typing error in "value".
+[[nodiscard]] bool readKeyLine(const QByteArray &line, SourcePart &part);
+
+} // namespace etcdscope

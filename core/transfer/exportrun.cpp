@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/exportrun.h"
+
+#include "core/base/onworker.h"
+#include "core/base/wholefile.h"
+
+#include <QThreadPool>
+
+#include <atomic>
+#include <utility>
+
+namespace etcdscope {
+
+struct ExportRun::Writing
+{
+    /// A null part ends the file.
+    Result<ExportCounts> write(SourceFacts facts, const SharedPart &part)
+    {
+        facts.prefix = order.prefix;
+        QByteArray text;
+        if (!file) {
+            file.emplace(order.path, WholeFile::Rights::Owner);
+            text = order.format->head(facts, {});
+        }
+        for (qsizetype i = 0; part && i < part->keys.size() && !isCancelled; ++i) {
+            if (order.filter && !order.filter(part->keys.key(i), part->keys.value(i)))
+                continue;
+            order.format->append(text, *part, i);
+            ++counts.keys;
+            counts.expiring += part->seconds[size_t(i)] != 0;
+            counts.bytes += part->keys.value(i).size();
+        }
+        Result<void> written = file->append(text);
+        if (written && !part)
+            written = file->replaceStart(order.format->head(facts, counts));
+        if (written && !part)
+            written = file->synchronize();
+        if (written && !part && !isCancelled)
+            written = file->commit();
+        return written ? Result<ExportCounts>(counts) : written.error();
+    }
+
+    Order order;
+    std::optional<WholeFile::Writer> file;
+    ExportCounts counts;
+    std::atomic<bool> isCancelled = false;
+};
+
+ExportRun::ExportRun(std::unique_ptr<KeySource> source, Order order, QObject *parent)
+    : QObject(parent)
+    , m_source(std::move(source))
+    , m_writing(std::make_shared<Writing>())
+{
+    m_writing->order = std::move(order);
+    readNext();
+}
+
+ExportRun::~ExportRun()
+{
+    m_writing->isCancelled = true;
+    QThreadPool::globalInstance()->start(
+        [last = std::move(m_writing)] {}); // deleting a large file takes long
+}
+
+void ExportRun::readNext()
+{
+    m_reading = m_source->next();
+    m_reading.then(this, [this](const Result<SharedPart> &part) {
+        if (part)
+            write(*part);
+        else
+            emit finished(m_source->failure());
+    });
+}
+
+void ExportRun::write(const SharedPart &part)
+{
+    m_written = onWorker<ExportCounts>(
+        this, [writing = m_writing, facts = m_source->facts(), part] { return writing->write(facts, part); });
+    m_written.then(this, [this, keys = part ? part->keys.size() : -1](const Result<ExportCounts> &counts) {
+        if (!counts)
+            return emit finished(TransferFailure{TransferFailure::Cause::File, counts.error()});
+        m_counts = *counts;
+        if (keys < 0)
+            return emit finished(std::nullopt);
+        m_keysRead += keys;
+        readNext();
+    });
+}
+
+} // namespace etcdscope

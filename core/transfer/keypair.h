@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/write.h"
+#include "core/transfer/keysource.h"
+
+#include <array>
+#include <optional>
+
+namespace etcdscope {
+
+/// A key of a source beside the key of the destination that it maps to.
+struct KeyPair
+{
+    enum class Standing {
+        New,         ///< the destination has no such key
+        Same,        ///< it has the same value
+        Changed,     ///< it has another value
+        Conflicting, ///< it has another value, which was written after Mapping::unchangedSince
+        Unfit,       ///< the destination cannot store this name or value
+    };
+    enum class Sort {
+        Plain,
+        Expiring,  ///< it has a lease or a time to live
+        Ended,     ///< its lease is over
+        Directory, ///< an empty one, for a destination without directories
+    };
+    static constexpr size_t standings = 5;
+    static constexpr size_t sorts = 4;
+
+    Entry source;
+    qint64 seconds = 0;              ///< as SourcePart::seconds
+    QByteArray name = {};            ///< in the destination
+    std::optional<Entry> there = {}; ///< as the destination has it
+    Standing standing = Standing::New;
+    Sort sort = Sort::Plain;
+    bool isReversed = false; ///< in a comparison: only the destination has the key, and `source` is that key
+};
+
+/// Which keys are copied, and under what names.
+struct Mapping
+{
+    QByteArray from = {}; ///< keys that do not begin with this are no part of the copy
+    QByteArray to = {};   ///< takes the place of `from`
+    /// A key of the destination that was written later is Conflicting. Invalid = the position of the source
+    /// if that is the same cluster, and otherwise the destination's position now.
+    Position unchangedSince = {};
+};
+
+/// What the user has decided about the keys of a copy.
+struct CopyChoices
+{
+    enum class Existing {
+        Skip,
+        OverwriteUnchanged, ///< all but the Conflicting
+        Overwrite,
+    };
+    enum class Expiring {
+        SameTime, ///< with new leases, or a time to live, as long as those of the source
+        Forever,
+        LeaveOut,
+    };
+
+    Existing existing = Existing::Skip;
+    Expiring expiring = Expiring::SameTime;
+    bool keepsDirectories = false; ///< Sort::Directory becomes a key with an empty value
+
+    /// Whether such a key is written.
+    [[nodiscard]] bool takes(KeyPair::Standing standing, KeyPair::Sort sort) const;
+    /// Returns the write for a pair that is taken. If the key shall expire, it has a time to live, also for a
+    /// store with leases.
+    [[nodiscard]] Write writeOf(const KeyPair &pair) const;
+};
+
+/// How many pairs there are of each standing and sort.
+class PairCounts final
+{
+public:
+    void add(const KeyPair &pair) { ++m_counts[size_t(pair.standing)][size_t(pair.sort)]; }
+    [[nodiscard]] qint64 of(KeyPair::Standing standing) const;
+    /// Those that `choices` take, of this sort or of all.
+    [[nodiscard]] qint64 taken(const CopyChoices &choices, std::optional<KeyPair::Sort> sort = {}) const;
+    [[nodiscard]] qint64 all() const;
+
+private:
+    std::array<std::array<qint64, KeyPair::sorts>, KeyPair::standings> m_counts{};
+};
+
+} // namespace etcdscope

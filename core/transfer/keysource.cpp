@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/keysource.h"
+
+#include "core/edit/keyspace.h"
+#include "core/transfer/filesource.h"
+#include "core/transfer/storesource.h"
+
+namespace etcdscope {
+
+std::unique_ptr<KeySource> KeySource::open(const SourceChoice &choice, KeySpace *keys)
+{
+    if (!choice.file.isEmpty())
+        return std::make_unique<FileSource>(choice);
+    return std::make_unique<StoreSource>(choice, keys);
+}
+
+qint64 estimatedKeys(KeySpace &keys, const QByteArray &prefix)
+{
+    const auto directory = keys.index().findDirectory(prefix);
+    return directory ? keys.index().keyCount(*directory) : 0;
+}
+
+} // namespace etcdscope

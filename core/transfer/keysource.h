@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/store/api.h"
+#include "core/store/entry.h"
+#include "core/store/keyranges.h"
+
+#include <QByteArrayList>
+#include <QObject>
+#include <QString>
+
+#include <memory>
+#include <vector>
+
+namespace etcdscope {
+
+class KeySpace;
+
+/// Which keys are to be read: those of an exported file, or some of a key space.
+struct SourceChoice
+{
+    QString file = {};          ///< empty = a key space
+    QByteArray stamp = {};      ///< see SourceFacts::stamp; empty = the file may be as it likes
+    KeyRanges ranges = {};      ///< of a key space
+    Position at = {};           ///< invalid = now; otherwise it requires StoreFeatures::history
+    QByteArrayList hidden = {}; ///< keys and directories that no listing has, see StoreFeatures::hiddenKeys
+};
+
+/// Where and when the keys of a source were read.
+struct SourceFacts
+{
+    Api api = Api::V3;
+    quint64 clusterId = 0; ///< 0 = unknown
+    Position position = {};
+    QByteArray prefix = {}; ///< of a file: what all its keys begin with
+    qint64 keys = -1;       ///< how many the head of a file announces; -1 = unknown
+    QByteArray stamp = {};  ///< of a file: changes when the file does
+};
+
+/// Some keys of a source. The only directories among them are empty ones. A key in a directory with a time
+/// to live has that time, unless its own is shorter.
+struct SourcePart
+{
+    static constexpr qint64 ended = -1; ///< the key's lease does not exist any more
+
+    EntryBatch keys;
+    /// For each key: the full time to live of its lease, or what is left of its own; 0 = it does not expire.
+    std::vector<qint64> seconds;
+};
+
+using SharedPart = std::shared_ptr<const SourcePart>;
+
+/// Why a transfer has stopped.
+struct TransferFailure
+{
+    enum class Cause {
+        Source,      ///< see `error`
+        Destination, ///< see `error`
+        Closed,      ///< the session of one side was closed
+        File,        ///< it cannot be read or written; see `error.detail`
+        NoExport,    ///< the file does not begin with the head of an export
+        BadLine,     ///< see `line`
+        FileChanged, ///< since the preview
+    };
+
+    Cause cause = Cause::Source;
+    Error error = {};
+    qint64 line = 0; ///< from 1
+};
+
+/// Hands out keys with their values, a part of about 1 MiB at a time, and reads only a little ahead. A key
+/// space gives them in byte order and at one position, as far as it has a history. A file gives them as they
+/// stand. Destroying the source cancels its work.
+class KeySource : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(KeySource)
+
+public:
+    /// `keys` may be closed at any time; null for a file. Keys that its session does not show are left out.
+    [[nodiscard]] static std::unique_ptr<KeySource> open(const SourceChoice &choice, KeySpace *keys);
+
+    /// Answers null after the last part. After an error see failure(); the source cannot go on. Only one
+    /// call at a time.
+    [[nodiscard]] virtual Call<SharedPart> next() = 0;
+    /// Valid after the first answer.
+    [[nodiscard]] const SourceFacts &facts() const { return m_facts; }
+    [[nodiscard]] const TransferFailure &failure() const { return m_failure; }
+
+protected:
+    KeySource() = default;
+
+    SourceFacts m_facts;
+    TransferFailure m_failure;
+};
+
+/// How many keys the index counts in the directory `prefix`; 0 if that is no directory. For a progress bar.
+[[nodiscard]] qint64 estimatedKeys(KeySpace &keys, const QByteArray &prefix);
+
+} // namespace etcdscope

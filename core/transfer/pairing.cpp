@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/pairing.h"
+
+#include "core/base/foreachcall.h"
+#include "core/edit/keyspace.h"
+#include "core/store/readsteps.h"
+#include "core/values/textconversion.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+bool fitsStore(const KeyPair &pair, const StoreFeatures &features)
+{
+    const QByteArray &name = pair.name;
+    if (name.isEmpty())
+        return false;
+    if (!features.binaryKeysAndValues &&
+        (firstInvalidUtf8(name) >= 0 || firstInvalidUtf8(pair.source.value) >= 0))
+        return false;
+    if (!features.explicitDirectories)
+        return true;
+    // The server would clean such a path, and write another key.
+    const bool isDirectory = pair.source.kind == Entry::Kind::Directory;
+    const QByteArray path = isDirectory ? name : name + '/';
+    return name.size() > 1 && path.startsWith('/') && path.endsWith('/') && !path.contains("//") &&
+           !path.contains("/./") && !path.contains("/../");
+}
+
+KeyPair::Sort sortOf(const KeyPair &pair, const StoreFeatures &features)
+{
+    using enum KeyPair::Sort;
+    if (pair.source.kind == Entry::Kind::Directory && !features.explicitDirectories)
+        return Directory;
+    return pair.seconds == 0 ? Plain : pair.seconds == SourcePart::ended ? Ended : Expiring;
+}
+
+} // namespace
+
+Pairing::Pairing(std::unique_ptr<KeySource> source, KeySpace &destination, Mapping mapping, qint64 skipped,
+                 Position at)
+    : m_source(std::move(source))
+    , m_destination(&destination)
+    , m_mapping(std::move(mapping))
+    , m_skipped(skipped)
+    , m_at(at)
+{
+    connect(&destination, &KeySpace::closing, this, &Pairing::close);
+}
+
+Pairing::~Pairing() = default;
+
+void Pairing::close()
+{
+    m_destination = nullptr;
+    m_starting.cancel();
+    m_reading.cancel();
+    m_lookingUp.cancel();
+    QMetaObject::invokeMethod(
+        this, [this] { emit failed({TransferFailure::Cause::Closed}); }, Qt::QueuedConnection);
+}
+
+void Pairing::next()
+{
+    if (!m_destination)
+        return;
+    if (m_startedAt.isValid())
+        return readPart();
+    m_starting =
+        withoutValue(m_destination->store().get(m_destination->feed().readableKey(), {.needsQuorum = true}),
+                     [this](const ReadResult &read) { m_startedAt = read.position; });
+    m_starting.then(this, [this](const Result<void> &read) {
+        if (read)
+            readPart();
+        else
+            emit failed({TransferFailure::Cause::Destination, read.error()});
+    });
+}
+
+void Pairing::readPart()
+{
+    m_reading = m_source->next();
+    m_reading.then(this, [this](const Result<SharedPart> &part) {
+        if (!part)
+            return emit failed(TransferFailure(m_source->failure()));
+        const SourceFacts &facts = m_source->facts();
+        const bool isSameHistory = facts.clusterId != 0 && facts.position.isValid() &&
+                                   facts.clusterId == m_destination->feed().clusterId() &&
+                                   facts.api == m_destination->store().api();
+        if (!m_mapping.unchangedSince.isValid())
+            m_mapping.unchangedSince = isSameHistory ? std::min(facts.position, m_startedAt) : m_startedAt;
+        if (*part)
+            pair(**part);
+        else
+            emit ended();
+    });
+}
+
+void Pairing::pair(const SourcePart &part)
+{
+    const StoreFeatures features = m_destination->store().features();
+    const auto pairs = std::make_shared<std::vector<KeyPair>>();
+    std::vector<QByteArray> names;
+    pairs->reserve(size_t(part.keys.size()));
+    for (qsizetype i = 0; i < part.keys.size(); ++i) {
+        if (m_passed++ < m_skipped || !part.keys.key(i).startsWith(m_mapping.from))
+            continue;
+        KeyPair &pair = pairs->emplace_back(KeyPair{part.keys.entry(i), part.seconds[size_t(i)]});
+        pair.name = m_mapping.from == m_mapping.to
+                        ? pair.source.key
+                        : m_mapping.to + pair.source.key.sliced(m_mapping.from.size());
+        pair.sort = sortOf(pair, features);
+        if (fitsStore(pair, features))
+            names.push_back(pair.name);
+        else
+            pair.standing = KeyPair::Standing::Unfit;
+    }
+    m_lookingUp = lookUp(std::move(names));
+    m_lookingUp.then(this, [this, pairs](const Result<std::vector<Entry>> &found) {
+        if (!found)
+            return emit failed({TransferFailure::Cause::Destination, found.error()});
+        judge(*pairs, *found);
+        emit paired(*pairs);
+    });
+}
+
+/// An index that is up to date knows which keys do not exist, so a copy into an empty place reads nothing.
+Call<std::vector<Entry>> Pairing::lookUp(std::vector<QByteArray> names) const
+{
+    const LiveFeed &feed = m_destination->feed();
+    KeyStore &store = m_destination->store();
+    std::ranges::sort(names);
+    names.erase(std::ranges::unique(names).begin(), names.end());
+    const bool hasAll = feed.state() == LiveFeed::State::Live && feed.isComplete();
+    if (hasAll && (m_at.isValid() ? feed.position() == m_at : feed.position() >= m_startedAt)) {
+        std::erase_if(names, [&, hides = store.features().hiddenKeys](const QByteArray &name) {
+            const bool isListed =
+                feed.ranges().contains(name) && !(hides && (name.contains("/_") || name.endsWith('/')));
+            return isListed && !m_destination->index().find(name);
+        });
+    }
+    if (hasAll && store.features().transactions && isDense(names))
+        return readSteps(store,
+                         {{.range = KeyRange::span(names.front(), successorOf(names.back())), .at = m_at}});
+    return readKeys(store, names, m_at);
+}
+
+/// Whether one range is cheaper than single keys: it has few others, and the user may read it.
+bool Pairing::isDense(const std::vector<QByteArray> &names) const
+{
+    if (names.size() < 16 ||
+        !m_destination->feed().ranges().covers(KeyRange::span(names.front(), successorOf(names.back()))))
+        return false;
+    qsizetype room = qsizetype(names.size() * 5 / 4);
+    m_destination->index().visit(names.front(), [&](QByteArrayView key, const KeyIndex::Row &) {
+        return key <= QByteArrayView(names.back()) && --room >= 0;
+    });
+    return room >= 0;
+}
+
+void Pairing::judge(std::vector<KeyPair> &pairs, const std::vector<Entry> &found) const
+{
+    using enum KeyPair::Standing;
+    for (KeyPair &pair : pairs) {
+        const auto there = std::ranges::lower_bound(found, pair.name, {}, &Entry::key);
+        if (pair.standing == Unfit || there == found.end() || there->key != pair.name)
+            continue;
+        pair.there = *there;
+        pair.standing = there->value == pair.source.value                     ? Same
+                        : there->modRevision > m_mapping.unchangedSince.value ? Conflicting
+                                                                              : Changed;
+    }
+}
+
+} // namespace etcdscope

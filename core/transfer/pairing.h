@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transfer/keypair.h"
+
+#include <QObject>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+/// Reads a source part by part, and looks up each of its keys in a destination. It reads no other keys of
+/// the destination, unless they lie close between these. Destroying the object cancels its work.
+class Pairing final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(Pairing)
+
+public:
+    /// `destination` may be closed at any time. It is read at `at`; invalid = as it is at each moment. The
+    /// first `skipped` keys of the source get no pairs.
+    Pairing(std::unique_ptr<KeySource> source, KeySpace &destination, Mapping mapping, qint64 skipped = 0,
+            Position at = {});
+    ~Pairing() override;
+
+    /// One of the three signals follows, from the event loop. Their slots may destroy this object.
+    void next();
+
+    // These are valid after the first signal, unless that is failed().
+    [[nodiscard]] const SourceFacts &sourceFacts() const { return m_source->facts(); }
+    [[nodiscard]] const Mapping &mapping() const { return m_mapping; } ///< with a valid position
+    [[nodiscard]] Position startedAt() const { return m_startedAt; }   ///< of the destination
+    /// How many keys of the source have passed, with those that were skipped or lie outside of the mapping.
+    [[nodiscard]] qint64 passed() const { return m_passed; }
+
+signals:
+    /// The pairs of one part; there may be none. The slot may take them.
+    void paired(std::vector<etcdscope::KeyPair> &pairs);
+    void ended();
+    void failed(const etcdscope::TransferFailure &failure);
+
+private:
+    void readPart();
+    void pair(const SourcePart &part);
+    [[nodiscard]] Call<std::vector<Entry>> lookUp(std::vector<QByteArray> names) const;
+    [[nodiscard]] bool isDense(const std::vector<QByteArray> &names) const;
+    void judge(std::vector<KeyPair> &pairs, const std::vector<Entry> &found) const;
+    void close();
+
+    const std::unique_ptr<KeySource> m_source;
+    KeySpace *m_destination; // null once it is closed
+    Mapping m_mapping;
+    const qint64 m_skipped;
+    const Position m_at;
+    Position m_startedAt;
+    qint64 m_passed = 0;
+    Call<void> m_starting;
+    Call<SharedPart> m_reading;
+    Call<std::vector<Entry>> m_lookingUp;
+};
+
+} // namespace etcdscope

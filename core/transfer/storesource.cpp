@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/storesource.h"
+
+#include "core/base/foreachcall.h"
+#include "core/base/onworker.h"
+#include "core/base/steadytime.h"
+#include "core/edit/keyspace.h"
+#include "core/store/leases.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+using Parts = std::deque<std::shared_ptr<SourcePart>>;
+
+constexpr size_t mostReady = 8; // parts; then the server is held back
+constexpr size_t leasesAtOnce = 16;
+
+/// Orders the entries of whole listings, and hands the times to live of directories down to their keys.
+Parts partsOfListings(const std::vector<EntryBatch> &listings)
+{
+    constexpr qsizetype partKeys = 200; // without transactions, each key is a request of its own
+    using Listed = std::pair<const EntryBatch *, qsizetype>;
+    const auto keyOf = [](const Listed &one) { return one.first->key(one.second); };
+    std::vector<Listed> all;
+    for (const EntryBatch &listing : listings) {
+        for (qsizetype i = 0; i < listing.size(); ++i)
+            all.emplace_back(&listing, i);
+    }
+    std::ranges::stable_sort(all, std::less(), keyOf);
+    all.erase(std::ranges::unique(all, std::equal_to(), keyOf).begin(), all.end());
+
+    Parts parts;
+    std::vector<std::pair<QByteArrayView, qint64>> expiring; // directories above the key, with their ends
+    const qint64 now = steadyNow();
+    for (size_t i = 0; i < all.size(); ++i) {
+        const QByteArrayView key = keyOf(all[i]);
+        const EntryBatch::Item &item = all[i].first->at(all[i].second);
+        while (!expiring.empty() && !key.startsWith(expiring.back().first))
+            expiring.pop_back();
+        const qint64 above = expiring.empty() ? 0 : expiring.back().second;
+        const qint64 end =
+            above == 0 || item.expires == 0 ? above + item.expires : std::min(above, item.expires);
+        if (item.kind == Entry::Kind::Directory && end != 0)
+            expiring.emplace_back(key, end);
+        if (item.kind == Entry::Kind::Directory &&
+            (key.size() <= 1 || (i + 1 < all.size() && keyOf(all[i + 1]).startsWith(key))))
+            continue;
+        if (parts.empty() || parts.back()->keys.size() == partKeys)
+            parts.push_back(std::make_shared<SourcePart>());
+        parts.back()->keys.append(key, all[i].first->value(all[i].second), item);
+        parts.back()->seconds.push_back(end == 0 ? 0 : std::max<qint64>(1, (end - now + 999) / 1'000));
+    }
+    return parts;
+}
+
+} // namespace
+
+StoreSource::StoreSource(const SourceChoice &choice, KeySpace *keys)
+    : m_keys(keys)
+{
+    const auto close = [this] {
+        m_keys = nullptr;
+        fail(TransferFailure::Cause::Closed, {});
+    };
+    if (!keys) {
+        close();
+        return;
+    }
+    connect(keys, &KeySpace::closing, this, close);
+    m_facts = {.api = keys->store().api(), .clusterId = keys->feed().clusterId()};
+    const KeyRanges ranges = choice.ranges.within(keys->feed().ranges());
+    if (!keys->store().features().pages) {
+        std::vector<KeyRange> listed(ranges.begin(), ranges.end());
+        for (const QByteArray &path : choice.hidden) {
+            const QByteArray directory = path.endsWith('/') ? path : path + '/';
+            if (ranges.contains(path))
+                listed.insert(listed.end(),
+                              {KeyRange::single(directory.chopped(1)), KeyRange::prefix(directory)});
+        }
+        listWhole(std::move(listed));
+    } else if (choice.at.isValid() || ranges.isEmpty()) {
+        scan(ranges, choice.at);
+    } else {
+        const QByteArray &first = ranges.front().begin;
+        m_work = withoutValue(keys->store().get(first.isEmpty() ? successorOf(first) : first),
+                              [this](const ReadResult &read) { m_facts.position = read.position; });
+        m_work.then(this, [this, ranges](const Result<void> &read) {
+            read ? scan(ranges, m_facts.position) : fail(TransferFailure::Cause::Source, read.error());
+        });
+    }
+}
+
+StoreSource::~StoreSource() = default;
+
+void StoreSource::scan(const KeyRanges &ranges, Position at)
+{
+    m_facts.position = at;
+    m_scan =
+        std::make_unique<RangeScan>(m_keys->store(), m_keys->index(), RangeScan::Consistency::OnePosition);
+    // The consumer may destroy this source, so it is never answered inside a signal of the scan.
+    const auto answerSoon = [this] {
+        QMetaObject::invokeMethod(this, &StoreSource::answer, Qt::QueuedConnection);
+    };
+    connect(m_scan.get(), &RangeScan::received, this, [this, answerSoon](EntryBatch &batch) {
+        const auto part = std::make_shared<SourcePart>();
+        part->keys.swap(batch);
+        m_early[part->keys.key(0).toByteArray()] = part;
+        answerSoon();
+    });
+    connect(m_scan.get(), &RangeScan::finished, this, [this, answerSoon](const std::optional<Error> &error) {
+        m_isRead = !error;
+        m_hasFailed = error.has_value();
+        m_failure = {.error = error.value_or(Error())};
+        answerSoon();
+    });
+    m_scan->start(ranges, at);
+}
+
+void StoreSource::listWhole(std::vector<KeyRange> ranges)
+{
+    if (ranges.empty()) {
+        m_work = withoutValue(
+            onWorker<Parts>(this, [listed = std::make_shared<const std::vector<EntryBatch>>(
+                                       std::move(m_listed))] { return partsOfListings(*listed); }),
+            [this](const Parts &parts) { m_ready = parts; });
+        return m_work.then(this, [this](const Result<void> &) {
+            m_isRead = true;
+            answer();
+        });
+    }
+    m_listing = m_keys->store().list({.range = ranges.back()});
+    ranges.pop_back();
+    connect(
+        m_listing.get(), &Listing::finished, this,
+        [this, ranges](const std::optional<Error> &error) {
+            if (m_hasFailed)
+                return;
+            if (error)
+                return fail(TransferFailure::Cause::Source, *error);
+            if (!m_facts.position.isValid())
+                m_facts.position = m_listing->position();
+            m_listed.emplace_back().swap(m_listing->pending());
+            m_listing.reset();
+            listWhole(ranges);
+        },
+        Qt::QueuedConnection);
+}
+
+Call<SharedPart> StoreSource::next()
+{
+    Call<SharedPart> call = m_asked.emplace().call();
+    answer();
+    return call;
+}
+
+void StoreSource::answer()
+{
+    if (m_scan && !m_hasFailed) {
+        const std::optional<QByteArray> missing = m_scan->firstMissing();
+        while (!m_early.empty() && (!missing || m_early.begin()->first < *missing))
+            m_ready.push_back(m_early.extract(m_early.begin()).mapped());
+        m_scan->setPaused(m_ready.size() >= mostReady);
+    }
+    if (!m_asked || m_work.isActive())
+        return;
+    if (m_hasFailed)
+        return std::exchange(m_asked, std::nullopt)->finish(m_failure.error);
+    if (m_ready.empty())
+        return m_isRead ? std::exchange(m_asked, std::nullopt)->finish(SharedPart()) : void();
+
+    const std::shared_ptr<SourcePart> part = m_ready.front();
+    std::vector<qint64> unknown;
+    part->seconds.resize(size_t(part->keys.size()));
+    for (qsizetype i = 0; i < part->keys.size(); ++i) {
+        const qint64 lease = part->keys.at(i).lease;
+        if (lease != 0 && !m_leases.contains(lease)) {
+            m_leases[lease] = SourcePart::ended;
+            unknown.push_back(lease);
+        }
+        if (lease != 0)
+            part->seconds[size_t(i)] = m_leases[lease];
+    }
+    if (!unknown.empty() && m_keys->leases())
+        return askLeases(unknown);
+    m_ready.pop_front();
+    std::exchange(m_asked, std::nullopt)->finish(SharedPart(part));
+}
+
+void StoreSource::askLeases(const std::vector<qint64> &leases)
+{
+    m_work = forEachCall(leases.size(), leasesAtOnce, this, [this, leases](size_t i) {
+        return withoutValue(m_keys->leases()->state(leases[i], false),
+                            [this, id = leases[i]](const LeaseState &lease) {
+                                if (lease.exists())
+                                    m_leases[id] = lease.granted;
+                            });
+    });
+    m_work.then(this, [this](const Result<void> &asked) {
+        asked ? answer() : fail(TransferFailure::Cause::Source, asked.error());
+    });
+}
+
+void StoreSource::fail(TransferFailure::Cause cause, const Error &error)
+{
+    m_failure = {cause, error};
+    m_hasFailed = true;
+    m_work.cancel();
+    m_scan.reset();
+    m_listing.reset();
+    QMetaObject::invokeMethod(this, &StoreSource::answer, Qt::QueuedConnection);
+}
+
+} // namespace etcdscope

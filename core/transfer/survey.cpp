@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/survey.h"
+
+#include "core/edit/keyspace.h"
+
+#include <QThreadPool>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// A file may have a key twice. Its first line counts, as in a copy.
+StagedChanges withoutRepeats(StagedChanges changes)
+{
+    const auto keyOf = [](const SharedChange &change) -> const QByteArray & { return change->write.key; };
+    std::ranges::stable_sort(changes, {}, keyOf);
+    changes.resize(std::ranges::unique(changes, {}, keyOf).begin() - changes.begin());
+    return changes;
+}
+
+} // namespace
+
+Survey::Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const Mapping &mapping,
+               Extent extent)
+    : m_choice(choice)
+    , m_from(from)
+    , m_to(&to)
+    , m_mapping(mapping)
+    , m_extent(extent)
+{
+    follow(std::make_unique<Pairing>(KeySource::open(choice, from), to, mapping));
+}
+
+Survey::~Survey()
+{
+    QThreadPool::globalInstance()->start([last = std::move(m_rows)] {}); // 100,000 take some 20 ms to free
+}
+
+void Survey::follow(std::unique_ptr<Pairing> pairing)
+{
+    m_pairing = std::move(pairing);
+    connect(m_pairing.get(), &Pairing::paired, this, &Survey::take);
+    connect(m_pairing.get(), &Pairing::ended, this, &Survey::turnRound);
+    connect(m_pairing.get(), &Pairing::failed, this, &Survey::end);
+    m_pairing->next();
+}
+
+void Survey::take(std::vector<KeyPair> &pairs)
+{
+    const bool isReversed = m_forwardRows >= 0;
+    if (!isReversed)
+        m_keysRead = m_pairing->passed();
+    for (KeyPair &pair : pairs) {
+        pair.isReversed = isReversed;
+        if (isReversed && pair.there)
+            continue;
+        m_onlyInDestination += isReversed;
+        if (!isReversed)
+            m_counts.add(pair);
+        if (pair.standing == KeyPair::Standing::Same)
+            continue;
+        const qsizetype before = pair.there ? pair.there->value.size() : 0;
+        m_suspectValues +=
+            m_pairing->sourceFacts().api == Api::V2 && pair.source.value.contains("\xef\xbf\xbd");
+        m_journalBytes += Journal::bytesFor(pair.name.size(), before, pair.source.value.size());
+        m_rowBytes += pair.name.size() + before + pair.source.value.size();
+        m_hasAllRows = m_hasAllRows && m_rows.size() < mostRows && m_rowBytes <= mostBytes;
+        if (m_hasAllRows)
+            m_rows += std::make_shared<const KeyPair>(std::move(pair));
+    }
+    m_pairing->next();
+}
+
+void Survey::turnRound()
+{
+    if (m_forwardRows >= 0) {
+        std::ranges::inplace_merge(m_rows, m_rows.begin() + m_forwardRows, {},
+                                   [](const SharedPair &row) -> const QByteArray & {
+                                       return row->isReversed ? row->source.key : row->name;
+                                   });
+        return end(std::nullopt);
+    }
+    m_forwardRows = m_rows.size();
+    m_facts = m_pairing->sourceFacts();
+    m_mapping = m_pairing->mapping();
+    m_startedAt = m_pairing->startedAt();
+    m_choice.stamp = m_facts.stamp;
+    if (m_choice.file.isEmpty() && (!m_from || !m_to))
+        return end(TransferFailure{TransferFailure::Cause::Closed});
+    if (m_from && m_from->store().features().history)
+        m_choice.at = m_facts.position;
+    if (m_extent == Extent::Source)
+        return end(std::nullopt);
+    SourceChoice back{.ranges = KeyRange::prefix(m_mapping.to)};
+    for (const QByteArray &path : std::as_const(m_choice.hidden))
+        back.hidden += m_mapping.to + path.mid(m_mapping.from.size());
+    follow(std::make_unique<Pairing>(KeySource::open(back, m_to), *m_from,
+                                     Mapping{m_mapping.to, m_mapping.from}, 0, m_choice.at));
+}
+
+void Survey::end(std::optional<TransferFailure> failure)
+{
+    using enum TransferFailure::Cause;
+    if (failure && m_forwardRows >= 0 && failure->cause <= Destination) // the sides were exchanged
+        failure->cause = failure->cause == Source ? Destination : Source;
+    m_pairing.reset();
+    emit finished(failure);
+}
+
+StagedChanges changesOfCopy(const QList<SharedPair> &rows, const CopyChoices &choices)
+{
+    StagedChanges changes;
+    for (const SharedPair &row : rows) {
+        if (choices.takes(row->standing, row->sort))
+            changes += sharedChange({choices.writeOf(*row)});
+    }
+    return withoutRepeats(std::move(changes));
+}
+
+StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSource)
+{
+    const CopyChoices newKeys{.keepsDirectories = true};
+    StagedChanges changes;
+    for (const SharedPair &row : rows) {
+        if (row->there)
+            changes += sharedChange({isForSource ? Write::save(row->source, row->there->value)
+                                                 : Write::save(*row->there, row->source.value)});
+        else if (row->isReversed == isForSource && newKeys.takes(row->standing, row->sort))
+            changes += sharedChange({newKeys.writeOf(*row)});
+    }
+    return withoutRepeats(std::move(changes));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/stage/stagedchange.h"
+#include "core/transfer/pairing.h"
+
+#include <QList>
+#include <QObject>
+#include <QPointer>
+
+#include <memory>
+#include <optional>
+
+namespace etcdscope {
+
+using SharedPair = std::shared_ptr<const KeyPair>;
+
+/// Compares a source with a destination, and writes nothing: the preview of a copy, or the differences of
+/// two places. It counts all keys, and keeps those that differ up to a limit. Destroying it cancels its work.
+class Survey final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(Survey)
+
+public:
+    static constexpr qsizetype mostRows = 100'000;
+    static constexpr qint64 mostBytes = 64 * 1024 * 1024;
+
+    enum class Extent {
+        Source,   ///< only the keys of the source
+        BothWays, ///< then also those that only the destination has; not for a file
+    };
+
+    /// Starts at once. `from` is null for a file. Both key spaces may be closed at any time.
+    Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const Mapping &mapping, Extent extent);
+    ~Survey() override;
+
+    [[nodiscard]] const PairCounts &counts() const { return m_counts; }
+    [[nodiscard]] qint64 onlyInDestination() const { return m_onlyInDestination; }
+    [[nodiscard]] qint64 keysRead() const
+    {
+        return m_keysRead;
+    } ///< of the source, also outside of the mapping
+    /// Values from the v2 API with U+FFFD. The server sends that in place of bytes that are not UTF-8.
+    [[nodiscard]] qint64 suspectValues() const { return m_suspectValues; }
+    /// How much of the journal's limit writing all that differs would take.
+    [[nodiscard]] qint64 journalBytes() const { return m_journalBytes; }
+    /// The pairs that are not the Same. Once finished, those of key spaces are in byte order.
+    [[nodiscard]] const QList<SharedPair> &rows() const { return m_rows; }
+    [[nodiscard]] bool hasAllRows() const { return m_hasAllRows; }
+
+    // After finished() without a failure.
+    [[nodiscard]] const SourceFacts &sourceFacts() const { return m_facts; }
+    /// The source as it was read: at the same position, or the very same file.
+    [[nodiscard]] const SourceChoice &choice() const { return m_choice; }
+    [[nodiscard]] const Mapping &mapping() const { return m_mapping; }
+    [[nodiscard]] Position startedAt() const { return m_startedAt; } ///< of the destination
+
+signals:
+    /// Emitted once, from the event loop.
+    void finished(const std::optional<etcdscope::TransferFailure> &failure);
+
+private:
+    void follow(std::unique_ptr<Pairing> pairing);
+    void take(std::vector<KeyPair> &pairs);
+    void turnRound();
+    void end(std::optional<TransferFailure> failure);
+
+    SourceChoice m_choice;
+    const QPointer<KeySpace> m_from;
+    const QPointer<KeySpace> m_to;
+    Mapping m_mapping;
+    const Extent m_extent;
+    std::unique_ptr<Pairing> m_pairing;
+    SourceFacts m_facts;
+    Position m_startedAt;
+    PairCounts m_counts;
+    QList<SharedPair> m_rows;
+    qsizetype m_forwardRows = -1; // -1 = the source is still being read
+    qint64 m_rowBytes = 0;
+    qint64 m_onlyInDestination = 0;
+    qint64 m_keysRead = 0;
+    qint64 m_suspectValues = 0;
+    qint64 m_journalBytes = 0;
+    bool m_hasAllRows = true;
+};
+
+// These make changes for Stage::add(). They may be called on any thread.
+
+/// Returns the changes that a copy with these choices would write.
+[[nodiscard]] StagedChanges changesOfCopy(const QList<SharedPair> &rows, const CopyChoices &choices);
+/// Returns the changes that give one side of a comparison the values of the other. Nothing is deleted. A key
+/// that exists keeps its lease, and a new one gets the time to live of the other side.
+[[nodiscard]] StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSource);
+
+} // namespace etcdscope

@@ -1,0 +1,338 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/copypage.h"
+
+#include "core/edit/keyspace.h"
+#include "ui/transfer/pairlist.h"
+#include "ui/transfer/placeform.h"
+#include "ui/transfer/transfertext.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/workspace/effectsheet.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/transferrequest.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLayout>
+#include <QPushButton>
+
+#include <utility>
+
+namespace etcdscope {
+
+CopyPage::CopyPage(OpenPlaces &places, Workspace &workspace)
+    : SurveyPage(QStringLiteral("copy"), places, &workspace)
+    , m_existing(new QComboBox(this))
+    , m_expiring(new QComboBox(this))
+    , m_directories(new QCheckBox(tr("Empty &directories become keys"), this))
+    , m_effect(new NoteLine(Glyph::Information, QStringLiteral("copyEffect"), this))
+    , m_warning(new NoteLine(Glyph::Warning, QStringLiteral("copyWarning"), this))
+    , m_preview(addButton(tr("Preview"), "Preview"))
+    , m_stage(addButton(tr("Stage"), "Stage"))
+    , m_copy(addButton(tr("Copy…"), "Start"))
+{
+    setSides(new PlaceForm(QStringLiteral("from"), tr("F&rom"), tr("&Prefix"), places,
+                           {.isSource = true, .hasFile = true}, this),
+             new PlaceForm(QStringLiteral("to"), tr("&To"), tr("New prefi&x"), places, {.only = &workspace},
+                           this));
+    addChoices();
+    for (NoteLine *const note : {m_warning, m_effect}) {
+        note->setContentsMargins(16, 3, 12, 3);
+        m_list->layout()->addWidget(note);
+    }
+    setButtonRole(*m_copy, ButtonRole::Main);
+    for (const PlaceForm *const side : {m_source, m_destination})
+        connect(side, &PlaceForm::entered, m_preview, &QPushButton::click);
+    connect(m_preview, &QPushButton::clicked, this, [this] {
+        message().dismiss();
+        startSurvey(Survey::Extent::Source);
+    });
+    connect(m_stage, &QPushButton::clicked, this, [this] {
+        stage(*m_destination->place(),
+              [rows = survey()->rows(), chosen = choices()] { return changesOfCopy(rows, chosen); });
+    });
+    connect(m_copy, &QPushButton::clicked, this, &CopyPage::ask);
+    refresh();
+}
+
+CopyPage::~CopyPage() = default;
+
+/// The entries are in the order of the values of CopyChoices.
+void CopyPage::addChoices()
+{
+    m_existing->setObjectName(QStringLiteral("copyExisting"));
+    m_existing->addItems({tr("Skip them"), tr("Overwrite, unless conflicting"), tr("Overwrite always")});
+    m_existing->setToolTip(
+        tr("A key is conflicting if it was written after the preview. In the cluster that the "
+           "source comes from, also if it was written after the source's revision."));
+    m_expiring->setObjectName(QStringLiteral("copyExpiring"));
+    m_expiring->addItems({tr("Same time to live"), tr("Never expire"), tr("Leave them out")});
+    m_directories->setObjectName(QStringLiteral("copyDirectories"));
+    m_directories->setToolTip(
+        tr("The v3 API has no directories. Such a key ends with “/” and has an empty value."));
+    m_destination->addRow(tr("Ex&isting keys"), m_existing);
+    m_destination->addRow(tr("Expirin&g keys"), m_expiring);
+    m_source->addRow({}, m_directories);
+    for (const QComboBox *const box : {m_existing, m_expiring})
+        connect(box, &QComboBox::currentIndexChanged, this, &CopyPage::refresh);
+    connect(m_directories, &QCheckBox::toggled, this, &CopyPage::refresh);
+}
+
+CopyChoices CopyPage::choices() const
+{
+    return {CopyChoices::Existing(m_existing->currentIndex()),
+            CopyChoices::Expiring(m_expiring->currentIndex()), m_directories->isChecked()};
+}
+
+void CopyPage::present(const TransferRequest &request, const KeySpace &to)
+{
+    if (m_run)
+        return;
+    message().dismiss();
+    m_source->choose(request.kind == TransferRequest::Kind::Import ? nullptr : request.keys, request.prefix,
+                     request.selection);
+    m_destination->choose(&to, request.prefix);
+}
+
+QString CopyPage::problem() const
+{
+    if (const QString ofSides = SurveyPage::problem(); !ofSides.isEmpty())
+        return ofSides;
+    const QByteArray from = m_source->prefix();
+    const QByteArray to = m_destination->prefix();
+    KeySpace *const keys = m_destination->keys();
+    if (m_source->keys() == keys && from == to && !m_source->choice().at.isValid())
+        return tr("Enter another prefix, or an older revision.");
+    // Without a history, a copy that is resumed would read what it has written.
+    if (m_source->keys() == keys && to.startsWith(from) && !keys->store().features().history)
+        return tr("The new prefix must not lie within the source.");
+    return {};
+}
+
+QString CopyPage::effect() const
+{
+    return TransferText::effect(*survey(), choices(), m_destination->keys()->store().features());
+}
+
+void CopyPage::refresh()
+{
+    const Survey *const found = m_run ? nullptr : survey();
+    const qint64 taken = found ? found->counts().taken(choices()) : 0;
+    const CopyChoices everything{CopyChoices::Existing::Overwrite, {}, true};
+    m_directories->setVisible(found && found->counts().taken(everything, KeyPair::Sort::Directory) > 0);
+    m_preview->setVisible(!m_run && !isWorking());
+    setButtonRole(*m_preview, taken > 0 ? ButtonRole::Ordinary : ButtonRole::Main);
+    setObjection(*m_preview, problem());
+    m_stage->setVisible(taken > 0);
+    m_copy->setVisible(taken > 0);
+    m_effect->setText(found && !found->rows().isEmpty() ? effect() : QString());
+    m_warning->setText(
+        found ? TransferText::warnings(*found, choices(), m_destination->keys()->journal().byteLimit())
+              : QString());
+    if (!isWorking())
+        found ? status().setFacts(TransferText::counts(*found))
+              : status().setSentence(m_run ? QString() : problem());
+    if (m_run)
+        return m_list->showNothing(m_run->isBusy() ? tr("Copying…") : tr("The copy is not finished"), {});
+    if (!found)
+        return m_list->showNothing(isWorking() ? tr("Comparing…")
+                                               : tr("Import a file, or copy keys into this cluster"),
+                                   isWorking() ? QString()
+                                               : tr("The preview writes nothing. To copy from another "
+                                                    "cluster or a snapshot, open it in another tab."));
+    setObjection(*m_stage, found->hasAllRows()
+                               ? QString()
+                               : tr("At most %1 and %2 can be staged.")
+                                     .arg(keysText(Survey::mostRows), formatSize(Survey::mostBytes)));
+    m_copy->setText(tr("Copy %Ln Key(s)…", nullptr, int(taken)));
+    if (!found->rows().isEmpty() || !found->hasAllRows())
+        m_list->showCopy(found->rows(), choices());
+    else if (found->counts().all() == 0)
+        m_list->showNothing(tr("No keys"), tr("The source has no key with this prefix."));
+    else
+        m_list->showNothing(tr("No differences"),
+                            tr("The destination has every key of the source, with the same value."));
+}
+
+void CopyPage::ask()
+{
+    WriteTarget &target = *m_destination->place()->target;
+    const PairCounts &counts = survey()->counts();
+    CopyChoices onlyNew = choices();
+    onlyNew.existing = CopyChoices::Existing::Skip;
+    const qint64 overwritten = counts.taken(choices()) - counts.taken(onlyNew);
+    const EffectSheet::Effect said{
+        .text = effect() + u'\n' +
+                tr("The keys are written in several transactions. You can stop, resume and undo the copy."),
+        .danger = overwritten > WriteTarget::mostWithoutTyping
+                      ? tr("This overwrites %1.").arg(keysText(overwritten))
+                      : QString(),
+        .warning =
+            TransferText::warnings(*survey(), choices(), m_destination->keys()->journal().byteLimit())};
+    auto *const sheet = new EffectSheet(target, QStringLiteral("copying"), Sheet::Kind::Question);
+    sheet->setWords(tr("Copy %1 in %2?").arg(TransferText::mapping(plannedJob()), target.text()),
+                    tr("Copy %Ln Key(s)", nullptr, int(counts.taken(choices()))), overwritten > 0);
+    sheet->showEffect([said] { return said; });
+    connect(sheet, &EffectSheet::confirmed, this, [this, sheet] {
+        emit sheet->cancelled();
+        start();
+    });
+    emit sheetMade(sheet);
+}
+
+CopyJob CopyPage::plannedJob() const
+{
+    const Survey &found = *survey();
+    return {.source = found.choice(),
+            .sourceName = m_source->place() ? m_source->place()->target->name() : QString(),
+            .sourceApi = found.sourceFacts().api,
+            .sourceCluster = found.sourceFacts().clusterId,
+            .mapping = found.mapping(),
+            .choices = choices(),
+            .previewedAt = found.startedAt(),
+            .total = found.keysRead()};
+}
+
+void CopyPage::start()
+{
+    if (!survey()) // the source was closed while the question stood
+        return message().showMessage(MessageBar::Severity::Error,
+                                     TransferText::failure({TransferFailure::Cause::Closed}));
+    adopt(std::make_unique<CopyRun>(plannedJob(), *m_destination->keys()));
+    m_run->resume(m_source->keys());
+}
+
+void CopyPage::adopt(std::unique_ptr<CopyRun> run)
+{
+    forgetSurvey();
+    m_run = std::move(run);
+    connect(m_run.get(), &CopyRun::stateChanged, this, &CopyPage::followRun, Qt::QueuedConnection);
+    setFormsLocked(true);
+    refresh();
+}
+
+void CopyPage::takeLeftOver(KeySpace &to, std::unique_ptr<CopyRun> run)
+{
+    if (m_run)
+        return;
+    showJob(run->job(), to);
+    adopt(std::move(run));
+    followRun();
+}
+
+void CopyPage::showJob(const CopyJob &job, const KeySpace &to)
+{
+    m_source->restore(job.source.file.isEmpty() ? sourceOf(job) : nullptr, job.mapping.from, job.source);
+    m_destination->choose(&to, job.mapping.to);
+    m_existing->setCurrentIndex(int(job.choices.existing));
+    m_expiring->setCurrentIndex(int(job.choices.expiring));
+    m_directories->setChecked(job.choices.keepsDirectories);
+}
+
+/// Clusters that were set up alike have the same id, so the name has to agree too.
+KeySpace *CopyPage::sourceOf(const CopyJob &job) const
+{
+    for (const Place &place : m_places.all()) {
+        if (place.target->name() == job.sourceName && place.keys->store().api() == job.sourceApi &&
+            place.keys->feed().clusterId() == job.sourceCluster)
+            return place.keys;
+    }
+    return nullptr;
+}
+
+void CopyPage::resume()
+{
+    if (!m_run)
+        return;
+    const CopyJob &job = m_run->job();
+    WriteTarget &target = *m_destination->place()->target;
+    if (job.source.file.isEmpty() && !sourceOf(job))
+        return sayUnfinished(tr("Open %1 in another tab first.").arg(job.sourceName));
+    if (!target.refusal().isEmpty()) {
+        sayUnfinished(target.refusal());
+        return target.requestUnlock();
+    }
+    if (!m_source->problem().isEmpty() || m_source->keys() != sourceOf(job))
+        showJob(job, *m_destination->keys());
+    m_run->resume(sourceOf(job));
+}
+
+void CopyPage::discard()
+{
+    if (!m_run || m_run->isBusy())
+        return;
+    m_run->discard();
+    message().setClosable(true);
+    message().showMessage(MessageBar::Severity::Information,
+                          tr("The copy was given up. The keys that it has written stay."));
+    addUndoButton(*std::exchange(m_run, nullptr));
+    endWork();
+    refresh();
+}
+
+void CopyPage::addUndoButton(const CopyRun &run)
+{
+    KeySpace &keys = *m_destination->keys();
+    if (!keys.journal().find(run.job().run))
+        return;
+    const Destination undo{
+        .workspace = "changes", .item = {}, .api = keys.store().api(), .undoes = run.job().run};
+    connect(message().addButton(tr("Undo…"), QStringLiteral("copyUndo")), &QPushButton::clicked, this,
+            [this, undo] { Workspace::lead(this, undo); });
+}
+
+void CopyPage::sayUnfinished(const QString &obstacle)
+{
+    message().showMessage(m_run->state() == CopyRun::State::Failed ? MessageBar::Severity::Error
+                                                                   : MessageBar::Severity::Warning,
+                          QString(TransferText::outcome(*m_run) + u' ' + obstacle).trimmed());
+    connect(message().addButton(tr("Resume"), QStringLiteral("copyResume")), &QPushButton::clicked, this,
+            &CopyPage::resume, Qt::QueuedConnection);
+    connect(message().addButton(tr("Give Up"), QStringLiteral("copyDiscard")), &QPushButton::clicked, this,
+            &CopyPage::discard, Qt::QueuedConnection);
+}
+
+void CopyPage::followRun()
+{
+    if (!m_run)
+        return;
+    const bool isFinished = m_run->state() == CopyRun::State::Finished;
+    message().setClosable(isFinished);
+    if (m_run->isBusy()) {
+        message().dismiss();
+        if (!isWorking())
+            beginWork();
+    } else if (!isFinished) {
+        endWork();
+        setFormsLocked(true);
+        sayUnfinished({});
+    } else {
+        const std::unique_ptr<CopyRun> run = std::move(m_run);
+        const bool isWhole = run->job().leftAlone + run->job().refused == 0;
+        message().showMessage(isWhole ? MessageBar::Severity::Information : MessageBar::Severity::Warning,
+                              TransferText::outcome(*run));
+        addUndoButton(*run);
+        endWork();
+        // The comparison afterwards. A copy into its own source would find what it has just written.
+        if (m_source->keys() != m_destination->keys() ||
+            !run->job().mapping.to.startsWith(run->job().mapping.from) || m_source->choice().at.isValid())
+            startSurvey(Survey::Extent::Source);
+    }
+    refresh();
+}
+
+void CopyPage::tick()
+{
+    m_run ? showProgress(tr("Copying: %1"), m_run->job().passed, m_run->job().total) : SurveyPage::tick();
+}
+
+void CopyPage::stop()
+{
+    m_run ? m_run->stop() : SurveyPage::stop();
+}
+
+} // namespace etcdscope

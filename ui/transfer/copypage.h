@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transfer/copyrun.h"
+#include "ui/transfer/surveypage.h"
+
+#include <memory>
+
+class QCheckBox;
+class QComboBox;
+
+namespace etcdscope {
+
+class NoteLine;
+class Sheet;
+struct TransferRequest;
+
+/// Imports a file, or copies keys of any open session, into this session: preview, then staging or writing,
+/// and a comparison afterwards. It has one copy at a time, and lives as long as its tab.
+class CopyPage final : public SurveyPage
+{
+    Q_OBJECT
+
+public:
+    CopyPage(OpenPlaces &places, Workspace &workspace);
+    ~CopyPage() override;
+
+    /// Does nothing while a copy is unfinished.
+    void present(const TransferRequest &request, const KeySpace &to);
+    /// Offers to resume a copy that an earlier session has left.
+    void takeLeftOver(KeySpace &to, std::unique_ptr<CopyRun> run);
+    /// The copy that is not finished; null = none.
+    [[nodiscard]] const CopyRun *unfinished() const { return m_run.get(); }
+
+signals:
+    /// The receiver takes the sheet and shows it. It is cancelled() when it has done its work.
+    void sheetMade(etcdscope::Sheet *sheet);
+
+private:
+    void addChoices();
+    [[nodiscard]] CopyChoices choices() const;
+    [[nodiscard]] QString problem() const override;
+    [[nodiscard]] QString effect() const;
+    void refresh() override;
+    void ask();
+    [[nodiscard]] CopyJob plannedJob() const;
+    void start();
+    void showJob(const CopyJob &job, const KeySpace &to);
+    void sayUnfinished(const QString &obstacle);
+    void adopt(std::unique_ptr<CopyRun> run);
+    void resume();
+    void discard();
+    void followRun();
+    void addUndoButton(const CopyRun &run);
+    [[nodiscard]] KeySpace *sourceOf(const CopyJob &job) const;
+    void tick() override;
+    void stop() override;
+
+    QComboBox *m_existing;
+    QComboBox *m_expiring;
+    QCheckBox *m_directories;
+    NoteLine *m_effect;
+    NoteLine *m_warning;
+    QPushButton *m_preview;
+    QPushButton *m_stage;
+    QPushButton *m_copy;
+    std::unique_ptr<CopyRun> m_run;
+};
+
+} // namespace etcdscope

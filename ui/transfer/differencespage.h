@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/transfer/surveypage.h"
+
+namespace etcdscope {
+
+struct TransferRequest;
+
+/// Compares the keys below two prefixes, of one cluster or of two. Values can be staged for either side.
+class DifferencesPage final : public SurveyPage
+{
+    Q_OBJECT
+
+public:
+    DifferencesPage(OpenPlaces &places, QWidget *parent);
+
+    /// The left side is that of the request. The right side is another connection, if one is open.
+    void present(const TransferRequest &request);
+
+private:
+    void refresh() override;
+    void offerStaging();
+    void stageFor(const PlaceForm &side);
+
+    QPushButton *m_toLeft;
+    QPushButton *m_toRight;
+    QPushButton *m_compare;
+};
+
+} // namespace etcdscope

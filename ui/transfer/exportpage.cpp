@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/exportpage.h"
+
+#include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
+#include "core/values/safefilename.h"
+#include "core/values/valuetext.h"
+#include "ui/transfer/placeform.h"
+#include "ui/transfer/scriptformat.h"
+#include "ui/transfer/transfertext.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+
+#include <QComboBox>
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QLabel>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+namespace {
+
+struct OfferedFormat
+{
+    QString name;
+    const char *ending;
+    QString about;
+    std::unique_ptr<ExportFormat> (*make)(const FormatRules &rules);
+};
+
+QList<OfferedFormat> offeredFormats()
+{
+    return {{ExportPage::tr("JSON Lines"), "jsonl",
+             ExportPage::tr("A line for each key, with its exact bytes and its time to live. Only this "
+                            "format can be imported."),
+             [](const FormatRules &) { return jsonLinesFormat(); }},
+            {ExportPage::tr("YAML of decoded values"), "yaml",
+             ExportPage::tr("For reading. It cannot be imported."), yamlFormat},
+            {ExportPage::tr("CSV of decoded values"), "csv",
+             ExportPage::tr("For a spreadsheet. It cannot be imported."), csvFormat},
+            {ExportPage::tr("etcdctl script"), "sh",
+             ExportPage::tr("A shell script that puts the exact bytes, with new leases. It overwrites keys "
+                            "without comparing them."),
+             [](const FormatRules &) { return scriptFormat(); }}};
+}
+
+} // namespace
+
+ExportPage::ExportPage(OpenPlaces &places, Workspace &workspace)
+    : TransferPage(QStringLiteral("export"), &workspace)
+    , m_source(new PlaceForm(QStringLiteral("export"), tr("F&rom"), tr("&Prefix"), places,
+                             {.only = &workspace, .isSource = true}, this))
+    , m_format(new QComboBox(this))
+    , m_searchNote(new NoteLine(Glyph::Search, QStringLiteral("exportSearch"), this))
+    , m_about(makeSentences(QStringLiteral("exportAbout"), this))
+    , m_export(addButton(tr("Export…"), "Start"))
+{
+    m_format->setObjectName(QStringLiteral("exportFormat"));
+    for (const OfferedFormat &format : offeredFormats())
+        m_format->addItem(format.name);
+    m_source->addRow(tr("F&ormat"), m_format);
+    m_source->setMaximumWidth(640);
+    addForm(m_source);
+    auto *const body = new QWidget(this);
+    auto *const column = new QVBoxLayout(body);
+    column->setContentsMargins(16, 0, 16, 8);
+    column->addWidget(m_searchNote);
+    column->addWidget(m_about);
+    column->addStretch();
+    setBody(body);
+    setButtonRole(*m_export, ButtonRole::Main);
+    connect(m_source, &PlaceForm::changed, this, &ExportPage::refresh);
+    connect(m_format, &QComboBox::currentIndexChanged, this, &ExportPage::refresh);
+    connect(m_source, &PlaceForm::entered, m_export, &QPushButton::click);
+    connect(m_export, &QPushButton::clicked, this, &ExportPage::askForFile);
+    connect(this, &TransferPage::stateChanged, this, &ExportPage::refresh);
+    connect(m_searchNote, &NoteLine::linkClicked, this, [this] {
+        m_request = {};
+        refresh();
+    });
+    refresh();
+}
+
+void ExportPage::present(const TransferRequest &request)
+{
+    if (isWorking())
+        return;
+    m_request = request;
+    message().dismiss();
+    m_source->choose(request.keys, request.prefix, request.selection);
+}
+
+void ExportPage::refresh()
+{
+    const QString &search = m_request.search.text;
+    m_searchNote->setText(search.isEmpty()
+                              ? QString()
+                              : (m_request.searchesValues ? tr("Only keys whose name or value matches “%1”.")
+                                                          : tr("Only keys whose name matches “%1”."))
+                                    .arg(search),
+                          tr("Without the Search"));
+    m_searchNote->setEnabled(!isWorking());
+    QStringList about{offeredFormats()[m_format->currentIndex()].about,
+                      tr("Only you can read the file. It has nothing about the connection.")};
+    if (const KeySpace *const keys = m_source->keys();
+        keys && keys->feed().ranges() != KeyRanges::prefixes({}))
+        about += tr("Keys that this session does not show are left out.");
+    m_about->setText(about.join(u' '));
+    m_export->setVisible(!isWorking());
+    setObjection(*m_export, m_source->problem());
+    if (!isWorking())
+        status().setSentence(m_source->problem());
+}
+
+void ExportPage::askForFile()
+{
+    const QLatin1String ending(offeredFormats()[m_format->currentIndex()].ending);
+    const QByteArray prefix = m_source->prefix();
+    auto *const dialog =
+        new QFileDialog(this, tr("Export Keys"), m_path.isEmpty() ? QString() : QFileInfo(m_path).path());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->selectFile((prefix.size() < 2 ? QStringLiteral("keys")
+                                          : safeFileName(prefix, m_source->keys()->index().separator())) +
+                       u'.' + ending);
+    connect(dialog, &QFileDialog::fileSelected, this, &ExportPage::start);
+    dialog->open();
+}
+
+void ExportPage::start(const QString &path)
+{
+    KeySpace &keys = *m_source->keys();
+    const FormatRules rules = keys.preferences().rules();
+    const SourceChoice choice = m_source->choice();
+    ExportRun::Order order{path, m_source->prefix(), offeredFormats()[m_format->currentIndex()].make(rules)};
+    if (const KeyMatcher matcher(m_request.search); !matcher.isEmpty()) {
+        order.filter = [matcher, rules, inValues = m_request.searchesValues](QByteArrayView key,
+                                                                             QByteArrayView value) {
+            const auto matches = [&matcher](QByteArrayView text) {
+                return matcher.match(text) == KeyMatcher::Answer::Yes;
+            };
+            if (matches(key) || !inValues)
+                return matches(key);
+            const QByteArray decoded = searchText(value, rules.ruleOf(key).encoding);
+            return matches(value) || (!decoded.isEmpty() && matches(decoded));
+        };
+    }
+    m_path = path;
+    m_total =
+        choice.ranges == KeyRanges(KeyRange::prefix(order.prefix)) ? estimatedKeys(keys, order.prefix) : 0;
+    m_run = std::make_unique<ExportRun>(KeySource::open(choice, &keys), std::move(order));
+    connect(m_run.get(), &ExportRun::finished, this, &ExportPage::finish);
+    message().dismiss();
+    beginWork();
+}
+
+void ExportPage::tick()
+{
+    showProgress(tr("Exporting: %1"), m_run->keysRead(), m_total);
+}
+
+void ExportPage::stop()
+{
+    m_run.reset();
+    endWork();
+    message().showMessage(MessageBar::Severity::Information,
+                          tr("The export was stopped. No file was written."));
+}
+
+void ExportPage::finish(const std::optional<TransferFailure> &failure)
+{
+    const Position position = m_run->facts().position;
+    const QString path = QDir::toNativeSeparators(m_path);
+    if (failure)
+        message().showMessage(MessageBar::Severity::Error,
+                              tr("%1 was not written. %2").arg(path, TransferText::failure(*failure)));
+    else
+        message().showMessage(MessageBar::Severity::Information,
+                              tr("Exported %1 at %2 to %3 (%4).")
+                                  .arg(keysText(m_run->counts().keys),
+                                       positionText(m_source->keys()->store().features(), position.value),
+                                       path, formatSize(QFileInfo(m_path).size())));
+    m_run->setParent(this); // it must not outlive the store
+    m_run.release()->deleteLater();
+    endWork();
+}
+
+} // namespace etcdscope

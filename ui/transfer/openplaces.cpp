@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/openplaces.h"
+
+#include "core/edit/keyspace.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QTabWidget>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+void OpenPlaces::add(const Place &place)
+{
+    m_places += place;
+    connect(place.target, &WriteTarget::textChanged, this, &OpenPlaces::changed);
+    emit changed();
+}
+
+void OpenPlaces::removeAllOf(const Workspace &workspace)
+{
+    m_places.removeIf([&workspace](const Place &place) { return place.workspace == &workspace; });
+    emit changed();
+}
+
+std::optional<Place> OpenPlaces::find(const KeySpace *keys) const
+{
+    const auto found = std::ranges::find(m_places, keys, &Place::keys);
+    return found == m_places.end() ? std::nullopt : std::optional(*found);
+}
+
+void OpenPlaces::lead(const Place &place, Destination destination)
+{
+    for (QWidget *part = place.workspace; part->parentWidget(); part = part->parentWidget()) {
+        if (auto *const tabs = qobject_cast<QTabWidget *>(part->parentWidget()->parentWidget());
+            tabs && tabs->indexOf(part) >= 0)
+            tabs->setCurrentWidget(part);
+    }
+    destination.api = place.keys->store().api();
+    Workspace::lead(place.workspace, destination);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/workspace/workspace.h"
+
+#include <QList>
+#include <QObject>
+
+#include <optional>
+
+namespace etcdscope {
+
+class KeySpace;
+class WriteTarget;
+
+/// A key space of an open session.
+struct Place
+{
+    KeySpace *keys = nullptr;
+    WriteTarget *target = nullptr;  ///< has its name
+    Workspace *workspace = nullptr; ///< the Transfer workspace of its session, which owns `target`
+};
+
+/// The key spaces of all sessions in a window. All Transfer workspaces share one such list.
+class OpenPlaces final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(OpenPlaces)
+
+public:
+    OpenPlaces() = default;
+
+    void add(const Place &place);
+    void removeAllOf(const Workspace &workspace);
+    [[nodiscard]] const QList<Place> &all() const { return m_places; }
+    /// `keys` need not exist any more.
+    [[nodiscard]] std::optional<Place> find(const KeySpace *keys) const;
+
+    /// Brings the tab of the place to the front, and leads to `destination` in it.
+    static void lead(const Place &place, Destination destination);
+
+signals:
+    void changed();
+
+private:
+    QList<Place> m_places;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/pairlist.h"
+
+#include "ui/values/valuechangeview.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/pagestack.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/rowtable.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/keytext.h"
+
+#include <QAbstractTableModel>
+#include <QGuiApplication>
+#include <QSplitter>
+#include <QThreadPool>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace etcdscope {
+
+class PairModel final : public QAbstractTableModel
+{
+public:
+    enum Column { KeyColumn, StandingColumn, SourceColumn, DestinationColumn };
+
+    using QAbstractTableModel::QAbstractTableModel;
+
+    void setRows(const QList<SharedPair> &pairs)
+    {
+        beginResetModel();
+        QThreadPool::globalInstance()->start([former = std::exchange(rows, pairs)] {}); // freeing takes long
+        endResetModel();
+    }
+
+    int rowCount(const QModelIndex &parent = {}) const override
+    {
+        return parent.isValid() ? 0 : int(rows.size());
+    }
+    int columnCount(const QModelIndex &parent = {}) const override { return parent.isValid() ? 0 : 4; }
+
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override
+    {
+        if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
+            return {};
+        return (choices ? QStringList{PairList::tr("Key in the destination"), PairList::tr("What happens"),
+                                      PairList::tr("Source"), PairList::tr("Destination")}
+                        : QStringList{PairList::tr("Key"), PairList::tr("Difference"), PairList::tr("Left"),
+                                      PairList::tr("Right")})
+            .value(section);
+    }
+
+    QVariant data(const QModelIndex &index, int role) const override
+    {
+        if (!index.isValid())
+            return {};
+        const KeyPair &pair = *rows[index.row()];
+        switch (role) {
+        case Qt::DisplayRole:
+        case Qt::AccessibleTextRole:
+            return text(pair, index.column());
+        case Qt::ToolTipRole:
+            return plainToolTip(text(pair, index.column()));
+        case Qt::FontRole:
+            return index.column() == StandingColumn ? QVariant() : monospaceFont();
+        case Qt::ForegroundRole:
+            return index.column() == StandingColumn ? toneText(QGuiApplication::palette(), tone(pair))
+                                                    : QVariant();
+        default:
+            return {};
+        }
+    }
+
+    [[nodiscard]] static std::optional<QByteArray> valueOf(const KeyPair &pair, bool isOfSource)
+    {
+        if (isOfSource != pair.isReversed)
+            return pair.source.value;
+        return pair.there ? std::optional(pair.there->value) : std::nullopt;
+    }
+
+    [[nodiscard]] QString text(const KeyPair &pair, int column) const
+    {
+        if (column == KeyColumn)
+            return shortName(
+                choices ? pair.name
+                        : pair.source.key.sliced((pair.isReversed ? mapping.to : mapping.from).size()));
+        if (column == StandingColumn)
+            return choices           ? effect(pair)
+                   : pair.there      ? PairList::tr("other value")
+                   : pair.isReversed ? PairList::tr("only right")
+                                     : PairList::tr("only left");
+        const std::optional<QByteArray> value = valueOf(pair, column == SourceColumn);
+        if (!value)
+            return QStringLiteral("–");
+        return pair.source.kind == Entry::Kind::Directory
+                   ? PairList::tr("(empty directory)")
+                   : valueExcerpt(*value, valueOf(pair, column != SourceColumn).value_or(QByteArray()));
+    }
+
+    QList<SharedPair> rows;
+    std::optional<CopyChoices> choices; ///< empty = a comparison
+    Mapping mapping;
+
+private:
+    [[nodiscard]] QString effect(const KeyPair &pair) const
+    {
+        const bool isTaken = choices->takes(pair.standing, pair.sort);
+        switch (pair.standing) {
+        case KeyPair::Standing::New:
+            return isTaken ? PairList::tr("new: create") : PairList::tr("new: leave out");
+        case KeyPair::Standing::Changed:
+            return isTaken ? PairList::tr("changed: overwrite") : PairList::tr("changed: skip");
+        case KeyPair::Standing::Conflicting:
+            return isTaken ? PairList::tr("conflicting: overwrite") : PairList::tr("conflicting: skip");
+        default:
+            return PairList::tr("cannot be stored");
+        }
+    }
+
+    [[nodiscard]] Tone tone(const KeyPair &pair) const
+    {
+        if (choices && !choices->takes(pair.standing, pair.sort))
+            return Tone::Muted;
+        return pair.there ? Tone::Changed : Tone::Added;
+    }
+};
+
+PairList::PairList(const QString &name, QWidget *parent)
+    : QWidget(parent)
+    , m_model(new PairModel(this))
+    , m_stack(new PageStack(this))
+    , m_empty(new EmptyView(this))
+    , m_table(new RowTable(*m_model, {0, 21, 0, 0}, this))
+    , m_difference(new ValueChangeView(name + QLatin1String("Value"), this))
+{
+    m_empty->setObjectName(name + QLatin1String("Empty"));
+    m_table->setObjectName(name + QLatin1String("Rows"));
+    m_table->setAccessibleName(tr("Keys that differ"));
+    m_table->setTextElideMode(Qt::ElideMiddle);
+    auto *const halves = new QSplitter(Qt::Vertical, this);
+    halves->addWidget(m_table);
+    halves->addWidget(m_difference);
+    halves->setChildrenCollapsible(false);
+    halves->setSizes({3'000, 2'000});
+    m_stack->addWidget(m_empty);
+    m_stack->addWidget(halves);
+    auto *const column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(newLine(this));
+    column->addWidget(m_stack, 1);
+    setFirstFocus(*this, m_table);
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &PairList::showCurrent);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &PairList::selectionChanged);
+}
+
+void PairList::showNothing(const QString &title, const QString &explanation)
+{
+    if (!m_model->rows.isEmpty())
+        m_model->setRows({});
+    m_empty->setContent(title, explanation);
+    m_stack->setCurrentWidget(m_empty);
+}
+
+void PairList::showCopy(const QList<SharedPair> &rows, const CopyChoices &choices)
+{
+    m_model->choices = choices;
+    if (!rows.isSharedWith(m_model->rows))
+        m_model->setRows(rows);
+    showRows();
+}
+
+void PairList::showComparison(const QList<SharedPair> &rows, const Mapping &mapping)
+{
+    m_model->choices.reset();
+    m_model->mapping = mapping;
+    m_model->setRows(rows);
+    showRows();
+}
+
+void PairList::showRows()
+{
+    m_stack->setCurrentIndex(1);
+    m_table->viewport()->update();
+    showCurrent();
+}
+
+void PairList::showCurrent()
+{
+    const SharedPair pair = m_model->rows.value(m_table->currentIndex().row());
+    m_difference->setVisible(bool(pair));
+    if (!pair)
+        return;
+    const std::optional<QByteArray> source = PairModel::valueOf(*pair, true);
+    const std::optional<QByteArray> destination = PairModel::valueOf(*pair, false);
+    const QString key = m_model->text(*pair, PairModel::KeyColumn);
+    if (m_model->choices)
+        m_difference->present(tr("%1 · − destination, + source").arg(key), destination, source);
+    else
+        m_difference->present(tr("%1 · − left, + right").arg(key), source, destination);
+}
+
+bool PairList::hasSelection() const
+{
+    return m_table->selectionModel()->hasSelection();
+}
+
+QList<SharedPair> PairList::selected() const
+{
+    QList<SharedPair> rows;
+    for (const QItemSelectionRange &range : m_table->selectionModel()->selection())
+        rows += m_model->rows.mid(range.top(), range.height());
+    return rows;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transfer/survey.h"
+
+#include <QWidget>
+
+#include <optional>
+
+class QStackedWidget;
+
+namespace etcdscope {
+
+class EmptyView;
+class PairModel;
+class RowTable;
+class ValueChangeView;
+
+/// The keys in which two places differ, with both values side by side. Below them is the difference of the
+/// key that the user stands on.
+class PairList final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(PairList)
+
+public:
+    /// The object names of its parts are `name` + "Rows" and "Empty".
+    PairList(const QString &name, QWidget *parent);
+
+    void showNothing(const QString &title, const QString &explanation);
+    /// Shows a preview: the names in the destination, and what a copy would do.
+    void showCopy(const QList<SharedPair> &rows, const CopyChoices &choices);
+    /// Shows a comparison: the names without their prefixes.
+    void showComparison(const QList<SharedPair> &rows, const Mapping &mapping);
+
+    [[nodiscard]] QList<SharedPair> selected() const;
+    [[nodiscard]] bool hasSelection() const;
+
+signals:
+    void selectionChanged();
+
+private:
+    void showRows();
+    void showCurrent();
+
+    PairModel *m_model;
+    QStackedWidget *m_stack;
+    EmptyView *m_empty;
+    RowTable *m_table;
+    ValueChangeView *m_difference;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/surveypage.h"
+
+#include "core/base/background.h"
+#include "core/edit/keyspace.h"
+#include "ui/transfer/pairlist.h"
+#include "ui/transfer/placeform.h"
+#include "ui/transfer/transfertext.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/workspace/keytext.h"
+
+#include <QApplication>
+
+#include <utility>
+
+namespace etcdscope {
+
+SurveyPage::SurveyPage(const QString &name, OpenPlaces &places, QWidget *parent)
+    : TransferPage(name, parent)
+    , m_places(places)
+    , m_list(new PairList(name, this))
+{
+    setBody(m_list);
+}
+
+SurveyPage::~SurveyPage() = default;
+
+void SurveyPage::setSides(PlaceForm *source, PlaceForm *destination)
+{
+    addForm(m_source = source);
+    addForm(m_destination = destination);
+    connect(source, &PlaceForm::changed, this, [this] { m_destination->propose(m_source->prefix()); });
+    for (const PlaceForm *const side : {source, destination})
+        connect(side, &PlaceForm::changed, this, &SurveyPage::forgetSurvey);
+}
+
+QString SurveyPage::problem() const
+{
+    return m_source->problem().isEmpty() ? m_destination->problem() : m_source->problem();
+}
+
+void SurveyPage::startSurvey(Survey::Extent extent)
+{
+    if (!problem().isEmpty() || isWorking())
+        return;
+    if (message().severity() == MessageBar::Severity::Error)
+        message().dismiss();
+    KeySpace *const from = m_source->keys();
+    const SourceChoice choice = m_source->choice();
+    m_isSurveyed = false;
+    m_total = from && choice.ranges == KeyRanges(KeyRange::prefix(m_source->prefix()))
+                  ? estimatedKeys(*from, m_source->prefix())
+                  : 0;
+    m_survey = std::make_unique<Survey>(choice, from, *m_destination->keys(),
+                                        Mapping{m_source->prefix(), m_destination->prefix()}, extent);
+    connect(m_survey.get(), &Survey::finished, this, &SurveyPage::takeSurvey);
+    beginWork();
+    refresh();
+}
+
+void SurveyPage::takeSurvey(const std::optional<TransferFailure> &failure)
+{
+    const bool hadFocus = isAncestorOf(QApplication::focusWidget());
+    m_isSurveyed = !failure;
+    if (failure)
+        message().showMessage(MessageBar::Severity::Error, TransferText::failure(*failure));
+    endWork();
+    refresh();
+    if (hadFocus && !failure && !m_survey->rows().isEmpty())
+        m_list->setFocus(Qt::OtherFocusReason);
+}
+
+void SurveyPage::forgetSurvey()
+{
+    const bool wasUnderWay = m_survey && !m_isSurveyed && isWorking();
+    m_isSurveyed = false;
+    m_survey.reset();
+    if (wasUnderWay)
+        endWork();
+    refresh();
+}
+
+void SurveyPage::tick()
+{
+    showProgress(tr("Comparing: %1"), m_survey->keysRead(), m_total);
+}
+
+void SurveyPage::stop()
+{
+    forgetSurvey();
+}
+
+void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> &changes)
+{
+    inBackground(this, changes, [this, keys = place.keys](const StagedChanges &made) {
+        const std::optional<Place> open = m_places.find(keys);
+        if (!open)
+            return;
+        StagedChanges fresh = made;
+        const qint64 leftOut = fresh.removeIf(
+            [keys](const SharedChange &change) { return bool(keys->stage().find(change->write.key)); });
+        keys->stage().add(fresh);
+        if (made.isEmpty())
+            message().showMessage(
+                MessageBar::Severity::Information,
+                tr("Nothing was staged. No key is deleted, and none can be copied this way."));
+        else if (leftOut > 0)
+            message().showMessage(MessageBar::Severity::Warning,
+                                  tr("Staged: %1. Left out, because a change is staged already: %2.")
+                                      .arg(keysText(fresh.size()), keysText(leftOut)));
+        else
+            OpenPlaces::lead(*open, {"changes", {}});
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transfer/survey.h"
+#include "ui/transfer/openplaces.h"
+#include "ui/transfer/transferpage.h"
+
+#include <functional>
+#include <memory>
+
+namespace etcdscope {
+
+class PairList;
+
+/// A page with two sides, which it compares on request. A change of either side forgets the result.
+class SurveyPage : public TransferPage
+{
+    Q_OBJECT
+
+protected:
+    SurveyPage(const QString &name, OpenPlaces &places, QWidget *parent);
+    ~SurveyPage() override;
+
+    /// Takes both forms. The prefix of the second follows that of the first, until the user types one.
+    void setSides(PlaceForm *source, PlaceForm *destination);
+    /// Why the sides cannot be compared; empty when they can.
+    [[nodiscard]] virtual QString problem() const;
+    /// Does nothing if there is a problem().
+    void startSurvey(Survey::Extent extent);
+    void forgetSurvey();
+    /// Null unless one has finished.
+    [[nodiscard]] const Survey *survey() const { return m_isSurveyed ? m_survey.get() : nullptr; }
+    /// Shows the survey, or that there is none.
+    virtual void refresh() = 0;
+    /// Makes the changes on a worker, stages them, and leads to them.
+    void stage(const Place &place, const std::function<StagedChanges()> &changes);
+
+    void tick() override;
+    void stop() override;
+
+    OpenPlaces &m_places;
+    PlaceForm *m_source = nullptr;
+    PlaceForm *m_destination = nullptr;
+    PairList *m_list;
+
+private:
+    void takeSurvey(const std::optional<TransferFailure> &failure);
+
+    std::unique_ptr<Survey> m_survey;
+    qint64 m_total = 0;
+    bool m_isSurveyed = false;
+};
+
+} // namespace etcdscope

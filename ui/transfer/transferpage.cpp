@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/transferpage.h"
+
+#include "ui/transfer/placeform.h"
+#include "ui/transfer/transfertext.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+
+#include <QApplication>
+#include <QKeyEvent>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+TransferPage::TransferPage(const QString &name, QWidget *parent)
+    : QWidget(parent)
+    , m_message(new MessageBar(this))
+    , m_forms(new QWidget(this))
+    , m_column(new QVBoxLayout(this))
+    , m_buttons(new FrameRow(FrameRow::Kind::Actions, this))
+    , m_status(new FactsLabel(this))
+    , m_progress(new QProgressBar(this))
+{
+    setObjectName(name);
+    m_message->setObjectName(name + QLatin1String("Message"));
+    m_status->setObjectName(name + QLatin1String("Status"));
+    m_progress->setAccessibleName(tr("Progress"));
+    m_progress->setTextVisible(false);
+    m_progress->setFixedSize(120, 4);
+    m_progress->hide();
+    auto *const forms = new QHBoxLayout(m_forms);
+    forms->setContentsMargins(16, 10, 16, 8);
+    forms->setSpacing(24);
+    m_forms->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
+    m_buttons->parts().addWidget(m_status, 1);
+    m_buttons->parts().addWidget(m_progress);
+    m_stop = addButton(tr("Stop"), "Stop");
+    m_stop->hide();
+    m_column->setContentsMargins(0, 0, 0, 0);
+    m_column->setSpacing(0);
+    m_column->addWidget(m_message);
+    m_column->addWidget(m_forms);
+    m_column->addWidget(m_buttons);
+    m_ticks.setInterval(100);
+    connect(&m_ticks, &QTimer::timeout, this, &TransferPage::tick);
+    connect(m_stop, &QPushButton::clicked, this, &TransferPage::stop);
+}
+
+void TransferPage::addForm(PlaceForm *form)
+{
+    if (m_forms->layout()->count() == 0)
+        setFirstFocus(*this, form);
+    static_cast<QHBoxLayout *>(m_forms->layout())->addWidget(form, 1);
+}
+
+void TransferPage::setBody(QWidget *body)
+{
+    m_column->insertWidget(2, body, 1);
+}
+
+QPushButton *TransferPage::addButton(const QString &text, const char *name)
+{
+    auto *const button = new QPushButton(text, this);
+    button->setObjectName(objectName() + QLatin1String(name));
+    button->setAutoDefault(true); // Enter presses it while it has the focus
+    m_buttons->parts().addWidget(button);
+    return button;
+}
+
+void TransferPage::setObjection(QPushButton &button, const QString &objection)
+{
+    button.setEnabled(objection.isEmpty());
+    button.setToolTip(plainToolTip(objection));
+}
+
+void TransferPage::beginWork()
+{
+    m_stop->show();
+    if (isAncestorOf(QApplication::focusWidget()))
+        m_stop->setFocus(Qt::OtherFocusReason);
+    m_progress->show();
+    setFormsLocked(true);
+    m_doneBefore = -1;
+    m_worked.start();
+    m_ticks.start();
+    tick();
+    emit stateChanged();
+}
+
+void TransferPage::endWork()
+{
+    m_ticks.stop();
+    setFormsLocked(false);
+    if (m_stop->hasFocus())
+        setFocus(Qt::OtherFocusReason);
+    m_stop->hide();
+    m_progress->hide();
+    m_status->setSentence({});
+    emit stateChanged();
+}
+
+void TransferPage::setFormsLocked(bool isLocked)
+{
+    m_forms->setEnabled(!isLocked);
+}
+
+void TransferPage::showProgress(const QString &words, qint64 done, qint64 total)
+{
+    constexpr int steps = 1'000;
+    if (m_doneBefore < 0 || done < m_doneBefore)
+        m_doneBefore = done;
+    m_status->setSentence(
+        words.arg(TransferText::progress(done, total, done - m_doneBefore, m_worked.elapsed())));
+    m_progress->setVisible(total > 0 && done <= total);
+    m_progress->setRange(0, steps);
+    m_progress->setValue(total > 0 ? int(steps * std::min(done, total) / total) : 0);
+}
+
+void TransferPage::keyPressEvent(QKeyEvent *event)
+{
+    event->key() == Qt::Key_Escape &&isWorking() ? stop() : QWidget::keyPressEvent(event);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transfer/copyrun.h"
+#include "core/transfer/survey.h"
+#include "ui/widgets/cutlabel.h"
+
+#include <QCoreApplication>
+
+namespace etcdscope {
+
+/// The sentences of the Transfer workspace.
+struct TransferText
+{
+    Q_DECLARE_TR_FUNCTIONS(TransferText)
+
+public:
+    [[nodiscard]] static QString failure(const TransferFailure &failure);
+    /// "12,000 of 50,000 keys, 8,400 a second". `total` 0 = unknown.
+    [[nodiscard]] static QString progress(qint64 done, qint64 total, qint64 doneInTime, qint64 milliseconds);
+    /// "3 new · 10 same · 2 changed · 0 conflicting".
+    [[nodiscard]] static QList<Fact> counts(const Survey &survey);
+    /// What a copy would write, and what becomes of keys that expire.
+    [[nodiscard]] static QString effect(const Survey &survey, const CopyChoices &choices,
+                                        const StoreFeatures &destination);
+    /// What a person should know before copying; empty if there is nothing.
+    [[nodiscard]] static QString warnings(const Survey &survey, const CopyChoices &choices,
+                                          qint64 journalLimit);
+    /// "“/app/” of staging to “/copy/”".
+    [[nodiscard]] static QString mapping(const CopyJob &job);
+    /// What a copy that rests has done.
+    [[nodiscard]] static QString outcome(const CopyRun &run);
+};
+
+} // namespace etcdscope

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/transferworkspace.h"
+
+#include "core/session/session.h"
+#include "ui/transfer/copypage.h"
+#include "ui/transfer/differencespage.h"
+#include "ui/transfer/exportpage.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/workspace/sheet.h"
+#include "ui/workspace/sheetstack.h"
+#include "ui/workspace/transferrequest.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAbstractButton>
+#include <QApplication>
+#include <QButtonGroup>
+#include <QMenu>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace etcdscope {
+
+TransferWorkspace::TransferWorkspace(Session &session, std::shared_ptr<OpenPlaces> places, QWidget *parent)
+    : Workspace(parent)
+    , m_session(session)
+    , m_places(std::move(places))
+    , m_pages(new QButtonGroup(this))
+    , m_sheets(new SheetStack(QStringLiteral("transfer"), this))
+{
+    setObjectName(QStringLiteral("transferWorkspace"));
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    head->parts().addLayout(newSegments(*m_pages,
+                                        {{tr("Export"), "transferExport"},
+                                         {tr("Import and Copy"), "transferCopy"},
+                                         {tr("Differences"), "transferDifferences"}},
+                                        this));
+    head->parts().addStretch();
+    auto *const column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(head);
+    column->addWidget(m_sheets, 1);
+    connect(m_pages, &QButtonGroup::idClicked, this, [this](int page) { turnTo(Page(page)); });
+    connect(m_sheets, &SheetStack::sheetLeft, this, &TransferWorkspace::focusFirst);
+    connect(&session, &Session::linkAdded, this, &TransferWorkspace::addPlaces);
+    addPlaces();
+}
+
+/// The pages borrow the list of places, and the targets in it.
+TransferWorkspace::~TransferWorkspace()
+{
+    delete m_sheets;
+    m_places->removeAllOf(*this);
+}
+
+QIcon TransferWorkspace::icon() const
+{
+    return glyphIcon(Glyph::Transfer);
+}
+
+void TransferWorkspace::addPlaces()
+{
+    for (Link *const link : m_session.links()) {
+        KeySpace &keys = link->keys();
+        if (m_places->find(&keys))
+            continue;
+        auto *const target = new WriteTarget(m_session, this, link->api());
+        connect(target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
+        m_places->add({&keys, target, this});
+        connect(&keys, &KeySpace::workKept, this, [this, &keys] { lookForCopy(keys); });
+        lookForCopy(keys);
+    }
+}
+
+void TransferWorkspace::lookForCopy(KeySpace &keys)
+{
+    std::unique_ptr<CopyRun> run = CopyRun::leftOver(keys);
+    if (!run)
+        return;
+    turnTo(Copy);
+    m_copy->takeLeftOver(keys, std::move(run));
+    QMetaObject::invokeMethod(
+        this, [this] { emit messageRequested(tr("A copy is not finished. See Transfer.")); },
+        Qt::QueuedConnection);
+}
+
+QWidget *TransferWorkspace::turnTo(Page page)
+{
+    if (page == Export && !m_export) {
+        m_export = new ExportPage(*m_places, *this);
+    } else if (page == Copy && !m_copy) {
+        m_copy = new CopyPage(*m_places, *this);
+        connect(m_copy, &CopyPage::sheetMade, m_sheets, &SheetStack::present);
+        connect(m_copy, &TransferPage::stateChanged, this, &Workspace::badgeChanged);
+    } else if (page == Differences && !m_differences) {
+        m_differences = new DifferencesPage(*m_places, this);
+        m_differences->present({.keys = &m_session.firstLink()->keys()});
+    }
+    QWidget *const shown = QList<QWidget *>{m_export, m_copy, m_differences}[page];
+    m_pages->button(page)->setChecked(true);
+    m_sheets->closeSheet();
+    m_sheets->setPage(shown);
+    return shown;
+}
+
+void TransferWorkspace::showEvent(QShowEvent *)
+{
+    if (!m_sheets->sheet())
+        turnTo(Page(m_pages->checkedId()));
+}
+
+void TransferWorkspace::focusFirst()
+{
+    (m_sheets->sheet() ? m_sheets->sheet() : turnTo(Page(m_pages->checkedId())))
+        ->setFocus(Qt::OtherFocusReason);
+}
+
+bool TransferWorkspace::actUnseen(const Destination &destination)
+{
+    if (!destination.transfer || destination.transfer->kind != TransferRequest::Kind::CopyTo)
+        return false;
+    TransferRequest request = *destination.transfer;
+    request.kind = TransferRequest::Kind::CopyHere;
+    const auto copyTo = [this, here = Destination{.workspace = "transfer",
+                                                  .item = {},
+                                                  .transfer = std::make_shared<TransferRequest>(request)}](
+                            const KeySpace *keys) {
+        if (const std::optional<Place> place = m_places->find(keys))
+            OpenPlaces::lead(*place, here);
+    };
+    if (m_places->all().size() == 1) {
+        copyTo(request.keys);
+        return true;
+    }
+    auto *const menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setAccessibleName(tr("Copy to"));
+    menu->addAction(tr("Copy to:"))->setEnabled(false);
+    for (const Place &place : m_places->all())
+        menu->addAction(QString(place.target->text()).replace(u'&', QLatin1String("&&")), this,
+                        [copyTo, keys = place.keys] { copyTo(keys); });
+    const QWidget *const near = QApplication::focusWidget() ? QApplication::focusWidget() : window();
+    menu->popup(near->mapToGlobal(near->rect().center()));
+    return true;
+}
+
+void TransferWorkspace::showItem(const Destination &destination)
+{
+    using Kind = TransferRequest::Kind;
+    const TransferRequest &request = *destination.transfer;
+    QWidget *const page = turnTo(request.kind == Kind::Export    ? Export
+                                 : request.kind == Kind::Compare ? Differences
+                                                                 : Copy);
+    if (page == m_export)
+        m_export->present(request);
+    else if (page == m_differences)
+        m_differences->present(request);
+    else
+        m_copy->present(request, (m_session.firstLink()->api() == destination.api ? m_session.firstLink()
+                                                                                  : m_session.links().back())
+                                     ->keys());
+    focusFirst();
+}
+
+qint64 TransferWorkspace::badge() const
+{
+    return m_copy && m_copy->unfinished() && !m_copy->unfinished()->isBusy();
+}
+
+int TransferWorkspace::runCount() const
+{
+    const CopyRun *const copy = m_copy ? m_copy->unfinished() : nullptr;
+    return (m_export && m_export->isBusy()) + (copy && (copy->isBusy() || !copy->isOnDisk()));
+}
+
+WorkspaceSpec transferWorkspace()
+{
+    return {.id = "transfer",
+            .title = TransferWorkspace::tr("Transfer"),
+            .icon = glyphIcon(Glyph::Transfer),
+            .make = [places = std::make_shared<OpenPlaces>()](Session &session, ActionRegistry &,
+                                                              QWidget *parent) -> Workspace * {
+                return new TransferWorkspace(session, places, parent);
+            }};
+}
+
+} // namespace etcdscope

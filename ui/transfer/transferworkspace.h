@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/workspacespec.h"
+
+#include <memory>
+
+class QButtonGroup;
+
+namespace etcdscope {
+
+class CopyPage;
+class DifferencesPage;
+class ExportPage;
+class KeySpace;
+class OpenPlaces;
+class SheetStack;
+
+/// Keys in and out: export, import and copy, and the differences of two places. The pages are made when they
+/// are first needed.
+class TransferWorkspace final : public Workspace
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(TransferWorkspace)
+
+public:
+    /// `session` is borrowed. Its key spaces are in `places` for as long as the workspace lives.
+    TransferWorkspace(Session &session, std::shared_ptr<OpenPlaces> places, QWidget *parent = nullptr);
+    ~TransferWorkspace() override;
+
+    [[nodiscard]] QString title() const override { return tr("Transfer"); }
+    [[nodiscard]] QIcon icon() const override;
+    void focusFirst() override;
+    void showItem(const Destination &destination) override;
+    /// Asks into which key space keys shall be copied.
+    bool actUnseen(const Destination &destination) override;
+    /// 1 while a copy waits to be resumed.
+    [[nodiscard]] qint64 badge() const override;
+    [[nodiscard]] int runCount() const override;
+
+protected:
+    void showEvent(QShowEvent *event) override;
+
+private:
+    enum Page { Export, Copy, Differences };
+
+    void addPlaces();
+    void lookForCopy(KeySpace &keys);
+    QWidget *turnTo(Page page);
+
+    Session &m_session;
+    const std::shared_ptr<OpenPlaces> m_places;
+    QButtonGroup *m_pages;
+    SheetStack *m_sheets;
+    ExportPage *m_export = nullptr;
+    CopyPage *m_copy = nullptr;
+    DifferencesPage *m_differences = nullptr;
+};
+
+/// The entry of the rail. Its workspaces can read each other's keys, so make one for each window.
+[[nodiscard]] WorkspaceSpec transferWorkspace();
+
+} // namespace etcdscope

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/keys/keymatcher.h"
+#include "core/store/entry.h"
+#include "core/store/keyranges.h"
+
+namespace etcdscope {
+
+class KeySpace;
+
+/// Keys that the user wants to export, copy or compare; see Destination::transfer.
+struct TransferRequest
+{
+    enum class Kind {
+        Export,
+        Import,   ///< from a file into `keys`
+        CopyTo,   ///< the user has still to say into which key space
+        CopyHere, ///< into the key space of Destination::api
+        Compare,
+    };
+
+    Kind kind = Kind::Export;
+    const KeySpace *keys = nullptr; ///< only to tell it from the others that are open
+    QByteArray prefix = {};
+    KeyRanges selection = {}; ///< empty = all keys with the prefix
+    KeyPattern search = {};   ///< for Export; empty = all keys
+    bool searchesValues = false;
+};
+
+} // namespace etcdscope
