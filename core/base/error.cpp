@@ -38,6 +38,8 @@ const char *toString(ErrorKind kind)
         return "read-only";
     case ErrorKind::Local:
         return "local";
+    case ErrorKind::Unreadable:
+        return "unreadable";
     }
     return "unknown";
 }
@@ -80,6 +82,7 @@ bool Error::concernsAll() const
     case ErrorKind::Unsupported:
     case ErrorKind::Protocol:
     case ErrorKind::ReadOnly:
+    case ErrorKind::Unreadable:
         return true;
     default:
         return false;

@@ -25,6 +25,7 @@ enum class ErrorKind {
     Protocol,         ///< the peer does not speak what was expected
     ReadOnly,         ///< refused here by the session's policy, nothing was sent
     Local,            ///< this program or computer: bad argument, file, memory
+    Unreadable,       ///< the store is a file, which cannot be read any more or has changed
 };
 
 /// How far a request came before it failed.

@@ -8,6 +8,7 @@
 #include <QByteArrayView>
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 namespace etcdscope {
@@ -363,10 +364,15 @@ void LeaseBoard::take(KnownLease &lease, const LeaseState &state, bool hasKeys, 
     const qint64 now = steadyNow();
     const bool wasRunningOut = lease.clock.isRunningOut();
     const QByteArray firstKey = lease.firstKey;
-    lease.clock.observe(state, sent, now);
+    if (m_leases.countsDown())
+        lease.clock.observe(state, sent, now);
+    else
+        lease.clock.standStill(state);
     // One question falls into the last second. That tells an expiry from a revocation.
     lease.askAt = now + std::clamp<qint64>(std::min(lease.clock.granted() / 6, lease.clock.left(now) - 500),
                                            600, 3'000);
+    if (!m_leases.countsDown())
+        lease.askAt = std::numeric_limits<qint64>::max();
     if (lease.endedAt < sent)
         lease.lastKeys.clear();
     if (hasKeys) {

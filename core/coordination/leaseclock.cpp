@@ -38,6 +38,12 @@ void LeaseClock::renew(const LeaseState &state, qint64 now)
     m_term = state.term;
 }
 
+void LeaseClock::standStill(const LeaseState &state)
+{
+    m_granted = state.granted * 1'000;
+    m_isStill = true;
+}
+
 void LeaseClock::moveEnd(Renewer renewer, qint64 earliest, qint64 latest, qint64 now)
 {
     const qint64 moment = std::clamp((earliest + latest) / 2 - m_granted, m_answeredAt, now);
@@ -66,6 +72,8 @@ LeaseClock::Phase LeaseClock::phase(qint64 now) const
 {
     if (m_granted == 0)
         return Phase::Unknown;
+    if (m_isStill)
+        return Phase::Still;
     if (m_secondsLeft < 0)
         return Phase::Overdue;
     if (m_earliestEnd - now > m_granted)
@@ -82,7 +90,7 @@ bool LeaseClock::isRunningOut() const
 {
     const qint64 mostLeft = m_latestEnd - m_answeredAt;
     const bool hasStayedOut = m_renewals > 2 && m_granted - mostLeft > interval() * 3 / 2 + 1'000;
-    return m_granted > 0 && (mostLeft * 5 < m_granted || hasStayedOut);
+    return m_granted > 0 && !m_isStill && (mostLeft * 5 < m_granted || hasStayedOut);
 }
 
 bool LeaseClock::wasAtItsEnd(qint64 now) const

@@ -17,6 +17,7 @@ public:
         Counting,
         Extended, ///< a new leader has given it more than its time to live
         Overdue,  ///< its time is over, but the leader has not ended it yet
+        Still,    ///< only its granted time is known, see Leases::countsDown()
     };
     /// What has moved the end last.
     enum class Renewer { Nobody, ThisSession, AnotherClient, NewLeader };
@@ -31,6 +32,8 @@ public:
     void observe(const LeaseState &state, qint64 sent, qint64 now);
     /// Takes the answer to a renewal by this session.
     void renew(const LeaseState &state, qint64 now);
+    /// Takes the answer of a store whose leases do not count down.
+    void standStill(const LeaseState &state);
 
     [[nodiscard]] Phase phase(qint64 now) const;
     [[nodiscard]] qint64 granted() const { return m_granted; } ///< 0 = not asked yet
@@ -54,6 +57,7 @@ private:
     void moveEnd(Renewer renewer, qint64 earliest, qint64 latest, qint64 now);
 
     qint64 m_granted = 0;
+    bool m_isStill = false;
     // The store counts whole seconds. Each answer narrows the span in which the end lies.
     qint64 m_earliestEnd = 0;
     qint64 m_latestEnd = 0;

@@ -224,7 +224,8 @@ void KeyTreeModel::readDetails(KeyStore &store, Leases *leases)
 {
     Q_ASSERT(!m_details);
     m_details = new RowDetails(
-        store, leases, m_index, [this] { return m_visible.value_or(std::vector<VisibleRange>()); }, this);
+        store, leases && leases->countsDown() ? leases : nullptr, m_index,
+        [this] { return m_visible.value_or(std::vector<VisibleRange>()); }, this);
     connect(m_details, &RowDetails::valuesArrived, this, &KeyTreeModel::tellKeysChanged);
     connect(m_details, &RowDetails::leaseChanged, this, &KeyTreeModel::tellLeaseChanged);
 }

@@ -50,6 +50,7 @@ public:
     [[nodiscard]] Access *access() const { return m_services.access.get(); }
     [[nodiscard]] Leases *leases() const { return m_services.leases.get(); }
     [[nodiscard]] Locks *locks() const { return m_services.locks.get(); }
+    [[nodiscard]] SnapshotInfo *snapshot() const { return m_services.snapshot.get(); }
     [[nodiscard]] LeaseBoard *leaseBoard() const { return m_leaseBoard.get(); }
     [[nodiscard]] LockObserver *lockObserver() const { return m_lockObserver.get(); }
 

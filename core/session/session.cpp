@@ -42,6 +42,11 @@ Session::Session(SessionSettings settings, Services services, QObject *parent)
 {
     const Link::Scope scope = scopeOf(services.keys->api());
     addLink(std::make_unique<Link>(std::move(services), scope));
+    if (snapshot()) {
+        m_settings.readOnly = true;
+        m_settings.keepWork = false;
+        m_policy.setReadOnly(true);
+    }
 }
 
 Session::~Session()
@@ -95,12 +100,17 @@ void Session::setLoadMode(LoadMode mode)
 
 void Session::setReadOnly(bool readOnly)
 {
-    if (readOnly == isReadOnly())
+    if (readOnly == isReadOnly() || snapshot())
         return;
     m_policy.setReadOnly(readOnly);
     if (readOnly)
         m_network.endWritingStreams(m_policy);
     emit readOnlyChanged();
+}
+
+SnapshotInfo *Session::snapshot() const
+{
+    return m_links.empty() ? nullptr : m_links.front()->snapshot();
 }
 
 void Session::refresh()

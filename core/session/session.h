@@ -74,6 +74,9 @@ public:
     /// kept alive stays so.
     void setReadOnly(bool readOnly);
     [[nodiscard]] bool isReadOnly() const { return m_policy.isReadOnly(); }
+    /// Null unless the session shows a snapshot file. Such a session is read-only for good, whatever its
+    /// settings and setReadOnly() say, and it keeps no work on disk.
+    [[nodiscard]] SnapshotInfo *snapshot() const;
 
     /// The endpoints in here are those that the session was opened with. Endpoints from learnEndpoints() are
     /// not among them, and their current() may no longer be the one in use: see endpointInUse().

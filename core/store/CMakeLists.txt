@@ -24,6 +24,7 @@ etcdscope_room(
   readsteps.cpp
   readsteps.h
   services.h
+  snapshotinfo.h
   snapshotstream.h
   USES
   base)

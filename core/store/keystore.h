@@ -22,6 +22,7 @@ struct StoreFeatures
     bool transactions = true;    ///< several steps at one revision
     bool rangeConditions = true; ///< a condition can be about all keys of a range
     bool history = true;         ///< reads at an older position
+    bool changes = true; ///< its keys can change; false for a snapshot, where nothing is worth editing
     bool leases = true;
     bool timeToLive = false; ///< each key can have one, without a lease
     bool explicitDirectories = false;

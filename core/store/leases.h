@@ -69,6 +69,9 @@ public:
     [[nodiscard]] virtual std::unique_ptr<LeaseKeepAlive> keepAlive(qint64 id) = 0;
     /// Whether anything in this session keeps the lease alive, for example a lock.
     [[nodiscard]] virtual bool isKeptAlive(qint64 id) const = 0;
+    /// Whether time runs for these leases. A snapshot has only the granted time of a lease. Its
+    /// LeaseState::left is that time too, and must not be counted down.
+    [[nodiscard]] virtual bool countsDown() const { return true; }
 
 signals:
     /// The store has answered state() for somebody. So all views of a lease can show the same time.

@@ -61,6 +61,8 @@ ListCell LeaseText::keys(const KnownLease &lease)
 QString LeaseText::left(const KnownLease &lease, const LeaseBoard &board)
 {
     const qint64 now = steadyNow();
+    if (lease.hasEnded() && !board.leases().countsDown())
+        return tr("not in the snapshot");
     const QString ago = roughly(now - lease.endedAt);
     switch (lease.end) {
     case KnownLease::End::Expired:
@@ -79,6 +81,8 @@ QString LeaseText::left(const KnownLease &lease, const LeaseBoard &board)
         return tr("extended by a change of leader");
     case LeaseClock::Phase::Overdue:
         return tr("overdue, waiting for the leader");
+    case LeaseClock::Phase::Still:
+        return tr("granted for %1").arg(timeLeftText(lease.clock.granted()));
     case LeaseClock::Phase::Counting:
         break;
     }
@@ -96,6 +100,8 @@ ListCell LeaseText::remaining(const KnownLease &lease, const LeaseBoard &board)
         return {.text = left(lease, board), .tone = Tone::Muted};
     case LeaseClock::Phase::Extended:
         return {.text = tr("extended"), .second = tr("by a change of leader")};
+    case LeaseClock::Phase::Still:
+        return {.text = timeLeftText(clock.granted())};
     case LeaseClock::Phase::Overdue:
         return {.text = tr("overdue"),
                 .second = tr("waiting for the leader"),
@@ -115,6 +121,8 @@ ListCell LeaseText::remaining(const KnownLease &lease, const LeaseBoard &board)
 ListCell LeaseText::keeper(const KnownLease &lease, const LeaseBoard &board)
 {
     const LeaseClock &clock = lease.clock;
+    if (!board.leases().countsDown())
+        return {};
     if (lease.hasEnded())
         return {.text = lease.lastKeys.empty()
                             ? QString()

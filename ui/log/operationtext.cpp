@@ -56,6 +56,7 @@ public:
         case ErrorKind::ReadOnly:
             return tr("blocked: read-only");
         case ErrorKind::Local:
+        case ErrorKind::Unreadable:
             return tr("failed locally");
         }
         return tr("failed");

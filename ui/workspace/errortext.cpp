@@ -61,6 +61,8 @@ public:
             return tr("This session is read-only. Nothing was sent.");
         case ErrorKind::Local:
             return tr("The request could not be sent.");
+        case ErrorKind::Unreadable:
+            return tr("The snapshot cannot be read any more.");
         }
         return tr("The request failed.");
     }
@@ -170,6 +172,8 @@ public:
             return tr("Check that this is the client address of an etcd member.");
         case ErrorKind::ReadOnly:
             return tr("Allow writing in this session first.");
+        case ErrorKind::Unreadable:
+            return tr("Close this tab and open the file again.");
         default:
             return {};
         }

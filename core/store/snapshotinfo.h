@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/entry.h"
+#include "core/store/maintenance.h"
+
+#include <QObject>
+#include <QString>
+
+#include <vector>
+
+namespace etcdscope {
+
+/// What a snapshot file says about itself.
+struct SnapshotFacts
+{
+    QString path;
+    qint64 fileSize = 0;       ///< bytes
+    qint64 modified = 0;       ///< when the file was last written, in milliseconds since 1970
+    Position position = {};    ///< the newest revision
+    Position compacted = {};   ///< no older revision can be read; invalid = never compacted
+    qint64 versions = 0;       ///< how many puts and deletions the file has, of all keys
+    QByteArray clusterVersion; ///< such as "3.5.0"; empty = the file does not say
+    qint64 appliedIndex = 0;   ///< of the raft log; 0 = the file does not say
+    std::vector<Alarm> alarms;
+};
+
+/// The file behind a store that is a snapshot. Such a store never changes, and has no server to ask.
+class SnapshotInfo : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(SnapshotInfo)
+
+public:
+    enum class Checksum {
+        Absent, ///< etcd adds a SHA-256 to snapshots, but a member's own database has none
+        Checking,
+        Fits,
+        Differs,
+        Unreadable, ///< the file could not be read to its end, or has changed meanwhile
+    };
+
+    SnapshotInfo() = default;
+
+    [[nodiscard]] virtual const SnapshotFacts &facts() const = 0;
+    [[nodiscard]] virtual Checksum checksum() const = 0;
+
+signals:
+    /// checksum() is no longer Checking. Emitted at most once, from the event loop.
+    void checked();
+};
+
+} // namespace etcdscope
