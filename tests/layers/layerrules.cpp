@@ -39,6 +39,7 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/rpc"), rooms("base net")},
         {QStringLiteral("core/v3"), rooms("base net rpc store")},
         {QStringLiteral("core/v2"), rooms("base net store")},
+        {QStringLiteral("core/snapshot"), rooms("base store")},
         {QStringLiteral("core/keys"), rooms("base store")},
         {QStringLiteral("core/preferences"), rooms("base values")},
         {QStringLiteral("core/edit"), rooms("base preferences store keys")},

@@ -69,6 +69,11 @@ public:
     [[nodiscard]] quint16 peerPort() const { return m_peerPort; }
     [[nodiscard]] qint64 processId() const { return m_process ? m_process->processId() : 0; }
     [[nodiscard]] const EtcdOptions &options() const { return m_options; }
+    /// The member's own database file.
+    [[nodiscard]] QString databasePath() const
+    {
+        return m_directory.filePath(QStringLiteral("data/member/snap/db"));
+    }
 
     /// Runs etcdctl (API 3) on this server, with its certificates when there are any. Arguments go out as the
     /// bytes they are (anything but NUL). Returns its standard output byte for byte; on failure empty, `ok`

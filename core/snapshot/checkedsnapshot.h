@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/snapshotinfo.h"
+
+#include <memory>
+
+namespace etcdscope {
+
+struct SnapshotContents;
+
+/// The facts of an open snapshot. If the file ends with a SHA-256, workers compare it with the file, a piece
+/// at a time. Destroying the object ends that.
+class CheckedSnapshot final : public SnapshotInfo
+{
+public:
+    explicit CheckedSnapshot(std::shared_ptr<const SnapshotContents> contents);
+
+    [[nodiscard]] const SnapshotFacts &facts() const override;
+    [[nodiscard]] Checksum checksum() const override { return m_checksum; }
+
+private:
+    class Hashing;
+
+    void checkOn(const std::shared_ptr<Hashing> &hashing);
+
+    const std::shared_ptr<const SnapshotContents> m_contents;
+    Checksum m_checksum = Checksum::Absent;
+};
+
+} // namespace etcdscope

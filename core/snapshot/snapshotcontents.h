@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/snapshot/keyorder.h"
+#include "core/snapshot/rawfile.h"
+#include "core/store/accounts.h"
+#include "core/store/members.h"
+#include "core/store/snapshotinfo.h"
+
+#include <atomic>
+#include <map>
+
+namespace etcdscope {
+
+/// Lets another thread follow and cancel SnapshotContents::read().
+struct SnapshotProgress
+{
+    std::atomic<qint64> done = 0;  ///< bytes; free pages are not read, so it may end below `total`
+    std::atomic<qint64> total = 0; ///< bytes; 0 = not known yet
+    std::atomic<bool> isCancelled = false;
+};
+
+/// Everything that a snapshot file has, except the values, which stay in the file. After read() it never
+/// changes, so threads may share it.
+struct SnapshotContents final
+{
+    struct Lease
+    {
+        qint64 granted = 0;                       ///< seconds
+        std::vector<VersionNumber> versions = {}; ///< written with this lease; not all are the newest
+    };
+
+    /// Opens the file and reads it from end to end. This takes long, so call it on a worker, and only once.
+    /// After a fault the object is of no use.
+    [[nodiscard]] std::optional<SnapshotFault> read(const QString &path, SnapshotProgress &progress);
+
+    RawFile file;
+    SnapshotFacts facts;
+    VersionLog log;
+    KeyOrder order{log};
+    std::map<qint64, Lease> leases; ///< by id
+    Accounts accounts;
+    std::vector<Member> members;
+};
+
+} // namespace etcdscope
