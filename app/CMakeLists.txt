@@ -17,6 +17,8 @@ add_library(
   rememberedtabs.h
   sessionrestore.cpp
   sessionrestore.h
+  snapshotopener.cpp
+  snapshotopener.h
   tabconnections.cpp
   tabconnections.h
   theme.cpp
@@ -30,6 +32,7 @@ target_link_libraries(
           etcdscope_net
           etcdscope_rpc
           etcdscope_store
+          etcdscope_snapshot
           etcdscope_keys
           etcdscope_edit
           etcdscope_preferences
@@ -40,6 +43,7 @@ target_link_libraries(
           etcdscope_models
           etcdscope_widgets
           etcdscope_ui_workspace
+          etcdscope_ui_values
           etcdscope_ui_keys
           etcdscope_ui_leases
           etcdscope_ui_locks

@@ -5,6 +5,7 @@
 #include "app/playgroundlauncher.h"
 #include "app/profileservices.h"
 #include "app/sessionrestore.h"
+#include "app/snapshotopener.h"
 #include "app/tabconnections.h"
 #include "app/workshelf.h"
 #include "core/net/etcdlink.h"
@@ -78,6 +79,10 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     connect(m_window.get(), &MainWindow::playgroundCancelled, this, &Application::cancelPlayground);
     connect(m_window.get(), &MainWindow::closing, &m_profiles->connections, &Connections::forgetRemoved);
     connect(m_window.get(), &MainWindow::themeChosen, this, &Application::chooseTheme);
+    m_snapshots = std::make_unique<SnapshotOpener>(*m_window);
+    connect(m_window.get(), &MainWindow::snapshotRequested, m_snapshots.get(), &SnapshotOpener::ask);
+    connect(m_snapshots.get(), &SnapshotOpener::ready, this, &Application::snapshotReady);
+    connect(m_snapshots.get(), &SnapshotOpener::failed, this, &Application::snapshotFailed);
     if (!m_stateFolder.isEmpty() && !m_commandLine.opensSession()) {
         m_restore = std::make_unique<SessionRestore>(
             *m_window, QDir(m_stateFolder).filePath(QStringLiteral("tabs.json")));
@@ -88,6 +93,7 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
 
 Application::~Application()
 {
+    m_snapshots.reset();
     m_restore.reset();
     m_tabs.reset();
     m_window.reset(); // with its sessions, before the playground they use
@@ -101,6 +107,10 @@ void Application::start()
                                complain(tr("No screenshot: the window was not ready within 30 seconds."));
                                end(1);
                            });
+    }
+    if (!m_commandLine.snapshot.isEmpty()) {
+        m_snapshots->open(m_commandLine.snapshot); // the worker reads while the window comes up
+        return m_window->show();
     }
     m_window->show();
     if (m_commandLine.playground) {
@@ -377,6 +387,25 @@ void Application::playgroundFailed(const QString &text, const QString &details)
     }
 }
 
+void Application::snapshotReady(std::unique_ptr<Session> &session)
+{
+    SessionView *view = showSession(std::move(session));
+    if (m_restore)
+        m_restore->leaveOut(view); // nothing of a snapshot is kept, not even the names of its keys
+}
+
+void Application::snapshotFailed(const QString &text, const QString &details)
+{
+    if (SessionView *view = m_window->currentSession())
+        view->showProblem(text, details);
+    else
+        m_window->showStartPage()->showProblem(text, details);
+    if (m_commandLine.runsAnErrand()) {
+        complain(details.isEmpty() ? text : tr("%1 %2").arg(text, details));
+        end(1);
+    }
+}
+
 SessionView *Application::showSession(std::unique_ptr<Session> session, SessionView *replaced)
 {
     RestoredPage *const page = m_restore ? m_restore->pageFor(session->settings()) : nullptr;
@@ -384,9 +413,10 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
                                  : m_window->addSession(std::move(session), page);
     if (m_restore)
         m_restore->sessionShown(*view);
-    if (!m_stateFolder.isEmpty())
+    if (!m_stateFolder.isEmpty() && !view->session().snapshot())
         new WorkShelf(*view, QDir(m_stateFolder).filePath(QStringLiteral("work")));
     m_tabs->follow(view);
+    connect(view, &SessionView::snapshotRequested, m_snapshots.get(), &SnapshotOpener::open);
     if (!m_firstShown && m_commandLine.opensSession()) {
         const bool waits = m_commandLine.playground;
         auto *arrival = new Arrival(*view, m_commandLine, waits);

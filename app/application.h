@@ -22,6 +22,7 @@ struct ProfileServices;
 class Session;
 class SessionRestore;
 class SessionView;
+class SnapshotOpener;
 struct EtcdLink;
 struct RememberedTab;
 class StartPage;
@@ -70,6 +71,8 @@ private:
     void cancelPlayground();
     void playgroundReady(std::unique_ptr<Session> &session);
     void playgroundFailed(const QString &text, const QString &details);
+    void snapshotReady(std::unique_ptr<Session> &session);
+    void snapshotFailed(const QString &text, const QString &details);
     /// Shows the session in a new tab, or in place of `replaced`.
     SessionView *showSession(std::unique_ptr<Session> session, SessionView *replaced = nullptr);
     void replaceSession(SessionView *view, const SessionSettings &settings);
@@ -86,6 +89,7 @@ private:
     std::unique_ptr<TabConnections> m_tabs;
     std::unique_ptr<SessionRestore> m_restore; // null = tabs are neither saved nor restored
     std::unique_ptr<PlaygroundLauncher> m_playground;
+    std::unique_ptr<SnapshotOpener> m_snapshots;
     QPointer<SessionView> m_playgroundView;
     QString m_loadProblem; // from loading the connections; still to be shown
     bool m_firstShown = false;

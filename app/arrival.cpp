@@ -45,6 +45,7 @@ Arrival::Arrival(SessionView &view, const CommandLine &commandLine, bool waits)
     connect(&session, &Session::opened, this, &Arrival::followSession);
     connect(&session, &Session::linkAdded, this, &Arrival::followKeys);
     connect(&session, &Session::statusChanged, this, &Arrival::proceed);
+    followSession(); // a snapshot is open already
 }
 
 void Arrival::release(Position position)

@@ -59,6 +59,10 @@ struct Options
     QCommandLineOption playground{
         QStringLiteral("playground"),
         CommandLineText::tr("Starts a local etcd with sample data. Closing the window deletes it.")};
+    QCommandLineOption snapshot{
+        QStringLiteral("snapshot"),
+        CommandLineText::tr("Opens this snapshot, or the db file of a stopped member, without a server."),
+        QStringLiteral("FILE")};
     QCommandLineOption theme{QStringLiteral("theme"), CommandLineText::tr("Theme: system, light or dark."),
                              QStringLiteral("THEME")};
     QCommandLineOption screenshot{
@@ -111,9 +115,10 @@ struct Options
 
     void addTo(QCommandLineParser &parser, CommandLine::Use use) const
     {
-        parser.addOptions({endpoint, profile, prefix, key, api, transport, basePath, versionPrefix, load,
-                           playground, theme, screenshot, size, expand, expandChildren, workspace,
-                           screenshotDelay, help, version});
+        parser.addOptions({endpoint,       profile,   prefix,          key,  api,
+                           transport,      basePath,  versionPrefix,   load, playground,
+                           snapshot,       theme,     screenshot,      size, expand,
+                           expandChildren, workspace, screenshotDelay, help, version});
         if (use == CommandLine::Use::Measuring)
             parser.addOptions({measure, measureSeconds, measureSearch, measureFolder});
     }
@@ -234,6 +239,25 @@ void readPlace(const QCommandLineParser &parser, const Options &options, Command
         line.loadMode = *mode;
     else
         refusal.addValue(options.load, load, CommandLineText::tr("must be everything or on-demand"));
+}
+
+void readSnapshot(const QCommandLineParser &parser, const Options &options, CommandLine &line,
+                  Refusal &refusal)
+{
+    if (!parser.isSet(options.snapshot))
+        return;
+    line.snapshot = parser.value(options.snapshot);
+    if (line.snapshot.isEmpty())
+        refusal.add(CommandLineText::tr("--snapshot needs the name of a file."));
+    for (const QCommandLineOption *option :
+         {&options.endpoint, &options.profile, &options.playground, &options.prefix, &options.load,
+          &options.api, &options.transport, &options.basePath, &options.versionPrefix}) {
+        if (parser.isSet(*option))
+            refusal.add(CommandLineText::tr("--snapshot cannot be used together with --%1.")
+                            .arg(option->names().constLast()));
+    }
+    if (!parser.positionalArguments().isEmpty())
+        refusal.add(CommandLineText::tr("--snapshot opens one file, and takes no other argument."));
 }
 
 void readLooks(const QCommandLineParser &parser, const Options &options, CommandLine &line, Refusal &refusal)
@@ -366,6 +390,7 @@ ParsedCommandLine parseCommandLine(const QStringList &arguments, const QString &
     Refusal refusal;
     readPlace(parser, options, parsed.commandLine, refusal);
     readApi(parser, options, parsed.commandLine, refusal);
+    readSnapshot(parser, options, parsed.commandLine, refusal);
     readLooks(parser, options, parsed.commandLine, refusal);
     readOutputs(parser, options, parsed.commandLine, refusal);
     if (use == CommandLine::Use::Measuring)

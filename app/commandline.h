@@ -33,6 +33,7 @@ struct CommandLine
     std::optional<QByteArray> key;
     QString profile; ///< name of a saved connection; empty = not given
     bool playground = false;
+    QString snapshot;                 ///< file to open; empty = not given
     QString link;                     ///< etcd:// or etcds://, not parsed yet; empty = not given
     std::optional<ThemeChoice> theme; ///< std::nullopt = as saved
     Transport transport = Transport::Auto;
@@ -50,7 +51,7 @@ struct CommandLine
 
     [[nodiscard]] bool opensSession() const
     {
-        return playground || !profile.isEmpty() || !endpoints.isEmpty();
+        return playground || !snapshot.isEmpty() || !profile.isEmpty() || !endpoints.isEmpty();
     }
     /// Whether the program only writes a file and then ends.
     [[nodiscard]] bool runsAnErrand() const { return !screenshot.isEmpty() || !measure.isEmpty(); }

@@ -263,7 +263,8 @@ WorkspaceSpec changesWorkspace()
             .icon = glyphIcon(Glyph::Changes),
             .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
                 return new ChangesWorkspace(session, actions, parent);
-            }};
+            },
+            .whyNot = [](Session &session) { return session.snapshot() ? unchangeableText() : QString(); }};
 }
 
 } // namespace etcdscope

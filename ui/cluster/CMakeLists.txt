@@ -36,6 +36,8 @@ etcdscope_room(
   membersheet.h
   membertext.cpp
   membertext.h
+  snapshotworkspace.cpp
+  snapshotworkspace.h
   USES
   base
   net

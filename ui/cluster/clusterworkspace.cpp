@@ -11,6 +11,7 @@
 #include "ui/cluster/memberpage.h"
 #include "ui/cluster/membersheet.h"
 #include "ui/cluster/membertext.h"
+#include "ui/cluster/snapshotworkspace.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
@@ -53,6 +54,7 @@ ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, Q
     connect(m_tools, &MaintenanceTools::pageRequested, this, &ClusterWorkspace::showPage);
     connect(m_tools, &MaintenanceTools::copyRequested, this, &ClusterWorkspace::copy);
     connect(m_tools, &MaintenanceTools::messageRequested, this, &Workspace::messageRequested);
+    connect(m_tools, &MaintenanceTools::snapshotRequested, this, &Workspace::snapshotRequested);
     connect(m_tools, &MaintenanceTools::changed, this, &ClusterWorkspace::refresh);
     updateActions();
     connect(m_target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
@@ -480,6 +482,8 @@ WorkspaceSpec clusterWorkspace()
             .title = ClusterWorkspace::tr("Cluster"),
             .icon = glyphIcon(Glyph::Cluster),
             .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
+                if (session.snapshot())
+                    return new SnapshotWorkspace(*session.firstLink(), actions, parent);
                 return new ClusterWorkspace(session, actions, parent);
             },
             .whyNot =

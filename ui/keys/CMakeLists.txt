@@ -51,6 +51,8 @@ etcdscope_room(
   key/keymessages.h
   key/keypage.cpp
   key/keypage.h
+  key/leasenote.cpp
+  key/leasenote.h
   key/leasepanel.cpp
   key/leasepanel.h
   key/locknote.cpp

@@ -166,24 +166,29 @@ void KeyActions::updateAvailability()
     const QString notThis = m_hasSeveral       ? QString() // the others can be copied
                             : notKey.isEmpty() ? gone
                                                : notKey;
-    const QString noCommand = !m_hasCommands       ? tr("These commands only work with the v3 API.")
-                              : m_hasSeveral       ? QString()
-                              : !nothing.isEmpty() ? nothing
-                              : hasNul             ? tr("The key has a NUL byte. Commands cannot contain it.")
-                                                   : notKey;
+    const QString noServer = tr("A snapshot has no server to send a command to.");
+    const QString noCommand = !m_hasCommands        ? tr("These commands only work with the v3 API.")
+                              : !m_features.changes ? noServer
+                              : m_hasSeveral        ? QString()
+                              : !nothing.isEmpty()  ? nothing
+                              : hasNul ? tr("The key has a NUL byte. Commands cannot contain it.")
+                                       : notKey;
     const QString forDirectory = target.isDirectory() ? QString() : tr("Select a directory first.");
     for (QAction *const action : {copyKey, copyKeyOnly, favourite, table})
         ActionRegistry::setUnavailable(action, nothing);
     for (QAction *const action : {compare, copyValue, copyJson, copyYaml, copyCurl, copyGo, copyPython,
                                   copyHex, copyBase64, copyRevision})
         ActionRegistry::setUnavailable(action, notThis);
+    if (!m_features.changes)
+        ActionRegistry::setUnavailable(copyCurl, noServer);
     ActionRegistry::setUnavailable(copyGet, noCommand);
     ActionRegistry::setUnavailable(copyPut, noCommand.isEmpty() ? notThis : noCommand);
     ActionRegistry::setUnavailable(copyRemove, noCommand);
     const QString noPast = m_features.history ? QString() : tr("The v2 API keeps no old values.");
     ActionRegistry::setUnavailable(history, target.isDirectory() ? noPast : nothing);
     ActionRegistry::setUnavailable(travel, noPast);
-    ActionRegistry::setUnavailable(watch, nothing);
+    ActionRegistry::setUnavailable(watch,
+                                   m_features.changes ? nothing : tr("Nothing changes in a snapshot."));
     ActionRegistry::setUnavailable(newKeyHere, nothing);
     const QString oneByOne =
         m_features.transactions

@@ -95,7 +95,9 @@ void NoKeysNotice::sayNoKeys()
     case LiveFeed::State::Live:
     case LiveFeed::State::Reconnecting:
     case LiveFeed::State::Comparing:
-        if (const QString scope = scopeNames(feed.ranges()); scope.isEmpty() && m_hasOthers)
+        if (!m_keys.store().features().changes)
+            say(tr("No keys"), tr("The snapshot has no keys at its last revision."), Remedy::None);
+        else if (const QString scope = scopeNames(feed.ranges()); scope.isEmpty() && m_hasOthers)
             say(tr("No %1", "v3 keys").arg(spaceName(m_keys.store())),
                 tr("New keys appear automatically. The other API has its own tree."), Remedy::NewKey,
                 tr("New Key…"));

@@ -63,6 +63,8 @@ QByteArray LeasePage::currentKey() const
 
 QByteArray LeasePage::lockId() const
 {
+    if (!m_link.lockObserver())
+        return {};
     for (const Entry &entry : contents().entries) {
         if (const QByteArray id = m_link.lockObserver()->lockOf(entry); !id.isEmpty())
             return id;
@@ -76,7 +78,7 @@ void LeasePage::showLease(const KnownLease &lease)
     const bool isHeld = m_link.leaseBoard()->isHeld(lease.id);
     heading().setKey(leaseText(lease.id).toLatin1());
     showFacts(lease);
-    m_chart->setVisible(isAlive);
+    m_chart->setVisible(isAlive && m_link.leases()->countsDown());
     m_chart->setClock(lease.clock);
     for (QPushButton *button : std::as_const(m_whileAlive))
         button->setVisible(isAlive);

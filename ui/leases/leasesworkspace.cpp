@@ -32,6 +32,19 @@
 
 namespace etcdscope {
 
+namespace {
+
+QList<GroupedList::Column> columnsOf(const Leases &leases)
+{
+    if (!leases.countsDown())
+        return {{LeasesWorkspace::tr("Keys on it")}, {LeasesWorkspace::tr("Granted for"), 21}};
+    return {{LeasesWorkspace::tr("Keys on it")},
+            {LeasesWorkspace::tr("Remaining"), 21},
+            {LeasesWorkspace::tr("Kept alive by"), 21, true}};
+}
+
+} // namespace
+
 LeasesWorkspace::LeasesWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
     : ListWorkspace({.id = "leases",
                      .title = tr("Leases"),
@@ -39,7 +52,7 @@ LeasesWorkspace::LeasesWorkspace(Session &session, ActionRegistry &registry, QWi
                      .filter = tr("Find a lease by its key or ID"),
                      .unchosen = tr("No lease selected"),
                      .unchosenText = tr("Select a lease to see its keys and its time."),
-                     .columns = {{tr("Keys on it")}, {tr("Remaining"), 21}, {tr("Kept alive by"), 21, true}}},
+                     .columns = columnsOf(*session.firstLink()->leases())},
                     session, registry, parent)
     , m_link(*session.firstLink())
     , m_board(*m_link.leaseBoard())
@@ -135,6 +148,10 @@ void LeasesWorkspace::updateRows()
     std::vector<ListGroup> groups{{.title = tr("Running out"), .warns = true},
                                   {.title = tr("Ended while you watched"), .link = tr("Clear")},
                                   {.title = tr("Alive")}};
+    if (!m_board.leases().countsDown()) {
+        groups[Ended] = {.title = tr("Only named by keys")};
+        groups[Alive].title = tr("In the snapshot");
+    }
     for (const KnownLease *lease : leases)
         groups[lease->hasEnded()             ? Ended
                : lease->clock.isRunningOut() ? RunningOut
@@ -152,6 +169,8 @@ void LeasesWorkspace::explainList()
                 .arg(errorSentence(*error)));
     else if (const auto &any = error ? error : m_board.timeError())
         doubt().setText(tr("The leases and their times may be out of date. %1").arg(errorSentence(*any)));
+    else if (!m_board.leases().countsDown())
+        doubt().setText(tr("A snapshot does not have the time that was left."));
     else
         doubt().setText({});
 
@@ -171,7 +190,7 @@ void LeasesWorkspace::explainList()
         alive += !lease.hasEnded();
         asked += !lease.hasEnded() && lease.clock.granted() > 0;
     }
-    if (!list().isEmpty())
+    if (!list().isEmpty() && m_board.leases().countsDown())
         list().setNote(
             Alive, asked < alive ? tr("time asked for %1 of %2").arg(formatNumber(asked), formatNumber(alive))
                                  : QString());

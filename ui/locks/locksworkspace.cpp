@@ -436,6 +436,9 @@ WorkspaceSpec locksWorkspace()
             },
             .whyNot =
                 [](Session &session) {
+                    if (session.snapshot())
+                        return LocksWorkspace::tr(
+                            "Nobody holds a lock in a snapshot. Keys shows the keys of former locks.");
                     return std::ranges::any_of(session.links(), &Link::lockObserver)
                                ? QString()
                                : LocksWorkspace::tr("This store has no locks.");

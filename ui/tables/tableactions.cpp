@@ -14,6 +14,7 @@
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/sheetstack.h"
+#include "ui/workspace/storetext.h"
 
 #include <QAction>
 #include <QClipboard>
@@ -137,9 +138,11 @@ void TableActions::refresh()
     const Stage &staged = m_parts.keys.stage();
     for (QAction *const action : std::as_const(m_all)) {
         const bool edits = action == m_edit || action == m_remove;
+        const bool changes = edits || action == newRow;
         ActionRegistry::setUnavailableIf(
             action,
             {{!hidden.isEmpty(), hidden},
+             {changes && !m_parts.keys.store().features().changes, unchangeableText()},
              {(edits || action == open) && !none.isEmpty(), none},
              {edits && row && row->isFolder(), tr("Rename or delete a folder in the tree.")},
              {action == m_edit && !isField,

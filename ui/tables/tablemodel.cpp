@@ -23,7 +23,8 @@ namespace etcdscope {
 TableModel::TableModel(KeySpace &keys, QObject *parent)
     : QAbstractTableModel(parent)
     , m_keys(keys)
-    , m_leases(keys.leases() ? std::make_unique<LeaseTimes>(*keys.leases()) : nullptr)
+    , m_leases(keys.leases() && keys.leases()->countsDown() ? std::make_unique<LeaseTimes>(*keys.leases())
+                                                            : nullptr)
 {
     if (m_leases)
         connect(m_leases.get(), &LeaseTimes::changed, this, [this] {
@@ -119,6 +120,8 @@ QString TableModel::remark(const TableRow &row) const
 
 QString TableModel::timeLeft(const Entry &entry) const
 {
+    if (entry.lease != 0 && !m_keys.store().features().changes)
+        return tr("not known", "the time left of a key in a snapshot");
     if (entry.lease != 0) {
         const LeaseTimes::Time *const time = m_leases ? m_leases->find(entry.lease) : nullptr;
         return time ? timeLeftText(time->ends - steadyNow()) : QStringLiteral("…");
@@ -234,7 +237,8 @@ Qt::ItemFlags TableModel::flags(const QModelIndex &index) const
 {
     const TableCell *const cell = cellAt(index);
     return QAbstractTableModel::flags(index).setFlag(Qt::ItemIsEditable,
-                                                     cell && cell->isWhole && !rowAt(index)->isDeleted());
+                                                     cell && cell->isWhole && !rowAt(index)->isDeleted() &&
+                                                         m_keys.store().features().changes);
 }
 
 bool TableModel::setData(const QModelIndex &index, const QVariant &value, int role)

@@ -358,7 +358,14 @@ WorkspaceSpec watchWorkspace()
             .icon = glyphIcon(Glyph::Watch),
             .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
                 return new WatchWorkspace(session, actions, parent);
-            }};
+            },
+            .whyNot =
+                [](Session &session) {
+                    return session.snapshot()
+                               ? WatchWorkspace::tr(
+                                     "Nothing changes in a snapshot. History and Time Travel show its past.")
+                               : QString();
+                }};
 }
 
 } // namespace etcdscope

@@ -59,7 +59,9 @@ void EndpointLearning::take(const Result<QList<QUrl>> &added)
 void EndpointLearning::update()
 {
     const bool isOpen = m_session.state() == Session::State::Open;
-    ActionRegistry::setUnavailable(m_action, isOpen ? QString() : tr("This session is not connected."));
+    ActionRegistry::setUnavailableIf(m_action,
+                                     {{m_session.snapshot() != nullptr, tr("A snapshot has no endpoints.")},
+                                      {!isOpen, tr("This session is not connected.")}});
 }
 
 } // namespace etcdscope

@@ -8,6 +8,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/window/readonlyswitch.h"
 #include "ui/window/sessionview.h"
+#include "ui/workspace/storetext.h"
 
 #include <QAction>
 #include <QContextMenuEvent>
@@ -91,6 +92,9 @@ void LockButton::update()
             .arg(readOnly ? tr("This session is read-only. Click to allow writing.")
                           : tr("You can change the cluster. Click to make the session read-only."),
                  m_view->readOnly().action()->shortcut().toString(QKeySequence::NativeText))));
+    setEnabled(!m_view->session().snapshot());
+    if (!isEnabled())
+        setToolTip(plainToolTip(unchangeableText()));
     setIcon(readOnly  ? glyphIcon(Glyph::Locked)
             : warns() ? glyphIcon(Glyph::Unlocked, Tone::Warning)
                       : glyphIcon(Glyph::Unlocked));

@@ -148,6 +148,7 @@ StartPage *MainWindow::showStartPage()
         connect(m_startPage, &StartPage::openRequested, this, &MainWindow::openRequested);
         connect(m_startPage, &StartPage::playgroundRequested, this, &MainWindow::playgroundRequested);
         connect(m_startPage, &StartPage::playgroundCancelled, this, &MainWindow::playgroundCancelled);
+        connect(m_startPage, &StartPage::snapshotRequested, this, &MainWindow::snapshotRequested);
         emit startPageMade(m_startPage);
         fillMenus(); // with the actions of its parts
     }

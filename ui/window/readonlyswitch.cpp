@@ -8,6 +8,7 @@
 #include "ui/window/messagestack.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/environmentbadge.h"
+#include "ui/workspace/storetext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QActionGroup>
@@ -119,7 +120,9 @@ void ReadOnlySwitch::requestUnlock()
 {
     if (!m_session.isReadOnly())
         return;
-    if (m_session.settings().environment.isProduction())
+    if (m_session.snapshot())
+        m_messages.show(lockedTopic, {.text = unchangeableText()});
+    else if (m_session.settings().environment.isProduction())
         ask();
     else
         m_session.setReadOnly(false);
@@ -163,6 +166,10 @@ void ReadOnlySwitch::update()
     const bool readOnly = m_session.isReadOnly();
     m_toggle->setChecked(readOnly);
     m_toggle->setIcon(glyphIcon(readOnly ? Glyph::Locked : Glyph::Unlocked));
+    if (m_session.snapshot()) {
+        ActionRegistry::setUnavailable(m_toggle, unchangeableText());
+        return m_actions.refuseWrites(&m_view, unchangeableText());
+    }
     m_actions.refuseWrites(&m_view, readOnly ? tr("This session is read-only.") : QString(), m_unlock);
     if (!readOnly)
         m_messages.dismiss(lockedTopic);

@@ -21,6 +21,7 @@ constexpr char tls[] = "TLS";
 constexpr char member[] = "member";
 constexpr char settings[] = "settings";
 constexpr char history[] = "history";
+constexpr char checksum[] = "checksum";
 } // namespace topic
 
 void SessionView::showProblem(const QString &text, const QString &details)
@@ -93,6 +94,23 @@ void SessionView::showRefusingMember(const QUrl &endpoint, const Error &error)
                                  "members. Compare its clock and --auth-token with theirs.")
                                   .arg(QString::fromLatin1(EndpointSet::hostAndPort(endpoint))),
                       .details = error.toString()});
+}
+
+void SessionView::showChecksum()
+{
+    const SnapshotInfo::Checksum checksum = m_session->snapshot()->checksum();
+    if (checksum == SnapshotInfo::Checksum::Fits)
+        return;
+    m_messages->show(
+        topic::checksum,
+        {.severity = MessageBar::Severity::Warning,
+         .text =
+             checksum == SnapshotInfo::Checksum::Differs
+                 ? tr("This snapshot is damaged: its SHA-256 checksum does not fit. Keys and values may be "
+                      "wrong, and etcd will refuse to restore it.")
+                 : tr("The checksum of this snapshot is unchecked, because the file has changed or cannot "
+                      "be read to its end.")});
+    updateNow();
 }
 
 void SessionView::showInformation(const QString &text)

@@ -8,6 +8,7 @@
 #include "ui/workspace/storetext.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QLocale>
 #include <QStringList>
 
@@ -77,6 +78,17 @@ QString silentText(Api api, Position position, qint64 silence)
     const QString age = formatDuration(std::chrono::milliseconds(silence));
     return api == Api::V2 ? SessionWords::tr("index %1, last heard %2 ago").arg(number, age)
                           : SessionWords::tr("r %1, last heard %2 ago", "a revision").arg(number, age);
+}
+
+void describeSnapshot(SpaceWords &words, const SnapshotInfo &snapshot)
+{
+    const QString number = formatNumber(snapshot.facts().position.value);
+    const bool isDamaged = snapshot.checksum() == SnapshotInfo::Checksum::Differs;
+    words.level = isDamaged ? Level::Warning : Level::Idle;
+    words.state = isDamaged ? SessionWords::tr("damaged snapshot at r %1").arg(number)
+                            : SessionWords::tr("snapshot at r %1").arg(number);
+    words.detail = SessionWords::tr("This tab shows the file %1. It is not connected to a cluster.")
+                       .arg(QDir::toNativeSeparators(snapshot.facts().path));
 }
 
 void describeLive(SpaceWords &words, Link &link)
@@ -156,6 +168,9 @@ SpaceWords describe(Link &link)
         words.level = Level::Warning;
         words.state = SessionWords::tr("reloading every few seconds", "the keys, instead of being live");
         words.detail = heldBackText();
+    } else if (link.snapshot() &&
+               (feed.state() == LiveFeed::State::Live || feed.state() == LiveFeed::State::Reconnecting)) {
+        describeSnapshot(words, *link.snapshot());
     } else {
         describeState(words, link);
     }

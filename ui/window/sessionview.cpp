@@ -89,7 +89,7 @@ SessionView::SessionView(std::unique_ptr<Session> session, std::vector<Workspace
     buildEntries(std::move(workspaces), actions);
     buildSessionActions(actions);
     followSession();
-    if (m_session->firstLink())
+    if (m_session->state() == Session::State::Open)
         makeWorkspaces();
     setCurrent(0);
     updateNow();
@@ -229,7 +229,9 @@ void SessionView::setSecret(SecretKind kind, const QString &secret)
 void SessionView::setKept(bool kept)
 {
     m_connecting->setEditable(kept);
-    ActionRegistry::setUnavailable(m_keep, kept ? tr("This connection is already saved.") : QString());
+    ActionRegistry::setUnavailableIf(m_keep,
+                                     {{m_session->snapshot() != nullptr, tr("A snapshot is no connection.")},
+                                      {kept, tr("This connection is already saved.")}});
     updateNow();
 }
 
@@ -304,6 +306,11 @@ void SessionView::buildEntries(std::vector<WorkspaceSpec> workspaces, ActionRegi
         m_entries.push_back({.spec = std::move(spec), .workspace = nullptr, .action = action});
     }
     adopt(m_entries.back(), new LogWorkspace(*m_log, commandsOf(*m_session), actions, this));
+    if (m_session->snapshot()) {
+        const QString reason = tr("A snapshot is read without requests, so there is nothing to log.");
+        m_rail->setUnavailable(int(m_entries.size()) - 1, reason);
+        ActionRegistry::setUnavailable(m_entries.back().action, reason);
+    }
 }
 
 void SessionView::buildSessionActions(ActionRegistry &actions)
@@ -325,10 +332,12 @@ void SessionView::buildSessionActions(ActionRegistry &actions)
                                 .group = tr("Session"),
                                 .shortcuts = {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_D)},
                                 .section = MenuSection::Endpoints});
-    const QAction *signIn = actions.add(this, {.id = "session.signIn",
-                                               .text = tr("Sign In &As…"),
-                                               .group = tr("Session"),
-                                               .section = MenuSection::Endpoints});
+    QAction *signIn = actions.add(this, {.id = "session.signIn",
+                                         .text = tr("Sign In &As…"),
+                                         .group = tr("Session"),
+                                         .section = MenuSection::Endpoints});
+    if (m_session->snapshot())
+        ActionRegistry::setUnavailable(signIn, tr("A snapshot needs no login."));
     connect(signIn, &QAction::triggered, this, &SessionView::loginRequested);
     connect(m_keep, &QAction::triggered, this, &SessionView::keepRequested);
     connect(m_refresh, &QAction::triggered, m_session.get(), &Session::refresh);
@@ -353,6 +362,8 @@ void SessionView::followSession()
     connect(m_session.get(), &Session::readOnlyChanged, this, &SessionView::updateNow);
     connect(m_session.get(), &Session::loginRefused, this, &SessionView::showRefusedLogin);
     connect(m_session.get(), &Session::refusingEndpointLeft, this, &SessionView::showRefusingMember);
+    if (const SnapshotInfo *snapshot = m_session->snapshot())
+        connect(snapshot, &SnapshotInfo::checked, this, &SessionView::showChecksum);
     m_update.setSingleShot(true);
     m_update.setInterval(updateInterval);
     connect(&m_update, &QTimer::timeout, this, &SessionView::updateNow);
@@ -369,6 +380,7 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
     m_settings.endGroup();
     connect(workspace, &Workspace::unlockRequested, m_readOnly, &ReadOnlySwitch::requestUnlock);
     connect(workspace, &Workspace::signInRequested, this, &SessionView::loginRequested);
+    connect(workspace, &Workspace::snapshotRequested, this, &SessionView::snapshotRequested);
     connect(workspace, &Workspace::messageRequested, m_status, &StatusLine::showNote);
     connect(workspace, &Workspace::offerRequested, m_status, &StatusLine::showOffer);
     const auto showBadge = [this, &entry] {
@@ -395,7 +407,7 @@ void SessionView::makeWorkspaces()
     for (Link *link : m_session->links())
         followKeys(link->keys());
 
-    const bool hadFocus = m_connecting->isAncestorOf(focusWidget());
+    const bool hadFocus = m_connecting->isAncestorOf(focusWidget()) || (m_session->snapshot() && isVisible());
     setCurrent(m_current);
     if (!hadFocus)
         return;

@@ -113,6 +113,8 @@ signals:
     void loginRequested();
     /// This secret was refused on the way to the cluster. Answer with setSecret().
     void secretRequested(etcdscope::SecretKind kind);
+    /// See Workspace::snapshotRequested().
+    void snapshotRequested(const QString &path);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -142,6 +144,7 @@ private:
     void updateNow();
     void showGap(Api api, Position from, Position to);
     void showReplacedHistory();
+    void showChecksum();
     void showRefusedLogin(const Error &error);
     void sayTlsTrouble();
     void showRefusingMember(const QUrl &endpoint, const Error &error);

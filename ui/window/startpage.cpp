@@ -87,6 +87,7 @@ StartPage::StartPage(QWidget *parent)
     m_parts->setSpacing(24);
     m_parts->addWidget(buildQuickOpen(), 3);
     m_parts->addWidget(buildPlayground(), 2);
+    m_parts->addWidget(buildSnapshot(), 2);
     auto *column = new QVBoxLayout(m_column);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(8);
@@ -104,6 +105,8 @@ StartPage::StartPage(QWidget *parent)
     setTabOrder(m_field, m_open);
     setTabOrder(m_open, m_playground);
     setTabOrder(m_playground, m_cancel);
+    setTabOrder(m_cancel, m_snapshot);
+    setTabOrder(m_snapshot, m_snapshotCancel);
 
     connect(m_field, &QLineEdit::textChanged, this, &StartPage::validate);
     connect(m_field, &QLineEdit::returnPressed, this, &StartPage::submit);
@@ -111,6 +114,7 @@ StartPage::StartPage(QWidget *parent)
     connect(m_playground, &QPushButton::clicked, this, &StartPage::playgroundRequested);
     connect(m_cancel, &QPushButton::clicked, this, &StartPage::playgroundCancelled);
     setPlaygroundStarting(false);
+    setSnapshotReading({});
     validate({});
 }
 
@@ -155,6 +159,42 @@ QWidget *StartPage::buildPlayground()
     layout->setSpacing(8);
     layout->addWidget(heading(tr("Try it out"), 1.15, part));
     layout->addWidget(explanation);
+    layout->addLayout(row);
+    layout->addStretch(1);
+    return part;
+}
+
+QWidget *StartPage::buildSnapshot()
+{
+    auto *part = new QWidget(m_column);
+    m_snapshotNote = text({}, part);
+    m_snapshotNote->setObjectName(QStringLiteral("start.snapshotNote"));
+    m_snapshot = new QPushButton(tr("Open Snapshot…"), part);
+    m_snapshot->setObjectName(QStringLiteral("start.snapshot"));
+    m_snapshot->setAccessibleName(tr("Open Snapshot…"));
+    m_snapshot->setMinimumHeight(m_playground->minimumHeight());
+    m_snapshotProgress = new QProgressBar(part);
+    m_snapshotProgress->setObjectName(QStringLiteral("start.snapshotProgress"));
+    m_snapshotProgress->setAccessibleName(tr("Reading the snapshot"));
+    m_snapshotProgress->setTextVisible(false);
+    m_snapshotCancel = new QPushButton(tr("Cancel"), part);
+    m_snapshotCancel->setObjectName(QStringLiteral("start.snapshotCancel"));
+    m_snapshotCancel->setAccessibleName(tr("Cancel"));
+    m_snapshotCancel->setAccessibleDescription(tr("Stops reading the snapshot"));
+    connect(m_snapshot, &QPushButton::clicked, this, &StartPage::snapshotRequested);
+    connect(m_snapshotCancel, &QPushButton::clicked, this, &StartPage::snapshotCancelled);
+
+    auto *row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(m_snapshot);
+    row->addWidget(m_snapshotProgress, 1);
+    row->addWidget(m_snapshotCancel);
+    row->addStretch();
+    auto *layout = new QVBoxLayout(part);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(8);
+    layout->addWidget(heading(tr("Look into a backup"), 1.15, part));
+    layout->addWidget(m_snapshotNote);
     layout->addLayout(row);
     layout->addStretch(1);
     return part;
@@ -220,6 +260,26 @@ void StartPage::setPlaygroundStarting(bool starting)
     m_playground->setEnabled(!starting);
     m_progress->setVisible(starting);
     m_cancel->setVisible(starting);
+}
+
+void StartPage::setSnapshotReading(const QString &name, double share)
+{
+    const bool isReading = !name.isEmpty();
+    const bool begins = isReading && m_snapshotCancel->isHidden();
+    const bool hadFocus = m_snapshotCancel->hasFocus();
+    m_snapshotNote->setText(isReading
+                                ? tr("Reading %1…").arg(fontMetrics().elidedText(name, Qt::ElideMiddle, 160))
+                                : tr("Shows the keys of a snapshot file. It needs no server."));
+    m_snapshotProgress->setValue(int(share * m_snapshotProgress->maximum()));
+    m_snapshotProgress->setVisible(isReading);
+    m_snapshotCancel->setVisible(isReading);
+    m_snapshot->setVisible(!isReading);
+    if (begins) {
+        m_problem->dismiss();
+        m_snapshotCancel->setFocus();
+    } else if (hadFocus && !isReading) {
+        m_snapshot->setFocus();
+    }
 }
 
 void StartPage::showProblem(const QString &text, const QString &details)

@@ -40,6 +40,9 @@ public:
 
     /// Whether a playground is starting. Meanwhile the page offers to cancel it.
     void setPlaygroundStarting(bool starting);
+    /// Shows how much of the snapshot with this name is read, from 0 to 1, and offers to cancel that. An
+    /// empty name ends this.
+    void setSnapshotReading(const QString &name, double share = 0);
 
     /// Shows why something has failed, until the next attempt.
     void showProblem(const QString &text, const QString &details = {});
@@ -49,6 +52,8 @@ signals:
     void openRequested(const etcdscope::EndpointSet &endpoints, const QList<QUrl> &older);
     void playgroundRequested();
     void playgroundCancelled();
+    void snapshotRequested();
+    void snapshotCancelled();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -56,6 +61,7 @@ protected:
 private:
     QWidget *buildQuickOpen();
     QWidget *buildPlayground();
+    QWidget *buildSnapshot();
     void submit();
     void openAddress(const QString &typed);
     void validate(const QString &text);
@@ -67,6 +73,10 @@ private:
     QPushButton *m_playground;
     QPushButton *m_cancel;
     QProgressBar *m_progress;
+    QLabel *m_snapshotNote = nullptr;
+    QPushButton *m_snapshot = nullptr;
+    QPushButton *m_snapshotCancel = nullptr;
+    QProgressBar *m_snapshotProgress = nullptr;
     MessageBar *m_problem;
     QWidget *m_hero; // introduces the program, while there are no connections to show
     QWidget *m_column;

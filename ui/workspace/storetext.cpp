@@ -57,6 +57,11 @@ QString spaceName(const KeyStore &store)
     return store.api() == Api::V2 ? StoreWords::tr("v2 keys") : StoreWords::tr("v3 keys");
 }
 
+QString unchangeableText()
+{
+    return StoreWords::tr("A snapshot cannot be changed.");
+}
+
 QString spaceState(Link &link)
 {
     KeySpace &keys = link.keys();
@@ -76,6 +81,8 @@ QString spaceState(Link &link)
     case LiveFeed::State::Loading:
         return StoreWords::tr("loading…");
     case LiveFeed::State::Live:
+        if (link.snapshot())
+            return StoreWords::tr("%1 · snapshot at %2").arg(count, at);
         if (link.silence() > StorePulse::longestSilence)
             return StoreWords::tr("%1 · no answer since %2").arg(count, at);
         return StoreWords::tr("%1 · live at %2").arg(count, at);

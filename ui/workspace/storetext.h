@@ -22,6 +22,8 @@ struct StoreFeatures;
 [[nodiscard]] QString spaceName(const KeyStore &store);
 /// "48,213 keys · live at revision 812": the heading of a key space, for sessions with several.
 [[nodiscard]] QString spaceState(Link &link);
+/// Why a store without StoreFeatures::changes offers no editing.
+[[nodiscard]] QString unchangeableText();
 
 /// Return why the store cannot have this key or value; empty when it can.
 [[nodiscard]] QString keyProblem(const StoreFeatures &features, const QByteArray &key);

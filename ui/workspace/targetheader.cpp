@@ -48,8 +48,9 @@ void TargetHeader::update()
         m_locked->dismiss();
     } else {
         m_locked->showMessage(MessageBar::Severity::Information, refusal);
-        connect(m_locked->addButton(tr("Allow Writing…"), QStringLiteral("targetUnlock")),
-                &QPushButton::clicked, &m_target, &WriteTarget::requestUnlock);
+        if (m_target.canUnlock())
+            connect(m_locked->addButton(tr("Allow Writing…"), QStringLiteral("targetUnlock")),
+                    &QPushButton::clicked, &m_target, &WriteTarget::requestUnlock);
     }
     setVisible(m_hasEnvironment || !refusal.isEmpty());
 }

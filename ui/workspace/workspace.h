@@ -109,6 +109,8 @@ signals:
     void unlockRequested();
     /// The user wants to enter a user name and password.
     void signInRequested();
+    /// The user wants to see this snapshot file in a tab of its own.
+    void snapshotRequested(const QString &path);
 };
 
 } // namespace etcdscope

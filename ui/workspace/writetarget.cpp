@@ -3,6 +3,7 @@
 
 #include "core/session/session.h"
 #include "ui/workspace/environmentlook.h"
+#include "ui/workspace/storetext.h"
 
 #include <QStringList>
 
@@ -50,8 +51,15 @@ bool WriteTarget::asksToType(qint64 keys) const
     return keys > mostWithoutTyping || (keys > 0 && m_environment.isProduction());
 }
 
+bool WriteTarget::canUnlock() const
+{
+    return !m_session.snapshot();
+}
+
 QString WriteTarget::refusal() const
 {
+    if (!canUnlock())
+        return unchangeableText();
     return m_session.isReadOnly() ? tr("This session is read-only.") : QString();
 }
 

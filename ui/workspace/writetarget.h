@@ -45,6 +45,8 @@ public:
     /// Returns why nothing can be written now; empty when writing is allowed. A write that is sent anyway is
     /// refused by the session.
     [[nodiscard]] QString refusal() const;
+    /// Whether the user can end a refusal(). A snapshot stays read-only.
+    [[nodiscard]] bool canUnlock() const;
     /// Call this when the user wants to write although the session is read-only.
     void requestUnlock() { emit unlockRequested(); }
 

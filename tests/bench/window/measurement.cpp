@@ -66,6 +66,11 @@ void Measurement::follow(SessionView &view, Arrival &arrival)
 {
     m_view = &view;
     connect(&view.session(), &Session::opened, this, &Measurement::followKeys);
+    if (view.session().snapshot()) { // it is open already
+        m_result.insert(QStringLiteral("asked_ms"), double(m_beginAt) / 1'000);
+        mark(QStringLiteral("indexed"));
+        followKeys();
+    }
     connect(&arrival, &Arrival::arrived, this, [this] {
         mark(QStringLiteral("arrived"));
         m_patience.stop();

@@ -210,6 +210,7 @@ void MaintenanceTools::saveSnapshot(const QString &path)
         MemberText::restoreCommands(m_state, QVersionNumber::fromString(QLatin1String(version)), path),
         m_actions);
     connect(m_snapshot, &SnapshotPage::copyRequested, this, &MaintenanceTools::copyRequested);
+    connect(m_snapshot, &SnapshotPage::openRequested, this, &MaintenanceTools::snapshotRequested);
     connect(&m_snapshot->save(), &SnapshotSave::finished, this, [this] {
         m_lastEnded = m_snapshot;
         m_isUnseen = !m_snapshot->isVisible();

@@ -42,6 +42,8 @@ signals:
     /// The receiver gives the page to the SheetStack.
     void pageRequested(QWidget *page);
     void copyRequested(const QString &command);
+    /// See Workspace::snapshotRequested().
+    void snapshotRequested(const QString &path);
     void messageRequested(const QString &text);
     void changed();
 

@@ -31,6 +31,8 @@ SnapshotPage::SnapshotPage(std::unique_ptr<SnapshotSave> save, const QString &so
     body().addStretch();
     m_again = addButton(actions.snapshot);
     m_cancel = addButton(tr("Cancel"), "snapshotCancel", [this] { m_save->cancel(); });
+    m_open =
+        addButton(tr("Open the Snapshot"), "snapshotOpen", [this] { emit openRequested(m_save->path()); });
     m_copy = addButton(tr("Copy the Commands"), "snapshotCopy",
                        [this, restoring] { emit copyRequested(restoring); });
 
@@ -54,6 +56,7 @@ void SnapshotPage::refresh()
     m_cancel->setVisible(m_save->isActive());
     m_again->setVisible(!m_save->isActive());
     m_command->setVisible(isSaved);
+    m_open->setVisible(isSaved);
     m_copy->setVisible(isSaved);
 }
 

@@ -31,6 +31,7 @@ public:
 
 signals:
     void copyRequested(const QString &command);
+    void openRequested(const QString &path);
 
 private:
     void refresh();
@@ -43,6 +44,7 @@ private:
     QPlainTextEdit *m_command;
     QPushButton *m_again;
     QPushButton *m_cancel;
+    QPushButton *m_open;
     QPushButton *m_copy;
 };
 

@@ -169,10 +169,10 @@ QString SpacePage::explanation() const
         u' ';
     if (!m_hasAllKeys)
         text += tr("Only the keys that this tab shows are counted.");
-    else if (const auto &status = m_link.pulse().status())
+    else if (const auto &status = m_link.pulse().status(); status || m_link.snapshot())
         text += tr("The database file has %1. It also holds older revisions, free pages and etcd's own "
                    "bookkeeping.")
-                    .arg(formatSize(status->databaseSize));
+                    .arg(formatSize(status ? status->databaseSize : m_link.snapshot()->facts().fileSize));
     return text + u' ' + tr("Writes count from the creation of each key.");
 }
 

@@ -211,8 +211,10 @@ void KeyHistoryPage::showSummary()
     std::array<qint64, 3> counts{}; // by source
     for (const KeyVersion &one : m_versions)
         counts[size_t(one.source)] += one.source == KeyVersion::Source::Gone ? one.version : !one.isDeletion;
-    QList<Fact> facts{{QStringLiteral("%1"), tr("History")},
-                      {tr("versions: %1 in the cluster"), formatNumber(counts[0])}};
+    QList<Fact> facts{
+        {QStringLiteral("%1"), tr("History")},
+        {m_key.features().changes ? tr("versions: %1 in the cluster") : tr("versions: %1 in the snapshot"),
+         formatNumber(counts[0])}};
     if (counts[1] > 0)
         facts += Fact{tr("%1 kept on this computer"), formatNumber(counts[1])};
     if (counts[2] > 0)
@@ -281,7 +283,9 @@ void KeyHistoryPage::showChosen()
     m_slider->setAccessibleDescription(titleOf(*one));
     if (one->source == KeyVersion::Source::Gone)
         return m_view->showNothing(tr("Compacted"),
-                                   tr("The cluster only knows how many versions there were."));
+                                   m_key.features().changes
+                                       ? tr("The cluster only knows how many versions there were.")
+                                       : tr("The snapshot only has the number of these versions."));
 
     const auto place = size_t(m_slider->value());
     const qint64 choice = one->isDeletion ? withPrevious : m_other->currentData().toLongLong();
@@ -310,6 +314,7 @@ void KeyHistoryPage::updateButtons()
     const std::optional<Entry> &now = m_key.current();
     const bool isRead = one && one->value && (now || m_key.state() == OpenKey::State::Absent);
     const QString objection = !isRead                           ? QString()
+                              : !m_key.features().changes       ? unchangeableText()
                               : !m_key.mayWrite()               ? tr("This user may not write this key.")
                               : m_key.draft()                   ? tr("Save or revert your edit first.")
                               : now && now->value == one->value ? tr("The key has this value now.")

@@ -12,6 +12,7 @@
 #include "ui/widgets/rowtable.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
@@ -62,7 +63,9 @@ RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
     parts->setSizes({2'000, 3'000});
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
     auto *const promise = new CutLabel(this);
-    promise->setText(tr("Staged first: you see everything once more before it is written."));
+    promise->setText(m_present.store().features().changes
+                         ? tr("Staged first: you see everything once more before it is written.")
+                         : unchangeableText());
     buttons->parts().addWidget(promise, 1);
     buttons->parts().addWidget(m_stage);
     auto *const layout = new QVBoxLayout(this);
@@ -124,8 +127,10 @@ void RestorePanel::showChanges(const Result<StagedChanges> &changes)
                 : tr("The keys could not be compared with now. %1").arg(errorText(changes.error())));
     }
     m_model->setChanges(*changes);
-    m_title->setText(changes->isEmpty() ? tr("Restoring changes nothing")
-                                        : tr("Restoring changes %1").arg(keysText(changes->size())));
+    m_title->setText(!m_present.store().features().changes
+                         ? tr("Changed since: %1").arg(keysText(changes->size()))
+                     : changes->isEmpty() ? tr("Restoring changes nothing")
+                                          : tr("Restoring changes %1").arg(keysText(changes->size())));
     showKey(m_key.isEmpty() && !changes->isEmpty() ? changes->first()->write.key : m_key);
 }
 
@@ -173,7 +178,7 @@ void RestorePanel::countTicks()
     m_all->setChecked(ticked > 0 && ticked == m_model->rowCount());
     m_all->setEnabled(m_model->rowCount() > 0);
     m_selected->setEnabled(m_model->rowCount() > 0);
-    m_stage->setEnabled(ticked > 0);
+    m_stage->setEnabled(ticked > 0 && m_present.store().features().changes);
     m_stage->setText(ticked == 0 ? tr("Stage") : tr("Stage %Ln Key(s)", nullptr, ticked));
 }
 

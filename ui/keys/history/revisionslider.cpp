@@ -57,8 +57,9 @@ void RevisionSlider::paintEvent(QPaintEvent *)
     if (m_span.newest == 0)
         return;
     painter.setPen(toneText(palette(), Tone::Muted));
-    painter.drawText(rect().adjusted(0, 2, -12, 0), Qt::AlignTop | Qt::AlignRight,
-                     tr("bars: only changes seen since connecting"));
+    if (m_seesChanges)
+        painter.drawText(rect().adjusted(0, 2, -12, 0), Qt::AlignTop | Qt::AlignRight,
+                         tr("bars: only changes seen since connecting"));
     const int handle = xOf(revision());
     std::map<int, int> bars;
     int most = 1;

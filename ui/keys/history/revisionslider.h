@@ -23,6 +23,8 @@ public:
 
     /// `changes` are revisions. Emits nothing, and does nothing while the person drags the handle.
     void present(HistorySpan span, qint64 revision, std::vector<qint64> changes);
+    /// Whether the session can see changes at all. By default it can, and a caption explains the bars.
+    void setSeesChanges(bool sees) { m_seesChanges = sees; }
     /// Where the handle is.
     [[nodiscard]] qint64 revision() const { return m_span.oldest + sliderPosition() * m_stride; }
 
@@ -36,6 +38,7 @@ private:
     HistorySpan m_span;
     qint64 m_stride = 1; // revisions for each value
     std::vector<qint64> m_changes;
+    bool m_seesChanges = true;
 };
 
 } // namespace etcdscope

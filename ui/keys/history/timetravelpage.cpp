@@ -58,6 +58,7 @@ TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint
     m_panel->showKey(m_place.key);
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &TimeTravelPage::readSpan);
+    m_slider->setSeesChanges(present.store().features().changes);
     connect(m_slider, &QAbstractSlider::valueChanged, this, [this] { choose(m_slider->revision(), 150); });
     connect(m_outdated, &NoteLine::linkClicked, this, [this] { choose(m_revision, 0); });
     connect(m_panel, &RestorePanel::noted, this,

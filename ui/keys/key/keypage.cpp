@@ -10,6 +10,7 @@
 #include "ui/keys/key/keyformat.h"
 #include "ui/keys/key/keyheader.h"
 #include "ui/keys/key/keymessages.h"
+#include "ui/keys/key/leasenote.h"
 #include "ui/keys/key/leasepanel.h"
 #include "ui/keys/key/locknote.h"
 #include "ui/keys/key/mergepanel.h"
@@ -79,7 +80,10 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
         layout->addWidget(m_timeToLive);
         connect(m_timeToLive, &TimeToLivePanel::written, &key, &OpenKey::reload);
     }
-    if (link.leaseBoard()) {
+    if (link.leases() && !link.leases()->countsDown()) {
+        m_leaseNote = new LeaseNote(*link.leases(), this);
+        layout->addWidget(m_leaseNote);
+    } else if (link.leaseBoard()) {
         m_lease = new LeasePanel(link, target, this);
         m_header->addBesideFacts(m_lease->opener());
         layout->addWidget(m_lease);
@@ -270,11 +274,13 @@ void KeyPage::showFacts()
     if (m_lease)
         m_lease->setEntry(m_key.key(), m_key.current());
     m_lock->setEntry(m_key.current());
+    if (m_leaseNote)
+        m_leaseNote->setLease(m_key.current() ? m_key.current()->lease : 0);
     if (m_key.current())
         m_editor->setSaved(m_key.current()->value);
     else if (const Draft *draft = m_key.draft(); draft && !draft->isNew)
         m_editor->setSaved(draft->base.value);
-    m_editor->setEditable(!m_key.isWriting());
+    m_editor->setEditable(!m_key.isWriting() && m_key.features().changes);
     m_merging->follow(m_key.key(), m_key.draft() != nullptr);
     const qint64 now = m_key.current() ? m_key.current()->modRevision : 0;
     if (m_body->currentIndex() == ConflictPage && m_conflict->theirRevision() != now)
@@ -467,7 +473,9 @@ void KeyPage::updateFooter()
     m_footer->setVisible(editing);
     m_footer->updateNote();
     QString reason;
-    if (m_key.isWriting())
+    if (!m_key.features().changes)
+        reason = unchangeableText();
+    else if (m_key.isWriting())
         reason = tr("The key is being saved.");
     else if (!m_key.draft() && !m_editor->isHolding() && !m_editor->isBlocked())
         reason =
@@ -485,6 +493,8 @@ void KeyPage::updateActions()
     const QString noValue = m_body->currentIndex() == EditorPage ? QString() : tr("No value is open.");
     const QString writing = m_key.isWriting() ? tr("The key is being saved.") : QString();
     ActionRegistry::setUnavailable(m_actions.loadFile, noValue.isEmpty() ? writing : noValue);
+    if (!m_key.features().changes)
+        ActionRegistry::setUnavailable(m_actions.loadFile, unchangeableText());
     for (QAction *action : {m_actions.saveFile, m_actions.find, m_actions.findNext, m_actions.findPrevious})
         ActionRegistry::setUnavailable(action, noValue);
 }

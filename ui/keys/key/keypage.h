@@ -18,6 +18,7 @@ class KeyFooter;
 class KeyFormat;
 class KeyHeader;
 class KeyMessages;
+class LeaseNote;
 class LeasePanel;
 class Link;
 class LockNote;
@@ -89,6 +90,7 @@ private:
     KeyHeader *m_header;
     TimeToLivePanel *m_timeToLive = nullptr; // where keys have one
     LeasePanel *m_lease = nullptr;           // where keys have leases
+    LeaseNote *m_leaseNote = nullptr;        // in place of m_lease, in a snapshot
     LockNote *m_lock = nullptr;
     MessageBar *m_message;
     KeyMessages *m_messages;

@@ -76,6 +76,7 @@ KeyColumns::KeyColumns(KeyTreeView &tree, const StoreFeatures &features, QAction
     , m_values(values)
     , m_hasVersions(features.history)
     , m_hasLeases(features.leases)
+    , m_hasTimes(features.changes)
 {
     m_header.setSectionsMovable(true);
     m_header.setFirstSectionMovable(false);
@@ -127,7 +128,7 @@ void KeyColumns::update()
         if (mode == QHeaderView::Interactive)
             m_header.resizeSection(KeyTreeModel::ValueColumn, valueWidth * digit(m_tree));
     }
-    show(KeyTreeModel::ExpiresColumn, details.hasExpiring());
+    show(KeyTreeModel::ExpiresColumn, m_hasTimes && details.hasExpiring());
     // The state of the head may have been taken from another API, see KeySpaceView::takeLayout().
     if (!m_hasVersions)
         show(KeyTreeModel::VersionColumn, false);

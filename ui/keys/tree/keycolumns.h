@@ -47,6 +47,7 @@ private:
     QAction &m_values;
     const bool m_hasVersions;
     const bool m_hasLeases;
+    const bool m_hasTimes; // a snapshot does not know when keys expire
 };
 
 } // namespace etcdscope

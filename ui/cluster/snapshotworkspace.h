@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/store/members.h"
+#include "ui/widgets/listcell.h"
+#include "ui/workspace/workspace.h"
+
+#include <vector>
+
+class QAction;
+class QKeyEvent;
+class QStackedWidget;
+
+namespace etcdscope {
+
+class ActionRegistry;
+class GroupedList;
+class Link;
+class SpacePage;
+
+/// Takes the place of the Cluster workspace in a snapshot: the facts of the file, the members that it lists,
+/// and what takes its space. It asks no member anything.
+class SnapshotWorkspace final : public Workspace
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(SnapshotWorkspace)
+
+public:
+    /// Both are borrowed and must outlive the workspace. `link` is that of a snapshot.
+    SnapshotWorkspace(Link &link, ActionRegistry &registry, QWidget *parent = nullptr);
+
+    [[nodiscard]] QString title() const override { return tr("Cluster"); }
+    [[nodiscard]] QIcon icon() const override;
+    void focusFirst() override;
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    [[nodiscard]] QWidget *buildOverview();
+    [[nodiscard]] QWidget *buildFacts(QWidget *parent);
+    [[nodiscard]] QString checksumText() const;
+    [[nodiscard]] ListCell cell(const QByteArray &row, int column) const;
+    void showSpace(bool isShown);
+
+    Link &m_link;
+    QStackedWidget *m_pages;
+    QAction *m_showSpace;
+    QAction *m_showOverview;
+    GroupedList *m_list = nullptr;
+    SpacePage *m_space = nullptr; // made when it is needed
+    std::vector<Member> m_members;
+    Call<std::vector<Member>> m_listing;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/key/leasenote.h"
+
+#include "ui/workspace/storetext.h"
+#include "ui/workspace/workspace.h"
+
+#include <utility>
+
+namespace etcdscope {
+
+LeaseNote::LeaseNote(Leases &leases, QWidget *parent)
+    : NoteLine(Glyph::Clock, QStringLiteral("keyLease"), parent)
+    , m_leases(leases)
+{
+    setContentsMargins(16, 4, 12, 4);
+    connect(this, &NoteLine::linkClicked, this, [this] {
+        Workspace::lead(this, {"leases", QByteArray::number(m_id)});
+    });
+}
+
+void LeaseNote::setLease(qint64 id)
+{
+    if (std::exchange(m_id, id) == id)
+        return;
+    m_asking.cancel();
+    if (id == 0)
+        return setText({});
+    m_asking = m_leases.state(id, false).then(this, [this](const Result<LeaseState> &lease) {
+        if (lease && lease->exists())
+            setText(tr("Its lease was granted for %1. A snapshot does not have the time left.")
+                        .arg(timeLeftText(lease->granted * 1'000)),
+                    tr("Show Lease"));
+        else
+            setText(tr("Its lease %1 is not in the snapshot.").arg(leaseText(m_id)));
+    });
+}
+
+} // namespace etcdscope
