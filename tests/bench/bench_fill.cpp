@@ -21,6 +21,7 @@ struct Fill
     qint64 next = 0;
     int valueSize = 90;
     bool flat = false;
+    qint64 stride = 1; // a prime, so that every key has its turn
     QByteArray prefix;
     int underWay = 0;
     QElapsedTimer clock;
@@ -39,7 +40,7 @@ struct Fill
         }
         Transaction transaction;
         for (int i = 0; i < 128 && next < keys; ++i, ++next) {
-            const QByteArray key = keyOf(next, flat, prefix);
+            const QByteArray key = keyOf(next * stride % keys, flat, prefix);
             transaction.success.push_back(
                 PutStep{.key = key, .value = QByteArray(valueSize, char('a' + next % 26)), .isNew = true});
         }
@@ -70,6 +71,7 @@ int main(int argc, char **argv)
     bench.parser().addOption({QStringLiteral("prefix"), QStringLiteral("What every key starts with."),
                               QStringLiteral("TEXT"), QStringLiteral("/app/")});
     bench.parser().addOption({QStringLiteral("flat"), QStringLiteral("All keys in one directory.")});
+    bench.parser().addOption({QStringLiteral("scattered"), QStringLiteral("Writes the keys out of order.")});
     Fill fill;
     return bench.run([&](KeyStore &store) {
         fill.store = &store;
@@ -77,6 +79,7 @@ int main(int argc, char **argv)
         fill.valueSize = bench.parser().value(QStringLiteral("value-size")).toInt();
         fill.prefix = bench.parser().value(QStringLiteral("prefix")).toUtf8();
         fill.flat = bench.parser().isSet(QStringLiteral("flat"));
+        fill.stride = bench.parser().isSet(QStringLiteral("scattered")) ? 611'953 : 1;
         fill.clock.start();
         for (size_t slot = 0; slot < fill.calls.size(); ++slot)
             fill.pump(slot);
