@@ -19,6 +19,8 @@ add_library(
   rememberedtabs.h
   sessionrestore.cpp
   sessionrestore.h
+  snapshotopener.cpp
+  snapshotopener.h
   tabconnections.cpp
   tabconnections.h
   theme.cpp
@@ -32,6 +34,7 @@ target_link_libraries(
           etcdscope_net
           etcdscope_rpc
           etcdscope_store
+          etcdscope_snapshot
           etcdscope_keys
           etcdscope_edit
           etcdscope_preferences
@@ -42,6 +45,7 @@ target_link_libraries(
           etcdscope_models
           etcdscope_widgets
           etcdscope_ui_workspace
+          etcdscope_ui_values
           etcdscope_ui_keys
           etcdscope_ui_leases
           etcdscope_ui_locks

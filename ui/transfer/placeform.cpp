@@ -191,7 +191,6 @@ void PlaceForm::arrange()
     setShown(m_file, isFile());
     setShown(m_revision, features && features->history);
     setShown(m_hidden, features && features->hiddenKeys);
-    setFirstFocus(*this, isFile() ? m_file->line() : m_prefix);
     m_note->setText(m_selection.isEmpty() ? QString() : tr("Only the keys that you have selected."),
                     tr("All with This Prefix"));
     emit changed();
