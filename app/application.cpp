@@ -83,8 +83,7 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     connect(m_window.get(), &MainWindow::closing, &m_profiles->connections, &Connections::forgetRemoved);
     connect(m_window.get(), &MainWindow::themeChosen, this, &Application::chooseTheme);
     if (!m_stateFolder.isEmpty())
-        m_caches =
-            new CacheShelf(QDir(m_stateFolder).filePath(QStringLiteral("names")), m_profiles->store, this);
+        m_caches = new CacheShelf(m_stateFolder, m_profiles->store, this);
     m_snapshots = std::make_unique<SnapshotOpener>(*m_window);
     connect(m_window.get(), &MainWindow::snapshotRequested, m_snapshots.get(), &SnapshotOpener::ask);
     connect(m_snapshots.get(), &SnapshotOpener::ready, this, &Application::snapshotReady);

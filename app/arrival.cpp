@@ -8,6 +8,7 @@
 #include "ui/window/sessionview.h"
 
 #include <chrono>
+#include <utility>
 
 namespace etcdscope {
 
@@ -99,10 +100,15 @@ void Arrival::operationFinished(const Operation &operation)
 
 void Arrival::proceed()
 {
-    if (m_done || m_waits || !isThere())
+    Link *const first = m_view.session().firstLink();
+    // Later it would take the selection away from somebody who has begun to work.
+    const bool showsKeptKeys = m_key && first && first->keys().feed().isFromCache();
+    if (m_done || m_waits || !(isThere() || showsKeptKeys))
         return;
-    m_done = true;
     auto *const keys = qobject_cast<KeysWorkspace *>(m_view.workspace("keys"));
+    if (!isThere())
+        return keys->goToKey(*std::exchange(m_key, std::nullopt));
+    m_done = true;
     for (const QByteArray &prefix : m_expand)
         keys->openView().openDirectory(prefix, false);
     for (const QByteArray &prefix : m_expandChildren)

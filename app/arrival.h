@@ -49,7 +49,7 @@ private:
     SessionView &m_view;
     const QList<QByteArray> m_expand;
     const QList<QByteArray> m_expandChildren;
-    const std::optional<QByteArray> m_key;
+    std::optional<QByteArray> m_key; // until it is opened
     bool m_waits;
     Position m_needed;
     bool m_done = false;

@@ -3,22 +3,41 @@
 
 #include "app/workshelf.h"
 #include "core/keys/indexcache.h"
+#include "core/preferences/preferences.h"
 #include "core/profiles/profilestore.h"
 #include "core/session/session.h"
 #include "ui/window/sessionview.h"
 
+#include <QCryptographicHash>
 #include <QDateTime>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QSet>
 #include <QThreadPool>
+
+#include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
 namespace {
 
 constexpr QLatin1String cacheEnding("names");
+
+QUuid profileOf(const QFileInfo &file)
+{
+    return QUuid::fromString(file.baseName().left(36));
+}
+
+/// A session with prefixes has a file of its own.
+QString fileName(const SessionSettings &settings)
+{
+    const QByteArray hash =
+        QCryptographicHash::hash(settings.prefixes.join('\0'), QCryptographicHash::Sha256);
+    const QString scope =
+        settings.prefixes.isEmpty() ? QString() : u'-' + QString::fromLatin1(hash.toHex().first(8));
+    return shelfName(settings) + scope + u'.' + cacheEnding;
+}
 
 QString flawText(IndexCache::Flaw flaw)
 {
@@ -30,17 +49,18 @@ QString flawText(IndexCache::Flaw flaw)
             "The key names from last time were not used. Another cluster answers here now, or "
             "this one was restored from a backup.");
     case IndexCache::Flaw::OtherKeys:
-        return CacheShelf::tr("The key names from last time were not used. The user, the permissions, the "
-                              "prefixes or the separator have changed.");
+        return CacheShelf::tr("The key names from last time were not used. The user, the permissions or the "
+                              "separator have changed.");
     }
     return {};
 }
 
 } // namespace
 
-CacheShelf::CacheShelf(const QString &folder, const ProfileStore &profiles, QObject *parent)
+CacheShelf::CacheShelf(const QString &stateFolder, const ProfileStore &profiles, QObject *parent)
     : QObject(parent)
-    , m_folder(folder)
+    , m_folder(QDir(stateFolder).filePath(QStringLiteral("names")))
+    , m_preferences(QDir(stateFolder).filePath(QStringLiteral("preferences")))
     , m_profiles(profiles)
 {
     connect(&profiles, &ProfileStore::listChanged, this, [this] { tidy(); });
@@ -48,15 +68,25 @@ CacheShelf::CacheShelf(const QString &folder, const ProfileStore &profiles, QObj
     tidy();
 }
 
+/// Not earlier, because removing a connection can be undone.
+CacheShelf::~CacheShelf()
+{
+    for (const QFileInfo &file : QDir(m_preferences).entryInfoList({QStringLiteral("*.ini")}, QDir::Files)) {
+        if (m_removed.contains(profileOf(file)))
+            QFile::remove(file.filePath());
+        else if (m_known.contains(profileOf(file)) && !m_consenting.contains(profileOf(file)))
+            Preferences::forgetRecentIn(file.filePath());
+    }
+}
+
 IndexCache *CacheShelf::provide(Session &session)
 {
     const SessionSettings &settings = session.settings();
     if (!settings.keepWork) {
-        tidy(shelfName(settings));
+        tidy({shelfName(settings), shelfName({.name = {}, .endpoints = settings.endpoints})});
         return nullptr;
     }
-    IndexCache &cache =
-        session.cacheKeysIn(QDir(m_folder).filePath(shelfName(settings) + u'.' + cacheEnding));
+    IndexCache &cache = session.cacheKeysIn(QDir(m_folder).filePath(fileName(settings)));
     if (!settings.profile.isNull())
         m_caches.insert(settings.profile, &cache);
     return &cache;
@@ -65,28 +95,32 @@ IndexCache *CacheShelf::provide(Session &session)
 void CacheShelf::tellOf(const IndexCache &cache, SessionView &view)
 {
     connect(&cache, &IndexCache::ignored, &view, [&view](IndexCache::Flaw flaw, const QString &detail) {
-        view.showInformation(flawText(flaw), detail);
+        view.showIgnoredCache(flawText(flaw), detail);
     });
 }
 
-void CacheShelf::tidy(const QString &unwanted)
+void CacheShelf::tidy(const QStringList &unwanted)
 {
-    QSet<QUuid> consenting;
+    m_removed += std::exchange(m_known, {});
+    m_consenting.clear();
     for (const Profile &profile : m_profiles.profiles()) {
+        m_known.insert(profile.id);
+        m_removed.remove(profile.id);
         if (profile.keepWork)
-            consenting.insert(profile.id);
+            m_consenting.insert(profile.id);
     }
     for (auto one = m_caches.cbegin(); one != m_caches.cend(); ++one) {
-        if (*one && !consenting.contains(one.key()))
+        if (*one && !m_consenting.contains(one.key()))
             (*one)->withdrawConsent();
     }
-    QThreadPool::globalInstance()->start([folder = m_folder, consenting, unwanted] {
+    QThreadPool::globalInstance()->start([folder = m_folder, consenting = m_consenting, unwanted] {
         for (const QFileInfo &file : QDir(folder).entryInfoList(QDir::Files)) {
-            const QUuid profile = QUuid::fromString(file.baseName());
+            const QUuid profile = profileOf(file);
+            const auto isNamed = [&](const QString &name) { return file.baseName().startsWith(name); };
             const qint64 age = file.lastModified().secsTo(QDateTime::currentDateTime());
             // A program that is killed while it writes may leave a file with a longer ending.
             const qint64 longestAge = file.completeSuffix() == cacheEnding ? 30 * 86'400 : 60;
-            if (file.baseName() == unwanted || age > longestAge ||
+            if (std::ranges::any_of(unwanted, isNamed) || age > longestAge ||
                 (!profile.isNull() && !consenting.contains(profile)))
                 QFile::remove(file.filePath());
         }

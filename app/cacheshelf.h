@@ -4,7 +4,8 @@
 #include <QHash>
 #include <QObject>
 #include <QPointer>
-#include <QString>
+#include <QSet>
+#include <QStringList>
 #include <QUuid>
 
 namespace etcdscope {
@@ -15,15 +16,17 @@ class Session;
 class SessionView;
 
 /// The folder with the key names of all connections, a file for each; see IndexCache. A file is deleted as
-/// soon as its connection keeps nothing on disk or is removed, and after 30 days without a change.
+/// soon as its connection keeps nothing on disk or is removed, and after 30 days without a change. The
+/// shelf also deletes the recent keys of such a connection, and the preferences of a removed one.
 class CacheShelf final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(CacheShelf)
 
 public:
-    /// `profiles` is borrowed.
-    CacheShelf(const QString &folder, const ProfileStore &profiles, QObject *parent = nullptr);
+    /// `profiles` is borrowed. The shelf has to outlive the sessions, because they write as they end.
+    CacheShelf(const QString &stateFolder, const ProfileStore &profiles, QObject *parent = nullptr);
+    ~CacheShelf() override;
 
     /// Gives a session that is not open yet its cache. Without consent, deletes its file and returns null.
     [[nodiscard]] IndexCache *provide(Session &session);
@@ -31,11 +34,15 @@ public:
     static void tellOf(const IndexCache &cache, SessionView &view);
 
 private:
-    /// Also deletes the files whose names begin with `unwanted`.
-    void tidy(const QString &unwanted = {});
+    /// Also deletes the files whose names begin with one of `unwanted`.
+    void tidy(const QStringList &unwanted = {});
 
     const QString m_folder;
+    const QString m_preferences; // a folder
     const ProfileStore &m_profiles;
+    QSet<QUuid> m_removed;
+    QSet<QUuid> m_known;
+    QSet<QUuid> m_consenting;
     QMultiHash<QUuid, QPointer<IndexCache>> m_caches; // by profile
 };
 

@@ -136,7 +136,7 @@ void OpenKey::received(Result<ReadResult> result)
         return;
     }
     m_error.reset();
-    if (isOfAnotherHistory(result->entry)) {
+    if (isOfAnotherHistory(*result)) {
         m_keys.feed().replaceHistory();
         return; // which makes this read the key again
     }
@@ -149,10 +149,17 @@ void OpenKey::received(Result<ReadResult> result)
 
 /// Within one history a revision has one value. Where a backup was restored and the key written again, this
 /// can be all that differs.
-bool OpenKey::isOfAnotherHistory(const std::optional<Entry> &entry) const
+bool OpenKey::isOfAnotherHistory(const ReadResult &read) const
 {
-    return m_keys.feed().state() == LiveFeed::State::Live && m_readAt.isValid() && entry && m_current &&
-           entry->modRevision == m_current->modRevision && entry->value != m_current->value;
+    if (m_keys.feed().state() != LiveFeed::State::Live)
+        return false;
+    if (read.entry)
+        return m_readAt.isValid() && m_current && read.entry->modRevision == m_current->modRevision &&
+               read.entry->value != m_current->value;
+    const std::optional<RowRef> ref = m_keys.index().find(m_key);
+    return ref && m_keys.store().features().history && m_keys.feed().isComplete() &&
+           read.position <= m_keys.feed().position() && !m_keys.index().row(*ref).isGoing &&
+           m_keys.index().row(*ref).modRevision <= read.position.value;
 }
 
 void OpenKey::take(const std::optional<Entry> &entry, Position at)

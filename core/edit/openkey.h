@@ -136,7 +136,7 @@ private:
     void findStaged();
     void startReading();
     void received(Result<ReadResult> result);
-    [[nodiscard]] bool isOfAnotherHistory(const std::optional<Entry> &entry) const;
+    [[nodiscard]] bool isOfAnotherHistory(const ReadResult &read) const;
     void take(const std::optional<Entry> &entry, Position at);
     [[nodiscard]] bool settleUnknown();
     void followSameValue();

@@ -40,6 +40,8 @@ etcdscope_room(
   keyloader.h
   keymatcher.cpp
   keymatcher.h
+  keysample.cpp
+  keysample.h
   keysearch.cpp
   keysearch.h
   keytree.cpp

@@ -39,13 +39,36 @@ HistoryCheck::HistoryCheck(KeyStore &store, const KeyIndex &index, const RangeWa
 
 HistoryCheck::~HistoryCheck() = default;
 
+void HistoryCheck::start(const QByteArray &readable, Extent extent, const KeySample &sample)
+{
+    cancel();
+    m_sampleReads.clear();
+    m_sampleReads.reserve(sample.size());
+    m_unconfirmed = sample.size();
+    m_asked.start();
+    for (const KeyIndex::NewestChange &known : sample) {
+        m_sampleReads.push_back(
+            m_store.get(known.key, {.at = m_watches.appliedTo(known.key), .isAutomatic = true}));
+        m_sampleReads.back().then(this, [this, known, readable, extent](const Result<ReadResult> &result) {
+            // An error decides nothing here. If it lasts, checkNewest() reports it.
+            if (result && !confirms(result->entry, known, true)) {
+                cancel();
+                emit finished(std::nullopt, false);
+            } else if (--m_unconfirmed == 0) {
+                checkNewest(readable, extent);
+            }
+        });
+    }
+    if (sample.empty())
+        checkNewest(readable, extent);
+}
+
 /// The data may be a restored backup by now, which has the id of the former cluster. If it is behind us, the
 /// watches wait silently for a future that has already been; if it has got further since, they go on with
 /// changes of another history. Or a member is behind us because it lags. So the newest change that is known
 /// is read again, at its revision, and not from one member alone.
-void HistoryCheck::start(const QByteArray &readable, Extent extent)
+void HistoryCheck::checkNewest(const QByteArray &readable, Extent extent)
 {
-    cancel();
     KeyIndex::NewestChange known = m_index.newestChange();
     const Position applied = m_watches.appliedTo(known.key);
     if (known.modRevision == 0 || !applied.isValid())
@@ -76,6 +99,9 @@ void HistoryCheck::start(const QByteArray &readable, Extent extent)
 void HistoryCheck::cancel()
 {
     m_read.cancel();
+    for (Call<ReadResult> &read : m_sampleReads)
+        read.cancel();
+    m_unconfirmed = 0;
     m_count.cancel();
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/keys/keycount.h"
-#include "core/keys/keyindex.h"
+#include "core/keys/keysample.h"
 #include "core/store/keystore.h"
 
 #include <QElapsedTimer>
@@ -35,10 +35,14 @@ public:
 
     /// Starts a check. `readable` is a key that this user may read; it need not exist. It is read when no
     /// change is known yet.
-    void start(const QByteArray &readable, Extent extent);
+    /// The store also has to confirm the keys of `sample`, as they were at the positions of the watches.
+    void start(const QByteArray &readable, Extent extent, const KeySample &sample = {});
     /// Cancels the check. finished() is not emitted.
     void cancel();
-    [[nodiscard]] bool isActive() const { return m_read.isActive() || m_count.isActive(); }
+    [[nodiscard]] bool isActive() const
+    {
+        return m_read.isActive() || m_unconfirmed > 0 || m_count.isActive();
+    }
     /// Time since the last question was sent.
     [[nodiscard]] const QElapsedTimer &asked() const { return m_asked; }
     /// The position of the store when it last answered.
@@ -52,12 +56,15 @@ signals:
     void finished(const std::optional<etcdscope::Error> &error, bool isSame);
 
 private:
+    void checkNewest(const QByteArray &readable, Extent extent);
     [[nodiscard]] bool startCount(const KeyIndex::NewestChange &known);
 
     KeyStore &m_store;
     const KeyIndex &m_index;
     const RangeWatches &m_watches;
     Call<ReadResult> m_read;
+    std::vector<Call<ReadResult>> m_sampleReads;
+    size_t m_unconfirmed = 0; // keys of the sample
     KeyCount m_count;
     QElapsedTimer m_asked;
     Position m_answeredAt;

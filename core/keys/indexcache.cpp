@@ -71,11 +71,15 @@ void IndexCache::keep(IndexImage image)
     if (!m_mayWrite || !m_confirmedUser || std::ranges::equal(image.places, m_taken, isSame))
         return KeyIndex::dispose(std::move(image.contents));
     image.user = *m_confirmedUser;
-    QThreadPool::globalInstance()->start([path = m_path, image = std::move(image)] {
+    QThreadPool::globalInstance()->start([path = m_path, image = std::move(image)]() mutable {
         if (image.contents.tree->directory(rootDirectory).keyCount < leastKeys) {
             QFile::remove(path);
             return;
         }
+        KeyIndex index(image.separator);
+        index.setContents(std::move(image.contents));
+        image.sample = drawSample(index);
+        image.contents = index.takeContents();
         QDir().mkpath(QFileInfo(path).path());
         if (const Result<void> written = writeIndexFile(path, image); !written)
             qWarning("The key names could not be kept: %s", qUtf8Printable(written.error().detail));

@@ -48,7 +48,7 @@ public:
     /// Says that the keys are up to date for the present user. Before that, keep() does nothing.
     void confirm() { m_confirmedUser = m_user(); }
     /// Writes the file on a thread of the global pool, for which the application waits at its end. If that
-    /// fails, the former file stays. Fills in `image.user`.
+    /// fails, the former file stays. Fills in `image.user` and `image.sample`.
     void keep(IndexImage image);
     /// From now on nothing is written.
     void withdrawConsent() { m_mayWrite = false; }

@@ -6,6 +6,7 @@
 
 #include <QDataStream>
 #include <QFile>
+#include <QFileInfo>
 #include <QtEndian>
 
 #include <algorithm>
@@ -25,7 +26,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr QByteArrayView formatLine("etcdscope key names 1\n");
+constexpr QByteArrayView formatLine("etcdscope key names 2\n");
 constexpr size_t frameBytes = 256 * 1024; // a frame ends after the row that reaches this
 constexpr size_t largestFrame = frameBytes + longestLabel + 64;
 constexpr quint32 mostPlaces = 100'000;
@@ -98,7 +99,7 @@ public:
     {
         const QByteArray head = m_file.read(4);
         const qint64 size = head.size() == 4 ? qFromLittleEndian<quint32>(head.data()) : 0;
-        const QByteArray packed = m_file.read(std::min(size, m_file.bytesAvailable()));
+        const QByteArray packed = m_file.read(std::min<qint64>(size, ZSTD_COMPRESSBOUND(largestFrame)));
         const auto unpacked = ZSTD_getFrameContentSize(packed.data(), packed.size());
         ok = unpacked > 0 && unpacked <= largestFrame && packed.size() == size;
         m_content.resize(ok ? unpacked : 0);
@@ -149,6 +150,9 @@ QByteArray factsOf(const IndexImage &image)
         << newest.modRevision << newest.version << newest.isDelete << quint32(image.places.size());
     for (const auto &[range, at] : image.places)
         out << range.begin << range.end << quint8(range.extent) << at.value;
+    out << quint8(image.sample.size());
+    for (const KeyIndex::NewestChange &one : image.sample)
+        out << one.key << one.modRevision << one.version;
     return bytes;
 }
 
@@ -170,6 +174,11 @@ bool readFacts(std::string_view bytes, IndexImage &image)
         if (!at.isValid() || range.extent > KeyRange::Extent::OpenEnd)
             return false;
     }
+    quint8 sampled = 0;
+    in >> sampled;
+    image.sample.resize(std::min<size_t>(sampled, largestSample));
+    for (KeyIndex::NewestChange &one : image.sample)
+        in >> one.key >> one.modRevision >> one.version;
     return in.status() == QDataStream::Ok && in.atEnd() && places > 0 && image.trueAt >= 0;
 }
 
@@ -354,6 +363,8 @@ Result<void> writeIndexFile(const QString &path, const IndexImage &image)
 
 Result<IndexImage> readIndexFile(const QString &path)
 {
+    if (!QFileInfo(path).isFile()) // opening a pipe would wait for ever
+        return Error::local(QStringLiteral("it is not a regular file"));
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return Error::local(file.errorString());

@@ -3,7 +3,7 @@
 
 #include "core/base/result.h"
 #include "core/keys/keycount.h"
-#include "core/keys/keyindex.h"
+#include "core/keys/keysample.h"
 
 #include <QString>
 
@@ -21,6 +21,7 @@ struct IndexImage
     qint64 trueAt = 0;    ///< when the keys were last known to be up to date, in milliseconds since 1970
     QByteArray user = {}; ///< who has read them
     char separator = '/';
+    KeySample sample = {};
 };
 
 // The file is a line that names its format, and then frames of zstd with checksums. It has no values. Both

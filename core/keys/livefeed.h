@@ -226,6 +226,7 @@ private:
     bool m_isPolling = false;
 
     IndexCache *m_cache = nullptr;
+    KeySample m_sample;    // of the keys from the cache, until the store has confirmed it
     Slicer m_telling;      // the listeners of the index hear of the keys from the cache
     QTimer m_quiet;        // since the last change while catching up
     Position m_caughtUpAt; // the position of the store when the cached keys were checked

@@ -56,6 +56,7 @@ void LiveFeed::loadOrRestore()
         return setState(State::Loading);
     }
     m_index.setContents(std::move(image->contents));
+    m_sample = std::move(image->sample);
     m_telling.start([this] { return m_index.tellSome(toldAtOnce); });
     m_wholeLoader.setClusterId(image->clusterId);
     m_watches.restore(image->places, image->term);
@@ -71,7 +72,7 @@ void LiveFeed::loadOrRestore()
 
 void LiveFeed::checkCached()
 {
-    m_history.start(readableKey(), HistoryCheck::Extent::ThenAndKeys);
+    m_history.start(readableKey(), HistoryCheck::Extent::ThenAndKeys, m_sample);
     setState(State::CatchingUp);
 }
 
@@ -81,6 +82,7 @@ void LiveFeed::catchUp(const std::optional<Error> &error, bool isSame)
         return lose(*error);
     if (!error && !isSame)
         return replaceHistory();
+    m_sample.clear();
     m_caughtUpAt = m_history.answeredAt();
     if (error || m_caughtUpAt.value - m_position.value > farthestWatch(m_index.keyCount()))
         return listAgain();

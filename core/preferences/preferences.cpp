@@ -43,9 +43,9 @@ void Preferences::keepIn(const QString &path, bool keepsRecent)
     m_path = path;
     m_keepsRecent = keepsRecent;
     m_worker.start([this, path, keepsRecent] {
-        QSettings file(path, QSettings::IniFormat);
-        if (!keepsRecent && file.contains(entryName("recent")))
-            file.remove(entryName("recent"));
+        if (!keepsRecent)
+            forgetRecentIn(path);
+        const QSettings file(path, QSettings::IniFormat);
         QVariantMap saved;
         for (const QString &name : file.allKeys())
             saved[name] = file.value(name);
@@ -54,6 +54,12 @@ void Preferences::keepIn(const QString &path, bool keepsRecent)
     });
     for (const auto [name, value] : m_entries.asKeyValueRange())
         save(name, value);
+}
+
+void Preferences::forgetRecentIn(const QString &path)
+{
+    if (QSettings file(path, QSettings::IniFormat); file.contains(entryName("recent")))
+        file.remove(entryName("recent"));
 }
 
 void Preferences::take(const QVariantMap &saved)

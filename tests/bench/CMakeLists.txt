@@ -116,3 +116,4 @@ etcdscope_bench(bench_keeping Qt6::Network Qt6::Widgets etcdscope_ui_cluster etc
 etcdscope_bench(bench_changes Qt6::Network Qt6::Widgets etcdscope_ui_changes)
 etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_watch)
 etcdscope_bench(bench_tables Qt6::Network Qt6::Widgets etcdscope_ui_tables)
+etcdscope_bench(bench_transfer Qt6::Network Qt6::Widgets etcdscope_ui_transfer)

@@ -19,6 +19,7 @@
 
 #include <csignal>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -138,7 +139,7 @@ private slots:
         QCOMPARE(visit(prefix), "Live");
         const qint64 listing = relay.bytesToClient();
         QCOMPARE(visit(prefix), "CatchingUp Live");
-        QVERIFY(relay.bytesToClient() - listing < listing / 10);
+        QVERIFY(relay.bytesToClient() - listing < listing / 4);
         change();
         m_server->etcdctl({"put", "/b/outside", "1"});
         QCOMPARE(visit(prefix), "CatchingUp Live");
@@ -185,6 +186,31 @@ private slots:
         QVERIFY(m_server->restoreBackup() && fill("/later/", later));
         QVERIFY(visit().endsWith("OtherHistory Live"));
         QCOMPARE(visit(), "CatchingUp Live");
+    }
+
+    /// A script has filled it, so its id, its revision and its last change are the same.
+    void aClusterThatWasFilledAnewIsListedAnew_data()
+    {
+        QTest::addColumn<int>("keys");
+        QTest::newRow("many other keys") << 1'500;
+        QTest::newRow("one other key") << 1;
+    }
+
+    void aClusterThatWasFilledAnewIsListedAnew()
+    {
+        QFETCH(int, keys);
+        QVERIFY(m_server->saveBackup() && m_server->restoreBackup() && fill("/one/", keys));
+        m_server->etcdctl({"put", "/ready", "1"});
+        QCOMPARE(visit(), "Live");
+        QVERIFY(m_server->restoreBackup() && fill("/two/", keys));
+        m_server->etcdctl({"put", "/ready", "1"});
+        QCOMPARE(visit(), "CatchingUp OtherHistory Live");
+    }
+
+    void aPipeIsNotRead()
+    {
+        QVERIFY(QDir().mkpath(QFileInfo(m_path).path()) && mkfifo(qPrintable(m_path), 0600) == 0);
+        QCOMPARE(visit(), "Damaged Live");
     }
 
     /// It even has the same last change at the same revision.

@@ -69,9 +69,10 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     m_colourButton->setFocusPolicy(Qt::StrongFocus);
     m_colourButton->setText(tr("&Colour"));
     buildColours();
-    m_keepNote->explain(
-        tr("Unsaved edits come back after a restart, and the tree opens at once. The files contain "
-           "names and some values from the cluster. Only you can read them."));
+    m_keepNote->explain(tr(
+        "Unsaved edits come back after a restart, and the tree opens at once. The files contain "
+        "names and some values from the cluster. Only you can read them. Favourites and chosen formats are "
+        "always kept."));
 
     auto *environmentRow = new QHBoxLayout;
     environmentRow->setSpacing(8);
@@ -157,7 +158,7 @@ Environment GeneralGroup::environment() const
 void GeneralGroup::environmentChosen()
 {
     const bool production = environment().isProduction();
-    if (m_isNew && !m_keepWorkChosen)
+    if ((m_isNew || production) && !m_keepWorkChosen)
         m_keepWork->setChecked(!production);
     if (m_isNew && !m_readOnlyChosen)
         m_readOnly->setChecked(production);

@@ -202,7 +202,7 @@ QString LocksWorkspace::doubtAbout(Link &link) const
     const LiveFeed &feed = link.keys().feed();
     if (const auto error = link.lockObserver()->error())
         return tr("Not all %1 locks can be read. %2").arg(api, errorText(*error));
-    if (feed.state() == LiveFeed::State::Reconnecting || feed.isPolling())
+    if (feed.state() == LiveFeed::State::Reconnecting || feed.isPolling() || feed.isFromCache())
         return tr("The %1 locks may be out of date, because the keys are not live.").arg(api);
     if (link.locks()) // they are listed apart from the keys
         return {};

@@ -100,6 +100,8 @@ void CopyPage::present(const TransferRequest &request, const KeySpace &to)
 
 QString CopyPage::problem() const
 {
+    if (m_destination->keys() && !m_destination->keys()->store().features().changes)
+        return tr("A snapshot cannot be changed. To restore keys, copy them in the tab of the cluster.");
     if (const QString ofSides = SurveyPage::problem(); !ofSides.isEmpty())
         return ofSides;
     const QByteArray from = m_source->prefix();

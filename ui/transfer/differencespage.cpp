@@ -87,7 +87,8 @@ void DifferencesPage::refresh()
 void DifferencesPage::offerStaging()
 {
     for (const auto &[button, side] : {std::pair{m_toLeft, m_source}, {m_toRight, m_destination}}) {
-        button->setVisible(survey() && !survey()->rows().isEmpty());
+        button->setVisible(survey() && !survey()->rows().isEmpty() && side->keys() &&
+                           side->keys()->store().features().changes);
         setObjection(*button, !m_list->hasSelection()       ? tr("Select the keys to copy first.")
                               : side->choice().at.isValid() ? tr("The past cannot be changed.")
                                                             : QString());

@@ -123,7 +123,10 @@ void TransferPage::showProgress(const QString &words, qint64 done, qint64 total)
 
 void TransferPage::keyPressEvent(QKeyEvent *event)
 {
-    event->key() == Qt::Key_Escape &&isWorking() ? stop() : QWidget::keyPressEvent(event);
+    if (event->key() == Qt::Key_Escape && isWorking())
+        stop();
+    else
+        QWidget::keyPressEvent(event);
 }
 
 } // namespace etcdscope

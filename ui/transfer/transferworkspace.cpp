@@ -130,15 +130,19 @@ bool TransferWorkspace::actUnseen(const Destination &destination)
         if (const std::optional<Place> place = m_places->find(keys))
             OpenPlaces::lead(*place, here);
     };
-    if (m_places->all().size() == 1) {
-        copyTo(request.keys);
+    QList<Place> places = m_places->all();
+    places.removeIf([](const Place &place) { return !place.keys->store().features().changes; });
+    if (places.isEmpty())
+        emit messageRequested(tr("Open the cluster that shall get the keys in another tab first."));
+    else if (places.size() == 1)
+        copyTo(places.first().keys);
+    if (places.size() < 2)
         return true;
-    }
     auto *const menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setAccessibleName(tr("Copy to"));
     menu->addAction(tr("Copy to:"))->setEnabled(false);
-    for (const Place &place : m_places->all())
+    for (const Place &place : std::as_const(places))
         menu->addAction(QString(place.target->text()).replace(u'&', QLatin1String("&&")), this,
                         [copyTo, keys = place.keys] { copyTo(keys); });
     const QWidget *const near = QApplication::focusWidget() ? QApplication::focusWidget() : window();

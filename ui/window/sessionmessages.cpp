@@ -22,6 +22,7 @@ constexpr char member[] = "member";
 constexpr char settings[] = "settings";
 constexpr char history[] = "history";
 constexpr char size[] = "size";
+constexpr char cache[] = "cache";
 constexpr char checksum[] = "checksum";
 } // namespace topic
 
@@ -114,9 +115,14 @@ void SessionView::showChecksum()
     updateNow();
 }
 
-void SessionView::showInformation(const QString &text, const QString &details)
+void SessionView::showInformation(const QString &text)
 {
-    m_messages->show(topic::information, {.text = text, .details = details});
+    m_messages->show(topic::information, {.text = text});
+}
+
+void SessionView::showIgnoredCache(const QString &text, const QString &details)
+{
+    m_messages->show(topic::cache, {.text = text, .details = details});
 }
 
 void SessionView::offerToOpenAgain()

@@ -25,6 +25,9 @@ etcdscope_tests(
   transactions
   ui_cluster
   ui_access
+  ui_transfer
+  snapshot
+  transfer
   ui_connections
   ui_window
   app
@@ -80,4 +83,4 @@ etcdscope_test_classes(
   integration)
 etcdscope_test_classes(ui_window CLASSES frame LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES snapshotwindow LABELS ui integration)
-etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow watchwindow transactionwindow stagewindow undowindow LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow watchwindow transactionwindow stagewindow undowindow exportwindow copywindow LABELS ui integration TIMEOUT 400)

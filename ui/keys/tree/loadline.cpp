@@ -148,6 +148,8 @@ void LoadLine::updateNow()
     case LiveFeed::State::Idle:
         if (feed.isPartlyCompared())
             text = tr("%1 at %2, partly reloaded since, not live").arg(count, revision);
+        else if (feed.isComplete() && !features.changes)
+            text = tr("%1 at %2").arg(count, revision);
         else if (feed.isComplete())
             text = tr("%1 at %2, not live").arg(count, revision);
         else if (onDemand && position.isValid())
@@ -158,6 +160,8 @@ void LoadLine::updateNow()
         else
             text = tr("No keys loaded");
         button = feed.isComplete() || (onDemand && position.isValid()) ? tr("Go Live") : tr("Load the Rest");
+        if (!features.changes)
+            button = feed.isComplete() ? QString() : tr("Load the Rest");
         break;
     case LiveFeed::State::Loading:
         if (!isLoading(feed)) {

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/keyspace.h"
+#include "tests/bench/workspacebench.h"
+#include "ui/transfer/openplaces.h"
+#include "ui/transfer/transferworkspace.h"
+#include "ui/widgets/messagebar.h"
+
+#include <QAbstractButton>
+#include <QComboBox>
+#include <QFileDialog>
+#include <QFileInfo>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+template<class T = QAbstractButton> T &partOf(const QWidget &page, const char *name)
+{
+    return *page.findChild<T *>(QLatin1String(name));
+}
+
+void measureExport(WorkspaceBench &bench, QWidget &page, const QString &path, QJsonObject &figures)
+{
+    partOf(page, "exportStart").click();
+    bench.live(500);
+    auto *const dialog = page.findChild<QFileDialog *>();
+    dialog->hide();
+    bench.live(100);
+    bench.begin();
+    emit dialog->fileSelected(path);
+    const MessageBar &message = partOf<MessageBar>(page, "exportMessage");
+    figures[u"ms"] = bench.waitFor([&] { return message.isVisible(); });
+    figures[u"bytes"] = QFileInfo(path).size();
+    if (!message.text().startsWith(u"Exported"))
+        figures[u"error"] = message.text();
+}
+
+/// The time is that of the preview and of the copy together.
+void measureCopy(WorkspaceBench &bench, QWidget &page, qint64 keys, QJsonObject &figures)
+{
+    partOf(page, "transferCopy").click();
+    partOf<QComboBox>(page, "fromPlace").setCurrentIndex(1);
+    bench.live(200);
+    bench.begin();
+    partOf(page, "copyPreview").click();
+    figures[u"preview_ms"] = bench.waitFor([&] { return partOf(page, "copyStart").isVisible(); });
+    partOf(page, "copyStart").click();
+    bench.waitFor([&] { return partOf(page, "copyingConfirm").isEnabled(); });
+    partOf(page, "copyingConfirm").click();
+    const MessageBar &message = partOf<MessageBar>(page, "copyMessage");
+    figures[u"ms"] = bench.waitFor([&] { return message.isVisible(); });
+    bench.waitFor([&] { return bench.link().keys().index().keyCount() == keys; });
+}
+
+} // namespace
+
+/// Takes `export ENDPOINT FILE`, or `copy ENDPOINT ENDPOINT` with an empty destination.
+int main(int argc, char **argv)
+{
+    const QApplication application(argc, argv);
+    const QStringList arguments = QApplication::arguments();
+    QJsonObject figures{{u"bench"_s, arguments.value(1)}};
+    const auto places = std::make_shared<OpenPlaces>();
+    WorkspaceBench source({arguments.value(2)});
+    TransferWorkspace sourcePage(source.session, places);
+    if (arguments.value(1) == u"export") {
+        sourcePage.show();
+        measureExport(source, sourcePage, arguments.value(3), figures);
+        figures[u"longest_gap_ms"] = source.longestGap();
+    } else {
+        WorkspaceBench destination({arguments.value(3)});
+        TransferWorkspace page(destination.session, places);
+        page.resize(1'100, 700);
+        page.show();
+        measureCopy(destination, page, source.link().keys().index().keyCount(), figures);
+        figures[u"longest_gap_ms"] = destination.longestGap();
+    }
+    figures[u"peak_mib"] = WorkspaceBench::peakMebibytes();
+    WorkspaceBench::report(figures);
+}

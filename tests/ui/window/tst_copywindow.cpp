@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/workkeeper.h"
+#include "core/snapshot/snapshotopening.h"
+#include "core/transfer/copyjob.h"
+#include "tests/ui/window/transferfixture.h"
+
+#include <QSignalSpy>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Copies and differences between two real clusters, or the two APIs of one. etcdctl is the judge.
+class TestCopyWindow : public QObject, TransferFixture
+{
+    Q_OBJECT
+
+    QByteArray there(const QByteArray &words = "get --prefix /") const
+    {
+        return other->etcdctl(words.split(' ')).simplified();
+    }
+
+    void openBoth()
+    {
+        openTransfer();
+        openOther();
+    }
+
+    /// The destination has foreign keys beside the new prefix, and under the names of the source.
+    void beginLongCopy()
+    {
+        for (const char *command : {"put /many/3999 foreign", "put /new0 foreign", "put /new/0 foreign"})
+            there(command);
+        QVERIFY(preview("source", "/many/", "/new/"));
+        otherRelay->setBytesPerSecond(300'000);
+        QVERIFY(startCopy());
+        ETCDSCOPE_SOON(keys().index().keyCount() > 700);
+    }
+
+    void checkLongCopy()
+    {
+        otherRelay->setBytesPerSecond(0);
+        QVERIFY(w->click("copyResume") && tells("copyMessage", "Copied"));
+        Contents expected = contentsOf(*server, "/many/");
+        expected["0"] = "foreign";
+        QVERIFY(contentsOf(*other, "/new/") == expected);
+        QCOMPARE(contentsOf(*other).size(), 3'003u);
+        QCOMPARE(there("get /many/3999"), "/many/3999 foreign");
+    }
+
+private slots:
+    void init() { beginBoth(); }
+    void cleanup() { end(); }
+
+    void existingKeysAreTreatedAsChosen_data()
+    {
+        QTest::addColumn<QByteArray>("choice");
+        QTest::addColumn<QByteArray>("expected");
+        QTest::newRow("skip") << QByteArray("Skip") << QByteArray("/b/changed old /b/late theirs");
+        QTest::newRow("unchanged") << QByteArray("Overwrite, un")
+                                   << QByteArray("/b/changed 1 /b/late theirs");
+        QTest::newRow("always") << QByteArray("Overwrite al") << QByteArray("/b/changed 1 /b/late 1");
+    }
+
+    void existingKeysAreTreatedAsChosen()
+    {
+        QFETCH(QByteArray, choice);
+        QFETCH(QByteArray, expected);
+        for (const char *key : {"/a/changed", "/a/late", "/a/new", "/a/same", "/ab"})
+            server->etcdctl({"put", key, "1"});
+        for (const char *command : {"put /b/changed old", "put /b/late old", "put /b/same 1", "put /b/z z"})
+            there(command);
+        openBoth();
+        QVERIFY(preview("source", "/a/", "/b/") && w->choose("copyExisting", choice.constData()));
+        QVERIFY(w->says("copyStatus", "1 new") && w->says("copyStatus", "1 same") &&
+                w->says("copyStatus", "2 changed"));
+        QVERIFY(!w->row("copyRows", "/b/new").isEmpty());
+        there("put /b/late theirs");
+        ctl("put /a/new later"); // the copy is of the revision of the preview
+        QVERIFY(copy());
+        QCOMPARE(there(), expected + " /b/new 1 /b/same 1 /b/z z");
+        QCOMPARE(fieldOfKey(*other, "/b/same", "Version"), 1);
+    }
+
+    void leasesAreTreatedAsChosen_data()
+    {
+        QTest::addColumn<QByteArray>("choice");
+        QTest::addColumn<QByteArray>("said");
+        QTest::addColumn<int>("granted");
+        QTest::newRow("same") << QByteArray("Same") << QByteArray("same time: 2") << 600;
+        QTest::newRow("none") << QByteArray("Never") << QByteArray("never here: 2") << 0;
+        QTest::newRow("left out") << QByteArray("Leave") << QByteArray("they expire: 2") << -1;
+    }
+
+    void leasesAreTreatedAsChosen()
+    {
+        QFETCH(QByteArray, choice);
+        QFETCH(QByteArray, said);
+        QFETCH(int, granted);
+        leaseWithKeys(*server, 600, {"/a/1", "/a/2"});
+        ctl("put /a/plain 1");
+        openBoth();
+        QVERIFY(preview("source", "/a/", "/a/") && w->choose("copyExpiring", choice.constData()) &&
+                tells("copyEffect", said) && copy());
+        QCOMPARE(grantedFor(*other, "/a/2"), granted);
+        QCOMPARE(grantedFor(*other, "/a/plain"), 0);
+    }
+
+    void aCopyIsStaged()
+    {
+        leaseWithKeys(*server, 600, {"/a/1"});
+        openBoth();
+        QVERIFY(preview("source", "/a/", "/b/") && w->click("copyStage"));
+        ETCDSCOPE_SOON(keys().stage().counts().changes == 1);
+        QCOMPARE(there(), "");
+        QVERIFY(apply());
+        QCOMPARE(there(), "/b/1 of /a/1");
+        QCOMPARE(grantedFor(*other, "/b/1"), 600);
+    }
+
+    void aStoppedCopyGoesOnAndIsUndoneAsOne()
+    {
+        openTransfer();
+        putMany();
+        openOther();
+        beginLongCopy();
+        QVERIFY(w->click("copyStop") && tells("copyMessage", "not finished"));
+        QVERIFY(contentsOf(*other).size() < 3'000);
+        checkLongCopy();
+        QVERIFY(w->says("copyMessage", "3,000 keys") && w->click("copyUndo") && apply());
+        QCOMPARE(there(), "/many/3999 foreign /new/0 foreign /new0 foreign");
+    }
+
+    void aCutCopyGoesOn()
+    {
+        openTransfer();
+        putMany();
+        openOther();
+        beginLongCopy();
+        otherRelay->setListening(false);
+        otherRelay->dropConnections();
+        QVERIFY(tells("copyMessage", "not finished"));
+        otherRelay->setListening(true);
+        ETCDSCOPE_SOON(keys().feed().state() == LiveFeed::State::Live);
+        checkLongCopy();
+    }
+
+    /// The next run finds the file as it was in the middle of the copy, as after kill -9.
+    void aKilledCopyGoesOnWithItsMapping()
+    {
+        const auto keep = [this](const char *name) {
+            keys().keepWork(path(name)).start();
+            ETCDSCOPE_SOON(keys().drafts().isKept());
+        };
+        openTransfer();
+        putMany();
+        openOther();
+        keep("first");
+        beginLongCopy();
+        QVERIFY(QFile::copy(path("first.copy"), path("second.copy")));
+        const QByteArray job = bytesOf("second.copy");
+        QVERIFY(CopyJob::fromBytes(job));
+        for (qsizetype size = 0; size < job.size(); ++size)
+            QVERIFY(!CopyJob::fromBytes(job.first(size)));
+        w.reset();
+        otherRelay->setBytesPerSecond(0);
+        openBoth();
+        keep("second");
+        QVERIFY(w->trigger("view.transfer") && tells("copyMessage", "to “/new/” is not finished"));
+        checkLongCopy();
+        ETCDSCOPE_SOON(!QFile::exists(path("second.copy")));
+    }
+
+    void closingTheSourceStopsTheCopy()
+    {
+        openTransfer();
+        putMany();
+        openOther();
+        beginLongCopy();
+        emit w->part<QTabWidget>("window.tabs")->tabCloseRequested(0);
+        otherRelay->setBytesPerSecond(0);
+        QVERIFY(tells("copyMessage", "was closed") && w->click("copyResume") &&
+                tells("copyMessage", "Open source"));
+        QVERIFY(w->click("copyDiscard") && tells("copyMessage", "given up"));
+    }
+
+    void anOlderRevisionComesBack()
+    {
+        for (const char *command : {"put /a/1 old", "put /a/2 old", "del /a/1", "put /a/2 new"})
+            ctl(command);
+        openTransfer();
+        QVERIFY(goTo("/a/") && w->trigger("keys.copyTo") && w->type("fromRevision", "3") &&
+                w->click("copyPreview") && tells("copyStatus", "1 conflicting"));
+        QVERIFY(w->choose("copyExisting", "Overwrite al") && copy());
+        QCOMPARE(all(), "/a/1 old /a/2 old");
+    }
+
+    void aReadOnlyDestinationGetsNothing()
+    {
+        leaseWithKeys(*server, 600, {"/a/1"});
+        settings.readOnly = true;
+        openTransfer();
+        QVERIFY(preview("source", "/a/", "/b/") && w->click("copyStart"));
+        QVERIFY(!w->part("copyingConfirm") || !w->part("copyingConfirm")->isEnabled());
+        QCOMPARE(all(), "/a/1 of /a/1");
+    }
+
+    void differencesAreCopiedEachWay()
+    {
+        for (const char *command : {"put /a/both left", "put /a/left 1", "put /a/same 1"})
+            ctl(command);
+        for (const char *command : {"put /b/both right", "put /b/right 1", "put /b/same 1"})
+            there(command);
+        openTransfer();
+        SessionView *const left = w->view;
+        openOther();
+        SessionView *const right = w->view;
+        QVERIFY(goTo("/b/") && w->trigger("keys.differences") && w->choose("leftPlace", "source") &&
+                w->type("leftPrefix", "/a/") && w->choose("rightPlace", "destination") &&
+                w->type("rightPrefix", "/b/") && w->click("differencesStart"));
+        for (const char *count : {"1 same", "1 with another", "1 only left", "1 only right"})
+            QVERIFY(tells("differencesStatus", count));
+        QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
+        QVERIFY(w->select("differencesRows", "both|") && w->click("differencesToRight") && apply());
+        QCOMPARE(there(), "/b/both left /b/right 1 /b/same 1");
+        QVERIFY(w->trigger("view.transfer") && w->select("differencesRows", "nly right") &&
+                w->click("differencesToLeft"));
+        w->view = left;
+        ETCDSCOPE_SOON(!right->isVisible());
+        QVERIFY(apply());
+        QCOMPARE(all(), "/a/both left /a/left 1 /a/right 1 /a/same 1");
+    }
+
+    void aSnapshotIsComparedAndRestoredFrom()
+    {
+        leaseWithKeys(*server, 600, {"/a/leased"});
+        for (const char *command : {"put /a/1 then", "put /a/2 then"})
+            ctl(command);
+        const Contents then = contentsOf(*server);
+        server->etcdctl({"snapshot", "save", QFile::encodeName(path("monday.db"))});
+        for (const char *command : {"del /a/leased", "put /a/1 now"})
+            ctl(command);
+        openTransfer();
+        SessionView *const live = w->view;
+        SnapshotOpening opening(path("monday.db"));
+        QVERIFY(QSignalSpy(&opening, &SnapshotOpening::finished).wait(30'000));
+        addTab(std::make_unique<Session>(SessionSettings{.name = u"monday"_s, .endpoints = {}},
+                                         opening.services()));
+        QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->click("differencesStart") &&
+                tells("differencesStatus", "1 only left"));
+        QVERIFY(w->part("differencesToRight") && !w->part("differencesToLeft"));
+        QVERIFY(w->click("transferCopy") && tells("copyStatus", "cannot be changed"));
+        QVERIFY(goTo("/a/") && w->trigger("keys.copyTo"));
+        w->view = live;
+        QVERIFY(w->choose("copyExisting", "Overwrite al") && w->click("copyPreview") &&
+                w->click("copyStage") && apply());
+        QVERIFY(contentsOf(*server) == then);
+        QCOMPARE(grantedFor(*server, "/a/leased"), 600);
+    }
+
+    void aV2TreeMovesToV3()
+    {
+        if (!EtcdServer::hasV2())
+            QSKIP("this etcd has no v2 API");
+        beginBoth(v2Options().arguments);
+        const auto withV2 = [this](const QByteArray &script) {
+            return python("import etcd as old\nv2 = old.Client('127.0.0.1', port)\n" + script);
+        };
+        QVERIFY(withV2("v2.write('/app/a b', 'caf\\u00e9 &=+%\\n\\x00')\n"
+                       "v2.write('/app/deep/er/k', '')\n"
+                       "v2.write('/app/ttl', 't', ttl=600)\n"
+                       "v2.write('/app/brief', None, dir=True, ttl=300)\n"
+                       "v2.write('/app/brief/k', 'b')\n"
+                       "v2.write('/app/empty', None, dir=True)\n"
+                       "v2.write('/app/_hidden/k', 'h')\n"
+                       "v2.write('/app/_unasked', 'u')"));
+        settings.api = Profile::ApiChoice::V2;
+        openTransfer();
+        settings.api = Profile::ApiChoice::V3;
+        settings.name = u"new"_s;
+        addTab(std::make_unique<Session>(settings));
+        QVERIFY(preview("source", "/app/", "/app/") && w->type("fromHidden", "/app/_hidden") &&
+                w->click("copyPreview") && tells("copyEffect", "directories left out: 1") &&
+                w->click("copyDirectories") && copy() && tells("copyEmpty", "No differences"));
+        QVERIFY(withV2(
+            "leaves = [n for d in ('/app', '/app/_hidden') for n in v2.read(d, recursive=True).leaves]\n"
+            "expected = {n.key + '/' * n.dir: n.value or '' for n in leaves}\n"
+            "found = {m.key.decode(): v.decode() for v, m in etcd.get_all()}\n"
+            "assert found == expected and len(found) == 6, (found, expected)"));
+        QVERIFY(grantedFor(*server, "/app/ttl") > 500 && grantedFor(*server, "/app/ttl") <= 600);
+        QVERIFY(grantedFor(*server, "/app/brief/k") > 200 && grantedFor(*server, "/app/brief/k") <= 300);
+        QCOMPARE(grantedFor(*server, "/app/a b"), 0);
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestCopyWindow, QApplication)
+#include "tst_copywindow.moc"
