@@ -413,16 +413,22 @@ void WriteRun::abandonFlights()
     m_flights.clear();
 }
 
+void WriteRun::journalUnknown()
+{
+    for (quint32 i = 0; i < m_outcomes.size(); ++i) {
+        if (outcomeOf(i) == Outcome::Unknown)
+            m_journal.add(m_writes->at(i), m_tag, {}, JournalEntry::Outcome::Unknown);
+    }
+}
+
 void WriteRun::rest(State state)
 {
     m_patience.stop();
     m_retry.stop();
     if (!m_flights.empty())
         abandonFlights(); // settled by reading when the run goes on
-    for (quint32 i = 0; m_persistence == Persistence::Once && i < m_outcomes.size(); ++i) {
-        if (outcomeOf(i) == Outcome::Unknown)
-            m_journal.add(m_writes->at(i), m_tag, {}, JournalEntry::Outcome::Unknown);
-    }
+    if (m_persistence == Persistence::Once)
+        journalUnknown();
     const QPointer<WriteRun> alive(this);
     setState(state);
     if (alive)

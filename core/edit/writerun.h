@@ -86,6 +86,9 @@ public:
     void resume();
     /// True in the states Stopped and Failed, except with Persistence::Once or after forgetHistory().
     [[nodiscard]] bool canResume() const;
+    /// Adds the groups with an unknown outcome to the journal. Call it once, for a run that will not be
+    /// resumed.
+    void journalUnknown();
     /// Stops the run for good. To be called when a backup was restored: the revisions in the writes then
     /// belong to another history.
     void forgetHistory();

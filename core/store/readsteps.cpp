@@ -58,7 +58,7 @@ struct StepReading : std::enable_shared_from_this<StepReading>
         const bool isDenied = error.kind == ErrorKind::PermissionDenied;
         if (count > 1 && (isDenied || error.kind == ErrorKind::TooLarge))
             batch = count / 2;
-        else if (isDenied)
+        else if (isDenied && denied == DeniedKeys::LeftOut)
             ++done;
         else
             return promise.finish(error);
@@ -67,6 +67,7 @@ struct StepReading : std::enable_shared_from_this<StepReading>
 
     KeyStore &store;
     const std::vector<ReadStep> steps;
+    DeniedKeys denied = DeniedKeys::LeftOut;
     size_t done = 0;
     size_t batch = 8;
     qint64 bytes = 0;
@@ -77,15 +78,17 @@ struct StepReading : std::enable_shared_from_this<StepReading>
 
 } // namespace
 
-Call<std::vector<Entry>> readSteps(KeyStore &store, std::vector<ReadStep> steps)
+Call<std::vector<Entry>> readSteps(KeyStore &store, std::vector<ReadStep> steps, DeniedKeys denied)
 {
     const auto reading = std::make_shared<StepReading>(store, std::move(steps));
+    reading->denied = denied;
     reading->promise.onCancel([reading] { reading->call.cancel(); });
     reading->next();
     return reading->promise.call();
 }
 
-Call<std::vector<Entry>> readKeys(KeyStore &store, const std::vector<QByteArray> &keys, Position at)
+Call<std::vector<Entry>> readKeys(KeyStore &store, const std::vector<QByteArray> &keys, Position at,
+                                  DeniedKeys denied)
 {
     if (!store.features().transactions) {
         const auto entries = std::make_shared<std::vector<Entry>>();
@@ -102,7 +105,7 @@ Call<std::vector<Entry>> readKeys(KeyStore &store, const std::vector<QByteArray>
     std::vector<ReadStep> steps;
     for (const QByteArray &key : keys)
         steps.push_back({.range = KeyRange::single(key), .at = at});
-    return readSteps(store, std::move(steps));
+    return readSteps(store, std::move(steps), denied);
 }
 
 } // namespace etcdscope

@@ -15,7 +15,7 @@ struct CopyJob
     SourceChoice source = {};
     QString sourceName = {}; ///< of the source's connection
     Api sourceApi = Api::V3;
-    quint64 sourceCluster = 0;
+    quint64 sourceCluster = 0; ///< see identityOf()
     Mapping mapping = {};
     CopyChoices choices = {};
     Position previewedAt = {}; ///< of the destination

@@ -8,6 +8,7 @@
 #include "core/base/wholefile.h"
 #include "core/edit/keyspace.h"
 #include "core/store/leases.h"
+#include "core/store/readsteps.h"
 
 #include <QDir>
 #include <QFile>
@@ -38,8 +39,7 @@ CopyRun::CopyRun(CopyJob job, KeySpace &to)
 {
     if (m_job.run == 0)
         m_job.run = to.journal().newRun().id;
-    // The revisions of the preview belong to the former history.
-    connect(&to.feed(), &LiveFeed::historyReplaced, this, &CopyRun::stop);
+    connect(&to.feed(), &LiveFeed::historyReplaced, this, &CopyRun::forgetHistory);
 }
 
 CopyRun::~CopyRun()
@@ -72,7 +72,29 @@ bool CopyRun::claimFile()
     return bool(m_claim);
 }
 
+/// The revisions of the preview belong to the former history.
+void CopyRun::forgetHistory()
+{
+    m_isOfAnotherHistory = true;
+    if (isBusy())
+        stop();
+    else if (m_state != State::Finished)
+        rest(State::Failed);
+}
+
+bool CopyRun::canResume() const
+{
+    return !m_isOfAnotherHistory && m_failure.cause != TransferFailure::Cause::Changed;
+}
+
 void CopyRun::discard()
+{
+    if (m_writes)
+        m_writes->journalUnknown();
+    removeJob();
+}
+
+void CopyRun::removeJob()
 {
     if (m_claim)
         QFile::remove(m_path);
@@ -92,12 +114,19 @@ qint64 CopyRun::unknown() const
 
 void CopyRun::resume(KeySpace *from)
 {
-    if (isBusy() || m_state == State::Finished)
+    if (isBusy() || m_state == State::Finished || !canResume())
         return;
     m_from = from;
+    if (from)
+        connect(&from->feed(), &LiveFeed::historyReplaced, this, &CopyRun::forgetHistory,
+                Qt::UniqueConnection);
     m_state = State::Running;
     m_to.setIsCopiedTo(true);
-    m_writes ? m_writes->resume() : keepJob();
+    m_hasRested = true;
+    if (unknown() > 0)
+        m_writes->resume();
+    else
+        m_writes ? repeatPart() : keepJob();
     emit stateChanged();
 }
 
@@ -135,11 +164,6 @@ void CopyRun::readNext()
     if (m_state == State::Stopping)
         return rest(State::Stopped);
     if (!m_pairing) {
-        if (m_job.source.file.isEmpty() && !m_job.source.at.isValid() && m_job.passed > 0) {
-            // A source without history may have other keys by now, so it is read from its start.
-            m_job.passed = m_job.written = m_job.leftAlone = m_job.refused = 0;
-            m_mayFindOwnWrites = true;
-        }
         m_pairing = std::make_unique<Pairing>(KeySource::open(m_job.source, m_from), m_to, m_job.mapping,
                                               m_job.passed);
         connect(m_pairing.get(), &Pairing::paired, this, &CopyRun::take);
@@ -152,6 +176,8 @@ void CopyRun::readNext()
 
 void CopyRun::take(std::vector<KeyPair> &pairs)
 {
+    if (m_pairing->startedAt() < m_job.previewedAt)
+        return forgetHistory();
     m_afterPart = m_job;
     m_afterPart.passed = std::max(m_job.passed, m_pairing->passed());
     std::erase_if(pairs, [this](const KeyPair &pair) {
@@ -164,10 +190,36 @@ void CopyRun::take(std::vector<KeyPair> &pairs)
         return !isTaken;
     });
     const auto taken = std::make_shared<std::vector<KeyPair>>(std::move(pairs));
-    m_step = grantLeases(*taken);
-    m_step.then(this, [this, taken](const Result<void> &granted) {
-        granted ? write(*taken) : rest(State::Failed, {TransferFailure::Cause::Destination, granted.error()});
+    const auto fail = [this](const Error &error) {
+        rest(State::Failed, {TransferFailure::Cause::Destination, error});
+    };
+    m_step = leaveOutDeleted(taken);
+    m_step.then(this, [this, taken, fail](const Result<void> &read) {
+        if (!read && read.error().kind != ErrorKind::Compacted) // then the keys count as new
+            return fail(read.error());
+        m_step = grantLeases(*taken);
+        m_step.then(this, [this, taken, fail](const Result<void> &granted) {
+            granted ? write(*taken) : fail(granted.error());
+        });
     });
+}
+
+/// A key that somebody has deleted after the preview looks like a new one.
+Call<void> CopyRun::leaveOutDeleted(const std::shared_ptr<std::vector<KeyPair>> &pairs)
+{
+    std::vector<QByteArray> names;
+    for (const KeyPair &pair : *pairs) {
+        if (!pair.there && m_to.store().features().history &&
+            m_job.choices.existing != CopyChoices::Existing::Overwrite)
+            names.push_back(pair.name);
+    }
+    std::ranges::sort(names);
+    return withoutValue(readKeys(m_to.store(), names, m_job.previewedAt),
+                        [this, pairs](const std::vector<Entry> &then) {
+                            m_afterPart.leftAlone += qint64(std::erase_if(*pairs, [&](const KeyPair &pair) {
+                                return std::ranges::binary_search(then, pair.name, {}, &Entry::key);
+                            }));
+                        });
 }
 
 /// Keys that share a lease in the source share one here. A long copy grants another when half of its time is
@@ -204,11 +256,23 @@ void CopyRun::write(const std::vector<KeyPair> &pairs)
                                           std::make_unique<WriteList>(std::move(groups)),
                                           WriteRun::Persistence::UntilDone, nullptr, RunTag{m_job.run});
     connect(m_writes.get(), &WriteRun::rested, this, &CopyRun::takeOutcomes, Qt::QueuedConnection);
+    m_hasRested = false;
     m_writes->start();
+}
+
+/// Reads the part in hand again, and grants new leases for it. What was written of it is found to be the
+/// same.
+void CopyRun::repeatPart()
+{
+    m_writes.reset();
+    m_mayFindOwnWrites = true;
+    keepJob();
 }
 
 void CopyRun::takeOutcomes()
 {
+    if (m_hasRested && unknown() == 0 && m_writes->count(KeyOutcome::Refused) > 0)
+        return repeatPart();
     if (m_writes->state() != WriteRun::State::Finished) {
         return m_writes->state() == WriteRun::State::Stopped
                    ? rest(State::Stopped)
@@ -230,12 +294,14 @@ void CopyRun::takeOutcomes()
 
 void CopyRun::finish()
 {
+    if (m_pairing->passed() != m_job.total)
+        return rest(State::Failed, {TransferFailure::Cause::Changed});
     // The journal reaches the disk some time after a write, so a program that was killed has lost some
     // entries.
     const JournalRun *const run = m_to.journal().find(m_job.run);
     if (const qint64 lost = m_job.written - (run ? run->size() + run->missing : 0); lost > 0)
         m_to.journal().addMissing({m_job.run}, lost);
-    discard();
+    removeJob();
     rest(State::Finished);
 }
 
@@ -245,6 +311,12 @@ void CopyRun::rest(State state, TransferFailure failure)
     m_pairing.reset();
     m_failure = std::move(failure);
     m_state = state;
+    if (m_isOfAnotherHistory && state != State::Finished) {
+        m_failure = {TransferFailure::Cause::OtherHistory};
+        m_state = State::Failed;
+    }
+    if (!canResume())
+        removeJob();
     m_to.setIsCopiedTo(false);
     emit stateChanged();
 }

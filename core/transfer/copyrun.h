@@ -34,7 +34,7 @@ public:
         Stopped, ///< also before the first resume()
         Running,
         Stopping, ///< for at most a second
-        Failed,   ///< see failure(); resume() tries again
+        Failed,   ///< see failure() and canResume()
         Finished,
     };
     Q_ENUM(State)
@@ -51,7 +51,10 @@ public:
     /// at any time.
     void resume(KeySpace *from);
     void stop();
-    /// Deletes the job from the disk. Precondition: the run is not busy.
+    /// False if the preview is out of date for good.
+    [[nodiscard]] bool canResume() const;
+    /// Deletes the job from the disk, and adds the unknown() keys to the journal. Precondition: the run is
+    /// not busy.
     void discard();
 
     [[nodiscard]] State state() const { return m_state; }
@@ -79,12 +82,16 @@ private:
     using LeaseName = std::pair<qint64, qint64>; // the lease in the source, and its seconds
 
     [[nodiscard]] bool claimFile();
+    void removeJob();
     void keepJob();
     void readNext();
     void take(std::vector<KeyPair> &pairs);
+    [[nodiscard]] Call<void> leaveOutDeleted(const std::shared_ptr<std::vector<KeyPair>> &pairs);
     [[nodiscard]] Call<void> grantLeases(const std::vector<KeyPair> &pairs);
     void write(const std::vector<KeyPair> &pairs);
     void takeOutcomes();
+    void repeatPart();
+    void forgetHistory();
     void finish();
     void rest(State state, TransferFailure failure = {});
 
@@ -103,6 +110,8 @@ private:
     QElapsedTimer m_kept;
     Call<void> m_step;
     bool m_mayFindOwnWrites; // an earlier attempt has written keys that the job does not count
+    bool m_isOfAnotherHistory = false;
+    bool m_hasRested = false; // m_writes has, so its leases may have ended
     bool m_isKeeping = false;
     bool m_isOnDisk = false;
 };

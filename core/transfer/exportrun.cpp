@@ -22,7 +22,7 @@ struct ExportRun::Writing
             file.emplace(order.path, WholeFile::Rights::Owner);
             text = order.format->head(facts, {});
         }
-        for (qsizetype i = 0; part && i < part->keys.size() && !isCancelled; ++i) {
+        for (qsizetype i = 0; part && i < part->keys.size() && !isDecided; ++i) {
             if (order.filter && !order.filter(part->keys.key(i), part->keys.value(i)))
                 continue;
             order.format->append(text, *part, i);
@@ -35,7 +35,7 @@ struct ExportRun::Writing
             written = file->replaceStart(order.format->head(facts, counts));
         if (written && !part)
             written = file->synchronize();
-        if (written && !part && !isCancelled)
+        if (written && !part && !isDecided.exchange(true))
             written = file->commit();
         return written ? Result<ExportCounts>(counts) : written.error();
     }
@@ -43,7 +43,7 @@ struct ExportRun::Writing
     Order order;
     std::optional<WholeFile::Writer> file;
     ExportCounts counts;
-    std::atomic<bool> isCancelled = false;
+    std::atomic<bool> isDecided = false; // by whoever comes first: cancel(), or giving the file its name
 };
 
 ExportRun::ExportRun(std::unique_ptr<KeySource> source, Order order, QObject *parent)
@@ -57,9 +57,14 @@ ExportRun::ExportRun(std::unique_ptr<KeySource> source, Order order, QObject *pa
 
 ExportRun::~ExportRun()
 {
-    m_writing->isCancelled = true;
+    m_writing->isDecided = true;
     QThreadPool::globalInstance()->start(
         [last = std::move(m_writing)] {}); // deleting a large file takes long
+}
+
+bool ExportRun::cancel()
+{
+    return !m_writing->isDecided.exchange(true);
 }
 
 void ExportRun::readNext()

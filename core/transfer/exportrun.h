@@ -32,6 +32,10 @@ public:
     ExportRun(std::unique_ptr<KeySource> source, Order order, QObject *parent = nullptr);
     ~ExportRun() override;
 
+    /// True = the file will not be written; destroy the object then. False = it is too late, and finished()
+    /// follows.
+    [[nodiscard]] bool cancel();
+
     [[nodiscard]] const ExportCounts &counts() const { return m_counts; } ///< of what was written so far
     [[nodiscard]] qint64 keysRead() const { return m_keysRead; }
     [[nodiscard]] const SourceFacts &facts() const { return m_source->facts(); }

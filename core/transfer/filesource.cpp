@@ -42,7 +42,7 @@ struct FileSource::Reading
                     return fail(BadLine);
             }
         }
-        return facts.stamp == stampNow() ? Result<SharedPart>(part) : fail(FileChanged);
+        return facts.stamp == stampNow() ? Result<SharedPart>(part) : fail(TransferFailure::Cause::Changed);
     }
 
     /// A longer line is cut, and so is no JSON.

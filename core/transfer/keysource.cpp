@@ -14,6 +14,13 @@ std::unique_ptr<KeySource> KeySource::open(const SourceChoice &choice, KeySpace 
     return std::make_unique<StoreSource>(choice, keys);
 }
 
+quint64 identityOf(KeySpace &keys)
+{
+    const LiveFeed &feed = keys.feed();
+    return keys.store().features().changes ? feed.clusterId()
+                                           : quint64(feed.totalKeys()) << 40 ^ quint64(feed.position().value);
+}
+
 qint64 estimatedKeys(KeySpace &keys, const QByteArray &prefix)
 {
     const auto directory = keys.index().findDirectory(prefix);

@@ -21,7 +21,7 @@ class KeySpace;
 struct SourceChoice
 {
     QString file = {};          ///< empty = a key space
-    QByteArray stamp = {};      ///< see SourceFacts::stamp; empty = the file may be as it likes
+    QByteArray stamp = {};      ///< see SourceFacts::stamp; empty = the source may be as it likes
     KeyRanges ranges = {};      ///< of a key space
     Position at = {};           ///< invalid = now; otherwise it requires StoreFeatures::history
     QByteArrayList hidden = {}; ///< keys and directories that no listing has, see StoreFeatures::hiddenKeys
@@ -35,7 +35,7 @@ struct SourceFacts
     Position position = {};
     QByteArray prefix = {}; ///< of a file: what all its keys begin with
     qint64 keys = -1;       ///< how many the head of a file announces; -1 = unknown
-    QByteArray stamp = {};  ///< of a file: changes when the file does
+    QByteArray stamp = {};  ///< changes with a file, or with the names in a store without history
 };
 
 /// Some keys of a source. The only directories among them are empty ones. A key in a directory with a time
@@ -55,13 +55,14 @@ using SharedPart = std::shared_ptr<const SourcePart>;
 struct TransferFailure
 {
     enum class Cause {
-        Source,      ///< see `error`
-        Destination, ///< see `error`
-        Closed,      ///< the session of one side was closed
-        File,        ///< it cannot be read or written; see `error.detail`
-        NoExport,    ///< the file does not begin with the head of an export
-        BadLine,     ///< see `line`
-        FileChanged, ///< since the preview
+        Source,       ///< see `error`
+        Destination,  ///< see `error`
+        Closed,       ///< the session of one side was closed
+        File,         ///< it cannot be read or written; see `error.detail`
+        NoExport,     ///< the file does not begin with the head of an export
+        BadLine,      ///< see `line`
+        Changed,      ///< the source has other keys than in the preview
+        OtherHistory, ///< one side was restored from a backup, or is another cluster now
     };
 
     Cause cause = Cause::Source;
@@ -97,5 +98,7 @@ protected:
 
 /// How many keys the index counts in the directory `prefix`; 0 if that is no directory. For a progress bar.
 [[nodiscard]] qint64 estimatedKeys(KeySpace &keys, const QByteArray &prefix);
+/// The cluster id. A snapshot has none, so its revision and its number of keys stand for it.
+[[nodiscard]] quint64 identityOf(KeySpace &keys);
 
 } // namespace etcdscope

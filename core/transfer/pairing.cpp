@@ -144,8 +144,9 @@ Call<std::vector<Entry>> Pairing::lookUp(std::vector<QByteArray> names) const
     }
     if (hasAll && store.features().transactions && isDense(names))
         return readSteps(store,
-                         {{.range = KeyRange::span(names.front(), successorOf(names.back())), .at = m_at}});
-    return readKeys(store, names, m_at);
+                         {{.range = KeyRange::span(names.front(), successorOf(names.back())), .at = m_at}},
+                         DeniedKeys::Fail);
+    return readKeys(store, names, m_at, DeniedKeys::Fail);
 }
 
 /// Whether one range is cheaper than single keys: it has few others, and the user may read it.

@@ -7,6 +7,8 @@
 #include "core/edit/keyspace.h"
 #include "core/store/leases.h"
 
+#include <QCryptographicHash>
+
 #include <algorithm>
 #include <utility>
 
@@ -57,10 +59,23 @@ Parts partsOfListings(const std::vector<EntryBatch> &listings)
     return parts;
 }
 
+QByteArray stampOfNames(const Parts &parts)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    for (const auto &part : parts) {
+        for (qsizetype i = 0; i < part->keys.size(); ++i) {
+            hash.addData(part->keys.key(i));
+            hash.addData("//"); // no name has this in it
+        }
+    }
+    return hash.result();
+}
+
 } // namespace
 
 StoreSource::StoreSource(const SourceChoice &choice, KeySpace *keys)
     : m_keys(keys)
+    , m_stamp(choice.stamp)
 {
     const auto close = [this] {
         m_keys = nullptr;
@@ -123,11 +138,16 @@ void StoreSource::scan(const KeyRanges &ranges, Position at)
 void StoreSource::listWhole(std::vector<KeyRange> ranges)
 {
     if (ranges.empty()) {
-        m_work = withoutValue(
-            onWorker<Parts>(this, [listed = std::make_shared<const std::vector<EntryBatch>>(
-                                       std::move(m_listed))] { return partsOfListings(*listed); }),
-            [this](const Parts &parts) { m_ready = parts; });
+        using Sorted = std::pair<Parts, QByteArray>;
+        const auto sort = [listed = std::make_shared<const std::vector<EntryBatch>>(std::move(m_listed))] {
+            const Parts parts = partsOfListings(*listed);
+            return Sorted(parts, stampOfNames(parts));
+        };
+        m_work = withoutValue(onWorker<Sorted>(this, sort),
+                              [this](const Sorted &sorted) { std::tie(m_ready, m_facts.stamp) = sorted; });
         return m_work.then(this, [this](const Result<void> &) {
+            if (!m_stamp.isEmpty() && m_stamp != m_facts.stamp)
+                return fail(TransferFailure::Cause::Changed, {});
             m_isRead = true;
             answer();
         });

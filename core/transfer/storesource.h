@@ -34,6 +34,7 @@ private:
     void fail(TransferFailure::Cause cause, const Error &error);
 
     KeySpace *m_keys; // null once it is closed
+    const QByteArray m_stamp;
     std::unique_ptr<RangeScan> m_scan;
     std::unique_ptr<Listing> m_listing;
     std::vector<EntryBatch> m_listed; // without pages

@@ -31,6 +31,8 @@ Survey::Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const M
     , m_mapping(mapping)
     , m_extent(extent)
 {
+    if (from) // its session may show other keys when the copy is resumed
+        m_choice.ranges = choice.ranges.within(from->feed().ranges());
     follow(std::make_unique<Pairing>(KeySource::open(choice, from), to, mapping));
 }
 

@@ -41,7 +41,8 @@ KeySpace *openKeySpace(const SessionView &view)
 
 FilterField *keyFilter(const SessionView &view)
 {
-    return partOf<FilterField>(view);
+    const KeySpaceView *shown = viewOf(view, nullptr);
+    return shown ? shown->findChild<FilterField *>(QStringLiteral("keyFilter")) : nullptr;
 }
 
 ResultList *resultList(const SessionView &view)

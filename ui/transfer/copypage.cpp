@@ -192,7 +192,7 @@ CopyJob CopyPage::plannedJob() const
     return {.source = found.choice(),
             .sourceName = m_source->place() ? m_source->place()->target->name() : QString(),
             .sourceApi = found.sourceFacts().api,
-            .sourceCluster = found.sourceFacts().clusterId,
+            .sourceCluster = m_source->keys() ? identityOf(*m_source->keys()) : 0,
             .mapping = found.mapping(),
             .choices = choices(),
             .previewedAt = found.startedAt(),
@@ -240,7 +240,8 @@ KeySpace *CopyPage::sourceOf(const CopyJob &job) const
 {
     for (const Place &place : m_places.all()) {
         if (place.target->name() == job.sourceName && place.keys->store().api() == job.sourceApi &&
-            place.keys->feed().clusterId() == job.sourceCluster)
+            identityOf(*place.keys) == job.sourceCluster &&
+            job.source.ranges.within(place.keys->feed().ranges()) == job.source.ranges)
             return place.keys;
     }
     return nullptr;
@@ -269,8 +270,10 @@ void CopyPage::discard()
         return;
     m_run->discard();
     message().setClosable(true);
-    message().showMessage(MessageBar::Severity::Information,
-                          tr("The copy was given up. The keys that it has written stay."));
+    QString text = tr("The copy was given up. The keys that it has written stay.");
+    if (m_run->unknown() > 0)
+        text += u' ' + tr("It is unknown whether %1 more were written.").arg(formatNumber(m_run->unknown()));
+    message().showMessage(MessageBar::Severity::Information, text);
     addUndoButton(*std::exchange(m_run, nullptr));
     endWork();
     refresh();
@@ -292,8 +295,9 @@ void CopyPage::sayUnfinished(const QString &obstacle)
     message().showMessage(m_run->state() == CopyRun::State::Failed ? MessageBar::Severity::Error
                                                                    : MessageBar::Severity::Warning,
                           QString(TransferText::outcome(*m_run) + u' ' + obstacle).trimmed());
-    connect(message().addButton(tr("Resume"), QStringLiteral("copyResume")), &QPushButton::clicked, this,
-            &CopyPage::resume, Qt::QueuedConnection);
+    if (m_run->canResume())
+        connect(message().addButton(tr("Resume"), QStringLiteral("copyResume")), &QPushButton::clicked, this,
+                &CopyPage::resume, Qt::QueuedConnection);
     connect(message().addButton(tr("Give Up"), QStringLiteral("copyDiscard")), &QPushButton::clicked, this,
             &CopyPage::discard, Qt::QueuedConnection);
 }

@@ -68,8 +68,8 @@ ExportPage::ExportPage(OpenPlaces &places, Workspace &workspace)
     for (const OfferedFormat &format : offeredFormats())
         m_format->addItem(format.name);
     m_source->addRow(tr("F&ormat"), m_format);
-    m_source->setMaximumWidth(640);
     addForm(m_source);
+    m_source->parentWidget()->setMaximumWidth(680);
     auto *const body = new QWidget(this);
     auto *const column = new QVBoxLayout(body);
     column->setContentsMargins(16, 0, 16, 8);
@@ -109,12 +109,13 @@ void ExportPage::refresh()
                                     .arg(search),
                           tr("Without the Search"));
     m_searchNote->setEnabled(!isWorking());
-    QStringList about{offeredFormats()[m_format->currentIndex()].about,
-                      tr("Only you can read the file. It has nothing about the connection.")};
+    QStringList about{
+        offeredFormats()[m_format->currentIndex()].about,
+        tr("Only you can read the file. It has no address, user or password of the connection.")};
     if (const KeySpace *const keys = m_source->keys();
         keys && keys->feed().ranges() != KeyRanges::prefixes({}))
         about += tr("Keys that this session does not show are left out.");
-    m_about->setText(about.join(u' '));
+    m_about->setText(about.join(u'\n'));
     m_export->setVisible(!isWorking());
     setObjection(*m_export, m_source->problem());
     if (!isWorking())
@@ -146,7 +147,7 @@ void ExportPage::start(const QString &path)
         order.filter = [matcher, rules, inValues = m_request.searchesValues](QByteArrayView key,
                                                                              QByteArrayView value) {
             const auto matches = [&matcher](QByteArrayView text) {
-                return matcher.match(text) == KeyMatcher::Answer::Yes;
+                return matcher.match(text) != KeyMatcher::Answer::No; // rather a key too many
             };
             if (matches(key) || !inValues)
                 return matches(key);
@@ -170,6 +171,8 @@ void ExportPage::tick()
 
 void ExportPage::stop()
 {
+    if (!m_run->cancel())
+        return;
     m_run.reset();
     endWork();
     message().showMessage(MessageBar::Severity::Information,

@@ -14,6 +14,7 @@ void OpenPlaces::add(const Place &place)
 {
     m_places += place;
     connect(place.target, &WriteTarget::textChanged, this, &OpenPlaces::changed);
+    connect(&place.keys->feed(), &LiveFeed::historyReplaced, this, &OpenPlaces::historyReplaced);
     emit changed();
 }
 

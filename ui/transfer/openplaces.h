@@ -41,6 +41,8 @@ public:
 
 signals:
     void changed();
+    /// The cluster of a place has another history now.
+    void historyReplaced();
 
 private:
     QList<Place> m_places;

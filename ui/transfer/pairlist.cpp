@@ -178,6 +178,7 @@ void PairList::showComparison(const QList<SharedPair> &rows, const Mapping &mapp
     m_model->choices.reset();
     m_model->mapping = mapping;
     m_model->setRows(rows);
+    m_table->setCurrentIndex(m_model->index(0, 0));
     showRows();
 }
 

@@ -21,6 +21,7 @@ SurveyPage::SurveyPage(const QString &name, OpenPlaces &places, QWidget *parent)
     , m_list(new PairList(name, this))
 {
     setBody(m_list);
+    connect(&places, &OpenPlaces::historyReplaced, this, &SurveyPage::forgetSurvey);
 }
 
 SurveyPage::~SurveyPage() = default;

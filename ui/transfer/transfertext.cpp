@@ -31,8 +31,11 @@ QString TransferText::failure(const TransferFailure &failure)
     case BadLine:
         return tr("Line %1 of the file is not a key with a value. The file may be cut short or mistyped.")
             .arg(formatNumber(failure.line));
-    case FileChanged:
-        return tr("The file has changed since the preview.");
+    case Changed:
+        return tr("The source has changed since the preview. Start again with a new preview.");
+    case OtherHistory:
+        return tr("One side was restored from a backup, or is another cluster now. Start again with a new "
+                  "preview.");
     }
     return {};
 }
@@ -90,6 +93,8 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
             (choices.expiring == Expiring::Forever ? tr("Expiring in the source, but never here: %1.")
                                                    : tr("Left out because they expire: %1."))
                 .arg(formatNumber(expiring + ended));
+    if (survey.choice().file.isEmpty() && !survey.choice().at.isValid() && counts.taken(choices) > 0)
+        sentences += tr("The source has no history, so Copy takes the values that the keys have then.");
     if (directories > 0)
         sentences += (choices.keepsDirectories ? tr("Empty directories that become keys: %1.")
                                                : tr("Empty directories left out: %1."))
@@ -139,8 +144,10 @@ QString TransferText::outcome(const CopyRun &run)
     if (run.state() == CopyRun::State::Failed)
         sentences += failure(run.failure());
     if (run.unknown() > 0)
-        sentences += tr("Sent without an answer: %1. Resuming finds out what became of them.")
-                         .arg(keysText(run.unknown()));
+        sentences +=
+            (run.canResume() ? tr("Sent without an answer: %1. Resuming finds out what became of them.")
+                             : tr("Sent without an answer: %1."))
+                .arg(keysText(run.unknown()));
     if (job.leftAlone > 0)
         sentences += tr("Left alone because somebody else wrote them after the preview: %1.")
                          .arg(keysText(job.leftAlone));
@@ -148,7 +155,7 @@ QString TransferText::outcome(const CopyRun &run)
         sentences += tr("Refused by the cluster: %1.").arg(keysText(job.refused));
     if (const auto &refusal = run.firstRefusal(); refusal && refusal->error)
         sentences += tr("The first was %1. %2").arg(shortName(refusal->key), errorSentence(*refusal->error));
-    if (!isFinished && !run.isOnDisk())
+    if (!isFinished && !run.isOnDisk() && run.canResume())
         sentences += tr("It can be resumed only until this tab is closed.");
     return sentences.join(u' ');
 }

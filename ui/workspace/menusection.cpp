@@ -43,6 +43,8 @@ QString submenuTitleOf(const QAction *action)
         return Menus::tr("&Theme");
     case MenuSection::CopyKeyAs:
         return Menus::tr("Copy &As");
+    case MenuSection::Transfer:
+        return Menus::tr("Export, Import and Copy");
     case MenuSection::LockAgain:
         return Menus::tr("Read-Only When &Idle");
     case MenuSection::Other:

@@ -70,12 +70,12 @@ protected:
         return lease <= 0 ? int(lease) : leaseReport(etcd, lease).split('(').value(1).split('s')[0].toInt();
     }
 
-    void put(const std::vector<SampleKey> &samples) const
+    void put(const std::vector<SampleKey> &samples, LeaseChoice lease = LeaseChoice::detach()) const
     {
         QVERIFY(awaited(forEachCall((samples.size() + 99) / 100, 4, &keys(), [&](size_t part) {
             Transaction puts;
             for (size_t i = 100 * part; i < std::min(samples.size(), 100 * part + 100); ++i)
-                puts.success.emplace_back(PutStep{samples[i].key, samples[i].value, LeaseChoice::detach()});
+                puts.success.emplace_back(PutStep{samples[i].key, samples[i].value, lease});
             return withoutValue(keys().store().commit(puts));
         })));
     }
@@ -98,13 +98,13 @@ protected:
     }
 
     /// Some 6 MiB, so that a source has several parts.
-    void putMany() const
+    void putMany(LeaseChoice lease = LeaseChoice::detach()) const
     {
         std::vector<SampleKey> samples;
         for (int i = 0; i < 3'000; ++i)
             samples.push_back(
                 {"/many/" + QByteArray::number(1'000 + i), QByteArray(2'000, char('a' + i % 26))});
-        put(samples);
+        put(samples, lease);
     }
 
     [[nodiscard]] bool tells(const char *label, const QByteArray &text) const

@@ -126,7 +126,7 @@ private slots:
         QVERIFY(w->click("copyStop") && tells("copyMessage", "not finished"));
         QVERIFY(contentsOf(*other).size() < 3'000);
         checkLongCopy();
-        QVERIFY(w->says("copyMessage", "3,000 keys") && w->click("copyUndo") && apply());
+        QVERIFY(w->says("copyMessage", "Written: 3,000") && w->click("copyUndo") && apply());
         QCOMPARE(there(), "/many/3999 foreign /new/0 foreign /new0 foreign");
     }
 
@@ -176,11 +176,52 @@ private slots:
         putMany();
         openOther();
         beginLongCopy();
-        emit w->part<QTabWidget>("window.tabs")->tabCloseRequested(0);
+        w->part<QTabWidget>("window.tabs")->setCurrentIndex(0);
+        w->window.findChild<QAction *>(u"file.closeTab"_s)->trigger();
         otherRelay->setBytesPerSecond(0);
         QVERIFY(tells("copyMessage", "was closed") && w->click("copyResume") &&
                 tells("copyMessage", "Open source"));
         QVERIFY(w->click("copyDiscard") && tells("copyMessage", "given up"));
+    }
+
+    void aKeyThatIsDeletedAfterThePreviewStaysDeleted()
+    {
+        for (const char *command : {"put /a/1 x", "put /a/2 x", "put /b/1 x"})
+            ctl(command);
+        openTransfer();
+        QVERIFY(preview("source", "/a/", "/b/"));
+        ctl("del /b/1");
+        QVERIFY(copy() && w->says("copyMessage", "Left alone"));
+        QCOMPARE(all(), "/a/1 x /a/2 x /b/2 x");
+    }
+
+    void aCopyDoesNotGoOnInARestoredCluster()
+    {
+        QVERIFY(other->saveBackup());
+        openTransfer();
+        putMany();
+        openOther();
+        beginLongCopy();
+        QVERIFY(w->click("copyStop") && tells("copyMessage", "not finished"));
+        otherRelay->setBytesPerSecond(0);
+        QVERIFY(other->restoreBackup() && tells("copyMessage", "restored from a backup"));
+        QVERIFY(!w->part("copyResume") && w->click("copyDiscard"));
+        QCOMPARE(there(), "");
+    }
+
+    void aLeaseThatEndsDuringAPauseIsReplaced()
+    {
+        openTransfer();
+        const qint64 lease = leaseWithKeys(*server, 8, {});
+        const OtherClient renewing(*server, "lease keep-alive " + QByteArray::number(lease, 16));
+        putMany(LeaseChoice::attach(lease));
+        openOther();
+        beginLongCopy();
+        QVERIFY(w->click("copyStop") && tells("copyMessage", "not finished"));
+        otherRelay->setBytesPerSecond(0);
+        ETCDSCOPE_SOON(there("lease list") == "found 0 leases");
+        QVERIFY(w->click("copyResume") && tells("copyMessage", "Copied"));
+        QVERIFY(!w->says("copyMessage", "Refused"));
     }
 
     void anOlderRevisionComesBack()

@@ -15,6 +15,7 @@
 #include "ui/keys/keysworkspace.h"
 #include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"
+#include "ui/transfer/transferworkspace.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
@@ -270,9 +271,10 @@ void TestReadOnlySweep::init()
 {
     m_connections = std::make_unique<ConnectionsFixture>();
     m_connections->add(QStringLiteral("payments"), QString::fromLatin1(m_server.endpoint()));
-    m_window = std::make_unique<MainWindow>(
-        *m_settings, std::vector{keysWorkspace(), watchWorkspace(), leasesWorkspace(), locksWorkspace(),
-                                 changesWorkspace(), clusterWorkspace(), accessWorkspace()});
+    m_window = std::make_unique<MainWindow>(*m_settings, std::vector{keysWorkspace(), watchWorkspace(),
+                                                                     leasesWorkspace(), locksWorkspace(),
+                                                                     changesWorkspace(), clusterWorkspace(),
+                                                                     accessWorkspace(), transferWorkspace()});
     connect(m_window.get(), &MainWindow::startPageMade, this, &TestReadOnlySweep::addConnections);
     m_window->show();
     m_window->activateWindow();
