@@ -5,6 +5,8 @@ etcdscope_room(
   coding.h
   datum.cpp
   datum.h
+  datummerge.cpp
+  datummerge.h
   decodingerror.cpp
   decodingerror.h
   difference.cpp
@@ -58,6 +60,8 @@ etcdscope_room(
   valuedecoder.h
   valuedetector.cpp
   valuedetector.h
+  valuemerge.cpp
+  valuemerge.h
   valuetext.cpp
   valuetext.h
   USES

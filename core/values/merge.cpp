@@ -26,18 +26,6 @@ std::vector<qsizetype> partnersOf(const MergeText &base, const LineMatch &match)
     return partners;
 }
 
-MergeKind kindOf(const Merge &merge, const MergeChunk &chunk)
-{
-    const QByteArrayView base = merge.base.range(chunk.base);
-    const QByteArrayView mine = merge.mine.range(chunk.mine);
-    const QByteArrayView theirs = merge.theirs.range(chunk.theirs);
-    if (mine == theirs)
-        return mine == base ? MergeKind::Unchanged : MergeKind::Both;
-    if (mine == base)
-        return MergeKind::Theirs;
-    return theirs == base ? MergeKind::Mine : MergeKind::Conflict;
-}
-
 void endLine(QByteArray &bytes)
 {
     if (!bytes.isEmpty() && !bytes.endsWith('\n'))
@@ -58,6 +46,18 @@ QByteArrayView MergeText::range(LineRange range) const
     const LineSpan last = lines[range.end() - 1];
     const qsizetype from = lines[range.first].offset;
     return QByteArrayView(bytes).sliced(from, last.offset + last.length - from);
+}
+
+MergeKind kindOf(const Merge &merge, const MergeChunk &chunk)
+{
+    const QByteArrayView base = merge.base.range(chunk.base);
+    const QByteArrayView mine = merge.mine.range(chunk.mine);
+    const QByteArrayView theirs = merge.theirs.range(chunk.theirs);
+    if (mine == theirs)
+        return mine == base ? MergeKind::Unchanged : MergeKind::Both;
+    if (mine == base)
+        return MergeKind::Theirs;
+    return theirs == base ? MergeKind::Mine : MergeKind::Conflict;
 }
 
 Merge mergeOf(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,

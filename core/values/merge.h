@@ -52,6 +52,9 @@ struct Merge
     int conflicts = 0;
 };
 
+/// Returns who has changed the lines of `chunk`, whatever its `kind` says.
+[[nodiscard]] MergeKind kindOf(const Merge &merge, const MergeChunk &chunk);
+
 /// Compares my text and their text with the text that both started from. May be called on any thread.
 [[nodiscard]] Merge mergeOf(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
                             const MatchLimits &limits = {});

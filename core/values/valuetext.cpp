@@ -45,24 +45,6 @@ bool isOneLine(const QByteArray &text)
     return !QByteArrayView(text).trimmed().contains('\n');
 }
 
-/// std::nullopt if the value has no text in this encoding.
-std::optional<QByteArray> comparedText(const QByteArray &value, const Encoding &encoding)
-{
-    if (value.isEmpty())
-        return value;
-    const ValueText shown = textOfValue(value, encoding);
-    if (!decoderOf(encoding.format).isText)
-        return shown.value.error || shown.text.size() >= longestText
-                   ? std::nullopt
-                   : std::optional(shown.text.endsWith('\n') ? shown.text : shown.text + '\n');
-    if (shown.value.layers.size() <= encoding.wrappers.size())
-        return std::nullopt;
-    const QByteArray &content = shown.value.layers.last();
-    const bool isMinified = shown.syntax == TextSyntax::Json && (shown.value.error || isOneLine(content)) &&
-                            content.count('\n') < 3;
-    return isMinified && content.size() < longestText / 8 ? jsonByMember(content) : content;
-}
-
 } // namespace
 
 ValueText textOfValue(const QByteArray &value, const Encoding &encoding, DecodingLimits limits)
@@ -117,6 +99,23 @@ EncodedValue valueOfText(const ValueText &former, const QByteArray &edited)
         error->step = encodingName({value.encoding.format});
     }
     return encoded;
+}
+
+std::optional<QByteArray> comparedText(const QByteArray &value, const Encoding &encoding)
+{
+    if (value.isEmpty())
+        return value;
+    const ValueText shown = textOfValue(value, encoding);
+    if (!decoderOf(encoding.format).isText)
+        return shown.value.error || shown.text.size() >= longestText
+                   ? std::nullopt
+                   : std::optional(shown.text.endsWith('\n') ? shown.text : shown.text + '\n');
+    if (shown.value.layers.size() <= encoding.wrappers.size())
+        return std::nullopt;
+    const QByteArray &content = shown.value.layers.last();
+    const bool isMinified = shown.syntax == TextSyntax::Json && (shown.value.error || isOneLine(content)) &&
+                            content.count('\n') < 3;
+    return isMinified && content.size() < longestText / 8 ? jsonByMember(content) : content;
 }
 
 Difference readableDifference(const QByteArray &left, const QByteArray &right, const Encoding &encoding)

@@ -30,6 +30,9 @@ struct ValueText
 /// `edited`.
 [[nodiscard]] EncodedValue valueOfText(const ValueText &former, const QByteArray &edited);
 
+/// Returns the text by which a value is compared with another: decoded, and with one member a line. Returns
+/// std::nullopt if the value has no text in this encoding, which is not automatic. Call it on a worker.
+[[nodiscard]] std::optional<QByteArray> comparedText(const QByteArray &value, const Encoding &encoding);
 /// Compares two values as a person reads them: minified JSON by member, and binary formats decoded. Where
 /// that would show no difference, or one side cannot be decoded, it is differenceOf(). Call it on a worker.
 [[nodiscard]] Difference readableDifference(const QByteArray &left, const QByteArray &right,

@@ -23,6 +23,8 @@ etcdscope_room(
   store
   keys
   edit
+  preferences
+  tables
   session
   widgets
   ui_workspace

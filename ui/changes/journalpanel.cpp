@@ -3,6 +3,7 @@
 
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
 #include "ui/changes/changetext.h"
 #include "ui/changes/undoer.h"
 #include "ui/widgets/emptyview.h"
@@ -206,6 +207,7 @@ void JournalPanel::fill(ReviewPage &review)
                                     : tr("No answer came. The transaction may have run."));
     review.setItems(match.entries.size(), [this, match](qsizetype row) {
         ReviewItem item = ChangeText::item(match.run, match.entries[row]);
+        item.encoding = m_keys.preferences().rules().ruleOf(item.key).encoding;
         if (match.run.summary().keys() > 1)
             item.headAct = {tr("Undo This Key…"), "reviewUndo",
                             [this, id = match.run.tag.id, key = item.key] { m_undoer.stage(id, key); }};

@@ -3,7 +3,8 @@
 
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
-#include "core/values/merge.h"
+#include "core/preferences/preferences.h"
+#include "core/values/valuemerge.h"
 #include "ui/changes/changetext.h"
 #include "ui/keys/key/threesides.h"
 #include "ui/widgets/flatstyle.h"
@@ -63,7 +64,7 @@ void SettleSheet::present()
     m_both->hide();
     m_byHand->setVisible(write.wanted == Write::Wanted::Value && m_change->theirs);
     m_sides->present({.key = write.key, .base = write.expected.value_or(Entry()), .value = m_mine},
-                     m_change->theirs);
+                     m_change->theirs, m_keys.preferences().rules().ruleOf(write.key).encoding);
     check();
 }
 
@@ -75,10 +76,14 @@ void SettleSheet::confirm()
 /// The editor gets both texts, on top of their revision. Staging the result there settles the conflict.
 void SettleSheet::mergeByHand()
 {
-    const auto marked = [change = m_change, mine = tr("mine").toUtf8(), theirs = tr("theirs").toUtf8()] {
-        const Merge merge = mergeOf(change->write.expected.value_or(Entry()).value, change->write.value,
-                                    change->theirs->value);
-        return merge.binary ? change->write.value : mergedWithMarkers(merge, mine, theirs);
+    const Encoding encoding = m_keys.preferences().rules().ruleOf(m_change->write.key).encoding;
+    const auto marked = [change = m_change, encoding, mine = tr("mine").toUtf8(),
+                         theirs = tr("theirs").toUtf8()] {
+        const QByteArray base = change->write.expected.value_or(Entry()).value;
+        const ValueMerge merge = mergeValues(base, change->write.value, change->theirs->value, encoding);
+        if (merge.isWhole || !merge.isPlainText)
+            return merge.bytes;
+        return mergedWithMarkers(mergeOf(base, change->write.value, change->theirs->value), mine, theirs);
     };
     inBackground(this, marked, [this, theirs = *m_change->theirs](const QByteArray &value) {
         m_keys.drafts().restore({.key = theirs.key, .base = theirs, .value = value});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/values/encoding.h"
 #include "ui/widgets/listcell.h"
 
 #include <QList>
@@ -25,12 +26,14 @@ struct ReviewItem
     std::optional<QByteArray> before = {}; ///< empty = the key did not exist
     std::optional<QByteArray> after = {};  ///< empty = the key is deleted
     QString note = {};                     ///< stands in the head
+    QString readableKey = {};              ///< stands before the bytes of the key: "slot 2 · 300"
+    Encoding encoding = {};                ///< of the values
     Act headAct = {};
 
     QString alert = {}; ///< what the person has to settle; empty = nothing
     QList<Act> remedies = {};
     std::optional<QByteArray> theirs = {}; ///< what others have made of `before`
-    /// Offered if their change and this one are in different lines. Gets the value with both.
+    /// Offered if their change and this one are in different lines or members. Gets the value with both.
     std::function<void(const QByteArray &)> takeBoth = {};
 
     /// The key with the sign of its change: "/shop/promo → campaign" for a renaming.

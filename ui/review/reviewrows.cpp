@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/review/reviewrows.h"
 
-#include "core/values/merge.h"
+#include "core/values/valuemerge.h"
 #include "core/values/valuetext.h"
 #include "ui/widgets/diffrows.h"
 #include "ui/widgets/linerow.h"
@@ -14,9 +14,9 @@ namespace {
 
 constexpr qsizetype mostReviewRows = 1'000;
 
-QList<TextRow> rowsBetween(const QByteArray &before, const QByteArray &after, qsizetype context)
+QList<TextRow> rowsBetween(const ReviewRows::Source &source, const QByteArray &after, qsizetype context)
 {
-    const Difference difference = readableDifference(before, after);
+    const Difference difference = readableDifference(source.before, after, source.encoding);
     QList<TextRow> rows = unifiedRows(difference, context, mostReviewRows);
     if (!rows.isEmpty() && !difference.binary && difference.decodedAs.isEmpty())
         rows.removeFirst(); // the head of the key stands in place of the first heading
@@ -28,10 +28,13 @@ QList<TextRow> rowsBetween(const QByteArray &before, const QByteArray &after, qs
 ReviewRows ReviewRows::of(const Source &source)
 {
     ReviewRows rows;
-    rows.left = rowsBetween(source.before, source.after, 2);
+    rows.left = rowsBetween(source, source.after, 2);
     if (source.theirs) {
-        rows.merged = mergedBytes(mergeOf(source.before, source.after, *source.theirs));
-        QList<TextRow> theirs = rowsBetween(source.before, *source.theirs, 0);
+        if (const ValueMerge merge =
+                mergeValues(source.before, source.after, *source.theirs, source.encoding);
+            merge.isWhole)
+            rows.merged = merge.bytes;
+        QList<TextRow> theirs = rowsBetween(source, *source.theirs, 0);
         if (!theirs.isEmpty())
             rows.left += headingRow(tr("changed by others"));
         for (TextRow &row : theirs) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/values/encoding.h"
 #include "ui/widgets/rowtextview.h"
 
 #include <QList>
@@ -21,13 +22,14 @@ public:
         QByteArray after = {};
         std::optional<QByteArray> theirs = {}; ///< their new lines follow the difference, marked with '='
         bool isSideBySide = false;
+        Encoding encoding = {};
 
         bool operator==(const Source &) const = default;
     };
 
     QList<TextRow> left;
     QList<TextRow> right;             ///< as many as `left` if side by side, otherwise none
-    std::optional<QByteArray> merged; ///< with theirs; empty = both have changed the same lines
+    std::optional<QByteArray> merged; ///< with theirs; empty = both have changed the same lines or members
 
     /// May be called on any thread.
     [[nodiscard]] static ReviewRows of(const Source &source);

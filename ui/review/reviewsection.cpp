@@ -63,13 +63,14 @@ void ReviewSection::present(const ReviewItem &item, bool isSideBySide)
     m_act->setObjectName(QLatin1String(item.headAct.name));
     m_act->setVisible(!item.headAct.text.isEmpty());
     const ReviewRows::Source source{item.before.value_or(QByteArray()), item.after.value_or(QByteArray()),
-                                    item.theirs, isSideBySide};
+                                    item.theirs, isSideBySide, item.encoding};
     if (std::exchange(m_source, source) == source)
         return showAlert();
 
     constexpr qsizetype mostComparedAtOnce = 4'096; // bytes; small values do not flicker then
     if (source.before.size() + source.after.size() + source.theirs.value_or(QByteArray()).size() <
-        mostComparedAtOnce)
+            mostComparedAtOnce &&
+        source.encoding.schemaFile.isEmpty())
         return showRows(ReviewRows::of(source));
     m_merged.reset();
     isOtherKey ? showRows({}) : showAlert();

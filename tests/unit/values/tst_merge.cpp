@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/merge.h"
+#include "core/values/valuemerge.h"
 #include "tests/support/testclass.h"
+#include "tests/unit/values/formatsupport.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -137,6 +139,46 @@ private slots:
                             "=======\n"
                             "T\n"
                             ">>>>>>> theirs, revision 5\n"));
+    }
+
+    void membersMergeInEveryFormat_data()
+    {
+        QTest::addColumn<QByteArrayList>("texts"); // base, mine, theirs, merged
+        QTest::addColumn<int>("conflicts");
+        const auto row = [](const char *name, const QByteArrayList &texts, int conflicts) {
+            QTest::newRow(name) << texts << conflicts;
+        };
+        row("neighbours", {R"({"a":1,"b":2})", R"({"a":3,"b":2})", R"({"a":1,"b":4})", R"({"a":3,"b":4})"},
+            0);
+        row("both add", {R"({"a":1})", R"({"a":1,"m":2})", R"({"a":1,"t":3})", R"({"a":1,"t":3,"m":2})"}, 0);
+        row("the same member",
+            {R"({"a":1,"b":2})", R"({"a":3,"b":2})", R"({"a":5,"b":4})", R"({"a":3,"b":4})"}, 1);
+        row("removed and changed", {R"({"a":1,"b":2})", R"({"b":2})", R"({"a":5,"b":2})", R"({"b":2})"}, 1);
+        row("a list that has moved",
+            {R"({"l":[1,2,3,4]})", R"({"l":[2,3,4,5]})", R"({"l":[1,2,9,4]})", R"({"l":[2,9,4,5]})"}, 0);
+    }
+    void membersMergeInEveryFormat()
+    {
+        QFETCH(QByteArrayList, texts);
+        QFETCH(int, conflicts);
+        for (const Encoding &encoding : {Encoding{"json"}, {"cbor", {"gzip"}}, {"msgpack"}, {"pickle"}}) {
+            const auto stored = [&](int i) { return encodeValue({encoding}, datumOf(texts[i])).bytes; };
+            const ValueMerge merge = mergeValues(stored(0), stored(1), stored(2), encoding);
+            verifyCovers(merge.shown);
+            QVERIFY(!merge.shown.binary && merge.shown.base.lines.size() >= 3);
+            QCOMPARE(merge.shown.conflicts, conflicts);
+            QCOMPARE(merge.isWhole, conflicts == 0);
+            QCOMPARE(merge.bytes, stored(3));
+        }
+    }
+
+    void aMergeKeepsTheirOtherBytes()
+    {
+        QCOMPARE(mergeValues(R"({"a":1,"b":2})", R"({"a":3,"b":2})", R"({ "a" :1,"b":1.50})").bytes,
+                 R"({ "a" :3,"b":1.50})");
+        const auto packed = [](const QByteArray &text) { return wrapValue({{"text", {"gzip"}}}, text); };
+        QCOMPARE(mergeValues(packed("a\nb\nc\n"), packed("A\nb\nc\n"), packed("a\nb\nC\n")).bytes,
+                 packed("A\nb\nC\n"));
     }
 
     void binaryValuesMergeWholeOrNotAtAll()

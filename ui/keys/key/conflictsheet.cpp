@@ -56,7 +56,7 @@ ConflictSheet::ConflictSheet(const StoreFeatures &features, WriteTarget &target,
     connect(m_mergeBoth, &QPushButton::clicked, this, [this] { emit mergeChosen(m_sides->merged(), false); });
 }
 
-void ConflictSheet::present(const Draft &mine, const std::optional<Entry> &theirs)
+void ConflictSheet::present(const Draft &mine, const std::optional<Entry> &theirs, const Encoding &encoding)
 {
     m_theirRevision = theirs ? theirs->modRevision : 0;
     const QByteArray theirValue = theirs ? theirs->value : QByteArray();
@@ -87,7 +87,7 @@ void ConflictSheet::present(const Draft &mine, const std::optional<Entry> &their
     m_reload->setToolTip(tr("Puts your edit aside. You can bring it back."));
     m_mergeByHand->setVisible(theirs.has_value());
     m_mergeBoth->setVisible(false);
-    m_sides->present(mine, theirs);
+    m_sides->present(mine, theirs, encoding);
     check();
 }
 

@@ -3,6 +3,7 @@
 
 #include "core/edit/draft.h"
 #include "core/store/keystore.h"
+#include "core/values/encoding.h"
 #include "ui/workspace/sheet.h"
 
 #include <QTimer>
@@ -31,7 +32,7 @@ public:
     ConflictSheet(const StoreFeatures &features, WriteTarget &target, QWidget *parent = nullptr);
 
     /// `theirs` empty: the key was deleted. Compares and merges on a worker; the ways out are there at once.
-    void present(const Draft &mine, const std::optional<Entry> &theirs);
+    void present(const Draft &mine, const std::optional<Entry> &theirs, const Encoding &encoding);
     void focusFirst();
     /// The revision (of v2: index) shown as theirs; 0 when it was deleted.
     [[nodiscard]] qint64 theirRevision() const { return m_theirRevision; }

@@ -385,7 +385,7 @@ void KeyPage::compare()
     // Others may write every second: the focus is taken once.
     const bool isShown = m_body->currentIndex() == ConflictPage;
     m_body->setCurrentIndex(ConflictPage);
-    m_conflict->present(*draft, m_key.current());
+    m_conflict->present(*draft, m_key.current(), m_format->encoding());
     if (!isShown)
         m_conflict->focusFirst();
     showMessage();
@@ -421,12 +421,10 @@ void KeyPage::bringBack()
 void KeyPage::merge(const QByteArray &value, bool byHand)
 {
     if (byHand && m_key.draft() && m_key.current())
-        m_merging->begin(*m_key.draft(), *m_key.current());
+        m_merging->begin(*m_key.draft(), *m_key.current(), m_format->encoding());
     m_key.rebase();
     m_key.edit(value);
     m_editor->setValue(m_key.value());
-    if (byHand && m_editor->viewer().decodes()) // the markers are in the text
-        m_editor->setViewer(textViewer);
     backToEditor();
 }
 

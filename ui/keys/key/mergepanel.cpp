@@ -34,9 +34,9 @@ MergePanel::MergePanel(const StoreFeatures &features, QWidget *parent)
     hide();
 }
 
-void MergePanel::begin(const Draft &mine, const Entry &theirs)
+void MergePanel::begin(const Draft &mine, const Entry &theirs, const Encoding &encoding)
 {
-    m_merging.insert(mine.key, {mine, theirs});
+    m_merging.insert(mine.key, {mine, theirs, encoding});
     m_shown.clear();
     follow(mine.key, true);
 }
@@ -51,7 +51,7 @@ void MergePanel::follow(const QByteArray &key, bool isEdited)
         hide();
     } else if (m_shown != key) {
         m_shown = key;
-        m_sides->present(merging->first, merging->second);
+        m_sides->present(merging->mine, merging->theirs, merging->encoding);
         show();
     }
 }

@@ -3,11 +3,10 @@
 
 #include "core/edit/draft.h"
 #include "core/store/keystore.h"
+#include "core/values/encoding.h"
 
 #include <QHash>
 #include <QWidget>
-
-#include <utility>
 
 namespace etcdscope {
 
@@ -25,13 +24,20 @@ public:
     explicit MergePanel(const StoreFeatures &features, QWidget *parent = nullptr);
 
     /// The person merges `mine`, as it was until now, with `theirs`.
-    void begin(const Draft &mine, const Entry &theirs);
+    void begin(const Draft &mine, const Entry &theirs, const Encoding &encoding);
     /// Another key is open, or its edit came or went.
     void follow(const QByteArray &key, bool isEdited);
 
 private:
+    struct Merging
+    {
+        Draft mine;
+        Entry theirs;
+        Encoding encoding;
+    };
+
     ThreeSides *m_sides;
-    QHash<QByteArray, std::pair<Draft, Entry>> m_merging; // by key
+    QHash<QByteArray, Merging> m_merging; // by key
     QByteArray m_shown;
 };
 

@@ -2,7 +2,7 @@
 #include "ui/keys/key/threesides.h"
 
 #include "core/base/background.h"
-#include "core/values/merge.h"
+#include "core/values/valuemerge.h"
 #include "ui/widgets/conflictview.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/threewayrows.h"
@@ -44,7 +44,7 @@ ThreeSides::ThreeSides(const QString &name, const StoreFeatures &features, QWidg
     setFocusProxy(m_view);
 }
 
-void ThreeSides::present(const Draft &mine, const std::optional<Entry> &theirs)
+void ThreeSides::present(const Draft &mine, const std::optional<Entry> &theirs, const Encoding &encoding)
 {
     m_merged = mine.value;
     m_isWhole = false;
@@ -57,11 +57,9 @@ void ThreeSides::present(const Draft &mine, const std::optional<Entry> &theirs)
     inBackground(
         this,
         [from = mine.base.value, value = mine.value, now = theirs ? theirs->value : QByteArray(),
-         exists = theirs.has_value()] {
-            const Merge merge = mergeOf(from, value, now);
-            const bool canMerge = exists && !merge.binary;
-            return Compared{threeWayRows(merge), canMerge ? mergedOverTheirs(merge) : value,
-                            canMerge && merge.conflicts == 0};
+         exists = theirs.has_value(), encoding] {
+            const ValueMerge merge = mergeValues(from, value, now, encoding);
+            return Compared{threeWayRows(merge.shown), exists ? merge.bytes : value, exists && merge.isWhole};
         },
         [this, run = ++m_run](const Compared &done) {
             if (run != m_run)

@@ -3,6 +3,7 @@
 
 #include "core/edit/draft.h"
 #include "core/store/keystore.h"
+#include "core/values/encoding.h"
 
 #include <QWidget>
 
@@ -25,8 +26,9 @@ public:
     /// `name` becomes the object name of the view. The features are of the store of the key.
     ThreeSides(const QString &name, const StoreFeatures &features, QWidget *parent = nullptr);
 
-    /// `theirs` empty: the key was deleted. compared() follows.
-    void present(const Draft &mine, const std::optional<Entry> &theirs);
+    /// `theirs` empty: the key was deleted. The values are shown decoded, see mergeValues(). compared()
+    /// follows.
+    void present(const Draft &mine, const std::optional<Entry> &theirs, const Encoding &encoding);
 
     /// Their changes where mine do not touch them, and mine elsewhere. Mine alone while they are compared.
     [[nodiscard]] const QByteArray &merged() const { return m_merged; }

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/datummerge.h"
+
+#include "core/values/merge.h"
+#include "core/values/notation.h"
+
+#include <limits>
+#include <map>
+
+namespace etcdscope {
+
+namespace {
+
+using MembersByName = std::map<QByteArray, const Datum *>;
+
+QByteArray uncutLine(const Datum &datum)
+{
+    return notationLine(datum, std::numeric_limits<int>::max());
+}
+
+/// std::nullopt if a name occurs twice.
+std::optional<MembersByName> membersByName(const Datum &map)
+{
+    MembersByName members;
+    for (size_t i = 0; i + 1 < map.items.size(); i += 2) {
+        if (!members.emplace(uncutLine(map.items[i]), &map.items[i + 1]).second)
+            return std::nullopt;
+    }
+    return members;
+}
+
+Datum mergePart(const Datum &base, const Datum &mine, const Datum &theirs, bool &isWhole)
+{
+    MergedDatum part = mergeDatum(base, mine, theirs);
+    isWhole &= part.isWhole;
+    return std::move(part.datum);
+}
+
+/// Null = that side has no such member. Returns std::nullopt if the result has none.
+std::optional<Datum> mergeMember(const Datum *base, const Datum *mine, const Datum *theirs, bool &isWhole)
+{
+    if (base && mine && theirs)
+        return mergePart(*base, *mine, *theirs, isWhole);
+    const auto same = [](const Datum *one, const Datum *other) {
+        return one && other ? *one == *other : one == other;
+    };
+    const Datum *const taken = same(mine, base) ? theirs : mine;
+    isWhole &= same(mine, base) || same(theirs, base) || same(mine, theirs);
+    return taken ? std::optional(*taken) : std::nullopt;
+}
+
+MergedDatum mergeMaps(const Datum &base, const Datum &mine, const Datum &theirs)
+{
+    auto inBase = membersByName(base);
+    auto inMine = membersByName(mine);
+    auto inTheirs = membersByName(theirs);
+    if (!inBase || !inMine || !inTheirs)
+        return {mine, false};
+    MergedDatum merged{{Datum::Kind::Map}};
+    for (const Datum *const side : {&theirs, &mine}) {
+        for (size_t i = 0; i + 1 < side->items.size(); i += 2) {
+            const QByteArray name = uncutLine(side->items[i]);
+            if (side == &mine && (*inTheirs)[name])
+                continue;
+            if (auto member =
+                    mergeMember((*inBase)[name], (*inMine)[name], (*inTheirs)[name], merged.isWhole))
+                merged.datum.add(side->items[i], std::move(*member));
+        }
+    }
+    return merged;
+}
+
+MergedDatum mergeItems(const Datum &base, const Datum &mine, const Datum &theirs)
+{
+    const auto lines = [](const Datum &list) {
+        QByteArray text;
+        for (const Datum &item : list.items)
+            text += uncutLine(item) + '\n';
+        return text;
+    };
+    const Merge merge = mergeOf(lines(base), lines(mine), lines(theirs));
+    if (merge.binary || merge.coarse)
+        return {mine, false};
+    MergedDatum merged{{mine.kind, mine.text}};
+    std::vector<Datum> &items = merged.datum.items;
+    for (const MergeChunk &chunk : merge.chunks) {
+        const bool isConflict = chunk.kind == MergeKind::Conflict;
+        if (isConflict && chunk.base.count == chunk.mine.count && chunk.base.count == chunk.theirs.count) {
+            for (qsizetype i = 0; i < chunk.base.count; ++i)
+                items.push_back(mergePart(base.items[chunk.base.first + i], mine.items[chunk.mine.first + i],
+                                          theirs.items[chunk.theirs.first + i], merged.isWhole));
+            continue;
+        }
+        merged.isWhole &= !isConflict;
+        const bool isTheirs = chunk.kind == MergeKind::Theirs;
+        const LineRange range = isTheirs ? chunk.theirs : chunk.mine;
+        const auto first = (isTheirs ? theirs : mine).items.begin() + range.first;
+        items.insert(items.end(), first, first + range.count);
+    }
+    return merged;
+}
+
+} // namespace
+
+MergedDatum mergeDatum(const Datum &base, const Datum &mine, const Datum &theirs)
+{
+    if (mine == base || mine == theirs)
+        return {theirs};
+    if (theirs == base)
+        return {mine};
+    const auto isLikeBase = [&base](const Datum &side) {
+        return side.kind == base.kind && side.text == base.text;
+    };
+    if (base.isScalar() || !isLikeBase(mine) || !isLikeBase(theirs))
+        return {mine, false};
+    return base.kind == Datum::Kind::Map ? mergeMaps(base, mine, theirs) : mergeItems(base, mine, theirs);
+}
+
+} // namespace etcdscope

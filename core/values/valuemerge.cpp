@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/valuemerge.h"
+
+#include "core/values/datummerge.h"
+#include "core/values/valuetext.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Changes of neighbouring lines are one conflict in a text, but not in a value with one member a line.
+QList<MergeChunk> splitByLine(const Merge &merge, const MergeChunk &chunk)
+{
+    if (chunk.kind != MergeKind::Conflict || chunk.base.count != chunk.mine.count ||
+        chunk.base.count != chunk.theirs.count)
+        return {chunk};
+    QList<MergeChunk> lines;
+    for (qsizetype i = 0; i < chunk.base.count; ++i) {
+        MergeChunk line{MergeKind::Unchanged,
+                        {chunk.base.first + i, 1},
+                        {chunk.mine.first + i, 1},
+                        {chunk.theirs.first + i, 1}};
+        line.kind = kindOf(merge, line);
+        lines += line;
+    }
+    return lines;
+}
+
+/// Makes the lines say what the merge of the members has found.
+void agreeWithMembers(Merge &merge, bool isWhole)
+{
+    QList<MergeChunk> chunks;
+    for (const MergeChunk &chunk : std::as_const(merge.chunks)) {
+        for (const MergeChunk &part : splitByLine(merge, chunk)) {
+            if (isWhole && part.kind == MergeKind::Conflict) { // both have added a member here, for example
+                chunks += {MergeKind::Mine, part.base, part.mine, {part.theirs.first, 0}};
+                chunks += {MergeKind::Theirs, {part.base.end(), 0}, {part.mine.end(), 0}, part.theirs};
+            } else {
+                chunks += part;
+            }
+        }
+    }
+    if (!isWhole && std::ranges::count(chunks, MergeKind::Conflict, &MergeChunk::kind) == 0) {
+        for (MergeChunk &chunk : chunks) {
+            if (chunk.kind == MergeKind::Mine || chunk.kind == MergeKind::Theirs)
+                chunk.kind = MergeKind::Conflict;
+        }
+    }
+    merge.conflicts = int(std::ranges::count(chunks, MergeKind::Conflict, &MergeChunk::kind));
+    merge.chunks = std::move(chunks);
+}
+
+ValueMerge mergeLines(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs)
+{
+    const Merge merge = mergeOf(base, mine, theirs);
+    return {merge, mergedOverTheirs(merge), merge.conflicts == 0, !merge.binary};
+}
+
+/// Sets `bytes` and `isWhole`, unless a side is invalid or the format cannot store the result.
+void mergeMembers(ValueMerge &merge, const DecodedValue &base, const DecodedValue &mine,
+                  const DecodedValue &theirs)
+{
+
+    if (base.error || mine.error || theirs.error)
+        return;
+    const MergedDatum merged = mergeDatum(base.datum, mine.datum, theirs.datum);
+    if (const EncodedValue encoded = encodeValue(theirs, merged.datum); !encoded.error) {
+        merge.bytes = encoded.bytes;
+        merge.isWhole = merged.isWhole;
+    }
+}
+
+} // namespace
+
+ValueMerge mergeValues(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
+                       const Encoding &encoding)
+{
+    const Encoding used = encoding.isAutomatic()
+                              ? decodeValue(base.isEmpty() ? mine : base, {}, {.needsTree = false}).encoding
+                              : encoding;
+    ValueMerge merge = mergeLines(base, mine, theirs);
+    const bool isPlainText = used.wrappers.isEmpty() && decoderOf(used.format).isText;
+    const bool hasMembers = used.format == "json" || !decoderOf(used.format).isText;
+    if (isPlainText && !hasMembers)
+        return merge;
+
+    const bool isOneChange = mine == base || theirs == base || mine == theirs;
+    if (!isPlainText) { // lines of Base64 or of a pickle do not merge
+        merge.isPlainText = false;
+        merge.isWhole = isOneChange;
+        merge.bytes = mine == base ? theirs : mine;
+    }
+    const auto baseText = comparedText(base, used);
+    const auto myText = comparedText(mine, used);
+    const auto theirText = comparedText(theirs, used);
+    if (used.format == "binary" || !baseText || !myText || !theirText || (myText == baseText && mine != base))
+        return merge;
+
+    merge.shown = mergeOf(*baseText, *myText, *theirText);
+    if (!hasMembers) { // a text in a wrapper
+        if (!merge.isWhole && !merge.shown.binary && !theirs.isEmpty() && !mine.isEmpty()) {
+            merge.bytes = wrapValue(decodeValue(theirs, used), mergedOverTheirs(merge.shown));
+            merge.isWhole = merge.shown.conflicts == 0;
+        }
+        return merge;
+    }
+    if (!merge.isWhole)
+        mergeMembers(merge, decodeValue(base, used), decodeValue(mine, used), decodeValue(theirs, used));
+    agreeWithMembers(merge.shown, merge.isWhole);
+    return merge;
+}
+
+} // namespace etcdscope
