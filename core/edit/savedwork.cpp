@@ -13,7 +13,7 @@ namespace etcdscope {
 namespace {
 
 constexpr auto magic = "etcdscope work\n";
-constexpr quint32 formatVersion = 2;
+constexpr quint32 formatVersion = 3;
 constexpr auto checksum = QCryptographicHash::Sha256;
 
 /// Reads or writes the fields of the file. One description serves both directions, so that they cannot
@@ -82,6 +82,8 @@ private:
         Write &write = change.write;
         all(write.key, write.expected, write.wanted, write.value, write.lease.kind, write.lease.id,
             write.timeToLive, write.partner, change.undoes, change.isUnsure);
+        if (m_version > 2)
+            one(change.indexedRows);
         if (m_reads)
             shared = sharedChange(std::move(change));
     }

@@ -135,6 +135,7 @@ void RowStager::check(const Plan &plan, const std::vector<Entry> &existing)
         return finish(Refusal{plan.writes[0].key});
 
     std::map<QByteArray, Write> linked;
+    std::map<QByteArray, QByteArrayList> indexedRows;
     for (const Plan::Link &link : plan.links) {
         const std::optional<Entry> &entry = stored[link.key];
         const SharedChange earlier = m_keys.stage().find(link.key);
@@ -144,6 +145,7 @@ void RowStager::check(const Plan &plan, const std::vector<Entry> &existing)
                                                       : std::nullopt;
         if (link.isWanted && target && target != link.target)
             return finish(Refusal{link.key});
+        indexedRows[link.key] += m_edits.front().layout.scope.prefix + link.target;
         if (link.isWanted)
             linked[link.key] =
                 entry ? Write::save(*entry, link.target) : Write::create(link.key, link.target);
@@ -155,7 +157,7 @@ void RowStager::check(const Plan &plan, const std::vector<Entry> &existing)
     for (const auto &[key, write] : linked)
         writes.push_back(write);
     if (!writes.empty())
-        m_keys.stage().put(writes);
+        m_keys.stage().put(writes, indexedRows);
     emit staged(qint64(plan.writes.size()), qint64(linked.size()),
                 m_edits.front().kind == Edit::Kind::Create);
     finish({});

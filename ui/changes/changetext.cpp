@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/changes/changetext.h"
 
+#include "core/tables/slots.h"
 #include "core/values/difference.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
@@ -27,6 +28,16 @@ std::pair<const JournalRun *, bool> originOf(const JournalRun &run, const Journa
         isUndone = !isUndone;
     }
     return {first, isUndone};
+}
+
+/// "slot 2 · 300" for a key of a typed table; otherwise empty. The type is guessed from this one key.
+QString readableKeyOf(const QByteArray &key)
+{
+    const QByteArray slot = slotOf(key);
+    if (slot.isEmpty() || key.size() > 200)
+        return {};
+    const QByteArray name = key.sliced(slot.size());
+    return ChangeText::tr("slot %1 · %2").arg(slotNumber(slot)).arg(KeyType::propose({name}).text(name));
 }
 
 } // namespace
@@ -131,8 +142,8 @@ ReviewItem ChangeText::item(const StagedChange &change, const StagedChanges &all
                     .newName = change.write.partner,
                     .before = before ? std::optional(before->value) : std::nullopt,
                     .after = write.valueAfter(),
-                    .note =
-                        expiry(before ? before->lease : 0, write.leaseAfter(), write.timeToLive, !before)};
+                    .note = expiry(before ? before->lease : 0, write.leaseAfter(), write.timeToLive, !before),
+                    .readableKey = readableKeyOf(change.write.key)};
     if (newName && item.note.isEmpty() && item.before == item.after)
         item.note = write.leaseAfter() != 0 ? tr("value and lease stay") : tr("the value stays");
     return item;
@@ -147,7 +158,8 @@ ReviewItem ChangeText::item(const JournalRun &run, qsizetype entry)
             .newName = isRenamed ? to.key : QByteArray(),
             .before = from.before ? std::optional(from.before->value) : std::nullopt,
             .after = to.after,
-            .note = expiry(from.before ? from.before->lease : 0, to.lease, to.timeToLive, !from.before)};
+            .note = expiry(from.before ? from.before->lease : 0, to.lease, to.timeToLive, !from.before),
+            .readableKey = readableKeyOf(from.key)};
 }
 
 QString ChangeText::conflict(const StagedChange &change, const StoreFeatures &features)

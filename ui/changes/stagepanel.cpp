@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/changes/stagepanel.h"
 
+#include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "ui/changes/changetext.h"
 #include "ui/changes/settlesheet.h"
@@ -8,6 +9,7 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/effectsheet.h"
 #include "ui/workspace/keytext.h"
@@ -111,7 +113,12 @@ void StagePanel::drop(const QByteArray &key)
     if (const SharedChange next = m_rows.value(row + 1, m_rows.value(row - 1));
         next && m_list->current() == key)
         m_list->select(next->write.key);
+    const qint64 before = m_keys.stage().counts().changes;
     m_keys.stage().dropIf([&key](const StagedChange &change) { return change.write.key == key; });
+    if (const qint64 dropped = before - m_keys.stage().counts().changes; dropped > 1)
+        m_sheets.message().showMessage(
+            MessageBar::Severity::Information,
+            tr("%Ln change(s) left out. A row and its indexes only change together.", nullptr, int(dropped)));
 }
 
 bool StagePanel::isForbidden(const Write &write) const
@@ -143,6 +150,7 @@ ListCell StagePanel::cell(const QByteArray &key, int column) const
 ReviewItem StagePanel::item(const SharedChange &change)
 {
     ReviewItem item = ChangeText::item(*change, m_all);
+    item.encoding = m_keys.preferences().rules().ruleOf(item.key).encoding;
     item.headAct = {tr("Leave Out"), "reviewLeaveOut", [this, key = item.key] { drop(key); }};
     const SharedChange newName = changeOf(m_all, change->write.partner);
     if (newName && newName->isOvertaken) {

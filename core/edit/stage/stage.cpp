@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/stage/stage.h"
 
+#include <set>
 #include <utility>
 
 namespace etcdscope {
@@ -45,6 +46,32 @@ bool isIdle(const Write &write)
     return write.expected && write.valueAfter() == write.expected->value && !write.changesExpiry();
 }
 
+/// Returns the keys of all rows and index changes that are tied to a change for which `test` is true. Two
+/// rows are tied if one takes over an index key of the other.
+std::set<QByteArray> tiedKeys(const StagedChanges &changes,
+                              const std::function<bool(const StagedChange &)> &test)
+{
+    std::multimap<QByteArray, QByteArray> ties;
+    for (const SharedChange &change : changes) {
+        for (const QByteArray &row : change->indexedRows) {
+            ties.emplace(row, change->write.key);
+            ties.emplace(change->write.key, row);
+        }
+    }
+    QByteArrayList waiting;
+    for (const SharedChange &change : changes) {
+        if (ties.contains(change->write.key) && test(*change))
+            waiting += change->write.key;
+    }
+    std::set<QByteArray> tied;
+    while (!waiting.isEmpty()) {
+        const auto [key, isNew] = tied.insert(waiting.takeLast());
+        for (auto [tie, end] = ties.equal_range(*key); isNew && tie != end; ++tie)
+            waiting += tie->second;
+    }
+    return tied;
+}
+
 } // namespace
 
 bool Stage::hasBelow(const QByteArray &prefix) const
@@ -69,7 +96,7 @@ void Stage::unlink(const StagedChange &half, Edits &edits) const
     }
 }
 
-qint64 Stage::put(const std::vector<Write> &writes)
+qint64 Stage::put(const std::vector<Write> &writes, const std::map<QByteArray, QByteArrayList> &indexedRows)
 {
     Edits edits;
     qint64 leftOut = 0;
@@ -84,7 +111,11 @@ qint64 Stage::put(const std::vector<Write> &writes)
         const Write merged = staged ? mergedWrite(staged->write, write) : write;
         if (staged && merged.partner.isEmpty())
             unlink(*staged, edits);
-        edits[write.key] = isIdle(merged) && !(staged && staged->isUnsure) ? nullptr : sharedChange({merged});
+        StagedChange change{.write = merged, .indexedRows = staged ? staged->indexedRows : QByteArrayList()};
+        if (const auto rows = indexedRows.find(write.key); rows != indexedRows.end())
+            change.indexedRows += rows->second;
+        edits[write.key] =
+            isIdle(merged) && !(staged && staged->isUnsure) ? nullptr : sharedChange(std::move(change));
     }
     step(withEdits(m_changes, edits));
     return leftOut;
@@ -142,10 +173,11 @@ qint64 Stage::restore(const StagedChanges &changes)
 
 void Stage::dropIf(const std::function<bool(const StagedChange &)> &test)
 {
+    const std::set<QByteArray> tied = tiedKeys(m_changes, test);
     StagedChanges rest = m_changes;
     rest.removeIf([&](const SharedChange &change) {
         const SharedChange other = find(change->write.partner);
-        return test(*change) || (other && test(*other));
+        return test(*change) || (other && test(*other)) || tied.contains(change->write.key);
     });
     step(rest);
 }
@@ -166,7 +198,10 @@ bool Stage::rebase(const SharedChange &seen, const QByteArray &value)
         write.value = value;
     }
     write.expected = seen->theirs;
-    edits[write.key] = isIdle(write) ? nullptr : sharedChange({write, seen->undoes});
+    edits[write.key] =
+        isIdle(write)
+            ? nullptr
+            : sharedChange({.write = write, .undoes = seen->undoes, .indexedRows = seen->indexedRows});
     step(withEdits(m_changes, edits));
     return true;
 }

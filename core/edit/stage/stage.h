@@ -52,11 +52,14 @@ public:
     /// value keeps a staged lease, and a value that equals that of the cluster is no change any more.
     /// Returns how many writes were left out: a lease for a key that is to be deleted, or the deletion of a
     /// new name.
-    qint64 put(const std::vector<Write> &writes);
+    /// `indexedRows` adds to StagedChange::indexedRows, by the key of the write.
+    qint64 put(const std::vector<Write> &writes,
+               const std::map<QByteArray, QByteArrayList> &indexedRows = {});
     /// Stages many changes. A deletion replaces a staged edit, and a renaming takes it along. Any other
     /// change of a key that is staged already is left out. Returns how many were.
     qint64 add(const StagedChanges &changes);
-    /// Takes out the changes for which `test` is true, with the other halves of renamings.
+    /// Takes out the changes for which `test` is true, with the other halves of renamings. A row of a typed
+    /// table and the changes of its indexes are taken out together.
     void dropIf(const std::function<bool(const StagedChange &)> &test);
     /// Settles a conflict: the change will overwrite `seen->theirs`. `value` is what the key, or its new
     /// name, shall have. Returns false if `seen` is no longer staged, for example because the key has changed

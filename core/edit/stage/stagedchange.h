@@ -3,6 +3,7 @@
 
 #include "core/edit/write.h"
 
+#include <QByteArrayList>
 #include <QList>
 
 #include <memory>
@@ -18,6 +19,9 @@ struct StagedChange
     bool isUnsure = false;            ///< it was sent, and it is not known whether it was written
     bool isOvertaken = false;         ///< the key is no longer as `write` expects it
     std::optional<Entry> theirs = {}; ///< with isOvertaken: the key as it is now; empty = it does not exist
+    /// For a key of an index: the rows of a typed table whose edits have changed it. They leave the stage
+    /// together.
+    QByteArrayList indexedRows = {};
 
     /// Whether this is the half of a renaming that creates the new key. A person sees both halves as one
     /// change.
