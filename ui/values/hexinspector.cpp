@@ -42,7 +42,7 @@ HexInspector::HexInspector(const HexView &view, const QString &name, QWidget *pa
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_text->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_text->setWordWrap(false);
-    m_text->setFixedHeight(4 * fontMetrics().lineSpacing() + 4);
+    m_text->setFixedHeight(5 * fontMetrics().lineSpacing() + 4);
     m_text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     auto *const grid = new QGridLayout(this);
     grid->setContentsMargins(16, 4, 12, 2);
@@ -58,6 +58,7 @@ void HexInspector::refresh()
 {
     Coding bytes(m_view.data().mid(m_view.selectionStart(), 16));
     QStringList lines{tr("At byte %1").arg(formatNumber(m_view.selectionStart()))};
+    QStringList floats; // in a line of their own, because they are long
     for (int size = 1; size <= std::min<qsizetype>(8, bytes.source.size()); size *= 2) {
         qsizetype at = 0;
         const quint64 bits = m_isLittle->isChecked() ? bytes.takeLittle(at, size) : bytes.takeBig(at, size);
@@ -65,18 +66,19 @@ void HexInspector::refresh()
         QStringList words{withSign.startsWith(u'-')
                               ? tr("%1 bit: %2 or %3").arg(8 * size).arg(bits).arg(withSign)
                               : tr("%1 bit: %2").arg(8 * size).arg(bits)};
-        if (size < 4)
+        if (size < 4) {
             words.prepend(lines.takeLast());
-        else
-            words +=
-                {likelyTime(bits), tr("float %1")
-                                       .arg(QString::fromStdString(
-                                           (size == 4 ? Datum::ofFloat(std::bit_cast<float>(quint32(bits)))
-                                                      : Datum::ofDouble(std::bit_cast<double>(bits)))
-                                               .text))};
+        } else {
+            const Datum number = size == 4 ? Datum::ofFloat(std::bit_cast<float>(quint32(bits)))
+                                           : Datum::ofDouble(std::bit_cast<double>(bits));
+            words += likelyTime(bits);
+            floats += tr("%1 bit float: %2").arg(8 * size).arg(QString::fromStdString(number.text));
+        }
         words.removeAll(QString());
         lines += words.join(QStringLiteral(" · "));
     }
+    if (!floats.isEmpty())
+        lines += floats.join(QStringLiteral(" · "));
     if (const auto uuid = scalarText(ScalarType::Uuid, bytes.source))
         lines += tr("UUID: %1").arg(*uuid);
     m_text->setText(lines.join(u'\n'));

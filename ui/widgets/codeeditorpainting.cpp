@@ -19,6 +19,28 @@
 
 namespace etcdscope {
 
+namespace {
+
+/// Paints "…" behind each folded line from `block` on, whose top left corner is `at`.
+void paintFolds(const QPlainTextEdit &editor, QTextBlock block, QPointF at)
+{
+    QPainter painter(editor.viewport());
+    painter.setPen(toneText(editor.palette(), Tone::Muted));
+    for (; block.isValid() && at.y() < editor.viewport()->height(); block = block.next()) {
+        if (!block.isVisible())
+            continue;
+        const qreal height = editor.document()->documentLayout()->blockBoundingRect(block).height();
+        if (const QTextLayout &layout = *block.layout(); Folding::isFolded(block) && layout.lineCount() > 0) {
+            const QTextLine last = layout.lineAt(layout.lineCount() - 1);
+            painter.drawText(at + QPointF(last.naturalTextRect().right(), last.y() + last.ascent()),
+                             QStringLiteral(" …"));
+        }
+        at.ry() += height;
+    }
+}
+
+} // namespace
+
 void CodeEditor::paintEvent(QPaintEvent *event)
 {
     colourVisible();
@@ -33,6 +55,7 @@ void CodeEditor::paintEvent(QPaintEvent *event)
     if (!m_marks.empty())
         paintMarks();
     QPlainTextEdit::paintEvent(event);
+    paintFolds(*this, firstVisibleBlock(), contentOffset());
 }
 
 void CodeEditor::colourVisible()

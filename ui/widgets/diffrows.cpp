@@ -29,11 +29,21 @@ QString numbers(qsizetype left, qsizetype right, qsizetype width)
 
 QString lineNumbers(const LineRange &range)
 {
-    if (range.count == 0)
-        return DiffRows::tr("none");
     if (range.count == 1)
         return formatNumber(range.first + 1);
     return DiffRows::tr("%1–%2").arg(formatNumber(range.first + 1), formatNumber(range.end()));
+}
+
+QString hunkHeading(const DifferenceHunk &hunk)
+{
+    if (hunk.left.count == 0)
+        return (hunk.right.count == 1 ? DiffRows::tr("new line %1") : DiffRows::tr("new lines %1"))
+            .arg(lineNumbers(hunk.right));
+    if (hunk.right.count == 0)
+        return (hunk.left.count == 1 ? DiffRows::tr("removed line %1") : DiffRows::tr("removed lines %1"))
+            .arg(lineNumbers(hunk.left));
+    return DiffRows::tr("lines %1 → %2", "line numbers before and after")
+        .arg(lineNumbers(hunk.left), lineNumbers(hunk.right));
 }
 
 /// The part in which two lines differ, or nothing when they have too little in common for it to say anything.
@@ -81,8 +91,7 @@ void addChangedRows(QList<TextRow> &rows, const Difference &difference, const QL
 void addHunk(QList<TextRow> &rows, const Difference &difference, const DifferenceHunk &hunk, qsizetype width,
              qsizetype mostRows)
 {
-    rows.append(headingRow(DiffRows::tr("lines %1 → %2", "line numbers before and after")
-                               .arg(lineNumbers(hunk.left), lineNumbers(hunk.right))));
+    rows.append(headingRow(hunkHeading(hunk)));
     for (qsizetype i = 0; i < hunk.lines.size() && rows.size() <= mostRows;) {
         if (hunk.lines[i].kind == DifferenceKind::Equal) {
             TextRow row = lineRow(lineBytes(difference, hunk.lines[i]), u' ', RowKind::Plain);

@@ -151,6 +151,7 @@ void ComparePage::present(const QList<Source> &sources, const QByteArray &leftKe
     }
     m_sides[1].source->setCurrentIndex(leftKey == rightKey && sources.size() > 1 &&
                                        sources[0].keys->store().api() == sources[1].keys->store().api());
+    m_sides[1].key->selectAll();
 }
 
 KeySpace *ComparePage::keysOf(const Side &side) const
@@ -210,8 +211,11 @@ void ComparePage::compare()
             m_isComparing = false;
             if (m_isStale)
                 return compare();
-            m_summary->setText(m_sides[0].entry && m_sides[1].entry ? compared.summary
-                                                                    : tr("Compare two keys"));
+            const bool isOneKey =
+                keysOf(m_sides[0]) == keysOf(m_sides[1]) && m_sides[0].key->text() == m_sides[1].key->text();
+            m_summary->setText(!m_sides[0].entry || !m_sides[1].entry ? tr("Compare two keys")
+                               : isOneKey ? tr("Both sides show the same key. Enter another key.")
+                                          : compared.summary);
             const int scroll = m_sides[0].rows->verticalScrollBar()->value();
             m_sides[0].rows->setRows(compared.rows.left);
             m_sides[1].rows->setRows(compared.rows.right);
