@@ -648,6 +648,13 @@
             <numerusform>%Ln staged changes</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln change(s) left out. A row and its indexes only change together.</source>
+        <translation>
+            <numerusform>%Ln change left out. A row and its indexes only change together.</numerusform>
+            <numerusform>%Ln changes left out. A row and its indexes only change together.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TableActions</name>
@@ -663,6 +670,13 @@
         <translation>
             <numerusform>%Ln row copied</numerusform>
             <numerusform>%Ln rows copied</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1. An apostrophe keeps %Ln cell(s) from running as a formula</source>
+        <translation>
+            <numerusform>%1. An apostrophe keeps %Ln cell from running as a formula</numerusform>
+            <numerusform>%1. An apostrophe keeps %Ln cells from running as a formula</numerusform>
         </translation>
     </message>
 </context>

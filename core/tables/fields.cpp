@@ -114,6 +114,9 @@ EncodedValue withField(const DecodedValue &value, const FieldPath &path, const Q
                             notation.ok();
     if ((field->kind == Text && !isBareWord) || (field->kind == Null && (addsText || !notation.ok())))
         parsed = Datum::ofText(typed);
+    else if (!notation.ok() && field->isNumber())
+        return {.error = DecodingError{.problem = DecodingProblem::NotANumber,
+                                       .detail = QString::fromUtf8(typed).left(40)}};
     else if (!notation.ok())
         return {.error = notation.error};
     else if (field->kind == Float && parsed.kind == Integer && !decoderOf(value.encoding.format).isText)

@@ -99,6 +99,8 @@ void FolderTable::retry()
 void FolderTable::setPaused(bool paused)
 {
     m_isPaused = paused;
+    if (paused && m_isCancelled)
+        *m_isCancelled = true;
     if (m_reader)
         m_reader->setPaused(paused);
     if (m_isStale)

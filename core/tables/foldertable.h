@@ -36,7 +36,7 @@ public:
     void readAll();
     void stopReading();
     void retry();
-    /// While paused, nothing is read and contents() stay as they are.
+    /// While paused, nothing is read or decoded, and contents() stay as they are.
     void setPaused(bool paused);
 
     [[nodiscard]] const TableQuery &query() const { return m_query; }

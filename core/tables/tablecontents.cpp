@@ -137,7 +137,7 @@ void addStagedKeys(Rows &rows, const TableScope &scope, const TableContents::Upd
     std::ranges::inplace_merge(rows, rows.begin() + known, {}, keyOfRow);
 }
 
-void proposeLayout(TableContents &table, const StagedChanges &staged)
+void proposeLayout(TableContents &table, const StagedChanges &staged, const std::atomic<bool> &isCancelled)
 {
     constexpr qsizetype sampleBytes = 2 * 1024 * 1024;
     std::vector<Entry> samples;
@@ -152,7 +152,7 @@ void proposeLayout(TableContents &table, const StagedChanges &staged)
         bytes += sample.value.size();
         table.isSettled = samples.size() >= TableLayout::sampleSize || bytes > sampleBytes;
     }
-    table.layout = TableLayout::propose(table.layout.scope, table.choices, samples);
+    table.layout = TableLayout::propose(table.layout.scope, table.choices, samples, isCancelled);
 }
 
 /// Subfolders, numbers, texts, and last the rows without the field.
@@ -225,7 +225,7 @@ TableContents TableContents::updated(const Update &update, const std::atomic<boo
                   [](const SharedRow &row) { return !row->isFolder() && row->entry.modRevision == 0; });
     addStagedKeys(next.rows, layout.scope, update);
     if (!isSettled || next.choices != choices || next.rows.empty())
-        proposeLayout(next, update.staged);
+        proposeLayout(next, update.staged, isCancelled);
 
     const bool isAllNew = next.layout != layout || next.query.filter != query.filter;
     const RowFilter filter(next.query.filter, next.layout);

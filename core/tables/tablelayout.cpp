@@ -45,11 +45,12 @@ Encoding proposeScalar(const std::vector<DecodedValue> &values)
     return {};
 }
 
-Encoding proposeEncoding(const TableLayout &layout, const std::vector<Entry> &samples)
+Encoding proposeEncoding(const TableLayout &layout, const std::vector<Entry> &samples,
+                         const std::atomic<bool> &isCancelled)
 {
     std::vector<DecodedValue> values;
     for (const Entry &sample : samples) {
-        if (!sample.value.isEmpty()) {
+        if (!sample.value.isEmpty() && !isCancelled) {
             values.push_back(layout.decode(sample.key, sample.value));
             values.back().datum = {};
         }
@@ -73,17 +74,19 @@ Encoding proposeEncoding(const TableLayout &layout, const std::vector<Entry> &sa
 } // namespace
 
 TableLayout TableLayout::propose(const TableScope &scope, const TableChoices &choices,
-                                 const std::vector<Entry> &samples)
+                                 const std::vector<Entry> &samples, const std::atomic<bool> &isCancelled)
 {
     TableLayout layout{scope};
     layout.encoding = choices.rules.ruleOf(scope.prefix).encoding;
     if (layout.encoding.isAutomatic())
-        layout.encoding = proposeEncoding(layout, samples);
+        layout.encoding = proposeEncoding(layout, samples, isCancelled);
     layout.rules = choices.rules;
     QByteArrayList names;
     QHash<FieldPath, size_t> counts;
     size_t records = 0;
     for (const Entry &sample : samples) {
+        if (isCancelled)
+            return layout;
         names += sample.key.mid(scope.prefix.size());
         const QList<FieldPath> paths = fieldsOf(layout.decode(sample.key, sample.value).datum);
         records += !paths.isEmpty();

@@ -8,6 +8,7 @@
 
 #include <QList>
 
+#include <atomic>
 #include <optional>
 #include <vector>
 
@@ -45,9 +46,11 @@ struct TableLayout
     QList<FieldPath> fields = {FieldPath()}; ///< the columns, never none
     QList<FieldPath> offered = {};           ///< all fields of the samples
 
-    /// Proposes what was not chosen from some entries. Call it on a worker.
+    /// Proposes what was not chosen from some entries. Call it on a worker. The result is useless once
+    /// `isCancelled` is true.
     [[nodiscard]] static TableLayout propose(const TableScope &scope, const TableChoices &choices,
-                                             const std::vector<Entry> &samples);
+                                             const std::vector<Entry> &samples,
+                                             const std::atomic<bool> &isCancelled);
 
     [[nodiscard]] Encoding encodingOf(const QByteArray &key) const;
     /// Decodes with lower limits than for a single value, because a table has many.

@@ -5,6 +5,8 @@
 
 #include <QByteArrayList>
 
+#include <algorithm>
+
 namespace etcdscope {
 
 namespace {
@@ -17,6 +19,7 @@ QByteArray tableLine(QByteArrayList cells, TableFormat format)
             cell.replace('\\', "\\\\")
                 .replace('|', "\\|")
                 .replace('<', "\\<")
+                .replace('[', "\\[")
                 .replace('\r', "")
                 .replace('\n', "<br>");
         else
@@ -27,7 +30,8 @@ QByteArray tableLine(QByteArrayList cells, TableFormat format)
 
 } // namespace
 
-QByteArray tableText(const TableContents &table, const std::vector<int> &places, TableFormat format)
+std::optional<TableText> tableText(const TableContents &table, const std::vector<int> &places,
+                                   TableFormat format)
 {
     const TableLayout &layout = table.layout;
     QByteArrayList names{"key"};
@@ -35,32 +39,42 @@ QByteArray tableText(const TableContents &table, const std::vector<int> &places,
         const QByteArray name = path.isEmpty() ? "value" : path.join('.');
         names += names.contains(name) ? "value." + name : name;
     }
+    TableText written;
+    const auto lineOf = [&written, format](const QByteArrayList &cells) {
+        if (format != TableFormat::Markdown)
+            written.formulas += int(std::ranges::count_if(cells, looksLikeFormula));
+        return tableLine(cells, format);
+    };
     QByteArrayList lines;
     if (format == TableFormat::Csv || format == TableFormat::Markdown)
-        lines += tableLine(names, format);
+        lines += lineOf(names);
     if (format == TableFormat::Markdown)
         lines += tableLine(QByteArrayList(names.size(), "---"), format);
     qsizetype room = 64 * 1024 * 1024;
     for (const int place : places) {
         const TableRow &row = *table.rows[table.shown[place]];
+        if (row.isFolder())
+            continue;
         Datum value =
             row.problem ? Datum::ofTextOrBytes(row.value()) : layout.decode(row.entry.key, row.value()).datum;
         QByteArrayList cells{layout.nameOf(row.entry.key).toUtf8()};
         Datum object{Datum::Kind::Map};
         object.add(Datum::ofText(names[0]), Datum::ofText(cells[0]));
         for (const FieldPath &path : layout.fields) {
-            const Datum *const field = row.isFolder() ? nullptr : findField(value, path);
+            const Datum *const field = findField(value, path);
             const QByteArray meaning = field ? meaningOf(*field).toUtf8() : QByteArray();
             if (field)
                 object.add(Datum::ofText(names[cells.size()]),
                            meaning.isEmpty() ? asJson(*field) : Datum::ofText(meaning));
             cells += field && meaning.isEmpty() ? fieldText(*field) : meaning;
         }
-        lines += format == TableFormat::Json ? "\n  " + notationLine(object) : tableLine(cells, format);
+        lines += format == TableFormat::Json ? "\n  " + notationLine(object) : lineOf(cells);
+        ++written.rows;
         if (room -= lines.last().size(); room < 0)
             return {};
     }
-    return format == TableFormat::Json ? '[' + lines.join(',') + "\n]\n" : lines.join();
+    written.text = format == TableFormat::Json ? '[' + lines.join(',') + "\n]\n" : lines.join();
+    return written;
 }
 
 } // namespace etcdscope

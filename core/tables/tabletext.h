@@ -3,6 +3,7 @@
 
 #include "core/tables/tablecontents.h"
 
+#include <optional>
 #include <vector>
 
 namespace etcdscope {
@@ -14,9 +15,16 @@ enum class TableFormat {
     Markdown,
 };
 
-/// Writes the key and the fields of rows, which are places in `table.shown`. Cells are not cut. Empty if it
-/// has more than 64 MiB. Call it on a worker.
-[[nodiscard]] QByteArray tableText(const TableContents &table, const std::vector<int> &places,
-                                   TableFormat format);
+struct TableText
+{
+    QByteArray text = {};
+    int rows = 0;
+    int formulas = 0; ///< cells that got an apostrophe, see csvCell()
+};
+
+/// Writes the key and the fields of rows, which are places in `table.shown`. Subfolders are left out. Cells
+/// are not cut. Returns std::nullopt for more than 64 MiB. Call it on a worker.
+[[nodiscard]] std::optional<TableText> tableText(const TableContents &table, const std::vector<int> &places,
+                                                 TableFormat format);
 
 } // namespace etcdscope

@@ -27,12 +27,18 @@ QByteArray Coding::refuse(const Datum &wanted)
 
 bool Coding::admit(int depth, qsizetype offset, qsizetype bytes)
 {
+    constexpr qsizetype freeSize = 256; // a tiny value counts as so many bytes more
+    constexpr qsizetype itemsPerByte = 32;
+    constexpr qsizetype textPerByte = 1'024;
+    const qsizetype size = source.size() + freeSize;
     m_bytes += bytes;
     if (depth > DecodingLimits::depth)
         fail(DecodingProblem::TooDeep, offset);
     else if (++m_items > limits.items || m_bytes > limits.bytes ||
              (limits.isCancelled && *limits.isCancelled))
         fail(DecodingProblem::TooLarge, offset);
+    else if (m_limitsRepetition && (m_items > itemsPerByte * size || m_bytes > textPerByte * size))
+        fail(DecodingProblem::Repetitive, offset);
     return ok();
 }
 

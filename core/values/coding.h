@@ -45,6 +45,10 @@ public:
     /// Counts an item with `bytes` of text against the limits. Returns ok().
     [[nodiscard]] bool admit(int depth, qsizetype offset, qsizetype bytes = 0);
 
+    /// For a format whose parts can refer to each other. From now on, admit() fails with Repetitive when the
+    /// tree is out of proportion to `source`.
+    void limitRepetition() { m_limitsRepetition = true; }
+
     // These read at `at` and move it.
     [[nodiscard]] QByteArrayView take(qsizetype &at, quint64 size);
     [[nodiscard]] quint64 takeBig(qsizetype &at, int size);
@@ -64,6 +68,7 @@ public:
 private:
     qsizetype m_items = 0;
     qsizetype m_bytes = 0;
+    bool m_limitsRepetition = false;
 };
 
 /// Both return the lowest `size` bytes of a number.

@@ -21,6 +21,7 @@ enum class DecodingProblem {
     InvalidNumber,
     TooDeep,       ///< nested deeper than the decoder follows
     TooLarge,      ///< the decoded text would be out of proportion to the value
+    Repetitive,    ///< references repeat the same parts until the tree is out of proportion to the value
     UnknownType,   ///< a type byte or an opcode that the format does not have
     InvalidLength, ///< a length or an offset that does not fit
     Malformed,     ///< `detail` may have a library's words for it
@@ -28,6 +29,8 @@ enum class DecodingProblem {
     Encrypted,     ///< by Kubernetes; `detail` is "provider:key"
     CannotStore,   ///< when writing: the format has no way to say `detail`
     OnlyScalars,   ///< when writing: nothing but numbers and texts can be changed safely
+    SharedPart,    ///< when writing: the changed part stands in several places of the value
+    NotANumber,    ///< when writing: `detail` was typed in place of a number
     ReadOnly,      ///< when writing: the decoder has no encode()
 };
 

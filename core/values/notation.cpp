@@ -282,8 +282,20 @@ Datum asJson(Datum datum)
     return datum;
 }
 
+bool looksLikeFormula(const QByteArray &cell)
+{
+    if (cell.isEmpty() || !QByteArrayView("=+-@\t\r").contains(cell[0]))
+        return false;
+    bool isNumber = false;
+    (void)cell.toDouble(&isNumber);
+    return !isNumber ||
+           !std::ranges::all_of(cell, [](char c) { return QByteArrayView("+-.0123456789eE").contains(c); });
+}
+
 QByteArray csvCell(QByteArray text, char separator)
 {
+    if (looksLikeFormula(text))
+        text.prepend('\'');
     if (text.contains(separator) || text.contains('"') || text.contains('\n') || text.contains('\r'))
         return '"' + text.replace('"', "\"\"") + '"';
     return text;

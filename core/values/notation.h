@@ -20,7 +20,11 @@ namespace etcdscope {
 [[nodiscard]] Datum parseNotation(Coding &coding);
 /// Returns what JSON can say of `datum`. Everything else becomes a text with its notation.
 [[nodiscard]] Datum asJson(Datum datum);
-/// Returns a cell of CSV (RFC 4180), in quotation marks where it needs them.
+/// Whether a spreadsheet may run this cell: it begins with = + - @, a tab or a carriage return, and is no
+/// plain number.
+[[nodiscard]] bool looksLikeFormula(const QByteArray &cell);
+/// Returns a cell of CSV (RFC 4180), in quotation marks where it needs them. A cell that looksLikeFormula()
+/// gets an apostrophe in front, which makes it a text.
 [[nodiscard]] QByteArray csvCell(QByteArray text, char separator = ',');
 /// Returns a string of JSON. Only what JSON demands is escaped.
 [[nodiscard]] QByteArray jsonQuoted(QByteArrayView text);

@@ -54,7 +54,8 @@ void decodeContent(DecodedValue &value, const ValueDecoder &decoder, const Decod
 /// Bytes that are valid until they reach a limit are of that format.
 bool settles(Guess guess, const std::optional<DecodingError> &error)
 {
-    return guess == Guess::Surely || !error || error->problem == DecodingProblem::TooLarge;
+    return guess == Guess::Surely || !error || error->problem == DecodingProblem::TooLarge ||
+           error->problem == DecodingProblem::Repetitive;
 }
 
 DecodedValue detectLayers(DecodedValue value, const DecodingLimits &limits)

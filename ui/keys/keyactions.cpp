@@ -42,7 +42,7 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     revert = add(workspace, "keys.revert", tr("Re&vert Edit"), Effect::Local);
 
     section = MenuSection::ChangeKey;
-    rename = add(workspace, "keys.rename", tr("&Rename…"), Effect::Writes, {QKeySequence(Qt::Key_F2)});
+    rename = add(lists, "keys.rename", tr("&Rename…"), Effect::Writes, {QKeySequence(Qt::Key_F2)});
     duplicate = add(lists, "keys.duplicate", tr("D&uplicate…"), Effect::Writes);
     remove = add(lists, "keys.delete", tr("&Delete…"), Effect::Writes, {QKeySequence(Qt::Key_Delete)});
 

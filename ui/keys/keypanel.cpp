@@ -167,6 +167,23 @@ bool KeyPanel::focusTableFilter()
     return hasKeyboard;
 }
 
+bool KeyPanel::deleteTableRows()
+{
+    const bool hasRows = m_folder && m_folder->table().rowActions().focusedRow();
+    if (hasRows)
+        m_folder->table().rowActions().stageDeletion();
+    return hasRows;
+}
+
+KeyTarget KeyPanel::focusedTableRow() const
+{
+    const TableRow *const row = m_folder ? m_folder->table().rowActions().focusedRow() : nullptr;
+    if (!row)
+        return {};
+    return {.kind = row->isFolder() ? KeyTarget::Kind::Directory : KeyTarget::Kind::Key,
+            .bytes = row->entry.key};
+}
+
 void KeyPanel::showComparison(const QList<ComparePage::Source> &sources, const QByteArray &left,
                               const QByteArray &right)
 {

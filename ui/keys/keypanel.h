@@ -59,6 +59,10 @@ public:
                         const QByteArray &right);
     /// Gives the focus to the search field of the table, if the focus is on that page.
     [[nodiscard]] bool focusTableFilter();
+    /// Stages the deletion of the selected rows of the table, if the focus is on them.
+    [[nodiscard]] bool deleteTableRows();
+    /// The key or subfolder of the table that has the focus; of the kind None if there is none.
+    [[nodiscard]] KeyTarget focusedTableRow() const;
     void showNothing();
     /// Says how many rows are selected, when there is more than one. Forms and sheets stay.
     void showSeveral(qint64 rows);

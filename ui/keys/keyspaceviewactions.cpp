@@ -135,6 +135,8 @@ void KeySpaceView::keyCreated(const QByteArray &key, Position position)
 
 void KeySpaceView::startDelete()
 {
+    if (m_panel->deleteTableRows())
+        return;
     const SelectedKeys selected = selection();
     m_panel->page().flush();
     m_parts->turnToPage();
@@ -146,7 +148,11 @@ void KeySpaceView::startDelete()
 
 void KeySpaceView::startRename(bool duplicate)
 {
-    const SelectedKeys selected = selection();
+    const KeyTarget row = m_panel->focusedTableRow();
+    const SelectedKeys selected =
+        row.kind == KeyTarget::Kind::None
+            ? selection()
+            : within(selectionOf(row, m_keys.index().separator()), m_keys.feed().ranges());
     m_panel->page().flush();
     m_parts->turnToPage();
     if (!selected.isEmpty())

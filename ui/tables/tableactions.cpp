@@ -157,6 +157,20 @@ void TableActions::refresh()
     subfolders->setChecked(m_parts.table.scope().isDeep && !m_parts.table.scope().isSlot);
 }
 
+const TableRow *TableActions::focusedRow() const
+{
+    const TableView &view = m_parts.view;
+    const bool isFocused = view.isVisible() && view.window()->focusWidget() == &view;
+    return isFocused && view.selectionModel()->isSelected(view.currentIndex())
+               ? m_parts.model.rowAt(view.currentIndex())
+               : nullptr;
+}
+
+void TableActions::stageDeletion()
+{
+    m_remove->isEnabled() ? m_remove->trigger() : warn(ActionRegistry::reasonOf(m_remove));
+}
+
 void TableActions::stage(RowStager::Edit edit)
 {
     const TableContents &table = *m_parts.model.contents();
@@ -210,13 +224,22 @@ void TableActions::copy(TableFormat format)
     inBackground(
         this,
         [table = m_parts.model.contents(), places, format] {
-            return QString::fromUtf8(tableText(*table, places, format));
+            const std::optional<TableText> written = tableText(*table, places, format);
+            return std::pair(written, written ? QString::fromUtf8(written->text) : QString());
         },
-        [this, count = int(places.size())](const QString &text) {
-            if (text.isEmpty() && count > 0)
+        [this](const auto &copied) {
+            const auto &[written, text] = copied;
+            if (!written)
                 return warn(tr("Nothing was copied. The rows have more than 64 MiB."));
+            if (written->rows == 0)
+                return warn(tr("Nothing was copied. Only the rows of keys can be copied."));
             QGuiApplication::clipboard()->setText(text);
-            emit noted(tr("%Ln row(s) copied", nullptr, count));
+            const QString rows = tr("%Ln row(s) copied", nullptr, written->rows);
+            emit noted(written->formulas == 0
+                           ? rows
+                           : tr("%1. An apostrophe keeps %Ln cell(s) from running as a formula", nullptr,
+                                written->formulas)
+                                 .arg(rows));
         });
 }
 
@@ -233,6 +256,9 @@ void TableActions::sayRefusal(const RowStager::Refusal &refusal)
         warn(tr("Nothing was staged. %1").arg(errorSentence(*refusal.reading)));
     else if (refusal.isRenamed)
         warn(tr("Nothing was staged. A renaming of %1 is staged. Apply it first.").arg(name));
+    else if (refusal.encoding && refusal.encoding->problem == DecodingProblem::NotANumber)
+        warn(tr("Nothing was staged. “%1” is not a number. Write numbers like 1500 or 1.5.")
+                 .arg(refusal.encoding->detail));
     else if (refusal.encoding && refusal.encoding->step.isEmpty())
         warn(tr("Nothing was staged. This field of %1 is not a text (%2). To make it one, use quotation "
                 "marks.")

@@ -41,6 +41,11 @@ public:
 
     /// Makes those available that fit the selection.
     void refresh();
+    /// Returns the current row if it is selected and the keyboard is in the table; otherwise null.
+    [[nodiscard]] const TableRow *focusedRow() const;
+    /// Does what the Delete key does in the table.
+    void stageDeletion();
+
     [[nodiscard]] const QList<QAction *> &all() const { return m_all; }
     [[nodiscard]] RowStager &stager() { return m_stager; }
 

@@ -114,7 +114,7 @@ QString TableModel::remark(const TableRow &row) const
         return tr("schema not usable");
     if (row.problem == DecodingProblem::TooLarge || row.problem == DecodingProblem::TooDeep)
         return tr("too large for a table");
-    if (row.problem == DecodingProblem::Encrypted)
+    if (row.problem == DecodingProblem::Encrypted || row.problem == DecodingProblem::Repetitive)
         return DecodingText::problem({.problem = *row.problem, .detail = row.problemDetail});
     return tr("not %1, %2").arg(formatName(row.problemDetail), formatExactSize(row.value().size()));
 }

@@ -113,6 +113,9 @@ QWidget *TablePanel::makePreview()
     m_value->setObjectName(QStringLiteral("tableValue"));
     m_value->setAccessibleName(tr("Value of the row"));
     m_value->setFrameShape(QFrame::NoFrame);
+    QSizePolicy keepsRoom = m_value->sizePolicy();
+    keepsRoom.setRetainSizeWhenHidden(true);
+    m_value->setSizePolicy(keepsRoom);
     m_value->setMinimumHeight(listRowHeight(fontMetrics()));
     auto *const column = new QVBoxLayout(preview);
     column->setContentsMargins(0, 0, 0, 0);
@@ -201,6 +204,8 @@ void TablePanel::showEvent(QShowEvent *)
 void TablePanel::hideEvent(QHideEvent *)
 {
     m_table.setPaused(true);
+    if (!m_sheets->sheet() && m_sheets->message().severity() == MessageBar::Severity::Warning)
+        m_sheets->message().dismiss();
     QTimer::singleShot(0, m_actions, &TableActions::refresh); // the view is hidden after its parent
 }
 
@@ -300,10 +305,11 @@ void TablePanel::showCurrent()
     const TableRow *const row = m_model->rowAt(m_view->currentIndex());
     const TableLayout &table = m_model->contents()->layout;
     m_preview->setVisible(m_model->contents()->folders < qint64(m_model->contents()->rows.size()));
-    m_name->setText(row ? table.nameOf(row->entry.key).left(400) : QString());
+    m_name->setText(row ? table.nameOf(row->entry.key).left(400) : tr("Select a row to see its value."));
     const auto previewed = row && !row->isFolder()
                                ? std::optional(std::pair(row->value(), table.encodingOf(row->entry.key)))
                                : std::nullopt;
+    m_value->setVisible(previewed.has_value());
     if (std::exchange(m_previewed, previewed) == previewed)
         return;
     m_value->cancel();

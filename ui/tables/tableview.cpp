@@ -96,6 +96,8 @@ public:
         painter->save();
         painter->fillRect(option.rect, ground);
         QRect area = option.rect.adjusted(cellPadding, 0, -cellPadding, 0);
+        // The edge of the view must not cut a number so that it reads as another.
+        area.setRight(std::min(area.right(), m_view.viewport()->width() - 2));
         if (!option.icon.isNull()) {
             option.icon.paint(painter, QRect(area.left(), area.top(), 14, area.height()));
             area.adjust(18, 0, 0, 0);
@@ -176,6 +178,7 @@ TableView::TableView(TableModel &model, QWidget *parent)
     setHorizontalScrollMode(ScrollPerPixel);
     setContextMenuPolicy(Qt::CustomContextMenu);
     horizontalHeader()->setSectionsClickable(true);
+    connect(horizontalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update));
     connect(horizontalHeader(), &QHeaderView::sectionResized, this, [this] {
         if (!m_isFitting)
             m_widths.clear();
@@ -262,6 +265,7 @@ void TableView::fitColumns()
 void TableView::resizeEvent(QResizeEvent *event)
 {
     RowTable::resizeEvent(event);
+    viewport()->update();
     fitColumns();
 }
 

@@ -33,6 +33,8 @@ QString DecodingText::problem(const DecodingError &error)
         return tr("nested too deeply to format");
     case DecodingProblem::TooLarge:
         return tr("too large to format");
+    case DecodingProblem::Repetitive:
+        return tr("repeats its own parts too often");
     case DecodingProblem::UnknownType:
         return tr("unknown type");
     case DecodingProblem::InvalidLength:
@@ -48,6 +50,11 @@ QString DecodingText::problem(const DecodingError &error)
     case DecodingProblem::OnlyScalars:
         return tr("only single numbers and texts can be changed safely in this %1 value")
             .arg(formatName(error.step));
+    case DecodingProblem::SharedPart:
+        return tr("this list, object or text stands in two or more places of the %1 value")
+            .arg(formatName(error.step));
+    case DecodingProblem::NotANumber:
+        return tr("“%1” is not a number").arg(error.detail);
     case DecodingProblem::ReadOnly:
         return tr("%1 is read-only here").arg(formatName(error.step));
     }
@@ -67,6 +74,9 @@ QString DecodingText::notDecoded(const DecodingError &error)
         return tr("This Kubernetes object is %1. Only the API server can read it.").arg(problem(error));
     case DecodingProblem::NoSchema:
         return tr("The schema cannot be used: %1").arg(error.detail);
+    case DecodingProblem::Repetitive:
+        return tr("This %1 value is not decoded, because it repeats its own parts too often.")
+            .arg(formatName(error.step));
     case DecodingProblem::TooLarge:
     case DecodingProblem::TooDeep:
         return tr("This %1 value is %2. Decoding stopped at %3.")

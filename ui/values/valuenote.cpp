@@ -72,6 +72,11 @@ void ValueNote::sayNotDecoded()
 {
     const DecodingError error = m_reader.error().value_or(DecodingError());
     const QString text = DecodingText::notDecoded(error);
+    if (error.problem == DecodingProblem::Repetitive) { // no byte is wrong
+        if (say(text))
+            offerHex();
+        return;
+    }
     const bool hasPlace = m_reader.decoded().value.layers.size() == 1 &&
                           error.problem != DecodingProblem::NoSchema &&
                           error.problem != DecodingProblem::Encrypted;

@@ -39,6 +39,7 @@ public:
 
     Datum read()
     {
+        m_coding.limitRepetition();
         return table(follow(0),
                      m_schema
                          ? m_schema->objects()->LookupByKey(m_coding.encoding.message.toUtf8().constData())

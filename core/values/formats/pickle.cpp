@@ -287,6 +287,24 @@ std::optional<QByteArray> splicedPickle(QByteArray bytes, Pickle &former, const 
     return bytes;
 }
 
+/// Fails at the first changed part that cannot be spliced. The place is one in the text that the person has
+/// typed.
+QByteArray refuseRewriting(Coding &coding, const Datum &wanted, const Datum &former)
+{
+    DecodingError error{DecodingProblem::OnlyScalars};
+    for (const ChangedPart &part : changedParts(wanted, former)) {
+        const bool hasPlace = part.former->end > part.former->begin;
+        if (hasPlace && part.wanted->isScalar())
+            continue;
+        const bool isShared = !hasPlace && part.former->begin == Pickle::sharedPlace;
+        if (error.offset == 0 || part.wanted->begin < error.offset)
+            error = {isShared ? DecodingProblem::SharedPart : DecodingProblem::OnlyScalars,
+                     part.wanted->begin};
+    }
+    coding.error = error;
+    return {};
+}
+
 QByteArray encodePickle(Coding &coding, const Datum &wanted, const Datum *former)
 {
     if (!former)
@@ -296,7 +314,7 @@ QByteArray encodePickle(Coding &coding, const Datum &wanted, const Datum *former
     if (const auto spliced = splicedPickle(coding.source, pickle, wanted, canRewrite))
         return *spliced;
     if (!canRewrite)
-        coding.fail(DecodingProblem::OnlyScalars, 0);
+        return refuseRewriting(coding, wanted, pickle.datum);
     return PickleWriter(coding, pickle.protocol).pickle(wanted);
 }
 

@@ -72,6 +72,7 @@ public:
 
     Pickle run()
     {
+        m_coding.limitRepetition();
         while (m_coding.admit(0, m_at)) {
             m_begin = m_at;
             const auto code = PickleCode(number(1));
@@ -385,7 +386,7 @@ private:
         if (node.isUnfolding)
             return {Kind::Tagged, "recursion"};
         isShared |= node.isShared;
-        Datum datum = isShared ? placed(node.datum, 0, 0) : node.datum;
+        Datum datum = isShared ? placed(node.datum, Pickle::sharedPlace, Pickle::sharedPlace) : node.datum;
         node.isUnfolding = true;
         for (size_t i = 0; i < node.items.size() && m_coding.ok(); ++i)
             datum.items.push_back(unfold(node.items[i], depth + 1, isShared));

@@ -89,6 +89,9 @@ struct Pickle
         qsizetype size;
     };
 
+    /// Begin and end of a part that stands in several places. All other parts without a place have 0.
+    static constexpr quint32 sharedPlace = 1;
+
     Datum datum;      ///< a scalar has a place only if one opcode makes it and nothing else refers to it
     int protocol = 0; ///< 0 also for 1, which does not name itself
     std::vector<Frame> frames;

@@ -288,6 +288,7 @@ void TestBulkOperations::unsavedEditsGoAlongWithARenamedDirectory()
         f->replaceText(QStringLiteral("edited"));
     }
     f->select("/app/");
+    f->tree()->setFocus();
     f->press(Qt::Key_F2);
     f->find<QLineEdit>("renameName")->setText(QStringLiteral("/moved/"));
     QTRY_VERIFY(ready("renameConfirm"));
@@ -342,7 +343,7 @@ void TestBulkOperations::escapeKeepsTheNewName()
     f->click("keptContinue");
     QCOMPARE(f->find<QLineEdit>("renameName")->text(), QStringLiteral("/zoo/tiger"));
     f->press(Qt::Key_Escape);
-    f->text()->setFocus(); // F2 works in the value too
+    f->tree()->setFocus();
     f->press(Qt::Key_F2);
     QCOMPARE(f->find<QLineEdit>("renameName")->text(), QStringLiteral("/zoo/tiger"));
     f->click("renameCancel");

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/edit/savedwork.h"
 #include "core/preferences/preferences.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
@@ -125,7 +126,7 @@ private slots:
         QVERIFY(w->trigger("table.sort"));
         ETCDSCOPE_SOON(names() == "sub/ b a c" && rows()->currentIndex().row() == 2);
         QVERIFY(w->type("tableFilter", "n < 50"));
-        ETCDSCOPE_SOON(names() == "b a" && w->says("folderFacts", "2 of 4 match"));
+        ETCDSCOPE_SOON(names() == "b a" && w->says("folderFacts", "2 of 4 rows match"));
         rows()->selectAll();
         for (const auto &format : {std::pair{"table.copyCsv", "key,n,s\nb,9,z\na,10,\"x,y\"\n"},
                                    {"table.copyMarkdown", "| b | 9 | z |"},
@@ -152,6 +153,110 @@ private slots:
         ETCDSCOPE_SOON(textOf("valueReader") == "deep packed");
         QTest::keyClick(w->part("valueReader"), Qt::Key_Escape);
         ETCDSCOPE_SOON(w->says("tableRowName", "sub/d"));
+    }
+
+    void aRowAndItsIndexAreLeftOutTogether()
+    {
+        QVERIFY(python("for i, name in enumerate(['ada', 'bob']):\n etcd.put(struct.pack('>HQ', 1, 300 + i), "
+                       "cbor2.dumps({'name': name, 'n': 1}))\n etcd.put(b'\\0\\3' + name.encode(), "
+                       "struct.pack('>Q', 300 + i))"));
+        open();
+        QVERIFY(w->trigger("keys.typedTables"));
+        ETCDSCOPE_SOON(w->says("tableIndex", "is an index by"));
+        QVERIFY(editCell("|ada|", 1, "eva") && editCell("|eva|", 2, "2") && editCell("|bob|", 1, "cy"));
+        ETCDSCOPE_SOON(keys().stage().counts().changes == 6 && has("|eva|2|"));
+        SavedWork work;
+        work.staged = keys().stage().changes();
+        const auto kept = SavedWork::fromBytes(work.toBytes());
+        QVERIFY(kept && kept->staged.last()->indexedRows.size() == 1);
+        QVERIFY(w->trigger("view.changes") && w->select("stageList", "slot 1 · 300") &&
+                w->trigger("changes.drop"));
+        ETCDSCOPE_SOON(w->says("changesMessage", "only change together"));
+        QCOMPARE(keys().stage().counts().changes, 3);
+        QVERIFY(w->select("stageList", "slot 3 · cy") && w->trigger("changes.drop"));
+        QCOMPARE(keys().stage().counts().changes, 0);
+    }
+
+    void copiedCellsAreNoFormulas()
+    {
+        ctl("put /f/a {\"=1\":\"@SUM(1)\",\"n\":-1.5,\"s\":\"[x](y)\"}");
+        ctl("put /f/sub/b 1");
+        open();
+        QVERIFY(goTo("/f/"));
+        ETCDSCOPE_SOON(names() == "sub/ a");
+        rows()->selectAll();
+        for (const auto &format : {std::pair{"table.copyCsv", "key,'=1,n,s\na,'@SUM(1),-1.5,[x](y)\n"},
+                                   {"table.copy", "a\t'@SUM(1)\t-1.5"},
+                                   {"table.copyMarkdown", "| \\[x](y) |"}}) {
+            QVERIFY(w->trigger(format.first));
+            ETCDSCOPE_SOON(QGuiApplication::clipboard()->text().toUtf8().contains(format.second));
+        }
+    }
+
+    void theKeyMenuFollowsTheFocusedRow()
+    {
+        ctl("put /f/a {\"n\":1}");
+        ctl("put /f/b {\"n\":2}");
+        open();
+        QVERIFY(goTo("/f/") && w->select("tableRows", "b|2|"));
+        rows()->setFocus();
+        QVERIFY(w->trigger("keys.delete"));
+        ETCDSCOPE_SOON(keys().stage().find("/f/b") && keys().stage().counts().changes == 1);
+        QVERIFY(w->select("tableRows", "a|1|") && w->trigger("keys.rename"));
+        ETCDSCOPE_SOON(w->says("renameName", "/f/a"));
+
+        QVERIFY(w->trigger("view.keys") && goTo("/f/b"));
+        ETCDSCOPE_SOON(w->part("valueText") && !w->part("renameName"));
+        w->part("valueText")->setFocus();
+        QTest::keyClick(w->part("valueText"), Qt::Key_F2);
+        QVERIFY(!w->part("renameName"));
+    }
+
+    void aWrongNumberIsCalledSo()
+    {
+        ctl("put /f/a {\"n\":1}");
+        open();
+        QVERIFY(goTo("/f/") && w->select("tableRows", "a|1|"));
+        rows()->setCurrentIndex(rows()->currentIndex().siblingAtColumn(1));
+        QVERIFY(w->trigger("table.edit") && w->type("tableCell", "1,5"));
+        QTest::keyClick(w->part("tableCell"), Qt::Key_Return);
+        ETCDSCOPE_SOON(w->says("tableMessage", "“1,5” is not a number"));
+    }
+
+    void aPickleThatRepeatsItselfIsNotUnfolded()
+    {
+        QVERIFY(python("l = [1]\nfor i in range(60): l = [l, l]\netcd.put('/f/a', pickle.dumps(l, 2))"));
+        open();
+        QVERIFY(goTo("/f/"));
+        ETCDSCOPE_SOON(has("repeats its own parts"));
+        QVERIFY(goTo("/f/a"));
+        ETCDSCOPE_SOON(w->part("noteEditHex") && !w->part("noteShowPlace"));
+    }
+
+    void aConflictIsShownDecodedAndMergesByMember()
+    {
+        const auto put = [this](const QByteArray &members) {
+            return python("etcd.put('/k', gzip.compress(cbor2.dumps({" + members + "}), mtime=0))");
+        };
+        QVERIFY(put("'age': 1, 'on': True"));
+        open();
+        QVERIFY(goTo("/k"));
+        ETCDSCOPE_SOON(textOf("valueReader").contains("age"));
+        QVERIFY(w->type("valueReader", R"({"age": 2, "on": true})"));
+        ETCDSCOPE_SOON(keys().drafts().contains("/k"));
+        QVERIFY(put("'age': 1, 'on': False"));
+        ETCDSCOPE_SOON(w->view->findChild<KeysWorkspace *>()->current().current()->modRevision == 3);
+        QVERIFY(w->trigger("keys.save"));
+        ETCDSCOPE_SOON(textOf("conflictTheirs").contains("\"on\": false") &&
+                       w->says("conflictSummary", "No conflicts"));
+        QVERIFY(w->click("conflictMergeBoth") && w->trigger("keys.stage"));
+        ETCDSCOPE_SOON(keys().stage().find("/k"));
+
+        QVERIFY(put("'age': 1, 'on': False, 'new': 7") && w->trigger("view.changes"));
+        ETCDSCOPE_SOON(w->part("reviewTakeBoth"));
+        QVERIFY(w->click("reviewTakeBoth") && apply());
+        QVERIFY(python(
+            "assert cbor2.loads(gzip.decompress(etcd.get('/k')[0])) == {'age': 2, 'on': False, 'new': 7}"));
     }
 
     void aCellThatWasOvertakenIsAConflict()

@@ -143,7 +143,9 @@ private slots:
             QCOMPARE(retyped(written(""), " 41", " 41, 2").bytes, written(", 2"));
         }
         const QByteArray shared = python("pickle.dumps([v, v, 99], 4)");
-        QVERIFY(retyped(shared, "41", "42").error); // that would part the two
+        const DecodingError parted = retyped(shared, "41", "42").error.value_or(DecodingError());
+        QCOMPARE(parted.problem, DecodingProblem::SharedPart);
+        QCOMPARE(parted.line, 4);
         QCOMPARE(retyped(shared, "99", "98").bytes, python("pickle.dumps([v, v, 98], 4)"));
     }
 

@@ -59,7 +59,7 @@ private slots:
              {std::pair{"cbor", '\x81'}, {"cbor", '\xc6'}, {"msgpack", '\x91'}, {"json", '['}, {"yaml", '['}})
             QCOMPARE(problem(QByteArray(1'000'000, byte), {format}), TooDeep);
         QCOMPARE(problem('N' + QByteArray(50'000, '\x85') + '.', {"pickle"}), TooDeep);
-        QCOMPARE(problem('N' + QByteArray("2\x86").repeated(100) + '.', {"pickle"}), TooLarge);
+        QCOMPARE(problem('N' + QByteArray("2\x86").repeated(100) + '.', {"pickle"}), Repetitive);
         for (const auto &[format, hex] : {std::pair{"cbor", "5b7fffffffffffffff"},
                                           {"cbor", "9affffff00"},
                                           {"msgpack", "ddffffffff"},

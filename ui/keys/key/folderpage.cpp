@@ -48,8 +48,8 @@ FolderPage::FolderPage(KeySpace &keys, KeyActions &actions, WriteTarget &target,
     for (QWidget *const button : std::as_const(m_folderButtons))
         m_head->parts().addWidget(button);
     m_head->parts().addWidget(newHeadButton(rows.newRow, this));
-    m_head->parts().addWidget(
-        newMoreButton(QStringLiteral("folderMore"), tr("More actions for the table"), rows.all(), this));
+    m_head->parts().addWidget(newMoreButton(QStringLiteral("folderMore"), tr("More actions for the table"),
+                                            rows.all() + QList{actions.exportKeys}, this));
     auto *const second = new FrameRow(FrameRow::Kind::Second, this);
     second->parts().addWidget(m_facts, 1);
 
@@ -142,14 +142,16 @@ void FolderPage::refresh()
 
     QList<Fact> facts;
     if (!contents.query.filter.isEmpty())
-        facts += Fact{tr("%1 match"), tr("%1 of %2")
-                                          .arg(formatNumber(qint64(contents.shown.size())),
-                                               formatNumber(qint64(contents.rows.size())))};
+        facts += Fact{tr("%1 rows match"), tr("%1 of %2")
+                                               .arg(formatNumber(qint64(contents.shown.size())),
+                                                    formatNumber(qint64(contents.rows.size())))};
     const auto folder = scope.isSlot ? std::nullopt : m_keys.index().findDirectory(scope.prefix);
     const qint64 all = std::max(contents.keys, folder ? m_keys.index().keyCount(*folder) : 0);
     facts += Fact{all == 1 ? tr("%1 key") : tr("%1 keys"), formatNumber(all)};
     if (all != contents.keys && contents.keys > 0)
-        facts += Fact{tr("%1 in the table"), formatNumber(contents.keys)};
+        facts += source.isComplete() && contents.folders > 0
+                     ? Fact{tr("%1 of them in subfolders"), formatNumber(all - contents.keys)}
+                     : Fact{tr("%1 of them in the table"), formatNumber(contents.keys)};
     if (contents.keys > 0)
         facts += Fact{tr("values %1"), formatSize(contents.bytes)};
     if (contents.leased > 0)
