@@ -46,7 +46,9 @@ QList<OfferedFormat> offeredFormats()
             {ExportPage::tr("YAML of decoded values"), "yaml",
              ExportPage::tr("For reading. It cannot be imported."), yamlFormat},
             {ExportPage::tr("CSV of decoded values"), "csv",
-             ExportPage::tr("For a spreadsheet. It cannot be imported."), csvFormat},
+             ExportPage::tr("For a spreadsheet. A text that looks like a formula gets an apostrophe in "
+                            "front. It cannot be imported."),
+             csvFormat},
             {ExportPage::tr("etcdctl script"), "sh",
              ExportPage::tr("A shell script that puts the exact bytes, with new leases. It overwrites keys "
                             "without comparing them."),
