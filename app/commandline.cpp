@@ -103,7 +103,7 @@ struct Options
     QCommandLineOption workspace{
         QStringLiteral("workspace"),
         CommandLineText::tr(
-            "Workspace to show: keys, watch, leases, locks, changes, cluster, access or log."),
+            "Workspace to show: keys, watch, leases, locks, changes, cluster, access, transfer or log."),
         QStringLiteral("NAME")};
     QCommandLineOption screenshotDelay{QStringLiteral("screenshot-delay"), {}, QStringLiteral("SECONDS")};
     QCommandLineOption help{{QStringLiteral("h"), QStringLiteral("help")},

@@ -93,9 +93,11 @@ Call<std::vector<Entry>> readKeys(KeyStore &store, const std::vector<QByteArray>
     if (!store.features().transactions) {
         const auto entries = std::make_shared<std::vector<Entry>>();
         const auto read = [&store, keys, entries](size_t i) {
-            return withoutValue(store.get(keys[i]), [entries](const ReadResult &one) {
-                if (one.entry)
-                    entries->push_back(*one.entry);
+            return store.get(keys[i]).transform([entries](const Result<ReadResult> &one) -> Result<void> {
+                if (one && one->entry)
+                    entries->push_back(*one->entry);
+                // A conflict in reading: a part of the path is a key, so there is no such key.
+                return one || one.error().kind == ErrorKind::Conflict ? Result<void>() : one.error();
             });
         };
         return forEachCall(keys.size(), 1, &store, read).transform([entries](const Result<void> &all) {

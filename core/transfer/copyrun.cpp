@@ -35,6 +35,7 @@ CopyRun::CopyRun(CopyJob job, KeySpace &to)
     : m_job(std::move(job))
     , m_to(to)
     , m_path(jobPath(to))
+    , m_isLeftOver(m_job.run != 0)
     , m_mayFindOwnWrites(m_job.run != 0)
 {
     if (m_job.run == 0)
@@ -166,6 +167,12 @@ void CopyRun::readNext()
     if (!m_pairing) {
         m_pairing = std::make_unique<Pairing>(KeySource::open(m_job.source, m_from), m_to, m_job.mapping,
                                               m_job.passed);
+        if (m_isLeftOver && m_to.store().features().history) {
+            m_pairing->pairSkipped();
+            const JournalRun *const run = m_to.journal().find(m_job.run);
+            for (qsizetype i = m_journalled.size(); run && i < run->size(); ++i)
+                m_journalled.insert(run->at(i).key);
+        }
         connect(m_pairing.get(), &Pairing::paired, this, &CopyRun::take);
         connect(m_pairing.get(), &Pairing::ended, this, &CopyRun::finish);
         connect(m_pairing.get(), &Pairing::failed, this,
@@ -180,7 +187,10 @@ void CopyRun::take(std::vector<KeyPair> &pairs)
         return forgetHistory();
     m_afterPart = m_job;
     m_afterPart.passed = std::max(m_job.passed, m_pairing->passed());
+    m_step = recoverJournal(pairs);
     std::erase_if(pairs, [this](const KeyPair &pair) {
+        if (pair.wasPassed)
+            return true;
         const bool isTaken = m_job.choices.takes(pair.standing, pair.sort);
         const bool isNewer = pair.there && pair.there->modRevision > m_job.previewedAt.value;
         if (isNewer && pair.standing == KeyPair::Standing::Same)
@@ -190,6 +200,44 @@ void CopyRun::take(std::vector<KeyPair> &pairs)
         return !isTaken;
     });
     const auto taken = std::make_shared<std::vector<KeyPair>>(std::move(pairs));
+    m_step.then(this, [this, taken](const Result<void> &read) {
+        if (read || read.error().kind == ErrorKind::Compacted) // then finish() counts them as missing
+            prepareWrites(taken);
+        else
+            rest(State::Failed, {TransferFailure::Cause::Destination, read.error()});
+    });
+}
+
+/// The journal reaches the disk some time after a write, so a program that was killed has lost entries.
+Call<void> CopyRun::recoverJournal(const std::vector<KeyPair> &pairs)
+{
+    std::map<QByteArray, Entry> lost;
+    for (const KeyPair &pair : pairs) {
+        if (m_isLeftOver && m_to.store().features().history && pair.standing == KeyPair::Standing::Same &&
+            pair.there->modRevision > m_job.previewedAt.value && !m_journalled.contains(pair.name) &&
+            m_job.choices.takes(KeyPair::Standing::New, pair.sort))
+            lost[pair.name] = *pair.there;
+    }
+    std::vector<QByteArray> names;
+    for (const auto &[name, now] : lost)
+        names.push_back(name);
+    const auto add = [this, lost = std::move(lost)](const std::vector<Entry> &then) {
+        for (const auto &[name, now] : lost) {
+            Write write = Write::create(name, now.value,
+                                        now.lease ? LeaseChoice::attach(now.lease) : LeaseChoice::detach());
+            if (const auto before = std::ranges::lower_bound(then, name, {}, &Entry::key);
+                before != then.end() && before->key == name)
+                write.expected = *before;
+            if (!write.expected ||
+                (write.expected->value != now.value && m_job.choices.existing != CopyChoices::Existing::Skip))
+                m_to.journal().add({write}, {m_job.run}, {now.modRevision});
+        }
+    };
+    return withoutValue(readKeys(m_to.store(), names, m_job.previewedAt, DeniedKeys::Fail), add);
+}
+
+void CopyRun::prepareWrites(const std::shared_ptr<std::vector<KeyPair>> &taken)
+{
     const auto fail = [this](const Error &error) {
         rest(State::Failed, {TransferFailure::Cause::Destination, error});
     };
@@ -296,8 +344,6 @@ void CopyRun::finish()
 {
     if (m_pairing->passed() != m_job.total)
         return rest(State::Failed, {TransferFailure::Cause::Changed});
-    // The journal reaches the disk some time after a write, so a program that was killed has lost some
-    // entries.
     const JournalRun *const run = m_to.journal().find(m_job.run);
     if (const qint64 lost = m_job.written - (run ? run->size() + run->missing : 0); lost > 0)
         m_to.journal().addMissing({m_job.run}, lost);

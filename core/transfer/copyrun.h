@@ -8,6 +8,7 @@
 #include <QElapsedTimer>
 #include <QObject>
 #include <QPointer>
+#include <QSet>
 
 #include <map>
 #include <memory>
@@ -23,7 +24,8 @@ class FileClaim;
 ///
 /// Where the destination keeps its work on disk, the job lies beside that until it is finished or discarded.
 /// So a copy goes on after the program was killed. Keys that were written after the last note of progress
-/// are then found to be the same.
+/// are then found to be the same. Those that the journal has lost are added to it again, with their values
+/// at the revision of the preview.
 class CopyRun final : public QObject
 {
     Q_OBJECT
@@ -86,6 +88,8 @@ private:
     void keepJob();
     void readNext();
     void take(std::vector<KeyPair> &pairs);
+    void prepareWrites(const std::shared_ptr<std::vector<KeyPair>> &taken);
+    [[nodiscard]] Call<void> recoverJournal(const std::vector<KeyPair> &pairs);
     [[nodiscard]] Call<void> leaveOutDeleted(const std::shared_ptr<std::vector<KeyPair>> &pairs);
     [[nodiscard]] Call<void> grantLeases(const std::vector<KeyPair> &pairs);
     void write(const std::vector<KeyPair> &pairs);
@@ -109,6 +113,8 @@ private:
     State m_state = State::Stopped;
     QElapsedTimer m_kept;
     Call<void> m_step;
+    QSet<QByteArray> m_journalled; // when m_pairing began
+    const bool m_isLeftOver;
     bool m_mayFindOwnWrites; // an earlier attempt has written keys that the job does not count
     bool m_isOfAnotherHistory = false;
     bool m_hasRested = false; // m_writes has, so its leases may have ended

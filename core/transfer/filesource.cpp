@@ -61,7 +61,7 @@ struct FileSource::Reading
     [[nodiscard]] QByteArray stampNow() const
     {
         return QByteArray::number(file.size()) + ' ' +
-               QByteArray::number(file.fileTime(QFile::FileModificationTime).toMSecsSinceEpoch());
+               QByteArray::number(file.fileTime(QFile::FileMetadataChangeTime).toMSecsSinceEpoch());
     }
 
     Error fail(TransferFailure::Cause cause)

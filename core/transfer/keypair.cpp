@@ -22,6 +22,8 @@ Write CopyChoices::writeOf(const KeyPair &pair) const
                                                                                : TimeToLive::none();
     if (pair.source.kind == Entry::Kind::Directory && pair.sort != KeyPair::Sort::Directory)
         return Write::makeDirectory(pair.name, time);
+    if (pair.there && pair.there->lease == 0 && !pair.there->timeToLive && time.seconds <= 0)
+        return Write::save(*pair.there, pair.source.value);
     Write write = Write::create(pair.name, pair.source.value, LeaseChoice::detach(), time);
     write.expected = pair.there;
     return write;

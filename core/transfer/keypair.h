@@ -35,6 +35,7 @@ struct KeyPair
     Standing standing = Standing::New;
     Sort sort = Sort::Plain;
     bool isReversed = false; ///< in a comparison: only the destination has the key, and `source` is that key
+    bool wasPassed = false;  ///< an earlier attempt of the copy has dealt with it
 };
 
 /// Which keys are copied, and under what names.

@@ -33,9 +33,10 @@ struct SourceFacts
     Api api = Api::V3;
     quint64 clusterId = 0; ///< 0 = unknown
     Position position = {};
-    QByteArray prefix = {}; ///< of a file: what all its keys begin with
-    qint64 keys = -1;       ///< how many the head of a file announces; -1 = unknown
-    QByteArray stamp = {};  ///< changes with a file, or with the names in a store without history
+    QByteArray prefix = {};       ///< of a file: what all its keys begin with
+    qint64 keys = -1;             ///< how many the head of a file announces; -1 = unknown
+    QByteArray stamp = {};        ///< changes with a file, or with the names in a store without history
+    QByteArrayList notFound = {}; ///< those of SourceChoice::hidden that do not exist
 };
 
 /// Some keys of a source. The only directories among them are empty ones. A key in a directory with a time

@@ -106,12 +106,14 @@ void Pairing::pair(const SourcePart &part)
     std::vector<QByteArray> names;
     pairs->reserve(size_t(part.keys.size()));
     for (qsizetype i = 0; i < part.keys.size(); ++i) {
-        if (m_passed++ < m_skipped || !part.keys.key(i).startsWith(m_mapping.from))
+        const bool wasPassed = m_passed++ < m_skipped;
+        if ((wasPassed && !m_pairsSkipped) || !part.keys.key(i).startsWith(m_mapping.from))
             continue;
         KeyPair &pair = pairs->emplace_back(KeyPair{part.keys.entry(i), part.seconds[size_t(i)]});
         pair.name = m_mapping.from == m_mapping.to
                         ? pair.source.key
                         : m_mapping.to + pair.source.key.sliced(m_mapping.from.size());
+        pair.wasPassed = wasPassed;
         pair.sort = sortOf(pair, features);
         if (fitsStore(pair, features))
             names.push_back(pair.name);

@@ -25,6 +25,9 @@ public:
             Position at = {});
     ~Pairing() override;
 
+    /// The skipped keys get pairs too, see KeyPair::wasPassed. Call it before next().
+    void pairSkipped() { m_pairsSkipped = true; }
+
     /// One of the three signals follows, from the event loop. Their slots may destroy this object.
     void next();
 
@@ -56,6 +59,7 @@ private:
     const Position m_at;
     Position m_startedAt;
     qint64 m_passed = 0;
+    bool m_pairsSkipped = false;
     Call<void> m_starting;
     Call<SharedPart> m_reading;
     Call<std::vector<Entry>> m_lookingUp;

@@ -86,7 +86,7 @@ StoreSource::StoreSource(const SourceChoice &choice, KeySpace *keys)
         return;
     }
     connect(keys, &KeySpace::closing, this, close);
-    m_facts = {.api = keys->store().api(), .clusterId = keys->feed().clusterId()};
+    m_facts = {.api = keys->store().api(), .clusterId = keys->feed().clusterId(), .notFound = choice.hidden};
     const KeyRanges ranges = choice.ranges.within(keys->feed().ranges());
     if (!keys->store().features().pages) {
         std::vector<KeyRange> listed(ranges.begin(), ranges.end());
@@ -163,6 +163,10 @@ void StoreSource::listWhole(std::vector<KeyRange> ranges)
                 return fail(TransferFailure::Cause::Source, *error);
             if (!m_facts.position.isValid())
                 m_facts.position = m_listing->position();
+            if (const EntryBatch &found = m_listing->pending(); found.size() > 0)
+                m_facts.notFound.removeIf([first = found.key(0)](const QByteArray &path) {
+                    return first == path || first.startsWith(path.endsWith('/') ? path : path + '/');
+                });
             m_listed.emplace_back().swap(m_listing->pending());
             m_listing.reset();
             listWhole(ranges);

@@ -60,8 +60,12 @@ void Survey::take(std::vector<KeyPair> &pairs)
         if (isReversed && pair.there)
             continue;
         m_onlyInDestination += isReversed;
-        if (!isReversed)
+        if (!isReversed) {
             m_counts.add(pair);
+            m_isOrdered = std::exchange(m_lastKey, pair.source.key) < pair.source.key && m_isOrdered;
+        }
+        if (pair.seconds > 0 && pair.there && pair.there->lease == 0 && !pair.there->timeToLive)
+            m_madeExpiring.add(pair);
         if (pair.standing == KeyPair::Standing::Same)
             continue;
         const qsizetype before = pair.there ? pair.there->value.size() : 0;

@@ -43,6 +43,13 @@ public:
     } ///< of the source, also outside of the mapping
     /// Values from the v2 API with U+FFFD. The server sends that in place of bytes that are not UTF-8.
     [[nodiscard]] qint64 suspectValues() const { return m_suspectValues; }
+    /// Keys that never expire in the destination, and that an overwriting copy would give a time to live.
+    [[nodiscard]] qint64 madeExpiring(const CopyChoices &choices) const
+    {
+        return m_madeExpiring.taken(choices);
+    }
+    /// False if the keys of a file are not ascending. Then a key may stand twice.
+    [[nodiscard]] bool isOrdered() const { return m_isOrdered; }
     /// How much of the journal's limit writing all that differs would take.
     [[nodiscard]] qint64 journalBytes() const { return m_journalBytes; }
     /// The pairs that are not the Same. Once finished, those of key spaces are in byte order.
@@ -75,6 +82,8 @@ private:
     SourceFacts m_facts;
     Position m_startedAt;
     PairCounts m_counts;
+    PairCounts m_madeExpiring;
+    QByteArray m_lastKey;
     QList<SharedPair> m_rows;
     qsizetype m_forwardRows = -1; // -1 = the source is still being read
     qint64 m_rowBytes = 0;
@@ -82,6 +91,7 @@ private:
     qint64 m_keysRead = 0;
     qint64 m_suspectValues = 0;
     qint64 m_journalBytes = 0;
+    bool m_isOrdered = true;
     bool m_hasAllRows = true;
 };
 

@@ -96,6 +96,8 @@ void CopyPage::present(const TransferRequest &request, const KeySpace &to)
     m_source->choose(request.kind == TransferRequest::Kind::Import ? nullptr : request.keys, request.prefix,
                      request.selection);
     m_destination->choose(&to, request.prefix);
+    if (m_source->keys() && !m_source->keys()->store().features().changes) // restoring is to overwrite
+        m_existing->setCurrentIndex(int(CopyChoices::Existing::OverwriteUnchanged));
 }
 
 QString CopyPage::problem() const
@@ -169,7 +171,11 @@ void CopyPage::ask()
     const qint64 overwritten = counts.taken(choices()) - counts.taken(onlyNew);
     const EffectSheet::Effect said{
         .text = effect() + u'\n' +
-                tr("The keys are written in several transactions. You can stop, resume and undo the copy."),
+                (m_destination->keys()->workPath().isEmpty()
+                     ? tr("The keys are written in several transactions. Until this tab is closed, you can "
+                          "stop, resume and undo the copy.")
+                     : tr("The keys are written in several transactions. You can stop, resume and undo the "
+                          "copy.")),
         .danger = overwritten > WriteTarget::mostWithoutTyping
                       ? tr("This overwrites %1.").arg(keysText(overwritten))
                       : QString(),
@@ -256,7 +262,7 @@ void CopyPage::resume()
     if (job.source.file.isEmpty() && !sourceOf(job))
         return sayUnfinished(tr("Open %1 in another tab first.").arg(job.sourceName));
     if (!target.refusal().isEmpty()) {
-        sayUnfinished(target.refusal());
+        sayUnfinished(m_run->failure().error.kind == ErrorKind::ReadOnly ? QString() : target.refusal());
         return target.requestUnlock();
     }
     if (!m_source->problem().isEmpty() || m_source->keys() != sourceOf(job))
@@ -326,7 +332,7 @@ void CopyPage::followRun()
         // The comparison afterwards. A copy into its own source would find what it has just written.
         if (m_source->keys() != m_destination->keys() ||
             !run->job().mapping.to.startsWith(run->job().mapping.from) || m_source->choice().at.isValid())
-            startSurvey(Survey::Extent::Source);
+            startSurvey(Survey::Extent::Source, run->job().mapping.unchangedSince);
     }
     refresh();
 }

@@ -185,15 +185,18 @@ void ExportPage::finish(const std::optional<TransferFailure> &failure)
 {
     const Position position = m_run->facts().position;
     const QString path = QDir::toNativeSeparators(m_path);
+    const QString missing = TransferText::notFound(m_run->facts());
     if (failure)
         message().showMessage(MessageBar::Severity::Error,
                               tr("%1 was not written. %2").arg(path, TransferText::failure(*failure)));
     else
-        message().showMessage(MessageBar::Severity::Information,
-                              tr("Exported %1 at %2 to %3 (%4).")
+        message().showMessage(missing.isEmpty() ? MessageBar::Severity::Information
+                                                : MessageBar::Severity::Warning,
+                              tr("Exported %1 at %2 to %3 (%4). %5")
                                   .arg(keysText(m_run->counts().keys),
                                        positionText(m_source->keys()->store().features(), position.value),
-                                       path, formatSize(QFileInfo(m_path).size())));
+                                       path, formatSize(QFileInfo(m_path).size()), missing)
+                                  .trimmed());
     m_run->setParent(this); // it must not outlive the store
     m_run.release()->deleteLater();
     endWork();

@@ -3,6 +3,7 @@
 
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/palette.h"
@@ -106,6 +107,15 @@ public:
 private:
     [[nodiscard]] QString effect(const KeyPair &pair) const
     {
+        if (pair.seconds <= 0 || choices->expiring != CopyChoices::Expiring::SameTime ||
+            !choices->takes(pair.standing, pair.sort))
+            return action(pair);
+        return PairList::tr("%1, TTL %2")
+            .arg(action(pair), formatDuration(std::chrono::seconds(pair.seconds)));
+    }
+
+    [[nodiscard]] QString action(const KeyPair &pair) const
+    {
         const bool isTaken = choices->takes(pair.standing, pair.sort);
         switch (pair.standing) {
         case KeyPair::Standing::New:
@@ -132,7 +142,7 @@ PairList::PairList(const QString &name, QWidget *parent)
     , m_model(new PairModel(this))
     , m_stack(new PageStack(this))
     , m_empty(new EmptyView(this))
-    , m_table(new RowTable(*m_model, {0, 21, 0, 0}, this))
+    , m_table(new RowTable(*m_model, {0, 28, 0, 0}, this))
     , m_difference(new ValueChangeView(name + QLatin1String("Value"), this))
 {
     m_empty->setObjectName(name + QLatin1String("Empty"));
@@ -144,6 +154,8 @@ PairList::PairList(const QString &name, QWidget *parent)
     halves->addWidget(m_difference);
     halves->setChildrenCollapsible(false);
     halves->setSizes({3'000, 2'000});
+    m_stack->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // the buttons below stay in view
+    m_stack->setMinimumHeight(3 * fontMetrics().height());
     m_stack->addWidget(m_empty);
     m_stack->addWidget(halves);
     auto *const column = new QVBoxLayout(this);
@@ -182,6 +194,17 @@ void PairList::showComparison(const QList<SharedPair> &rows, const Mapping &mapp
     showRows();
 }
 
+void PairList::resizeEvent(QResizeEvent *)
+{
+    m_difference->setVisible(m_table->currentIndex().isValid() && hasRoomForValues());
+}
+
+/// On a small screen the rows come first.
+bool PairList::hasRoomForValues() const
+{
+    return height() >= 17 * fontMetrics().height();
+}
+
 void PairList::showRows()
 {
     m_stack->setCurrentIndex(1);
@@ -192,7 +215,7 @@ void PairList::showRows()
 void PairList::showCurrent()
 {
     const SharedPair pair = m_model->rows.value(m_table->currentIndex().row());
-    m_difference->setVisible(bool(pair));
+    m_difference->setVisible(pair && hasRoomForValues());
     if (!pair)
         return;
     const std::optional<QByteArray> source = PairModel::valueOf(*pair, true);

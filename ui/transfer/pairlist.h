@@ -39,7 +39,11 @@ public:
 signals:
     void selectionChanged();
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
+    [[nodiscard]] bool hasRoomForValues() const;
     void showRows();
     void showCurrent();
 

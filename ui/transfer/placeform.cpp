@@ -69,7 +69,7 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
         m_hidden = addLine(tr("Hidden pat&hs"), name + QLatin1String("Hidden"),
                            tr("none; for example /app/_secrets"));
         m_hidden->setToolTip(tr("The v2 API does not list names that begin with “_”. Enter their full paths, "
-                                "with spaces between them."));
+                                "with spaces or commas between them."));
     }
     setFirstFocus(*this, m_prefix);
     const auto dropSelection = [this] {
@@ -146,7 +146,8 @@ void PlaceForm::choose(const KeySpace *keys, const QByteArray &prefix, const Key
 
 void PlaceForm::restore(const KeySpace *keys, const QByteArray &prefix, const SourceChoice &choice)
 {
-    m_place->setCurrentIndex(m_place->findData(entryOf(keys)));
+    const bool isClosed = !keys && choice.file.isEmpty() && !choice.ranges.isEmpty();
+    m_place->setCurrentIndex(isClosed ? -1 : m_place->findData(entryOf(keys)));
     if (m_file)
         m_file->setPath(choice.file);
     m_head.cancel();
@@ -155,7 +156,8 @@ void PlaceForm::restore(const KeySpace *keys, const QByteArray &prefix, const So
         m_revision->setText(choice.at.isValid() ? QString::number(choice.at.value) : QString());
         QStringList paths;
         for (const QByteArray &path : choice.hidden)
-            paths += printable(path).replace(u' ', QLatin1String("\\x20"));
+            paths +=
+                printable(path).replace(u' ', QLatin1String("\\x20")).replace(u',', QLatin1String("\\x2c"));
         m_hidden->setText(paths.join(u' '));
     }
     m_selection = choice.ranges == KeyRanges(KeyRange::prefix(prefix)) ? KeyRanges() : choice.ranges;
@@ -219,7 +221,7 @@ SourceChoice PlaceForm::choice() const
     if (m_revision && !m_revision->isHidden())
         chosen.at = {readPosition(m_revision->text())};
     if (m_hidden && !m_hidden->isHidden()) {
-        for (const QString &path : m_hidden->text().split(u' ', Qt::SkipEmptyParts))
+        for (const QString &path : m_hidden->text().replace(u',', u' ').split(u' ', Qt::SkipEmptyParts))
             chosen.hidden += fromPrintable(path);
     }
     return chosen;

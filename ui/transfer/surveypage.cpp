@@ -40,7 +40,7 @@ QString SurveyPage::problem() const
     return m_source->problem().isEmpty() ? m_destination->problem() : m_source->problem();
 }
 
-void SurveyPage::startSurvey(Survey::Extent extent)
+void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
 {
     if (!problem().isEmpty() || isWorking())
         return;
@@ -53,20 +53,46 @@ void SurveyPage::startSurvey(Survey::Extent extent)
                   ? estimatedKeys(*from, m_source->prefix())
                   : 0;
     m_survey = std::make_unique<Survey>(choice, from, *m_destination->keys(),
-                                        Mapping{m_source->prefix(), m_destination->prefix()}, extent);
+                                        Mapping{m_source->prefix(), m_destination->prefix(), unchangedSince},
+                                        extent);
+    m_extent = extent;
+    m_isOutdated = false;
+    for (KeySpace *const keys : {from, m_destination->keys()}) {
+        if (keys)
+            connect(
+                &keys->journal(), &Journal::added, m_survey.get(), [this] { noteWrite(); },
+                Qt::QueuedConnection);
+    }
     connect(m_survey.get(), &Survey::finished, this, &SurveyPage::takeSurvey);
     beginWork();
     refresh();
+}
+
+void SurveyPage::noteWrite()
+{
+    if (!m_isSurveyed)
+        return;
+    m_isSurveyed = false;
+    m_isOutdated = true;
+    refresh();
+}
+
+void SurveyPage::showEvent(QShowEvent *)
+{
+    if (m_isOutdated)
+        startSurvey(m_extent);
 }
 
 void SurveyPage::takeSurvey(const std::optional<TransferFailure> &failure)
 {
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
     m_isSurveyed = !failure;
-    if (failure)
+    if (failure && message().isHidden()) // the outcome of a copy matters more
         message().showMessage(MessageBar::Severity::Error, TransferText::failure(*failure));
     endWork();
     refresh();
+    if (failure && message().severity() != MessageBar::Severity::Error)
+        status().setSentence(TransferText::failure(*failure));
     if (hadFocus && !failure && !m_survey->rows().isEmpty())
         m_list->setFocus(Qt::OtherFocusReason);
 }
@@ -75,6 +101,7 @@ void SurveyPage::forgetSurvey()
 {
     const bool wasUnderWay = m_survey && !m_isSurveyed && isWorking();
     m_isSurveyed = false;
+    m_isOutdated = false;
     m_survey.reset();
     if (wasUnderWay)
         endWork();

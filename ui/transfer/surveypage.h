@@ -12,7 +12,8 @@ namespace etcdscope {
 
 class PairList;
 
-/// A page with two sides, which it compares on request. A change of either side forgets the result.
+/// A page with two sides, which it compares on request. A change of either side forgets the result. After a
+/// write of this program on either side, the page compares again.
 class SurveyPage : public TransferPage
 {
     Q_OBJECT
@@ -26,7 +27,8 @@ protected:
     /// Why the sides cannot be compared; empty when they can.
     [[nodiscard]] virtual QString problem() const;
     /// Does nothing if there is a problem().
-    void startSurvey(Survey::Extent extent);
+    /// For `unchangedSince`, see Mapping.
+    void startSurvey(Survey::Extent extent, Position unchangedSince = {});
     void forgetSurvey();
     /// Null unless one has finished.
     [[nodiscard]] const Survey *survey() const { return m_isSurveyed ? m_survey.get() : nullptr; }
@@ -37,6 +39,7 @@ protected:
 
     void tick() override;
     void stop() override;
+    void showEvent(QShowEvent *event) override;
 
     OpenPlaces &m_places;
     PlaceForm *m_source = nullptr;
@@ -44,11 +47,14 @@ protected:
     PairList *m_list;
 
 private:
+    void noteWrite();
     void takeSurvey(const std::optional<TransferFailure> &failure);
 
     std::unique_ptr<Survey> m_survey;
     qint64 m_total = 0;
     bool m_isSurveyed = false;
+    bool m_isOutdated = false;
+    Survey::Extent m_extent = Survey::Extent::Source;
 };
 
 } // namespace etcdscope

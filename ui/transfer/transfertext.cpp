@@ -21,15 +21,19 @@ QString TransferText::failure(const TransferFailure &failure)
                 "Start again with the keys as they are now.");
         return tr("The source could not be read. %1").arg(errorText(failure.error));
     case Destination:
+        if (failure.error.kind == ErrorKind::ReadOnly)
+            return tr("The session was made read-only.");
         return tr("The destination has failed. %1").arg(errorText(failure.error));
     case Closed:
         return tr("The tab of the other connection was closed.");
     case File:
         return tr("The file cannot be used: %1.").arg(failure.error.detail);
     case NoExport:
-        return tr("This file is not an export in JSON Lines. YAML, CSV and scripts cannot be imported.");
+        return tr("This file is not an export in JSON Lines. YAML, CSV and scripts cannot be imported. For a "
+                  "snapshot, use File > Open Snapshot.");
     case BadLine:
-        return tr("Line %1 of the file is not a key with a value. The file may be cut short or mistyped.")
+        return tr("Line %1 of the file is not a key with a value and a valid time to live. The file may be "
+                  "cut short or mistyped.")
             .arg(formatNumber(failure.line));
     case Changed:
         return tr("The source has changed since the preview. Start again with a new preview.");
@@ -85,16 +89,19 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
     if (choices.expiring == Expiring::SameTime && expiring > 0)
         sentences += (destination.leases ? tr("With a new lease of the same time: %1.")
                                          : tr("With the same time to live: %1."))
-                         .arg(formatNumber(expiring));
+                         .arg(keysText(expiring));
     if (choices.expiring == Expiring::SameTime && ended > 0)
-        sentences += tr("Left out because their lease has ended: %1.").arg(formatNumber(ended));
+        sentences += tr("Left out because their lease has ended: %1.").arg(keysText(ended));
     if (choices.expiring != Expiring::SameTime && expiring + ended > 0)
         sentences +=
             (choices.expiring == Expiring::Forever ? tr("Expiring in the source, but never here: %1.")
                                                    : tr("Left out because they expire: %1."))
-                .arg(formatNumber(expiring + ended));
+                .arg(keysText(expiring + ended));
     if (survey.choice().file.isEmpty() && !survey.choice().at.isValid() && counts.taken(choices) > 0)
         sentences += tr("The source has no history, so Copy takes the values that the keys have then.");
+    if (counts.of(KeyPair::Standing::Conflicting) > 0)
+        sentences +=
+            tr("A conflicting key was written later than the source or an earlier preview was read.");
     if (directories > 0)
         sentences += (choices.keepsDirectories ? tr("Empty directories that become keys: %1.")
                                                : tr("Empty directories left out: %1."))
@@ -110,6 +117,14 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
     if (const qint64 announced = survey.sourceFacts().keys; announced >= 0 && announced != survey.keysRead())
         sentences += tr("The file was exported with %1, but has %2. It was cut short or edited.")
                          .arg(keysText(announced), formatNumber(survey.keysRead()));
+    if (!survey.isOrdered())
+        sentences +=
+            tr("The keys of the file are not in order. If a key stands twice, its first line counts.");
+    if (const QString missing = notFound(survey.sourceFacts()); !missing.isEmpty())
+        sentences += missing;
+    if (choices.expiring == CopyChoices::Expiring::SameTime && survey.madeExpiring(choices) > 0)
+        sentences +=
+            tr("Permanent now, but expiring after the copy: %1.").arg(keysText(survey.madeExpiring(choices)));
     if (survey.suspectValues() > 0)
         sentences +=
             tr("Values with the character U+FFFD: %1. The v2 API sends it in place of bytes that are "
@@ -123,6 +138,14 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
         sentences += tr("Only a part of this can be undone, because the journal holds %1.")
                          .arg(formatSize(journalLimit));
     return sentences.join(u' ');
+}
+
+QString TransferText::notFound(const SourceFacts &facts)
+{
+    QStringList names;
+    for (const QByteArray &path : facts.notFound)
+        names += shortName(path);
+    return names.isEmpty() ? QString() : tr("These hidden paths do not exist: %1.").arg(names.join(tr(", ")));
 }
 
 QString TransferText::mapping(const CopyJob &job)

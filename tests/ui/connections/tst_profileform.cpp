@@ -36,7 +36,7 @@ private slots:
     void nothingIsSavedWithoutAnEndpoint();
     void newProductionIsReadOnlyAndKeepsNoWork();
     void whatThePersonChoseIsLeftAlone();
-    void anExistingConnectionIsNotMadeProductionSilently();
+    void aConnectionThatBecomesProductionKeepsNothingUnasked();
     void versionPrefixAndRedirectsAreForV2Alone();
     void prefixesAreReadAsTheyAreShown();
     void escapeAsksOnlyWhenSomethingChanged();
@@ -156,7 +156,7 @@ void TestProfileForm::newProductionIsReadOnlyAndKeepsNoWork()
     QVERIFY(!part<QCheckBox>("form.keepWork")->isChecked());
     QVERIFY(part<QCheckBox>("form.readOnly")->isChecked());
     choose("form.environment", int(Environment::Kind::Test));
-    QVERIFY(part<QCheckBox>("form.keepWork")->isChecked());
+    QVERIFY(!part<QCheckBox>("form.keepWork")->isChecked());
     QVERIFY(!part<QCheckBox>("form.readOnly")->isChecked());
 }
 
@@ -169,7 +169,7 @@ void TestProfileForm::whatThePersonChoseIsLeftAlone()
     QVERIFY(part<QCheckBox>("form.keepWork")->isChecked());
 }
 
-void TestProfileForm::anExistingConnectionIsNotMadeProductionSilently()
+void TestProfileForm::aConnectionThatBecomesProductionKeepsNothingUnasked()
 {
     const QUuid id = m_data->add(QStringLiteral("old"), QStringLiteral("a"));
     m_data->connections.edit(id, m_window.get());

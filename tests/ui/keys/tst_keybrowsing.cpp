@@ -413,7 +413,8 @@ void TestKeyBrowsing::noTwoActionsShareAShortcut()
     f->select("/app/alpha");
     QVERIFY(f->registry->conflicts().isEmpty());
     for (const QAction *action : f->registry->actions())
-        QVERIFY(ActionRegistry::idOf(action).startsWith("keys."));
+        QVERIFY(ActionRegistry::idOf(action).startsWith("keys.") ||
+                ActionRegistry::idOf(action).startsWith("table."));
 }
 
 void TestKeyBrowsing::tabLeavesEveryControl()

@@ -26,14 +26,14 @@ class TestCopyWindow : public QObject, TransferFixture
     }
 
     /// The destination has foreign keys beside the new prefix, and under the names of the source.
-    void beginLongCopy()
+    void beginLongCopy(int untilWritten = 700)
     {
         for (const char *command : {"put /many/3999 foreign", "put /new0 foreign", "put /new/0 foreign"})
             there(command);
         QVERIFY(preview("source", "/many/", "/new/"));
         otherRelay->setBytesPerSecond(300'000);
         QVERIFY(startCopy());
-        ETCDSCOPE_SOON(keys().index().keyCount() > 700);
+        ETCDSCOPE_SOON(keys().feed().changesSeen() > untilWritten);
     }
 
     void checkLongCopy()
@@ -105,6 +105,15 @@ private slots:
         QCOMPARE(grantedFor(*other, "/a/plain"), 0);
     }
 
+    void aPermanentKeyThatWouldExpireIsSaid()
+    {
+        leaseWithKeys(*server, 600, {"/a/1"});
+        ctl("put /b/1 permanent");
+        openTransfer();
+        QVERIFY(preview("source", "/a/", "/b/") && w->choose("copyExisting", "Overwrite al") &&
+                tells("copyWarning", "expiring after the copy: 1") && w->select("copyRows", "TTL 10 min"));
+    }
+
     void aCopyIsStaged()
     {
         leaseWithKeys(*server, 600, {"/a/1"});
@@ -144,7 +153,7 @@ private slots:
         checkLongCopy();
     }
 
-    /// The next run finds the file as it was in the middle of the copy, as after kill -9.
+    /// The next run finds the job as it was in the middle of the copy, and no journal, as after kill -9.
     void aKilledCopyGoesOnWithItsMapping()
     {
         const auto keep = [this](const char *name) {
@@ -168,6 +177,8 @@ private slots:
         QVERIFY(w->trigger("view.transfer") && tells("copyMessage", "to “/new/” is not finished"));
         checkLongCopy();
         ETCDSCOPE_SOON(!QFile::exists(path("second.copy")));
+        QVERIFY(w->click("copyUndo") && apply());
+        QCOMPARE(there(), "/many/3999 foreign /new/0 foreign /new0 foreign");
     }
 
     void closingTheSourceStopsTheCopy()
@@ -216,7 +227,7 @@ private slots:
         const OtherClient renewing(*server, "lease keep-alive " + QByteArray::number(lease, 16));
         putMany(LeaseChoice::attach(lease));
         openOther();
-        beginLongCopy();
+        beginLongCopy(10);
         QVERIFY(w->click("copyStop") && tells("copyMessage", "not finished"));
         otherRelay->setBytesPerSecond(0);
         ETCDSCOPE_SOON(there("lease list") == "found 0 leases");
@@ -263,8 +274,8 @@ private slots:
         QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
         QVERIFY(w->select("differencesRows", "both|") && w->click("differencesToRight") && apply());
         QCOMPARE(there(), "/b/both left /b/right 1 /b/same 1");
-        QVERIFY(w->trigger("view.transfer") && w->select("differencesRows", "nly right") &&
-                w->click("differencesToLeft"));
+        QVERIFY(w->trigger("view.transfer") && tells("differencesStatus", "2 same") &&
+                w->select("differencesRows", "nly right") && w->click("differencesToLeft"));
         w->view = left;
         ETCDSCOPE_SOON(!right->isVisible());
         QVERIFY(apply());
@@ -319,9 +330,10 @@ private slots:
         settings.api = Profile::ApiChoice::V3;
         settings.name = u"new"_s;
         addTab(std::make_unique<Session>(settings));
-        QVERIFY(preview("source", "/app/", "/app/") && w->type("fromHidden", "/app/_hidden") &&
+        QVERIFY(preview("source", "/app/", "/app/") && w->type("fromHidden", "/app/_hidden, /app/_typo") &&
                 w->click("copyPreview") && tells("copyEffect", "directories left out: 1") &&
-                w->click("copyDirectories") && copy() && tells("copyEmpty", "No differences"));
+                tells("copyWarning", "do not exist: /app/_typo.") && w->click("copyDirectories") && copy() &&
+                tells("copyEmpty", "No differences"));
         QVERIFY(withV2(
             "leaves = [n for d in ('/app', '/app/_hidden') for n in v2.read(d, recursive=True).leaves]\n"
             "expected = {n.key + '/' * n.dir: n.value or '' for n in leaves}\n"
