@@ -111,6 +111,8 @@ void LiveFeed::start(const KeyRanges &ranges, LoadMode mode)
 /// Ends what is under way, in whatever state.
 void LiveFeed::halt()
 {
+    if (m_isFromCache)
+        tellOfCached();
     m_awaitsCache = false;
     m_retry.stop();
     m_probe.cancel();

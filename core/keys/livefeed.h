@@ -185,6 +185,7 @@ private:
     // livefeedcache.cpp
     [[nodiscard]] bool mayRestore() const;
     void loadOrRestore();
+    void tellOfCached();
     void checkCached();
     void catchUp(const std::optional<Error> &error, bool isSame);
     void goLiveIfCaughtUp();

@@ -57,7 +57,6 @@ void LiveFeed::loadOrRestore()
     }
     m_index.setContents(std::move(image->contents));
     m_sample = std::move(image->sample);
-    m_telling.start([this] { return m_index.tellSome(toldAtOnce); });
     m_wholeLoader.setClusterId(image->clusterId);
     m_watches.restore(image->places, image->term);
     m_position = m_watches.position();
@@ -70,6 +69,12 @@ void LiveFeed::loadOrRestore()
     emit positionChanged();
 }
 
+/// Not before the check has ended. That would delay the watch, and the server lets a new watch wait anyway.
+void LiveFeed::tellOfCached()
+{
+    m_telling.start([this] { return m_index.tellSome(toldAtOnce); });
+}
+
 void LiveFeed::checkCached()
 {
     m_history.start(readableKey(), HistoryCheck::Extent::ThenAndKeys, m_sample);
@@ -78,6 +83,7 @@ void LiveFeed::checkCached()
 
 void LiveFeed::catchUp(const std::optional<Error> &error, bool isSame)
 {
+    tellOfCached();
     if (error && error->kind != ErrorKind::Compacted)
         return lose(*error);
     if (!error && !isSame)

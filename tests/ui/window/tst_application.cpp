@@ -208,8 +208,11 @@ void TestApplication::keyNamesAreOnDiskOnlyWithConsent()
     QVERIFY(QFile::resize(path("names/11111111-2222-3333-4444-555555555555.names"), 99));
     QVERIFY(visit().contains(u"was damaged"));
     server.etcdctl({"put", "/quokkas/1", "again"});
+    const QString preferences = path("preferences/11111111-2222-3333-4444-555555555555.ini");
+    QSettings(preferences, QSettings::IniFormat)
+        .setValue(QStringLiteral("recent/k"), QByteArray("/quokkas/1"));
     visit(refusing);
-    QVERIFY(!filesWithNames().contains("names"));
+    QVERIFY(!filesWithNames().contains("names") && !filesWithNames().contains("ini"));
     QCOMPARE(visit(), QString());
     QCOMPARE(filesWithNames(), QByteArray());
 }
