@@ -71,3 +71,7 @@ etcdscope_room(
   protobuf::libprotobuf)
 # GCC 12 follows the path on which a buffer is empty into the header of FlatBuffers, although it was verified before.
 target_compile_options(etcdscope_values PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds>)
+# With sanitizers, GCC takes the tables of FlatBuffers for objects of one byte.
+if(ETCDSCOPE_SANITIZE)
+  target_compile_options(etcdscope_values PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread>)
+endif()

@@ -156,7 +156,7 @@ void TestProfileForm::newProductionIsReadOnlyAndKeepsNoWork()
     QVERIFY(!part<QCheckBox>("form.keepWork")->isChecked());
     QVERIFY(part<QCheckBox>("form.readOnly")->isChecked());
     choose("form.environment", int(Environment::Kind::Test));
-    QVERIFY(!part<QCheckBox>("form.keepWork")->isChecked());
+    QVERIFY(part<QCheckBox>("form.keepWork")->isChecked());
     QVERIFY(!part<QCheckBox>("form.readOnly")->isChecked());
 }
 
@@ -174,7 +174,7 @@ void TestProfileForm::aConnectionThatBecomesProductionKeepsNothingUnasked()
     const QUuid id = m_data->add(QStringLiteral("old"), QStringLiteral("a"));
     m_data->connections.edit(id, m_window.get());
     choose("form.environment", int(Environment::Kind::Production));
-    QVERIFY(part<QCheckBox>("form.keepWork")->isChecked());
+    QVERIFY(!part<QCheckBox>("form.keepWork")->isChecked());
     QVERIFY(!part<QCheckBox>("form.readOnly")->isChecked());
     click("form.save");
     QCOMPARE(m_data->store.profile(id)->environment.kind, Environment::Kind::Production);
