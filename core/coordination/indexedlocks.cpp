@@ -31,7 +31,8 @@ IndexedLocks::IndexedLocks(LockRecipe recipe, KeyStore &store, LeaseLocks &claim
 
 void IndexedLocks::keyChanged(const Change &change)
 {
-    const bool fits = hasShapeOf(m_recipe, change.key, change.isGone ? change.leaseBefore : change.lease);
+    const bool fits =
+        hasShapeOf(m_recipe, change.key, change.isGone ? change.leaseBefore : change.lease.idIfKnown());
     if (!fits && !m_wasRead)
         return;
     const QByteArray key = QByteArray::fromRawData(change.key.data(), change.key.size());
@@ -122,7 +123,7 @@ std::optional<Contender> IndexedLocks::contenderOf(const Entry &entry) const
                         .token = entry.value,
                         .createRevision = entry.createRevision,
                         .modRevision = entry.modRevision,
-                        .lease = entry.lease};
+                        .lease = entry.lease.idIfKnown()};
     if (m_recipe == LockRecipe::Kubernetes) {
         const auto lease = decodeKubernetesLease(entry.value);
         if (!lease || lease->holder.isEmpty())
@@ -131,7 +132,7 @@ std::optional<Contender> IndexedLocks::contenderOf(const Entry &entry) const
         contender.timeToLive = lease->seconds;
         contender.acquireTime = lease->acquireTime;
         contender.renewTime = lease->renewTime;
-    } else if (recipeOf(entry.key, entry.lease, entry.value) != m_recipe) {
+    } else if (recipeOf(entry.key, entry.lease.idIfKnown(), entry.value) != m_recipe) {
         if (m_recipe != LockRecipe::Etcd)
             return std::nullopt;
         contender.isForeign = true;

@@ -101,13 +101,13 @@ KnownLease &LeaseBoard::alive(qint64 id)
 
 void LeaseBoard::keyChanged(const Change &change)
 {
-    if (change.lease == change.leaseBefore)
+    if (change.lease.idIfKnown() == change.leaseBefore)
         return;
     if (const auto former = m_known.find(change.leaseBefore); former != m_known.end())
         removeKey(former->second, change);
-    if (change.lease == 0)
+    if (change.lease.idIfKnown() == 0)
         return;
-    KnownLease &lease = alive(change.lease);
+    KnownLease &lease = alive(change.lease.idIfKnown());
     lease.keyCount += change.revision > lease.countedAt.value;
     lease.askAt = 0;
     announce(noteKey(lease, change.key));

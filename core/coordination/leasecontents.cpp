@@ -63,7 +63,7 @@ LeaseContents restorable(const LeaseContents &contents)
 {
     LeaseContents rest{.id = contents.id};
     for (const Entry &entry : contents.entries) {
-        if (recipeOf(entry.key, entry.lease, entry.value))
+        if (recipeOf(entry.key, entry.lease.idIfKnown(), entry.value))
             continue;
         rest.keys.push_back(entry.key);
         rest.entries.push_back(entry);

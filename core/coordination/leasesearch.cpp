@@ -33,7 +33,7 @@ void LeaseSearch::setText(const QByteArray &text)
             if (--keysLeft == 0)
                 m_next = key.toByteArray();
             else if (row.lease != 0 && matches(key))
-                m_found.insert(row.lease);
+                m_found.insert(row.lease.idIfKnown());
             return keysLeft > 0;
         });
         return !m_next.isEmpty();

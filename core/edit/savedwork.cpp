@@ -62,6 +62,12 @@ private:
         if (m_version > 1)
             one(entry.timeToLive);
     }
+    void one(KeyLease &lease)
+    {
+        qint64 stored = lease.stored();
+        one(stored);
+        lease = stored;
+    }
     void one(TimeToLive &time) { all(time.kind, time.seconds); }
     void one(Draft &draft) { all(draft.key, draft.base, draft.isNew, draft.value); }
     void one(JournalRun &run)

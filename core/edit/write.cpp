@@ -75,7 +75,7 @@ bool Write::changesExpiry() const
 
 qint64 Write::leaseAfter() const
 {
-    return lease.kind == LeaseChoice::Kind::Keep && expected ? expected->lease : lease.id;
+    return lease.kind == LeaseChoice::Kind::Keep && expected ? expected->lease.stored() : lease.id;
 }
 
 } // namespace etcdscope

@@ -93,7 +93,7 @@ void KeyHistory::read(const std::set<qint64> &revisions)
 void KeyHistory::note(qint64 revision, const StepResult &result)
 {
     const Entry entry = result.entries.empty() ? Entry() : result.entries.front();
-    const Sample sample{entry.version, entry.modRevision, entry.createRevision, entry.lease};
+    const Sample sample{entry.version, entry.modRevision, entry.createRevision, entry.lease.stored()};
     m_samples[revision] = sample;
     if (sample.version > 0)
         m_samples[std::max(sample.modRevision, floor())] = sample;

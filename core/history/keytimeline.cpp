@@ -23,8 +23,9 @@ std::map<qint64, KeyVersion> keptVersions(const QByteArray &key, const Journal &
                 continue;
             const Entry before = entry.before.value_or(Entry());
             if (before.modRevision > 0)
-                versions.try_emplace(before.modRevision, KeyVersion{kept, before.modRevision, before.version,
-                                                                    false, before.lease, before.value});
+                versions.try_emplace(before.modRevision,
+                                     KeyVersion{kept, before.modRevision, before.version, false,
+                                                before.lease.stored(), before.value});
             if (entry.position.isValid())
                 versions[entry.position.value] = {kept,
                                                   entry.position.value,
@@ -63,7 +64,7 @@ std::vector<KeyVersion> timelineOf(const QByteArray &key, const std::vector<Entr
                entry.modRevision,
                entry.version,
                entry.createRevision == 0,
-               entry.lease,
+               entry.lease.stored(),
                {},
                one.time,
                one.isOwn};

@@ -24,7 +24,7 @@ StagedChanges changesBetween(const std::vector<Entry> &present, const std::vecto
         const auto [now, then] = both;
         const Entry &any = now ? *now : *then;
         if ((now && then && now->value == then->value) ||
-            (any.lease != 0 && recipeOf(key, any.lease, any.value)))
+            (any.lease != 0 && recipeOf(key, any.lease.stored(), any.value)))
             continue;
         const TimeToLive time = any.timeToLive ? TimeToLive::of(*any.timeToLive) : TimeToLive::none();
         changes +=

@@ -20,9 +20,17 @@ void IndexData::setTerm(KeyRecord &record, QByteArrayView key, const EntryBatch:
 {
     dropTerm(record, key);
     record.isTimed = item.expires != 0;
-    record.lease = item.expires != 0 ? item.expires : item.lease;
+    record.lease = item.expires != 0 ? item.expires : item.lease.idIfKnown();
     if (record.isTimed)
         expiries.emplace(item.expires, key.toByteArray());
+    if (item.lease.isKnown())
+        return;
+    leasesLeftOutUpTo = std::max(leasesLeftOutUpTo, item.modRevision);
+    if (const auto found = leasesOfUnlisted.find(key); found != leasesOfUnlisted.end()) {
+        if (item.modRevision <= found->second.revision)
+            record.lease = found->second.lease;
+        leasesOfUnlisted.erase(found);
+    }
 }
 
 void IndexData::dropTerm(KeyRecord &record, QByteArrayView key)
@@ -141,7 +149,7 @@ bool isSameTerm(const KeyRecord &record, const EntryBatch::Item &item)
     constexpr qint64 rounding = 1'500;
     if (item.expires != 0)
         return record.isTimed && std::abs(record.expires() - item.expires) < rounding;
-    return !record.isTimed && record.lease == item.lease;
+    return !record.isTimed && (!item.lease.isKnown() || record.lease == item.lease);
 }
 
 } // namespace
@@ -203,7 +211,7 @@ size_t InsertWalk::insertNeighbours(std::span<const Change> changes, size_t i, R
             record.modRevision = change.item->modRevision;
             record.version = change.item->version;
             m_data.setTerm(record, change.key, *change.item);
-            m_data.tell({.key = change.key, .revision = record.modRevision, .lease = change.item->lease});
+            m_data.tell({.key = change.key, .revision = record.modRevision, .lease = m_data.leaseOf(record)});
             record.isSeen = m_data.isComparing;
             if (next != i)
                 implyDirectories(change);
@@ -257,9 +265,11 @@ void InsertWalk::update(const Change &change)
     }
     record.modRevision = item.modRevision;
     record.version = item.version;
-    m_data.tell(
-        {.key = change.key, .revision = item.modRevision, .leaseBefore = leaseBefore, .lease = item.lease});
     m_data.setTerm(record, change.key, item);
+    m_data.tell({.key = change.key,
+                 .revision = item.modRevision,
+                 .leaseBefore = leaseBefore,
+                 .lease = m_data.leaseOf(record)});
     noteChanged(open);
 }
 

@@ -5,6 +5,7 @@
 #include "core/keys/keychanges.h"
 #include "core/keys/keytree.h"
 
+#include <map>
 #include <set>
 #include <span>
 #include <unordered_map>
@@ -26,13 +27,22 @@ struct IndexData
 {
     /// Forgets the unlisted keys of a directory that was removed or has been read.
     void dropUnlisted(DirectoryId id);
-    /// Sets the lease or time to live of `record` from `item`. `key` is the key of the record.
+    /// Sets the lease or time to live of `record` from `item`. `key` is the key of the record, which has the
+    /// revision of `item` already.
     void setTerm(KeyRecord &record, QByteArrayView key, const EntryBatch::Item &item);
+    [[nodiscard]] KeyLease leaseOf(const KeyRecord &record) const
+    {
+        if (record.isTimed)
+            return 0;
+        const bool isUnknown = record.lease == 0 && record.modRevision > leasesKnownUpTo &&
+                               record.modRevision <= leasesLeftOutUpTo;
+        return isUnknown ? KeyLease::unknown() : record.lease;
+    }
     void dropTerm(KeyRecord &record, QByteArrayView key);
     void tell(KeyListener::Change change) const
     {
         if (untoldFrom && change.key >= *untoldFrom) {
-            if (!change.isGone && change.lease != 0)
+            if (!change.isGone && change.lease.idIfKnown() != 0)
                 return;
             change.leaseBefore = 0;
         }
@@ -55,6 +65,16 @@ struct IndexData
     std::unordered_set<DirectoryId> unread;                 ///< see KeyIndex::setUnread()
     std::set<std::pair<qint64, QByteArray>> expiries;       ///< of all rows with a time to live
     ExpiredKeys expired;
+    // A record without a lease may have one if its revision lies between these two. So a million leases
+    // become known in one step.
+    qint64 leasesKnownUpTo = 0;
+    qint64 leasesLeftOutUpTo = 0;
+    struct LeaseAt
+    {
+        qint64 lease = 0;
+        qint64 revision = 0;
+    };
+    std::map<QByteArray, LeaseAt, std::less<>> leasesOfUnlisted; ///< see KeyIndex::setLease()
 };
 
 /// Goes through the tree once, along sorted changes. The directories from the root to the last change are

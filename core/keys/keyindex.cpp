@@ -16,7 +16,7 @@ namespace etcdscope {
 
 namespace {
 
-KeyIndex::Row rowOfRecord(const KeyRecord &record, QByteArrayView label)
+KeyIndex::Row rowOfRecord(const IndexData &data, const KeyRecord &record, QByteArrayView label)
 {
     KeyIndex::Row row;
     row.label = label;
@@ -28,7 +28,7 @@ KeyIndex::Row rowOfRecord(const KeyRecord &record, QByteArrayView label)
         row.directory = record.directory();
     } else {
         row.version = record.version;
-        row.lease = record.isTimed ? 0 : record.lease;
+        row.lease = data.leaseOf(record);
     }
     return row;
 }
@@ -134,7 +134,7 @@ KeyIndex::Row KeyIndex::row(DirectoryId directory, int row) const
         known.first = row - place.row;
         known.last = known.first + known.block->size() - 1;
     }
-    return rowOfRecord(known.block->at(row - known.first), known.block->label(row - known.first));
+    return rowOfRecord(*d, known.block->at(row - known.first), known.block->label(row - known.first));
 }
 
 RowRef KeyIndex::rowOf(DirectoryId directory) const
@@ -201,7 +201,7 @@ void KeyIndex::visit(QByteArrayView from,
         const KeyRecord &record = cursor.record();
         if (record.isDirectory || record.isGoing)
             continue;
-        if (!visit(cursor.key(), rowOfRecord(record, cursor.label())))
+        if (!visit(cursor.key(), rowOfRecord(*d, record, cursor.label())))
             return;
     }
 }
@@ -437,12 +437,45 @@ void KeyIndex::clear()
     dispose(takeContents());
 }
 
+bool KeyIndex::hasUnknownLeases() const
+{
+    return d->leasesLeftOutUpTo > d->leasesKnownUpTo;
+}
+
+void KeyIndex::setLease(QByteArrayView key, qint64 lease, qint64 revision)
+{
+    const std::optional<RowRef> ref = find(key);
+    if (!ref) {
+        d->leasesOfUnlisted[key.toByteArray()] = {lease, revision};
+        return;
+    }
+    KeyRecord &record = d->tree.record(ref->directory, d->tree.place(ref->directory, ref->row));
+    if (record.isGoing || record.lease != 0 || record.modRevision > revision)
+        return;
+    record.lease = lease;
+    d->tell({.key = key, .revision = record.modRevision, .lease = lease});
+    if (d->observer && d->observer->observes(ref->directory))
+        d->observer->rowsChanged(ref->directory, ref->row, ref->row);
+}
+
+void KeyIndex::setLeasesKnown(qint64 revision)
+{
+    d->leasesKnownUpTo = revision;
+    std::erase_if(d->leasesOfUnlisted,
+                  [revision](const auto &one) { return one.second.revision < revision; });
+}
+
 void KeyIndex::Private::exchange(Contents &contents)
 {
     if (observer)
         observer->aboutToBeReset();
     tree.swap(*contents.tree);
     std::swap(newest, contents.newest);
+    const bool comesWithUnknown =
+        std::exchange(contents.hasUnknownLeases, leasesLeftOutUpTo > leasesKnownUpTo);
+    leasesLeftOutUpTo = comesWithUnknown ? newest.modRevision : 0;
+    leasesKnownUpTo = 0;
+    leasesOfUnlisted.clear();
     untoldFrom = tree.directory(rootDirectory).rowCount > 0 ? std::optional(QByteArray()) : std::nullopt;
     goingKeys.clear();
     goingCount = 0;
@@ -493,7 +526,7 @@ bool KeyIndex::tellSome(int limit)
             return true;
         }
         if (record.lease != 0 || mayBeAwaited(QByteArrayView(cursor.key()).chopped(record.labelSize)))
-            d->tell({.key = cursor.key(), .revision = record.modRevision, .lease = record.lease});
+            d->tell({.key = cursor.key(), .revision = record.modRevision, .lease = d->leaseOf(record)});
         else
             limit -= cursor.skipKeysWithoutLease();
     }
@@ -533,6 +566,9 @@ bool KeyIndex::sweepUnseen(qint64 revision, int limit)
             gone.append(cursor.key(), {},
                         {.kind = record.isDirectory ? Entry::Kind::Directory : Entry::Kind::Value,
                          .modRevision = revision});
+            // The key may only have left the loaded ranges, and come back in a listing without leases.
+            if (record.lease != 0 && d->leasesLeftOutUpTo > 0)
+                d->leasesOfUnlisted[cursor.key()] = {record.lease, record.modRevision};
         }
         if (gone.size() >= limit || rows >= mostRows) {
             d->sweptTo = cursor.key();

@@ -82,9 +82,9 @@ public:
     {
         QByteArrayView key;
         qint64 revision = 0;
-        qint64 leaseBefore = 0; ///< 0 = the key had none, or was not in the index
-        qint64 lease = 0;
-        bool isGone = false; ///< also reported for a key that was never loaded
+        qint64 leaseBefore = 0; ///< 0 = the key had none that was known, or was not in the index
+        KeyLease lease = {};    ///< if it is not known, the same revision may be reported again with a lease
+        bool isGone = false;    ///< also reported for a key that was never loaded
     };
 
     virtual ~KeyListener() = default;
@@ -135,7 +135,7 @@ public:
         DirectoryId directory = noDirectory; ///< the directory of this row; noDirectory for a key
         qint64 modRevision = 0;              ///< only for keys
         qint64 version = 0;
-        qint64 lease = 0;
+        KeyLease lease = {};
         qint64 expires = 0;      ///< as EntryBatch::Item::expires
         bool isExplicit = false; ///< an explicit directory (v2), which can be empty
         bool isGoing = false;    ///< deleted, but shown until purge()
@@ -255,12 +255,23 @@ public:
     void beginComparison();
     [[nodiscard]] bool sweepUnseen(qint64 revision, int limit);
 
+    // --- leases that listings have left out ---
+    /// Whether the lease of any key may be KeyLease::unknown().
+    [[nodiscard]] bool hasUnknownLeases() const;
+    /// Says that the key has this lease, if it was last written at or before `revision`. That also holds for
+    /// a key that is listed later.
+    void setLease(QByteArrayView key, qint64 lease, qint64 revision);
+    /// Says that setLease() was called for all keys with a lease that were last written at or before
+    /// `revision`, so the others have none. The observer is not notified.
+    void setLeasesKnown(qint64 revision);
+
     // --- all keys at once, for IndexCache ---
     /// The keys of an index without the index, so that a worker can own them.
     struct Contents
     {
         std::shared_ptr<KeyTree> tree = {};
         NewestChange newest = {};
+        bool hasUnknownLeases = false; ///< keys without a lease in `tree` may have one
     };
     /// Like clear(), but returns the keys. O(1).
     [[nodiscard]] Contents takeContents();

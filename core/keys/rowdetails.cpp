@@ -79,7 +79,7 @@ void RowDetails::rest()
             const KeyIndex::Row row = m_index.row(span.directory, i);
             m_hasExpiring |= row.lease != 0 || row.expires != 0;
             if (row.lease != 0)
-                leases.insert(row.lease);
+                leases.insert(row.lease.idIfKnown());
         }
     }
     if (m_leases)

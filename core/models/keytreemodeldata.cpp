@@ -43,7 +43,8 @@ QVariant KeyTreeModel::count(DirectoryId directory) const
 
 qint64 KeyTreeModel::expires(const KeyIndex::Row &row) const
 {
-    const auto *const lease = row.lease != 0 && m_details ? m_details->leaseTime(row.lease) : nullptr;
+    const auto *const lease =
+        row.lease != 0 && m_details ? m_details->leaseTime(row.lease.idIfKnown()) : nullptr;
     return lease ? lease->ends : row.expires;
 }
 
@@ -71,7 +72,7 @@ QVariant KeyTreeModel::cell(RowRef at, const KeyIndex::Row &row, int column) con
     case RevisionColumn:
         return unlessZero(row.modRevision);
     case LeaseColumn:
-        return unlessZero(row.lease);
+        return unlessZero(row.lease.idIfKnown());
     default:
         return {};
     }
@@ -104,7 +105,7 @@ QVariant KeyTreeModel::data(const QModelIndex &index, int role) const
     case VersionRole:
         return qlonglong(row.version);
     case LeaseRole:
-        return qlonglong(row.lease);
+        return qlonglong(row.lease.idIfKnown());
     case ExpiresRole:
         return qlonglong(expires(row));
     case RecentRole:
@@ -125,7 +126,8 @@ QVariant KeyTreeModel::data(const QModelIndex &index, int role) const
     case SizeRole:
         return row.isDirectory() ? QVariant() : valueFact(at, role);
     case LifetimeRole: {
-        const auto *const lease = row.lease != 0 && m_details ? m_details->leaseTime(row.lease) : nullptr;
+        const auto *const lease =
+            row.lease != 0 && m_details ? m_details->leaseTime(row.lease.idIfKnown()) : nullptr;
         return qlonglong(lease ? lease->granted : 0);
     }
     default:

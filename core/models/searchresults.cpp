@@ -198,7 +198,7 @@ SearchResults::Facts SearchResults::factsOf(int row) const
     Facts facts;
     if (const auto place = m_space.index().find(keyAt(row))) {
         const KeyIndex::Row loaded = m_space.index().row(*place);
-        facts = {loaded.modRevision, loaded.version, loaded.lease, true, loaded.isGoing};
+        facts = {loaded.modRevision, loaded.version, loaded.lease.idIfKnown(), true, loaded.isGoing};
     } else {
         facts.isGoing = m_source == Source::Loaded;
     }
@@ -206,7 +206,7 @@ SearchResults::Facts SearchResults::factsOf(int row) const
         const EntryBatch::Item &item = m_server.entries().at(row);
         facts.modRevision = item.modRevision;
         facts.version = item.version;
-        facts.lease = item.lease;
+        facts.lease = item.lease.idIfKnown();
     }
     return facts;
 }

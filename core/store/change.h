@@ -28,8 +28,11 @@ struct LeaseChoice
     [[nodiscard]] static LeaseChoice keep() { return {}; }
     [[nodiscard]] static LeaseChoice detach() { return {Kind::Detach, 0}; }
     [[nodiscard]] static LeaseChoice attach(qint64 id) { return {Kind::Attach, id}; }
-    /// The lease `id`, or none for 0.
-    [[nodiscard]] static LeaseChoice of(qint64 id) { return id != 0 ? attach(id) : detach(); }
+    /// The same lease as another key has, or none if that has none. See KeyLease::stored().
+    [[nodiscard]] static LeaseChoice of(KeyLease lease)
+    {
+        return lease != 0 ? attach(lease.stored()) : detach();
+    }
 };
 
 /// Which time to live a key has after a write. For stores with a time to live for each key (v2).
@@ -76,7 +79,7 @@ struct RemoveStep
 struct ReadStep
 {
     KeyRange range;
-    bool keysOnly = false;
+    bool keysOnly = false; ///< see StoreFeatures::leasesWithoutValues
     qint64 limit = 0;
     Position at = {}; ///< invalid = newest; otherwise it requires features().history
 };

@@ -6,6 +6,7 @@
 #include <QMetaType>
 
 #include <algorithm>
+#include <limits>
 #include <optional>
 #include <vector>
 
@@ -22,6 +23,32 @@ struct Position
     friend auto operator<=>(const Position &, const Position &) = default;
 };
 
+/// The lease of a key: one lease, none, or not known. etcd 3.7 leaves the lease out of answers without
+/// values. A lease that is not known differs from every id and from 0, so `lease != 0` reads "the key may
+/// expire".
+class KeyLease
+{
+public:
+    /// 0 = none.
+    constexpr KeyLease(qint64 id = 0) // NOLINT(google-explicit-constructor)
+        : m_stored(id)
+    {
+    }
+    [[nodiscard]] static constexpr KeyLease unknown() { return std::numeric_limits<qint64>::min(); }
+
+    [[nodiscard]] constexpr bool isKnown() const { return *this != unknown(); }
+    /// The id; 0 if the key has no lease, and also if that is not known. For showing, never for writing.
+    [[nodiscard]] constexpr qint64 idIfKnown() const { return isKnown() ? m_stored : 0; }
+    /// The number for files and writes; the constructor takes it back. For a lease that is not known it is an
+    /// id that etcd never hands out, so a write with it is refused and cannot make a key permanent.
+    [[nodiscard]] constexpr qint64 stored() const { return m_stored; }
+
+    friend constexpr bool operator==(KeyLease, KeyLease) = default;
+
+private:
+    qint64 m_stored;
+};
+
 /// One key as the store returned it. Keys and values are bytes.
 struct Entry
 {
@@ -36,7 +63,7 @@ struct Entry
     qint64 createRevision = 0;
     qint64 modRevision = 0;
     qint64 version = 0; ///< number of changes since creation, 1 = just created; 0 = the store has no versions
-    qint64 lease = 0;   ///< 0 = none
+    KeyLease lease = {};
     std::optional<qint64> timeToLive = {}; ///< seconds left at the time of reading (only v2)
 
     friend bool operator==(const Entry &, const Entry &) = default;
@@ -63,7 +90,7 @@ public:
         qint64 createRevision = 0;
         qint64 modRevision = 0;
         qint64 version = 0;
-        qint64 lease = 0;
+        KeyLease lease = {};
         qint64 expires = 0; ///< as steadyNow(); 0 = never, or by its lease
     };
 

@@ -24,6 +24,9 @@ struct StoreFeatures
     bool history = true;         ///< reads at an older position
     bool changes = true; ///< its keys can change; false for a snapshot, where nothing is worth editing
     bool leases = true;
+    /// Reads of keys alone have the lease of each key. Otherwise it is KeyLease::unknown() in them
+    /// (etcd 3.7).
+    bool leasesWithoutValues = true;
     bool timeToLive = false; ///< each key can have one, without a lease
     bool explicitDirectories = false;
     bool pages = true;               ///< a listing can have a limit; otherwise it is always complete
@@ -62,7 +65,7 @@ struct ListQuery
     Sort sort = Sort::None; ///< None = ascending by key, the only order that is cheap
     bool descending = false;
     bool serializable = false;
-    bool keysOnly = false;
+    bool keysOnly = false; ///< see StoreFeatures::leasesWithoutValues
     bool countOnly = false;
     /// Lists only the contents of the directory that contains the range: its keys and the names of its
     /// subdirectories. Then total() counts only these too. Requires features().explicitDirectories.

@@ -223,8 +223,7 @@ Call<void> CopyRun::recoverJournal(const std::vector<KeyPair> &pairs)
         names.push_back(name);
     const auto add = [this, lost = std::move(lost)](const std::vector<Entry> &then) {
         for (const auto &[name, now] : lost) {
-            Write write = Write::create(name, now.value,
-                                        now.lease ? LeaseChoice::attach(now.lease) : LeaseChoice::detach());
+            Write write = Write::create(name, now.value, LeaseChoice::of(now.lease));
             if (const auto before = std::ranges::lower_bound(then, name, {}, &Entry::key);
                 before != then.end() && before->key == name)
                 write.expected = *before;
@@ -276,7 +275,7 @@ Call<void> CopyRun::grantLeases(const std::vector<KeyPair> &pairs)
 {
     std::set<LeaseName> wanted;
     for (const KeyPair &pair : pairs) {
-        const LeaseName name{pair.source.lease, pair.seconds};
+        const LeaseName name{pair.source.lease.stored(), pair.seconds};
         if (pair.seconds > 0 && m_job.choices.expiring == CopyChoices::Expiring::SameTime && m_to.leases() &&
             m_leases[name].halfOver <= steadyNow())
             wanted.insert(name);
@@ -298,7 +297,7 @@ void CopyRun::write(const std::vector<KeyPair> &pairs)
     for (const KeyPair &pair : pairs) {
         Write &write = groups.emplace_back().emplace_back(m_job.choices.writeOf(pair));
         if (m_to.leases() && std::exchange(write.timeToLive, TimeToLive::none()).seconds > 0)
-            write.lease = LeaseChoice::attach(m_leases[{pair.source.lease, pair.seconds}].id);
+            write.lease = LeaseChoice::attach(m_leases[{pair.source.lease.stored(), pair.seconds}].id);
     }
     m_writes = std::make_unique<WriteRun>(m_to.store(), m_to.journal(),
                                           std::make_unique<WriteList>(std::move(groups)),

@@ -74,7 +74,7 @@ void appendKeyLine(QByteArray &text, const SourcePart &part, qsizetype i)
     else
         appendBytes(text.append(','), "value", part.keys.value(i));
     if (item.lease != 0)
-        text.append(R"(,"lease":)").append(hexId(item.lease));
+        text.append(R"(,"lease":)").append(hexId(item.lease.stored()));
     if (const qint64 seconds = part.seconds[size_t(i)]; seconds != 0)
         text.append(R"(,"ttl":)").append(QByteArray::number(std::max<qint64>(seconds, 0)));
     text.append("}\n");

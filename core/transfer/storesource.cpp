@@ -200,7 +200,7 @@ void StoreSource::answer()
     std::vector<qint64> unknown;
     part->seconds.resize(size_t(part->keys.size()));
     for (qsizetype i = 0; i < part->keys.size(); ++i) {
-        const qint64 lease = part->keys.at(i).lease;
+        const qint64 lease = part->keys.at(i).lease.stored();
         if (lease != 0 && !m_leases.contains(lease)) {
             m_leases[lease] = SourcePart::ended;
             unknown.push_back(lease);

@@ -148,7 +148,7 @@ void Watcher::recall(WatchEvent &event)
     if (const std::unique_ptr<Entry> last(m_recent.take(event.key));
         last && !event.previous && event.kind != WatchEvent::Kind::Created) {
         event.previous = last->value;
-        event.lease = event.isDeletion() ? last->lease : event.lease;
+        event.lease = event.isDeletion() ? last->lease.stored() : event.lease;
     }
     if (m_isFlooded && !event.isDeletion())
         m_recent.insert(event.key, new Entry{.value = event.value, .lease = event.lease}, event.bytes());
@@ -159,7 +159,7 @@ bool Watcher::addNext()
     using enum WatchEvent::Kind;
     WatchEvent event{.time = QDateTime::currentMSecsSinceEpoch()};
     if (m_batch.at(m_next).isPrevious) {
-        event.lease = m_batch.at(m_next).lease;
+        event.lease = m_batch.at(m_next).lease.stored();
         event.previous = m_batch.value(m_next++).toByteArray();
     }
     const EntryBatch::Item &item = m_batch.at(m_next);
@@ -167,7 +167,7 @@ bool Watcher::addNext()
         event.kind = item.isExpired ? Expired : item.isCompared ? ComparedAndDeleted : Deleted;
     } else {
         event.kind = item.isCompared ? Swapped : event.previous || item.version > 1 ? Changed : Created;
-        event.lease = item.lease;
+        event.lease = item.lease.stored();
         event.timeToLive =
             item.expires == 0 ? 0 : std::max<qint64>((item.expires - steadyNow() + 999) / 1'000, 1);
     }

@@ -58,8 +58,8 @@ class TestSnapshotFile : public QObject
             const QByteArrayView key = item.isPrevious ? QByteArrayView() : batch.key(i); // may be left out
             lines += key.toByteArray().toHex() + ' ' + batch.value(i).toByteArray().toHex();
             for (const qint64 number :
-                 {item.modRevision, item.createRevision, item.version, item.lease, qint64(item.cutBytes),
-                  qint64(item.isDelete), qint64(item.isPrevious)})
+                 {item.modRevision, item.createRevision, item.version, item.lease.stored(),
+                  qint64(item.cutBytes), qint64(item.isDelete), qint64(item.isPrevious)})
                 lines.last() += ' ' + QByteArray::number(number);
         }
         return lines;

@@ -5,7 +5,7 @@
 #include <QFileInfo>
 #include <QString>
 
-namespace etcdscope::testing {
+namespace etcdscope {
 
 /// Returns the path of a file or folder of the data sets that are not in this repository, such as
 /// "kubernetes/objects". They lie in $ETCDSCOPE_SHARED, or in the folder "shared" beside the project. The
@@ -17,4 +17,4 @@ inline QString sharedPath(const QString &name)
     return QFileInfo::exists(path) ? path : QString();
 }
 
-} // namespace etcdscope::testing
+} // namespace etcdscope

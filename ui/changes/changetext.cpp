@@ -138,12 +138,13 @@ ReviewItem ChangeText::item(const StagedChange &change, const StagedChanges &all
     const std::optional<Entry> &before = change.write.expected;
     const SharedChange newName = changeOf(all, change.write.partner);
     const Write &write = newName ? newName->write : change.write;
-    ReviewItem item{.key = change.write.key,
-                    .newName = change.write.partner,
-                    .before = before ? std::optional(before->value) : std::nullopt,
-                    .after = write.valueAfter(),
-                    .note = expiry(before ? before->lease : 0, write.leaseAfter(), write.timeToLive, !before),
-                    .readableKey = readableKeyOf(change.write.key)};
+    ReviewItem item{
+        .key = change.write.key,
+        .newName = change.write.partner,
+        .before = before ? std::optional(before->value) : std::nullopt,
+        .after = write.valueAfter(),
+        .note = expiry(before ? before->lease.stored() : 0, write.leaseAfter(), write.timeToLive, !before),
+        .readableKey = readableKeyOf(change.write.key)};
     if (newName && item.note.isEmpty() && item.before == item.after)
         item.note = write.leaseAfter() != 0 ? tr("value and lease stay") : tr("the value stays");
     return item;
@@ -158,7 +159,8 @@ ReviewItem ChangeText::item(const JournalRun &run, qsizetype entry)
             .newName = isRenamed ? to.key : QByteArray(),
             .before = from.before ? std::optional(from.before->value) : std::nullopt,
             .after = to.after,
-            .note = expiry(from.before ? from.before->lease : 0, to.lease, to.timeToLive, !from.before),
+            .note =
+                expiry(from.before ? from.before->lease.stored() : 0, to.lease, to.timeToLive, !from.before),
             .readableKey = readableKeyOf(from.key)};
 }
 

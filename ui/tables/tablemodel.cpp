@@ -97,7 +97,7 @@ void TableModel::followLeases(int first, int last)
     std::set<qint64> leases;
     for (int i = first; i <= last; ++i) {
         if (const TableRow *const row = rowAt(index(i, 0)); row && row->entry.lease != 0)
-            leases.insert(row->entry.lease);
+            leases.insert(row->entry.lease.idIfKnown());
     }
     if (m_leases)
         m_leases->follow(leases);
@@ -124,7 +124,7 @@ QString TableModel::timeLeft(const Entry &entry) const
     if (entry.lease != 0 && !m_keys.store().features().changes)
         return tr("not known", "the time left of a key in a snapshot");
     if (entry.lease != 0) {
-        const LeaseTimes::Time *const time = m_leases ? m_leases->find(entry.lease) : nullptr;
+        const LeaseTimes::Time *const time = m_leases ? m_leases->find(entry.lease.idIfKnown()) : nullptr;
         return time ? timeLeftText(time->ends - steadyNow()) : QStringLiteral("…");
     }
     const auto place = m_keys.index().find(entry.key);

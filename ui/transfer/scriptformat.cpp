@@ -35,7 +35,7 @@ class ScriptExport final : public ExportFormat
                     goLiteral(key).toUtf8() + '\n';
             return;
         }
-        chooseLease(text, part.keys.at(i).lease, seconds);
+        chooseLease(text, part.keys.at(i).lease.stored(), seconds);
         if (const std::optional<QString> put = etcdctlPut(key, value, 0, {})) {
             text += put->toUtf8() + '\n';
             return;

@@ -50,7 +50,7 @@ void BulkPlan::append(QByteArrayView key, QByteArrayView value, const EntryBatch
                                               .createRevision = item.createRevision,
                                               .modRevision = item.modRevision,
                                               .version = item.version,
-                                              .lease = item.lease,
+                                              .lease = item.lease.stored(),
                                               .expires = item.expires};
     ++m_size;
     m_directories += item.kind == Entry::Kind::Directory ? 1 : 0;
@@ -58,7 +58,7 @@ void BulkPlan::append(QByteArrayView key, QByteArrayView value, const EntryBatch
     m_valueBytes += value.size();
     if (item.lease != 0) {
         ++m_leasedKeys;
-        m_leases.insert(item.lease);
+        m_leases.insert(item.lease.stored());
     }
 }
 

@@ -56,7 +56,7 @@ Write oppositeOf(const JournalEntry &entry)
 bool endedLock(const JournalEntry &entry)
 {
     return !entry.after && entry.partner.isEmpty() && entry.before && entry.before->lease != 0 &&
-           recipeOf(entry.key, entry.before->lease, entry.before->value);
+           recipeOf(entry.key, entry.before->lease.stored(), entry.before->value);
 }
 
 StagedChanges undoOf(const JournalRun &run, const QByteArray &key)

@@ -289,7 +289,7 @@ bool MemoryKeyStore::holds(const Condition &condition) const
         number = found ? 1 : 0;
         break;
     case Condition::Target::Lease:
-        number = found ? found->lease : 0;
+        number = found ? found->lease.stored() : 0;
         break;
     case Condition::Target::Value:
         return found && found->value == condition.value;
@@ -314,7 +314,7 @@ StepResult MemoryKeyStore::run(const Step &step)
         return runV2(*put);
     } else if (put) {
         const auto before = entry(put->key);
-        qint64 lease = before ? before->lease : 0;
+        qint64 lease = before ? before->lease.stored() : 0;
         if (put->lease.kind != LeaseChoice::Kind::Keep)
             lease = put->lease.id;
         this->put(put->key, put->value, lease);

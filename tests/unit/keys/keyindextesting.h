@@ -201,7 +201,7 @@ private:
                 .count = row.isDirectory() ? m_index.keyCount(row.directory) : 0,
                 .modRevision = row.modRevision,
                 .version = row.version,
-                .lease = row.lease,
+                .lease = row.lease.stored(),
                 .isExplicit = row.isExplicit,
                 .isGoing = row.isGoing};
     }

@@ -25,7 +25,7 @@ class TestIndexFile : public QObject
         {
             const QByteArray key = change.key.toByteArray();
             wasMisled |= change.leaseBefore != leases[key];
-            leases[key] = change.lease;
+            leases[key] = change.lease.stored();
             if (change.isGone)
                 leases.erase(key);
         }
@@ -65,7 +65,7 @@ class TestIndexFile : public QObject
         for (int i = 0; i < index.rowCount(directory); ++i) {
             const KeyIndex::Row row = index.row(directory, i);
             text += row.label.toByteArray() + ' ' + QByteArray::number(row.modRevision) + ' ' +
-                    QByteArray::number(row.version) + ' ' + QByteArray::number(row.lease) + '\n';
+                    QByteArray::number(row.version) + ' ' + QByteArray::number(row.lease.stored()) + '\n';
             if (row.isDirectory())
                 text +=
                     index.rowOf(row.directory) == RowRef{directory, i} ? allOf(index, row.directory) : "lost";
@@ -147,7 +147,7 @@ private slots:
         std::map<QByteArray, qint64> leases;
         index.visit({}, [&](QByteArrayView key, const KeyIndex::Row &row) {
             if (row.lease != 0 || key.startsWith("/3/1"))
-                leases.emplace(key.toByteArray(), row.lease);
+                leases.emplace(key.toByteArray(), row.lease.stored());
             return true;
         });
         QVERIFY(told.leases.size() < 600);

@@ -250,7 +250,7 @@ void tst_KeyIndex::leasesAndVersionsAreExact()
     QCOMPARE(a.modRevision, most);
     QCOMPARE(a.version, most);
     QCOMPARE(a.lease, most);
-    QCOMPARE(index.row(*index.find("b")).lease, least);
+    QCOMPARE(index.row(*index.find("b")).lease.stored(), least);
     QCOMPARE(index.row(*index.find("c")).lease, 0);
 }
 

@@ -119,7 +119,7 @@ void KeyCopier::copyPut(const QByteArrayList &keys)
         QStringList lines;
         QString note;
         for (const Entry &entry : entries) {
-            const auto line = etcdctlPut(entry.key, entry.value, entry.lease, access);
+            const auto line = etcdctlPut(entry.key, entry.value, entry.lease.stored(), access);
             if (!line) {
                 emit noted(tr("Nothing was copied: commands cannot contain NUL bytes"));
                 return;

@@ -106,9 +106,9 @@ void KeyHeader::setFacts(const std::optional<Entry> &entry, const QString &words
     whole += tr("Created at %1").arg(positionText(m_features, e.createRevision));
     whole += tr("Modified at %1").arg(positionText(m_features, e.modRevision));
     if (e.lease != 0) {
-        facts += Fact{tr("lease %1"), leaseText(e.lease)};
-        whole +=
-            tr("Lease %1 (hexadecimal): the key is deleted when the lease expires").arg(leaseText(e.lease));
+        facts += Fact{tr("lease %1"), leaseText(e.lease.idIfKnown())};
+        whole += tr("Lease %1 (hexadecimal): the key is deleted when the lease expires")
+                     .arg(leaseText(e.lease.idIfKnown()));
     } else if (m_features.leases) {
         facts += Fact{tr("no lease"), {}};
     }

@@ -288,7 +288,7 @@ void KeyPage::showFacts()
         m_lease->setEntry(m_key.key(), m_key.current());
     m_lock->setEntry(m_key.current());
     if (m_leaseNote)
-        m_leaseNote->setLease(m_key.current() ? m_key.current()->lease : 0);
+        m_leaseNote->setLease(m_key.current() ? m_key.current()->lease.idIfKnown() : 0);
     if (m_key.current())
         m_editor->setSaved(m_key.current()->value);
     else if (const Draft *draft = m_key.draft(); draft && !draft->isNew)

@@ -43,7 +43,7 @@ private:
     void tick() override;
     void hideEvent(QHideEvent *event) override;
 
-    [[nodiscard]] qint64 lease() const { return m_entry ? m_entry->lease : 0; }
+    [[nodiscard]] qint64 lease() const { return m_entry ? m_entry->lease.idIfKnown() : 0; }
     void arrange();
     void refresh();
     void setTimeToLive(const std::vector<Entry> &entries, TimeToLive timeToLive);

@@ -12,7 +12,7 @@ namespace {
 /// `form` with the lease or the seconds left; empty for a key that does not expire.
 QString expiryOption(const Entry &entry, const char *form)
 {
-    const qint64 number = entry.timeToLive.value_or(entry.lease);
+    const qint64 number = entry.timeToLive.value_or(entry.lease.stored());
     return number == 0 ? QString() : QString::fromLatin1(form).arg(number);
 }
 
