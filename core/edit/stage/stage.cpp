@@ -114,8 +114,8 @@ qint64 Stage::put(const std::vector<Write> &writes, const std::map<QByteArray, Q
         StagedChange change{.write = merged, .indexedRows = staged ? staged->indexedRows : QByteArrayList()};
         if (const auto rows = indexedRows.find(write.key); rows != indexedRows.end())
             change.indexedRows += rows->second;
-        edits[write.key] =
-            isIdle(merged) && !(staged && staged->isUnsure) ? nullptr : sharedChange(std::move(change));
+        const bool mayBeWritten = (staged && staged->isUnsure) || changeOf(m_beingWritten, write.key);
+        edits[write.key] = isIdle(merged) && !mayBeWritten ? nullptr : sharedChange(std::move(change));
     }
     step(withEdits(m_changes, edits));
     return leftOut;
@@ -261,6 +261,34 @@ void Stage::update(std::vector<Replacement> replacements)
         }
     }
     take(edits.empty() ? changes : withEdits(changes, edits));
+}
+
+std::optional<Stage::Replacement> Stage::successorOf(const SharedChange &sent, KeyOutcome outcome) const
+{
+    const Write &written = sent->write;
+    const SharedChange staged =
+        m_changes.constData() == m_beingWritten.constData() ? nullptr : find(written.key);
+    if (!staged || staged == sent || staged->write.expected != written.expected)
+        return std::nullopt;
+    StagedChange next = *staged;
+    next.isUnsure |= outcome == KeyOutcome::Unknown;
+    if (outcome == KeyOutcome::Done) {
+        next.write.expected.reset();
+        if (const auto value = written.valueAfter()) {
+            // No key has the revision -1. So the key gets read, and compared by its value.
+            next.write.expected = Entry{
+                .key = written.key,
+                .value = *value,
+                .kind = written.isDirectory() ? Entry::Kind::Directory : Entry::Kind::Value,
+                .modRevision = -1,
+                .lease = written.timeToLive.kind == TimeToLive::Kind::Keep ? KeyLease(written.leaseAfter())
+                                                                           : KeyLease::unknown()};
+        } else if (written.expected && !next.write.changesExpiry()) { // the key comes back as it was
+            next.write.lease = LeaseChoice::of(written.expected->lease);
+        }
+    }
+    return Replacement{staged,
+                       isIdle(next.write) && !next.isUnsure ? nullptr : sharedChange(std::move(next))};
 }
 
 void Stage::setEndedLeases(const QSet<qint64> &leases)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/edit/stage/stagedchange.h"
+#include "core/edit/writeoutcome.h"
 
 #include <QList>
 #include <QObject>
@@ -81,6 +82,12 @@ public:
     /// Replaces those of the changes that are still staged. After a removal, undoLast() has nothing to bring
     /// back.
     void update(std::vector<Replacement> replacements);
+    /// Says which changes are being written; none at the end. Meanwhile, put() keeps a write that only
+    /// restores the former state of such a key.
+    void setBeingWritten(StagedChanges changes) { m_beingWritten = std::move(changes); }
+    /// The person may have staged another change of a key while `sent` was being written. Returns that
+    /// change, and what it becomes now that the outcome of `sent` is known.
+    [[nodiscard]] std::optional<Replacement> successorOf(const SharedChange &sent, KeyOutcome outcome) const;
     void setEndedLeases(const QSet<qint64> &leases);
 
 signals:
@@ -97,6 +104,7 @@ private:
     void take(StagedChanges changes);
 
     StagedChanges m_changes;
+    StagedChanges m_beingWritten;
     QList<StagedChanges> m_steps;
     QList<StagedChanges> m_undone;
     QSet<qint64> m_endedLeases;

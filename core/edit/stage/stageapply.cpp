@@ -206,6 +206,7 @@ void StageApply::write()
         m_keys.store(), m_keys.journal(), std::make_unique<PartWrites>(m_parts, m_newLeases, m_keys.leases()),
         WriteRun::Persistence::Once, nullptr,
         RunTag{m_runId, undoes != 0 ? RunTag::Kind::Undo : RunTag::Kind::Staged, undoes});
+    m_keys.stage().setBeingWritten(changes);
     m_run->keepGroupsApart();
     if (hasDirectories || m_keys.stage().counts().deletions > 0)
         m_run->keepOrder();
@@ -221,6 +222,8 @@ void StageApply::updateStage()
     std::map<quint64, qint64> takenBack;
     for (quint32 part = 0; part < m_parts.size(); ++part) {
         for (const SharedChange &change : m_parts.at(part)) {
+            if (auto successor = m_keys.stage().successorOf(change, m_run->outcomeOf(part)))
+                replacements.push_back(std::move(*successor));
             if (m_run->outcomeOf(part) == KeyOutcome::Done) {
                 replacements.emplace_back(change, nullptr);
                 m_report.written += !change->isNewName();
@@ -232,6 +235,7 @@ void StageApply::updateStage()
     }
     for (const auto &[run, entries] : takenBack)
         m_keys.journal().noteTakenBack(run, entries, m_run->position());
+    m_keys.stage().setBeingWritten({});
     m_keys.stage().update(std::move(replacements));
 }
 

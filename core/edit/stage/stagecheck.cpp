@@ -21,7 +21,8 @@ bool isAsStaged(const Write &write, const std::optional<Entry> &now)
     if (!write.expected || !now)
         return !write.expected && !now;
     const bool keepsLease = write.wanted == Write::Wanted::Value && !write.changesExpiry();
-    return now->value == write.expected->value && (keepsLease || now->lease == write.expected->lease);
+    return now->value == write.expected->value &&
+           (keepsLease || !write.expected->lease.isKnown() || now->lease == write.expected->lease);
 }
 
 bool isWritten(const Write &write, const std::optional<Entry> &now)
