@@ -2,6 +2,7 @@
 #include "core/coordination/leasecontents.h"
 
 #include "core/base/chained.h"
+#include "core/edit/removal.h"
 #include "core/store/lockrecipe.h"
 #include "core/store/readsteps.h"
 
@@ -84,23 +85,18 @@ Call<qint64> revokeAsSeen(LeaseBoard &board, KeySpace &keys, const LeaseContents
             if (!std::ranges::includes(seenKeys, now->keys))
                 return answered<qint64>(Error{.kind = ErrorKind::Conflict,
                                               .detail = QStringLiteral("the lease has further keys")});
-            return chained<qint64>(
-                board.leases().revoke(now->id), &board,
-                [&board, &keys, contents = *now](const Result<qint64> &position) {
-                    std::vector<Write> removals;
-                    std::ranges::transform(contents.entries, std::back_inserter(removals), &Write::remove);
-                    Journal &journal = keys.journal();
-                    const RunTag tag = journal.newRun(RunTag::Kind::Revocation);
-                    if (!position) {
-                        if (position.error().mayHaveHappened())
-                            journal.add(removals, tag, {}, JournalEntry::Outcome::Unknown);
-                        return answered<qint64>(position.error());
-                    }
-                    journal.add(removals, tag, {*position});
-                    if (contents.keys.size() > removals.size())
-                        journal.addMissing(tag, qint64(contents.keys.size() - removals.size()));
+            const auto revoke = [&board, id = now->id] {
+                return board.leases().revoke(id).transform([](const Result<qint64> &revision) {
+                    return revision ? Result<Position>(Position{*revision}) : revision.error();
+                });
+            };
+            return removeWithJournal(keys.journal(), RunTag::Kind::Revocation, now->entries,
+                                     qint64(now->keys.size() - now->entries.size()), revoke)
+                .transform([&board, contents = *now](const Result<Position> &position) -> Result<qint64> {
+                    if (!position)
+                        return position.error();
                     board.noteRevoked(contents.id, contents.keys, contents.position);
-                    return answered<qint64>(qint64(contents.keys.size()));
+                    return qint64(contents.keys.size());
                 });
         });
 }

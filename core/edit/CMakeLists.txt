@@ -24,6 +24,8 @@ etcdscope_room(
   draft.h
   journal.cpp
   journal.h
+  journalrecovery.cpp
+  journalrecovery.h
   keyspace.cpp
   keyspace.h
   keywriter.cpp
@@ -32,6 +34,8 @@ etcdscope_room(
   openkey.h
   orderedcreation.cpp
   orderedcreation.h
+  removal.cpp
+  removal.h
   renewal.cpp
   renewal.h
   savedwork.cpp
@@ -49,8 +53,13 @@ etcdscope_room(
   templatestore.h
   workkeeper.cpp
   workkeeper.h
+  workorigin.h
   write.cpp
   write.h
+  writeaheadfile.cpp
+  writeaheadfile.h
+  writeaheadlog.cpp
+  writeaheadlog.h
   writebatch.cpp
   writebatch.h
   writeoutcome.h
@@ -60,4 +69,6 @@ etcdscope_room(
   base
   preferences
   store
-  keys)
+  keys
+  LIBRARIES
+  PkgConfig::Formats)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/journal.h"
 
+#include "core/edit/writeaheadlog.h"
+
 #include <QDateTime>
 
 #include <algorithm>
@@ -9,12 +11,6 @@
 namespace etcdscope {
 
 namespace {
-
-qsizetype bytesOf(const JournalEntry &entry)
-{
-    return Journal::bytesFor(entry.key.size(), entry.before ? entry.before->value.size() : 0,
-                             entry.after ? entry.after->size() : 0);
-}
 
 void narrowPrefix(QByteArray &prefix, const QByteArray &key, bool isFirst)
 {
@@ -25,6 +21,24 @@ void narrowPrefix(QByteArray &prefix, const QByteArray &key, bool isFirst)
 }
 
 } // namespace
+
+std::optional<JournalEntry> JournalEntry::of(const Write &write)
+{
+    if (write.quiet || write.onlyCompares())
+        return std::nullopt;
+    return JournalEntry{.key = write.key,
+                        .before = write.expected,
+                        .after = write.valueAfter(),
+                        .lease = KeyLease(write.leaseAfter()).stored(),
+                        .timeToLive = write.timeToLive,
+                        .partner = write.partner,
+                        .isDirectory = write.isDirectory()};
+}
+
+qsizetype JournalEntry::bytes() const
+{
+    return Journal::bytesFor(key.size(), before ? before->value.size() : 0, after ? after->size() : 0);
+}
 
 void JournalRun::append(JournalEntry entry)
 {
@@ -40,7 +54,11 @@ void JournalRun::append(JournalEntry entry)
     }
     sum.position = std::max(sum.position, entry.position);
     sum.hasUnknown |= entry.outcome == JournalEntry::Outcome::Unknown;
-    sum.bytes += bytesOf(entry);
+    sum.hasUnknownLease |= !KeyLease(entry.lease).isKnown();
+    if (entry.outcome == JournalEntry::Outcome::Unfinished)
+        sum.hasUnfinished = true;
+    else
+        sum.bytes += entry.bytes();
     if (m_size++ % blockSize == 0)
         m_blocks.emplaceBack();
     m_blocks.last().append(std::move(entry));
@@ -79,29 +97,40 @@ JournalRun &Journal::runOf(const RunTag &tag)
     return run;
 }
 
+Call<void> Journal::beginWrites(const RunTag &tag, std::shared_ptr<const Writes> writes)
+{
+    if (!m_log)
+        return answered<void>({});
+    const JournalRun *const run = find(tag.id);
+    return m_log->begin({.tag = tag,
+                         .time = QDateTime::currentMSecsSinceEpoch(),
+                         .writes = std::move(writes),
+                         .maxBytes = m_limit - (run ? run->summary().bytes : 0)});
+}
+
+void Journal::endWrites(quint64 run)
+{
+    if (m_log)
+        m_log->end(run);
+}
+
 void Journal::add(const std::vector<Write> &writes, const RunTag &tag, Position position,
                   JournalEntry::Outcome outcome)
 {
     JournalRun *run = nullptr;
     for (const Write &write : writes) {
-        if (write.quiet || write.onlyCompares())
+        std::optional<JournalEntry> entry = JournalEntry::of(write);
+        if (!entry)
             continue;
         run = run ? run : &runOf(tag);
-        JournalEntry entry{.key = write.key,
-                           .before = write.expected,
-                           .after = write.valueAfter(),
-                           .lease = write.leaseAfter(),
-                           .timeToLive = write.timeToLive,
-                           .partner = write.partner,
-                           .position = position,
-                           .outcome = outcome,
-                           .isDirectory = write.isDirectory()};
-        if (write.guard == Write::Guard::Nothing || run->summary().bytes + bytesOf(entry) > m_limit) {
+        entry->position = position;
+        entry->outcome = outcome;
+        if (write.guard == Write::Guard::Nothing || run->summary().bytes + entry->bytes() > m_limit) {
             ++run->missing;
             continue;
         }
-        m_bytes += bytesOf(entry);
-        run->append(std::move(entry));
+        m_bytes += entry->bytes();
+        run->append(std::move(*entry));
     }
     if (run)
         addMissing(tag, 0);
@@ -115,13 +144,24 @@ void Journal::addMissing(const RunTag &tag, qint64 keys)
     emit changed();
 }
 
+qint64 Journal::runsDisplacedBy(qsizetype bytes) const
+{
+    qsizetype total = m_bytes + std::min(bytes, m_limit);
+    qint64 count = 0;
+    for (auto run = m_runs.begin(); run != m_runs.end() && total > m_limit; ++run, ++count)
+        total -= run->second.summary().bytes;
+    return count;
+}
+
 void Journal::trim(quint64 spared)
 {
     for (auto run = m_runs.begin(); run != m_runs.end() && (m_bytes > m_limit || m_runs.size() > mostRuns);) {
-        if (run->first == spared) {
+        if (run->first == spared || run->second.summary().hasUnfinished) {
             ++run;
             continue;
         }
+        if (m_bytes > m_limit)
+            ++m_runs.at(spared).displaced;
         m_bytes -= run->second.summary().bytes;
         m_forgotten[run->first] = run->second.summary().keys() + run->second.missing;
         run = m_runs.erase(run);
@@ -147,8 +187,24 @@ void Journal::restore(const std::vector<JournalRun> &older)
             m_bytes += run.summary().bytes;
         m_lastId = std::max(m_lastId, run.tag.id);
     }
-    trim(0);
+    if (!m_runs.empty())
+        trim(m_runs.rbegin()->first);
     emit changed();
+    emit restored();
+}
+
+void Journal::settle(const JournalRun &run)
+{
+    const quint64 id = run.tag.id;
+    m_bytes += run.summary().bytes - m_runs.at(id).summary().bytes;
+    if (run.size() == 0 && run.missing == 0) {
+        m_runs.erase(id);
+    } else {
+        m_runs[id] = run;
+        trim(id);
+    }
+    emit changed();
+    emit settled(id);
 }
 
 void Journal::clear()

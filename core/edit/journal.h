@@ -1,37 +1,50 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/edit/write.h"
 
 #include <QList>
 #include <QObject>
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <vector>
 
 namespace etcdscope {
 
+class WriteAheadLog;
+
 /// One write of this program, with the key as it was before.
 struct JournalEntry
 {
-    enum class Outcome { Done, Unknown };
+    enum class Outcome {
+        Done,
+        Unknown,
+        Unfinished, ///< the program ended before the outcome was saved; see JournalRecovery
+    };
 
     QByteArray key = {};
     std::optional<Entry> before = {};     ///< empty = the key did not exist
     std::optional<QByteArray> after = {}; ///< empty = the key was deleted
-    qint64 lease = 0;                     ///< afterwards; 0 = none
+    qint64 lease = 0;                     ///< afterwards, as KeyLease::stored()
     TimeToLive timeToLive = {};           ///< as it was written
     QByteArray partner = {};              ///< as Write::partner
     Position position = {};               ///< of the write; invalid = unknown
     Outcome outcome = Outcome::Done;
     bool isDirectory = false;
+
+    /// Empty for a write that leaves nothing to undo: a comparison, or a quiet renewal.
+    [[nodiscard]] static std::optional<JournalEntry> of(const Write &write);
+    /// How much of the journal's size limit the entry takes.
+    [[nodiscard]] qsizetype bytes() const;
 };
 
 /// Names the run to which a write belongs.
 struct RunTag
 {
-    enum class Kind { Write, Staged, Undo, Transaction, Revocation };
+    enum class Kind { Write, Staged, Undo, Transaction, Revocation, BrokenLock };
 
     quint64 id = 0; ///< ascending, also from one start of the program to the next
     Kind kind = Kind::Write;
@@ -51,7 +64,9 @@ public:
         QByteArray newPrefix; ///< what these new names begin with
         Position position;    ///< of the last write
         bool hasUnknown = false;
-        qsizetype bytes = 0;
+        bool hasUnfinished = false;
+        bool hasUnknownLease = false;
+        qsizetype bytes = 0; ///< without unfinished entries, which must not displace anything
 
         [[nodiscard]] qint64 keys() const { return created + changed + deleted + renamed; }
     };
@@ -61,6 +76,8 @@ public:
     qint64 missing = 0;   ///< keys that were written without keeping their former values
     qint64 takenBack = 0; ///< how many of the entries were undone
     Position takenBackAt;
+    qint64 displaced = 0;      ///< older runs that the journal forgot to make room for this one
+    bool isIncomplete = false; ///< it is not known how many keys were written besides the entries
 
     void append(JournalEntry entry);
     [[nodiscard]] qsizetype size() const { return m_size; }
@@ -77,6 +94,9 @@ private:
 };
 
 /// What this program wrote, so that it can be undone. Beyond its limits, the journal forgets the oldest runs.
+///
+/// Whoever writes calls beginWrites(), waits for its answer, sends the request, calls add(), and at last
+/// endWrites(). Then the former values survive the end of the program at any moment.
 class Journal final : public QObject
 {
     Q_OBJECT
@@ -89,6 +109,15 @@ public:
 
     /// Returns the tag for a new run. The run appears with its first write.
     [[nodiscard]] RunTag newRun(RunTag::Kind kind = RunTag::Kind::Write, quint64 undoes = 0);
+    /// Where former values go before a request leaves. `log` is borrowed; null = nothing is kept on disk.
+    void setLog(WriteAheadLog *log) { m_log = log; }
+    [[nodiscard]] WriteAheadLog *log() const { return m_log; }
+    /// Puts the former values of `writes` on the disk, if there is a log(). A worker thread reads `writes`.
+    /// After an error the writes may be sent all the same; the log has reported it. A second call for the
+    /// same run takes the place of the first.
+    [[nodiscard]] Call<void> beginWrites(const RunTag &tag, std::shared_ptr<const Writes> writes);
+    /// Says that add() has got all that the run may have written since beginWrites().
+    void endWrites(quint64 run);
     /// Adds writes that happened at `position`, or that may have happened. Leaves out quiet renewals. A write
     /// counts as missing if the user may not read its key, or if its run alone exceeds the size limit.
     void add(const std::vector<Write> &writes, const RunTag &tag, Position position,
@@ -99,6 +128,8 @@ public:
     void noteTakenBack(quint64 id, qint64 entries, Position position);
     /// Adds the runs of an earlier start of the program.
     void restore(const std::vector<JournalRun> &older);
+    /// Replaces a run that had unfinished entries. A run that has written nothing is removed.
+    void settle(const JournalRun &run);
     void clear();
 
     /// By id: the newest is the last.
@@ -107,6 +138,8 @@ public:
     [[nodiscard]] const JournalRun *find(quint64 id) const;
     [[nodiscard]] qsizetype byteSize() const { return m_bytes; }
     [[nodiscard]] qsizetype byteLimit() const { return m_limit; }
+    /// Returns how many runs would be forgotten to make room for a new one of this size.
+    [[nodiscard]] qint64 runsDisplacedBy(qsizetype bytes) const;
     /// Returns how much of the size limit an entry takes. The arguments are the sizes of the key and of the
     /// values before and after the write.
     [[nodiscard]] static qsizetype bytesFor(qsizetype key, qsizetype before, qsizetype after);
@@ -115,6 +148,10 @@ signals:
     /// A run has written something. A large run emits this very often.
     void added(quint64 id);
     void changed();
+    /// After restore().
+    void restored();
+    /// After settle(). The run may be gone.
+    void settled(quint64 id);
 
 private:
     [[nodiscard]] JournalRun &runOf(const RunTag &tag);
@@ -125,6 +162,7 @@ private:
     const qsizetype m_limit;
     qsizetype m_bytes = 0;
     quint64 m_lastId = 0;
+    WriteAheadLog *m_log = nullptr;
 };
 
 } // namespace etcdscope

@@ -2,6 +2,7 @@
 #include "core/edit/keyspace.h"
 
 #include "core/edit/bulk/bulkcopy.h"
+#include "core/edit/journalrecovery.h"
 #include "core/edit/stage/stageapply.h"
 #include "core/preferences/preferences.h"
 
@@ -41,6 +42,7 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
     , m_bulk(*m_store, m_journal)
     , m_preferences(std::make_unique<Preferences>())
     , m_apply(std::make_unique<StageApply>(*this))
+    , m_recovery(std::make_unique<JournalRecovery>(*this))
 {
     connect(&m_feed, &LiveFeed::historyReplaced, &m_bulk, &BulkRunner::forgetHistory);
     connect(&m_bulk, &BulkRunner::currentChanged, this, [this] {

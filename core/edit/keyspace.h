@@ -18,6 +18,7 @@
 
 namespace etcdscope {
 
+class JournalRecovery;
 class Preferences;
 class StageApply;
 
@@ -51,7 +52,8 @@ public:
     /// Keeps drafts, journal, stage and templates in the file `path` from now on. Call it at most once, and
     /// then WorkKeeper::start().
     WorkKeeper &keepWork(const QString &path);
-    [[nodiscard]] const QString &workPath() const { return m_workPath; } ///< empty = nothing is kept
+    [[nodiscard]] WorkKeeper *workKeeper() const { return m_work.get(); } ///< null before keepWork()
+    [[nodiscard]] const QString &workPath() const { return m_workPath; }  ///< empty = nothing is kept
 
     /// Whether many keys are being written: by a bulk operation, or by a copy.
     [[nodiscard]] bool isWritingMany() const { return m_isCopiedTo || m_bulk.isBusy(); }
@@ -64,7 +66,7 @@ public:
 signals:
     /// Emitted by the destructor, while the store still exists. Readers from other sessions end their calls.
     void closing();
-    /// workPath() is known now.
+    /// workPath() is known now, or files of other work were moved there.
     void workKept();
 
 private:
@@ -83,6 +85,7 @@ private:
     std::unique_ptr<Preferences> m_preferences;
     Leases *m_leases = nullptr;
     std::unique_ptr<StageApply> m_apply;
+    std::unique_ptr<JournalRecovery> m_recovery;
     std::unique_ptr<WorkKeeper> m_work; // destroyed first, because its destructor saves drafts and journal
 };
 

@@ -67,10 +67,16 @@ void OrderedCreation::looked(const Error &loss, const std::optional<Error> &prob
 
 void OrderedCreation::end(const WriteOutcome &outcome)
 {
+    const RunTag tag = m_journal.newRun();
+    const std::vector writes{Write::create(outcome.key, m_value)};
+    if (outcome.kind == WriteOutcome::Kind::Done) // not earlier: only the answer has the name of the key
+        (void)m_journal.beginWrites(tag,
+                                    std::make_shared<WriteList>(std::vector<std::vector<Write>>{writes}));
     if (outcome.kind != WriteOutcome::Kind::Failed)
-        m_journal.add({Write::create(outcome.key, m_value)}, m_journal.newRun(), outcome.position,
+        m_journal.add(writes, tag, outcome.position,
                       outcome.kind == WriteOutcome::Kind::Done ? JournalEntry::Outcome::Done
                                                                : JournalEntry::Outcome::Unknown);
+    m_journal.endWrites(tag.id);
     emit finished(outcome);
 }
 

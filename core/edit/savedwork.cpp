@@ -4,8 +4,11 @@
 #include <QCryptographicHash>
 #include <QDataStream>
 #include <QIODevice>
+#include <QSet>
 
+#include <algorithm>
 #include <functional>
+#include <map>
 #include <optional>
 
 namespace etcdscope {
@@ -13,7 +16,7 @@ namespace etcdscope {
 namespace {
 
 constexpr auto magic = "etcdscope work\n";
-constexpr quint32 formatVersion = 3;
+constexpr quint32 formatVersion = 4;
 constexpr auto checksum = QCryptographicHash::Sha256;
 
 /// Reads or writes the fields of the file. One description serves both directions, so that they cannot
@@ -29,6 +32,36 @@ public:
     }
 
     template<class... T> void all(T &...fields) { (one(fields), ...); }
+    /// Reads the journal of version 1: single entries, with a number for those of one bulk operation.
+    std::vector<JournalRun> runsOfFirstVersion()
+    {
+        std::vector<JournalRun> runs;
+        std::map<quint64, size_t> groups; // their places in `runs`
+        each(0, [&](quint32) {
+            quint64 group = 0;
+            qint64 time = 0;
+            quint8 outcome = 0;
+            JournalEntry entry{.lease = KeyLease::unknown().stored()};
+            all(group, time, entry.key, entry.before, entry.after, entry.position.value, outcome);
+            entry.outcome = outcome == 0 ? JournalEntry::Outcome::Done : JournalEntry::Outcome::Unknown;
+            entry.isDirectory = entry.before && entry.before->kind == Entry::Kind::Directory;
+            const size_t place =
+                group == 0 ? runs.size() : groups.try_emplace(group, runs.size()).first->second;
+            if (place == runs.size()) {
+                const quint64 id = std::max(runs.empty() ? 1 : runs.back().tag.id + 1, quint64(time) * 1'000);
+                runs.emplace_back().tag.id = id;
+            }
+            runs[place].time = time;
+            runs[place].append(std::move(entry));
+        });
+        std::vector<quint64> cutGroups;
+        one(cutGroups);
+        for (const quint64 group : cutGroups) {
+            if (const auto found = groups.find(group); found != groups.end())
+                runs[found->second].isIncomplete = true;
+        }
+        return runs;
+    }
 
 private:
     template<class T> void one(T &field) { m_reads ? m_stream >> field : m_stream << field; }
@@ -70,10 +103,13 @@ private:
     }
     void one(TimeToLive &time) { all(time.kind, time.seconds); }
     void one(Draft &draft) { all(draft.key, draft.base, draft.isNew, draft.value); }
+    void one(WorkOrigin &origin) { all(origin.connection, origin.users, origin.otherClusters); }
     void one(JournalRun &run)
     {
         all(run.tag.id, run.tag.kind, run.tag.undoes, run.time, run.missing, run.takenBack,
             run.takenBackAt.value);
+        if (m_version > 3)
+            all(run.displaced, run.isIncomplete);
         each(quint32(run.size()), [&](quint32 i) {
             JournalEntry entry = m_reads ? JournalEntry() : run.at(i);
             all(entry.key, entry.before, entry.after, entry.lease, entry.timeToLive, entry.partner,
@@ -113,7 +149,9 @@ QByteArray SavedWork::toBytes() const
     stream.setVersion(QDataStream::Qt_6_4);
     stream << formatVersion;
     SavedWork work = *this;
-    WorkFields(stream, formatVersion).all(work.drafts, work.runs, work.staged, work.templates);
+    WorkFields(stream, formatVersion)
+        .all(work.drafts, work.runs, work.staged, work.templates, work.origin, work.lastIntent,
+             work.openIntents);
     return magic + QCryptographicHash::hash(body, checksum) + body;
 }
 
@@ -136,12 +174,62 @@ Result<SavedWork> SavedWork::fromBytes(const QByteArray &bytes)
     SavedWork work;
     WorkFields fields(stream, version);
     fields.all(work.drafts);
-    if (version > 1) // the journal of version 1 lacks the leases that undoing needs
+    if (version > 1)
         fields.all(work.runs, work.staged, work.templates);
-    if (stream.status() != QDataStream::Ok || (version > 1 && !stream.atEnd()))
+    else
+        work.runs = fields.runsOfFirstVersion();
+    work.isOfOlderFormat = version < 4;
+    if (!work.isOfOlderFormat)
+        fields.all(work.origin, work.lastIntent, work.openIntents);
+    if (stream.status() != QDataStream::Ok || !stream.atEnd())
         return unreadable("the file is damaged");
     work.staged = inOrder(std::move(work.staged));
     return work;
+}
+
+void SavedWork::recover(const std::vector<WriteAheadFile::Record> &records)
+{
+    const quint64 lastSaved = lastIntent;
+    std::map<quint64, QSet<QByteArray>> savedKeys; // by run
+    for (const auto &[number, intended] : records) {
+        lastIntent = std::max(lastIntent, number);
+        if (number <= lastSaved && !openIntents.contains(number))
+            continue;
+        const quint64 id = intended.tag.id;
+        auto run = std::ranges::lower_bound(runs, id, {}, [](const JournalRun &one) { return one.tag.id; });
+        if (run == runs.end() || run->tag.id != id) {
+            run = runs.emplace(run);
+            run->tag = intended.tag;
+        }
+        const auto [saved, isFirst] = savedKeys.try_emplace(id);
+        for (qsizetype i = 0; isFirst && i < run->size(); ++i) {
+            if (run->at(i).outcome != JournalEntry::Outcome::Unfinished)
+                saved->second.insert(run->at(i).key);
+        }
+        for (qsizetype i = 0; i < intended.size(); ++i) {
+            if (!saved->second.contains(intended.at(i).key))
+                run->append(intended.at(i));
+        }
+        run->time = std::max(run->time, intended.time);
+        run->isIncomplete |= intended.missing > 0;
+        run->missing = std::max(run->missing, intended.missing);
+    }
+    openIntents.clear();
+}
+
+bool restoreWork(const SavedWork &work, DraftStore &drafts, Journal &journal, Stage &stage,
+                 TemplateStore &templates)
+{
+    bool isWhole = work.staged.isEmpty() || stage.restore(work.staged) == 0;
+    for (const Draft &draft : work.drafts)
+        isWhole = (drafts.restore(draft) || drafts.find(draft.key)->value == draft.value) && isWhole;
+    TemplateStore::Texts texts = work.templates;
+    texts.insert(templates.texts());
+    for (auto one = work.templates.begin(); one != work.templates.end(); ++one)
+        isWhole = isWhole && texts.value(one.key()) == one.value();
+    templates.setTexts(texts);
+    journal.restore(work.runs);
+    return isWhole;
 }
 
 SavedWork workOf(const DraftStore &drafts, const Journal &journal, const Stage &stage,

@@ -6,6 +6,8 @@
 #include "core/edit/journal.h"
 #include "core/edit/stage/stage.h"
 #include "core/edit/templatestore.h"
+#include "core/edit/workorigin.h"
+#include "core/edit/writeaheadfile.h"
 
 #include <QList>
 
@@ -23,11 +25,19 @@ struct SavedWork
     std::vector<JournalRun> runs; ///< oldest first
     StagedChanges staged;         ///< their conflicts are not saved, but found again
     TemplateStore::Texts templates;
-    qsizetype draftsLeftOut = 0; ///< drafts that did not fit; this number is not saved
+    WorkOrigin origin;
+    /// `runs` has the outcomes of all intents of the write-ahead log up to this number, but for
+    /// `openIntents`.
+    quint64 lastIntent = 0;
+    QList<quint64> openIntents;
+    bool isOfOlderFormat = false; ///< the file was written before files had an origin
+    qsizetype draftsLeftOut = 0;  ///< drafts that did not fit; this number is not saved
 
     /// Whether there is work that the cluster does not have.
     [[nodiscard]] bool hasUnwritten() const { return !drafts.isEmpty() || !staged.isEmpty(); }
     [[nodiscard]] bool isEmpty() const { return !hasUnwritten() && runs.empty() && templates.isEmpty(); }
+    /// Adds the writes of the log that `runs` may lack, as unfinished entries.
+    void recover(const std::vector<WriteAheadFile::Record> &records);
     /// Returns the contents of the file, with a version and a checksum.
     [[nodiscard]] QByteArray toBytes() const;
     /// Returns an error of kind Local if the bytes are damaged, of a later version, or of another file.
@@ -37,5 +47,9 @@ struct SavedWork
 /// Collects the work without copying keys or values. Takes about 1 ms at most.
 [[nodiscard]] SavedWork workOf(const DraftStore &drafts, const Journal &journal, const Stage &stage,
                                const TemplateStore &templates);
+
+/// Adds the work to the stores. What they have already stays. Returns whether all of the work was taken.
+bool restoreWork(const SavedWork &work, DraftStore &drafts, Journal &journal, Stage &stage,
+                 TemplateStore &templates);
 
 } // namespace etcdscope

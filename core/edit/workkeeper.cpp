@@ -2,9 +2,12 @@
 #include "core/edit/workkeeper.h"
 
 #include "core/base/background.h"
+#include "core/base/chained.h"
 #include "core/base/fileclaim.h"
+#include "core/base/onworker.h"
 #include "core/base/wholefile.h"
 #include "core/edit/savedwork.h"
+#include "core/edit/writeaheadlog.h"
 
 #include <QDir>
 #include <QFile>
@@ -35,24 +38,48 @@ QString ensureFolder(const QString &path)
 }
 
 /// What is wrong, or nothing.
-QString writeFile(const QString &path, const SavedWork &work)
+QString writeFile(const QString &path, const SavedWork &work, WriteAheadFile &log)
 {
-    if (work.isEmpty()) {
+    if (work.isEmpty() && work.openIntents.isEmpty() && work.origin.otherClusters.isEmpty()) {
+        log.removeUpTo(work.lastIntent);
         if (QFile::exists(path) && !QFile::remove(path))
             return QStringLiteral("%1 cannot be removed").arg(path);
         return {};
     }
-    const auto written = WholeFile(path, WholeFile::Rights::Owner).write(work.toBytes());
-    return written ? QString() : QStringLiteral("%1: %2").arg(path, written.error().detail);
+    const auto written = WholeFile(path, WholeFile::Rights::Owner).writeDurably(work.toBytes());
+    if (!written)
+        return QStringLiteral("%1: %2").arg(path, written.error().detail);
+    synchronizeFolderOf(path);
+    if (work.openIntents.isEmpty())
+        log.removeUpTo(work.lastIntent);
+    return {};
 }
 
-Result<SavedWork> readWork(QFile &file)
+Result<SavedWork> readWork(const QString &path)
 {
+    QFile file(path);
+    if (!file.exists())
+        return SavedWork();
     if (!file.open(QIODevice::ReadOnly))
         return Error::local(file.errorString());
-    auto work = SavedWork::fromBytes(file.readAll());
-    file.close();
+    return SavedWork::fromBytes(file.readAll());
+}
+
+Result<SavedWork> readWorkAndLog(const QString &path)
+{
+    auto work = readWork(path);
+    const auto records = WriteAheadFile(path).read();
+    if (!records)
+        return records.error();
+    if (work)
+        work->recover(*records);
     return work;
+}
+
+void removeWorkAndLog(const QString &path)
+{
+    QFile::remove(WriteAheadFile(path).path());
+    QFile::remove(path);
 }
 
 } // namespace
@@ -62,14 +89,17 @@ struct WorkKeeper::File
 {
     explicit File(const QString &path)
         : claim(path)
+        , log(std::make_shared<WriteAheadFile>(path))
     {
     }
 
     QMutex mutex;
     FileClaim claim;
+    const std::shared_ptr<WriteAheadFile> log;
     // Workers may be overtaken by later ones: only what is newer than what was written is written.
     quint64 asked = 0; // on the thread of the keeper
     quint64 written = 0;
+    QString complaint; // about the newest writing
 };
 
 struct WorkKeeper::Reading
@@ -77,6 +107,7 @@ struct WorkKeeper::Reading
     FileClaim::Outcome claim = FileClaim::Outcome::Others;
     SavedWork work;
     QString complaint;
+    bool hasLog = false;
     bool isInTheWay = false; ///< it can neither be read nor be renamed
 };
 
@@ -90,27 +121,32 @@ WorkKeeper::WorkKeeper(DraftStore &drafts, Journal &journal, Stage &stage, Templ
     , m_path(path)
     , m_firstWait(firstWait)
     , m_file(std::make_shared<File>(path))
+    , m_log(std::make_unique<WriteAheadLog>(m_file->log))
 {
     m_pause.setSingleShot(true);
     m_pause.setInterval(usualPause);
-    connect(&m_pause, &QTimer::timeout, this, &WorkKeeper::write);
+    connect(&m_pause, &QTimer::timeout, this, [this] { (void)save(); });
     m_turn.setSingleShot(true);
     connect(&m_turn, &QTimer::timeout, this, &WorkKeeper::read);
     connect(&drafts, &DraftStore::changed, this, &WorkKeeper::changed);
     connect(&journal, &Journal::changed, this, &WorkKeeper::changed);
     connect(&stage, &Stage::changed, this, &WorkKeeper::changed);
     connect(&templates, &TemplateStore::changed, this, &WorkKeeper::changed);
+    connect(m_log.get(), &WriteAheadLog::ended, this, &WorkKeeper::changed);
+    connect(m_log.get(), &WriteAheadLog::failed, this, &WorkKeeper::undoNotKept);
 }
 
 WorkKeeper::~WorkKeeper()
 {
     m_drafts.setKept(false);
+    m_journal.setLog(nullptr);
     if (m_dirty && m_started)
-        write();
+        (void)save();
 }
 
 void WorkKeeper::start()
 {
+    m_journal.setLog(m_log.get());
     read();
 }
 
@@ -119,7 +155,7 @@ bool WorkKeeper::remove(const QString &path)
     FileClaim claim(path);
     if (claim.take() == FileClaim::Outcome::Others)
         return false;
-    QFile::remove(path);
+    removeWorkAndLog(path);
     return true;
 }
 
@@ -128,11 +164,30 @@ std::optional<SavedWork> WorkKeeper::removeJournal(const QString &path)
     FileClaim claim(path);
     if (claim.take() == FileClaim::Outcome::Others)
         return std::nullopt;
-    QFile file(path);
-    const auto work = readWork(file);
+    const auto work = readWorkAndLog(path);
     if (work && !work->hasUnwritten())
-        file.remove();
+        removeWorkAndLog(path);
     return work ? *work : SavedWork();
+}
+
+std::optional<SavedWork> WorkKeeper::peek(const QString &path)
+{
+    FileClaim claim(path);
+    if (claim.take() == FileClaim::Outcome::Others)
+        return std::nullopt;
+    const auto work = readWorkAndLog(path);
+    return work ? *work : SavedWork();
+}
+
+QStringList WorkKeeper::filesIn(const QString &folder, const QString &pattern)
+{
+    const QDir files(folder);
+    const QString ending = WriteAheadFile(QString()).path();
+    QStringList paths;
+    for (const QString &name : files.entryList({pattern, pattern + ending}, QDir::Files))
+        paths += files.filePath(name.endsWith(ending) ? name.chopped(ending.size()) : name);
+    paths.removeDuplicates();
+    return paths;
 }
 
 WorkKeeper::Reading WorkKeeper::readFile(const QString &path, File &file)
@@ -141,20 +196,26 @@ WorkKeeper::Reading WorkKeeper::readFile(const QString &path, File &file)
     Reading reading;
     (void)ensureFolder(path); // whoever writes says what is wrong
     reading.claim = file.claim.take();
-    QFile saved(path);
-    if (reading.claim == FileClaim::Outcome::Others || !saved.exists())
+    if (reading.claim == FileClaim::Outcome::Others)
         return reading;
-    auto work = readWork(saved);
-    if (work) {
+    const auto setAside = [&reading](const QString &unreadable, const Error &error) {
+        const auto aside =
+            WholeFile(unreadable, WholeFile::Rights::Owner).setAside(QStringLiteral("unreadable"));
+        reading.isInTheWay |= !aside;
+        reading.complaint =
+            aside ? QStringLiteral("%1: %2; it was renamed to %3").arg(unreadable, error.detail, *aside)
+                  : QStringLiteral("%1: %2; it cannot be renamed: %3")
+                        .arg(unreadable, error.detail, aside.error().detail);
+    };
+    if (auto work = readWork(path))
         reading.work = std::move(*work);
-        return reading;
-    }
-    const auto aside = WholeFile(path, WholeFile::Rights::Owner).setAside(QStringLiteral("unreadable"));
-    reading.isInTheWay = !aside;
-    reading.complaint =
-        aside ? QStringLiteral("%1: %2; it was renamed to %3").arg(path, work.error().detail, *aside)
-              : QStringLiteral("%1: %2; it cannot be renamed: %3")
-                    .arg(path, work.error().detail, aside.error().detail);
+    else
+        setAside(path, work.error());
+    reading.hasLog = QFile::exists(file.log->path());
+    if (const auto records = file.log->read())
+        reading.work.recover(*records);
+    else
+        setAside(file.log->path(), records.error());
     return reading;
 }
 
@@ -177,8 +238,11 @@ void WorkKeeper::read()
 void WorkKeeper::wait()
 {
     m_turn.start(m_firstWait << std::min(m_waits, mostDoublings));
-    if (m_waits++ == waitsUntilSaid)
-        emit waiting();
+    if (m_waits++ != waitsUntilSaid)
+        return;
+    m_journal.setLog(nullptr);
+    m_log->giveUp();
+    emit waiting();
 }
 
 /// What is edited here would take the place of what was left there.
@@ -202,19 +266,32 @@ void WorkKeeper::take(const Reading &reading)
         emit failed(reading.complaint);
     QByteArrayList keys;
     for (const Draft &draft : reading.work.drafts) {
-        if (m_drafts.restore(draft))
+        if (!m_drafts.contains(draft.key))
             keys += draft.key;
     }
-    m_journal.restore(reading.work.runs);
-    m_stage.restore(reading.work.staged);
-    TemplateStore::Texts templates = reading.work.templates;
-    templates.insert(m_templates.texts());
-    m_templates.setTexts(templates);
+    restoreWork(reading.work, m_drafts, m_journal, m_stage, m_templates);
+    addOrigin(std::exchange(m_origin, reading.work.origin));
     m_pause.stop();
     m_dirty = false; // what was just read need not be written
-    if (hadWork)
+    if (hadWork || reading.hasLog)
         changed();
+    m_journal.setLog(m_started ? m_log.get() : nullptr);
+    m_started ? m_log->start(reading.work.lastIntent) : m_log->giveUp();
     emit restored(keys);
+}
+
+void WorkKeeper::addOrigin(const WorkOrigin &origin)
+{
+    if (!origin.connection.isEmpty())
+        m_origin.connection = origin.connection;
+    for (const QByteArray &user : origin.users) {
+        if (!m_origin.users.contains(user))
+            m_origin.users += user;
+    }
+    m_origin.otherClusters += origin.otherClusters;
+    m_origin.otherClusters.removeDuplicates();
+    if (!origin.otherClusters.isEmpty()) // the rest is saved with the next work
+        changed();
 }
 
 void WorkKeeper::changed()
@@ -224,33 +301,42 @@ void WorkKeeper::changed()
         m_pause.start();
 }
 
-void WorkKeeper::write()
+Call<void> WorkKeeper::save()
 {
+    if (!m_started)
+        return answered<void>(Error::local(QStringLiteral("%1 has another keeper").arg(m_path)));
     m_pause.stop();
     m_dirty = false;
     SavedWork work = workOf(m_drafts, m_journal, m_stage, m_templates);
-    m_drafts.setKept(work.draftsLeftOut == 0);
+    work.origin = m_origin;
+    work.lastIntent = m_log->lastNumber();
+    work.openIntents = m_log->openNumbers();
+    const bool isWhole = work.draftsLeftOut == 0;
+    m_drafts.setKept(isWhole);
     if (work.draftsLeftOut > 0)
         emit failed(QStringLiteral("%1 drafts are too large to be kept").arg(work.draftsLeftOut));
-    inBackground(
-        this,
-        [path = m_path, work = std::move(work), file = m_file, number = ++m_file->asked] {
+    auto writing = onWorker<QString>(
+        this, [path = m_path, work = std::move(work), file = m_file, number = ++m_file->asked] {
             const QMutexLocker lock(&file->mutex);
             if (number <= file->written)
-                return QString();
+                return file->complaint;
             file->written = number;
-            if (const QString complaint = ensureFolder(path); !complaint.isEmpty())
-                return complaint;
-            if (file->claim.take() != FileClaim::Outcome::Ours)
-                return QStringLiteral("%1 cannot be locked").arg(path);
-            return writeFile(path, work);
-        },
-        [this](const QString &complaint) {
-            if (complaint.isEmpty())
-                return;
-            m_drafts.setKept(false);
-            emit failed(complaint);
+            file->complaint = ensureFolder(path);
+            if (file->complaint.isEmpty())
+                file->complaint = file->claim.take() == FileClaim::Outcome::Ours
+                                      ? writeFile(path, work, *file->log)
+                                      : QStringLiteral("%1 cannot be locked").arg(path);
+            return file->complaint;
         });
+    const Promise<void> promise;
+    letFinish(std::move(writing), this, [this, promise, isWhole](const Result<QString> &complaint) {
+        if (!complaint->isEmpty()) {
+            m_drafts.setKept(false);
+            emit failed(*complaint);
+        }
+        promise.finish(complaint->isEmpty() && isWhole ? Result<void>() : Error::local(*complaint));
+    });
+    return promise.call();
 }
 
 } // namespace etcdscope

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/edit/draft.h"
+#include "core/edit/workorigin.h"
 
 #include <QByteArrayList>
 #include <QObject>
@@ -15,11 +17,13 @@ namespace etcdscope {
 class Journal;
 class Stage;
 class TemplateStore;
+class WriteAheadLog;
 struct SavedWork;
 
 /// Saves drafts, journal, stage and templates of one key space in a file, and restores them at the next
 /// start. Only this user can read the file (0600). It is written a short time after each change and when this
-/// object is destroyed. If there is nothing to save, there is no file.
+/// object is destroyed. If there is nothing to save, there is no file. The former values of a write do not
+/// wait for that: the keeper gives the journal a WriteAheadLog.
 ///
 /// Worker threads read and write the file. The program does not end before an open write has ended. A file
 /// that cannot be read is never overwritten: it is renamed with the suffix ".unreadable". If the renaming
@@ -42,6 +46,18 @@ public:
 
     /// Restores the contents of the file. Call it once. A draft that exists already is not replaced.
     void start();
+    /// Writes the file now. An error if it cannot, or if this keeper does not have the file.
+    [[nodiscard]] Call<void> save();
+    /// Adds to the origin in the file. A connection that is not empty replaces the former one.
+    void addOrigin(const WorkOrigin &origin);
+    [[nodiscard]] const WorkOrigin &origin() const { return m_origin; }
+
+    /// Returns the paths of the files in `folder` whose names match `pattern`, which ends with ".work". Of
+    /// some there may only be a write-ahead log so far. Blocks.
+    [[nodiscard]] static QStringList filesIn(const QString &folder, const QString &pattern);
+    /// Returns the work in a file, or nothing if the file has a keeper. A file that cannot be read has no
+    /// work. Blocks.
+    [[nodiscard]] static std::optional<SavedWork> peek(const QString &path);
     /// Removes the file. Returns false, and removes nothing, if the file has a keeper. Blocks.
     [[nodiscard]] static bool remove(const QString &path);
     /// Removes a file that has only a journal, when the user no longer wants work to be saved. A file with
@@ -62,6 +78,8 @@ signals:
     void restored(const QByteArrayList &keys);
     /// Something could not be saved or restored. `detail` is technical and untranslated.
     void failed(const QString &detail);
+    /// A write goes on although its former values are not on the disk.
+    void undoNotKept(const QString &detail);
 
 private:
     struct File;
@@ -73,7 +91,6 @@ private:
     void take(const Reading &reading);
     [[nodiscard]] bool wouldLose(const SavedWork &work) const;
     void changed();
-    void write();
 
     DraftStore &m_drafts;
     Journal &m_journal;
@@ -87,6 +104,8 @@ private:
     bool m_started = false; // the file was read or set aside, and may be written
     bool m_dirty = false;
     std::shared_ptr<File> m_file; // shared with the workers
+    std::unique_ptr<WriteAheadLog> m_log;
+    WorkOrigin m_origin;
 };
 
 } // namespace etcdscope

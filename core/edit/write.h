@@ -89,7 +89,7 @@ public:
 
     /// The number of groups.
     [[nodiscard]] virtual quint32 size() const = 0;
-    /// Returns one group. It is never empty, and it is the same at every call.
+    /// Returns one group. It is never empty, and it is the same at every call. May be called on any thread.
     [[nodiscard]] virtual std::vector<Write> at(quint32 group) const = 0;
     /// Whether Write::expected has the former values. Without them, the journal keeps nothing.
     [[nodiscard]] virtual bool hasValues() const { return true; }

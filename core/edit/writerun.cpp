@@ -19,6 +19,29 @@ constexpr int mostRefusals = 20;  // while nothing at all has worked
 constexpr int patience = 900;     // milliseconds a cancel waits for what is under way
 constexpr int progressPause = 50; // milliseconds
 
+/// The groups of a run that may still be written.
+class OpenWrites final : public Writes
+{
+public:
+    OpenWrites(std::shared_ptr<const Writes> all, const std::vector<quint8> &outcomes)
+        : m_all(std::move(all))
+    {
+        for (quint32 group = 0; group < outcomes.size(); ++group) {
+            if (const auto outcome = KeyOutcome(outcomes[group]);
+                outcome == KeyOutcome::Pending || outcome == KeyOutcome::Unknown)
+                m_groups.push_back(group);
+        }
+    }
+
+    [[nodiscard]] quint32 size() const override { return quint32(m_groups.size()); }
+    [[nodiscard]] std::vector<Write> at(quint32 group) const override { return m_all->at(m_groups[group]); }
+    [[nodiscard]] bool hasValues() const override { return m_all->hasValues(); }
+
+private:
+    const std::shared_ptr<const Writes> m_all;
+    std::vector<quint32> m_groups;
+};
+
 } // namespace
 
 struct WriteRun::Flight
@@ -70,8 +93,17 @@ void WriteRun::start()
     if (m_state != State::Ready)
         return;
     setState(State::Running);
+    keepFormerValues();
     prepare();
     pump();
+}
+
+void WriteRun::keepFormerValues()
+{
+    if (!m_journal.log() || settled() == total())
+        return;
+    m_keeping = m_journal.beginWrites(m_tag, std::make_shared<OpenWrites>(m_writes, m_outcomes));
+    m_keeping.then(this, [this](const Result<void> &) { pump(); });
 }
 
 void WriteRun::resume()
@@ -82,6 +114,7 @@ void WriteRun::resume()
     m_backoff.reset();
     m_refusals = 0;
     setState(State::Running);
+    keepFormerValues();
     QMetaObject::invokeMethod(this, &WriteRun::pump, Qt::QueuedConnection);
 }
 
@@ -120,7 +153,7 @@ void WriteRun::pump()
             rest(State::Stopped);
         return;
     }
-    if (runFirst())
+    if (m_keeping.isActive() || runFirst())
         return;
     while (m_flights.size() < m_mostFlights) {
         auto batch = nextBatch();
@@ -415,20 +448,28 @@ void WriteRun::abandonFlights()
 
 void WriteRun::journalUnknown()
 {
-    for (quint32 i = 0; i < m_outcomes.size(); ++i) {
+    std::vector<Write> writes;
+    for (quint32 i = 0; m_writes->hasValues() && count(Outcome::Unknown) > 0 && i < m_outcomes.size(); ++i) {
         if (outcomeOf(i) == Outcome::Unknown)
-            m_journal.add(m_writes->at(i), m_tag, {}, JournalEntry::Outcome::Unknown);
+            std::ranges::move(m_writes->at(i), std::back_inserter(writes));
     }
+    m_journal.add(writes, m_tag, {}, JournalEntry::Outcome::Unknown);
+    if (!m_writes->hasValues() && count(Outcome::Unknown) > 0)
+        m_journal.addMissing(m_tag, count(Outcome::Unknown));
+    m_journal.endWrites(m_tag.id);
 }
 
 void WriteRun::rest(State state)
 {
     m_patience.stop();
     m_retry.stop();
+    m_keeping.cancel();
     if (!m_flights.empty())
         abandonFlights(); // settled by reading when the run goes on
     if (m_persistence == Persistence::Once)
         journalUnknown();
+    else if (count(Outcome::Unknown) == 0 && !isSettingOutcomes())
+        m_journal.endWrites(m_tag.id);
     const QPointer<WriteRun> alive(this);
     setState(state);
     if (alive)

@@ -26,7 +26,8 @@ struct WriteBatch;
 ///
 /// Every write compares the key with what the person saw, so that a change by somebody else is never
 /// overwritten. If the answer to a transaction is lost, the run reads the keys to find out what happened. The
-/// run adds to the journal what it has written.
+/// run adds to the journal what it has written. Where the journal is kept on disk, nothing is sent before the
+/// former values are there.
 ///
 /// KeyWriter and BulkRunner own the runs. No panel does, so closing a panel cancels nothing.
 class WriteRun : public QObject
@@ -78,7 +79,7 @@ public:
     void keepOrder() { m_mostFlights = 1; }
     /// Sends each group in a transaction of its own. Call it before start().
     void keepGroupsApart() { m_largestBatch = 1; }
-    /// Sends the first writes before it returns.
+    /// Sends the first writes before it returns, unless the journal is kept on disk.
     void start();
     /// Sends nothing more. The run comes to rest when all open transactions have ended, or after a second.
     void cancel();
@@ -135,6 +136,8 @@ protected:
     /// Gives up the calls that runFirst() and runLast() have started. Called when a cancelled run stops
     /// waiting for them.
     virtual void abandon() {}
+    /// Whether the subclass knows outcomes that it has not set yet.
+    [[nodiscard]] virtual bool isSettingOutcomes() const { return false; }
 
     /// Starts whatever comes next. To be called whenever a piece of work has ended.
     void pump();
@@ -164,6 +167,7 @@ private:
         quint32 last;
     };
 
+    void keepFormerValues();
     [[nodiscard]] std::optional<WriteBatch> nextBatch();
     void launch(WriteBatch batch);
     void answered(Flight *flight, const Result<TransactionResult> &result);
@@ -178,7 +182,7 @@ private:
     void setState(State state);
 
     Journal &m_journal;
-    const std::unique_ptr<const Writes> m_writes;
+    const std::shared_ptr<const Writes> m_writes;
     const Persistence m_persistence;
     const RunTag m_tag;
     std::vector<quint8> m_outcomes;
@@ -191,6 +195,7 @@ private:
     std::deque<Span> m_work;
     std::list<WriteBatch> m_again; // to be sent again, or to be read if their answers were lost
     std::vector<std::unique_ptr<Flight>> m_flights;
+    Call<void> m_keeping; // of the former values
     QTimer m_progress;
     QTimer m_retry;
     QTimer m_patience; // until a cancelled run stops waiting

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transactions/handtransaction.h"
 
+#include "core/base/chained.h"
 #include "core/edit/journal.h"
+#include "core/store/readsteps.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 
@@ -106,6 +109,85 @@ qint64 collectWrites(const Transaction &transaction, bool succeeded, const std::
     return missing;
 }
 
+/// Collects the steps that write, of all branches.
+void collectSteps(const Transaction &transaction, std::vector<Step> &writing)
+{
+    for (const std::vector<Step> *const steps : {&transaction.success, &transaction.failure}) {
+        for (const Step &step : *steps) {
+            if (const auto *const inner = std::get_if<NestedStep>(&step))
+                collectSteps(*inner->transaction, writing);
+            else if (!std::holds_alternative<ReadStep>(step))
+                writing.push_back(step);
+        }
+    }
+}
+
+std::vector<Write> possibleWrites(const std::vector<Step> &steps, const std::vector<Entry> &read)
+{
+    std::map<QByteArray, Entry> former;
+    for (const Entry &entry : read)
+        former.emplace(entry.key, entry);
+    std::vector<Write> writes;
+    for (const Step &step : steps) {
+        if (const auto *const put = std::get_if<PutStep>(&step)) {
+            const auto found = former.find(put->key);
+            writes.push_back({.key = put->key,
+                              .expected = found == former.end() ? std::nullopt : std::optional(found->second),
+                              .wanted = put->keepValue ? Write::Wanted::Unchanged : Write::Wanted::Value,
+                              .value = put->value,
+                              .lease = put->lease});
+            continue;
+        }
+        const KeyRange &range = std::get<RemoveStep>(step).range;
+        for (auto one = former.lower_bound(range.begin); one != former.end() && range.contains(one->first);
+             ++one)
+            writes.push_back(Write::remove(one->second));
+    }
+    return writes;
+}
+
+/// Returns what any branch would write now; nothing if the keys cannot be read.
+Call<std::vector<Write>> readPossibleWrites(KeyStore &store, const Transaction &transaction)
+{
+    std::vector<Step> steps;
+    collectSteps(transaction, steps);
+    std::vector<ReadStep> reads;
+    std::vector<QByteArray> keys;
+    for (const Step &step : steps) {
+        const auto *const put = std::get_if<PutStep>(&step);
+        reads.push_back({.range = put ? KeyRange::single(put->key) : std::get<RemoveStep>(step).range});
+        keys.push_back(reads.back().range.begin);
+    }
+    auto reading = store.features().transactions ? readSteps(store, std::move(reads), DeniedKeys::Fail)
+                                                 : readKeys(store, keys);
+    return std::move(reading).transform(
+        [steps](const Result<std::vector<Entry>> &read) -> Result<std::vector<Write>> {
+            return read ? possibleWrites(steps, *read) : std::vector<Write>();
+        });
+}
+
+Call<TransactionResult> commitByHand(KeyStore &store, Journal &journal, const RunTag &tag,
+                                     const Transaction &sent, const std::vector<Write> &possible)
+{
+    return store.commit(sent).transform([&journal, tag, sent, possible](Result<TransactionResult> result) {
+        std::vector<Write> writes;
+        if (result) {
+            if (const qint64 missing = collectWrites(sent, result->succeeded, result->steps, writes);
+                missing > 0)
+                journal.addMissing(tag, missing);
+            journal.add(writes, tag, result->position);
+        } else if (result.error().mayHaveHappened() && sent.mutates()) {
+            std::set<QByteArray> keys; // a run has one entry for a key
+            std::ranges::copy_if(possible, std::back_inserter(writes),
+                                 [&keys](const Write &write) { return keys.insert(write.key).second; });
+            journal.add(writes, tag, {}, JournalEntry::Outcome::Unknown);
+            journal.addMissing(tag, 0);
+        }
+        journal.endWrites(tag.id);
+        return result;
+    });
+}
+
 } // namespace
 
 TransactionFacts factsOf(const Transaction &transaction)
@@ -119,19 +201,23 @@ Call<TransactionResult> runByHand(KeyStore &store, Journal &journal, const Trans
                                   bool keepsFormer)
 {
     const Transaction sent = prepared(transaction, keepsFormer);
-    return store.commit(sent).transform([&journal, sent](Result<TransactionResult> result) {
-        const RunTag tag = journal.newRun(RunTag::Kind::Transaction);
-        if (!result) {
-            if (result.error().mayHaveHappened() && sent.mutates())
-                journal.addMissing(tag, 0);
-            return result;
-        }
-        std::vector<Write> writes;
-        if (const qint64 missing = collectWrites(sent, result->succeeded, result->steps, writes); missing > 0)
-            journal.addMissing(tag, missing);
-        journal.add(writes, tag, result->position);
-        return result;
-    });
+    const RunTag tag = journal.newRun(RunTag::Kind::Transaction);
+    if (!journal.log() || !sent.mutates())
+        return commitByHand(store, journal, tag, sent, {});
+    auto reading =
+        keepsFormer ? readPossibleWrites(store, sent) : answered<std::vector<Write>>(std::vector<Write>());
+    return chained<TransactionResult>(
+        std::move(reading), &journal,
+        [&store, &journal, tag, sent](const Result<std::vector<Write>> &possible) {
+            std::vector<std::vector<Write>> groups;
+            if (!possible->empty())
+                groups.push_back(*possible);
+            return chained<TransactionResult>(
+                journal.beginWrites(tag, std::make_shared<WriteList>(std::move(groups))), &journal,
+                [&store, &journal, tag, sent, writes = *possible](const Result<void> &) {
+                    return commitByHand(store, journal, tag, sent, writes);
+                });
+        });
 }
 
 KeyRange rangeOf(const Condition &condition)

@@ -25,9 +25,10 @@ struct TransactionFacts
 constexpr qint64 mostKeysReadByHand = 200;
 
 /// Commits a transaction as it is, once, and adds its writes to the journal. With `keepsFormer`, each write
-/// asks for the former value, so that it can be undone; that needs the right to read. If the answer is lost,
-/// nothing can tell what happened: the journal gets a run without entries. Cancelling the call has the same
-/// effect on the cluster, but none on the journal.
+/// asks for the former value, so that it can be undone; that needs the right to read. Where the journal is
+/// kept on disk, the keys of both branches are also read and put there first. If the answer is lost, nothing
+/// can tell what happened: the journal gets a run with these keys as unknown, or without entries. Cancelling
+/// the call has the same effect on the cluster.
 [[nodiscard]] Call<TransactionResult> runByHand(KeyStore &store, Journal &journal,
                                                 const Transaction &transaction, bool keepsFormer);
 

@@ -208,7 +208,7 @@ void CopyRun::take(std::vector<KeyPair> &pairs)
     });
 }
 
-/// The journal reaches the disk some time after a write, so a program that was killed has lost entries.
+/// A program that was killed has lost entries if the disk was full, or if it had no write-ahead log yet.
 Call<void> CopyRun::recoverJournal(const std::vector<KeyPair> &pairs)
 {
     std::map<QByteArray, Entry> lost;

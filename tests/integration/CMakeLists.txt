@@ -27,6 +27,8 @@ etcdscope_tests(
   keys
   edit
   coordination
+  transactions
+  transfer
   session
   diagnosis
   playground

@@ -38,6 +38,7 @@ protected:
     bool runFirst() override;
     bool runLast() override;
     void abandon() override;
+    [[nodiscard]] bool isSettingOutcomes() const override { return m_slicer.isActive(); }
 
 private:
     /// A range, and the numbers of its keys in the plan: from `first` up to but not including `last`.

@@ -47,6 +47,8 @@ public:
     [[nodiscard]] std::shared_ptr<const BulkPlan> plan() const { return m_plan; }
     /// Whether the journal has room for all keys of the operation, so that it can be undone.
     [[nodiscard]] bool fitsJournal() const { return m_plan->hasValues(); }
+    /// What the operation takes of the journal; 0 if it does not fit.
+    [[nodiscard]] qsizetype bytesInJournal() const { return fitsJournal() ? m_journalBytes : 0; }
 
 signals:
     void progressed();

@@ -41,7 +41,7 @@ BulkRun *BulkRunner::begin(std::unique_ptr<BulkRun> run)
 {
     Q_ASSERT(!isBusy());
     if (m_run)
-        m_run.release()->deleteLater(); // somebody may be in one of its slots
+        dropRun();
     m_run = std::move(run);
     BulkRun *const started = m_run.get();
     emit currentChanged();
@@ -53,8 +53,14 @@ void BulkRunner::dismiss()
 {
     if (!m_run || isBusy())
         return;
-    m_run.release()->deleteLater();
+    dropRun();
     emit currentChanged();
+}
+
+void BulkRunner::dropRun()
+{
+    m_run->journalUnknown();
+    m_run.release()->deleteLater(); // somebody may be in one of its slots
 }
 
 void BulkRunner::forgetHistory()

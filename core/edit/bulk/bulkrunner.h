@@ -28,6 +28,8 @@ public:
     /// The features of the store.
     [[nodiscard]] StoreFeatures features() const;
 
+    [[nodiscard]] Journal &journal() const { return m_journal; }
+
     /// The operation that was started last, or null.
     [[nodiscard]] BulkRun *current() const { return m_run.get(); }
     [[nodiscard]] bool isBusy() const { return m_run && !m_run->isResting(); }
@@ -51,6 +53,7 @@ signals:
 
 private:
     BulkRun *begin(std::unique_ptr<BulkRun> run);
+    void dropRun();
 
     KeyStore &m_store;
     Journal &m_journal;

@@ -43,7 +43,7 @@ Write oppositeOf(const JournalEntry &entry)
                    : entry.after      ? Write::Wanted::Unchanged
                                       : Write::Wanted::Directory;
     write.value = before.value;
-    if (!entry.after || entry.lease != before.lease)
+    if (!entry.after || (KeyLease(entry.lease).isKnown() && entry.lease != before.lease))
         write.lease = LeaseChoice::of(before.lease);
     const bool lostItsTime = !entry.after || entry.timeToLive.kind != TimeToLive::Kind::Keep;
     if (lostItsTime && before.timeToLive)

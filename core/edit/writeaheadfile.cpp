@@ -1,0 +1,325 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/writeaheadfile.h"
+
+#include <QFile>
+#include <QFileInfo>
+#include <QTemporaryFile>
+#include <QtEndian>
+
+#include <algorithm>
+#include <limits>
+#include <string>
+
+#include <zlib.h>
+
+#ifdef Q_OS_UNIX
+#include <cerrno>
+#include <fcntl.h>
+#include <unistd.h>
+#endif
+
+namespace etcdscope {
+
+namespace {
+
+constexpr QByteArrayView walMagic("etcdscope write-ahead log 1\n");
+constexpr size_t recordHead = 8;            // the size of the rest, and its CRC-32
+constexpr size_t recordBytes = 1024 * 1024; // the disk takes one record while the next is encoded
+
+// Numbers are varints, as in protobuf. QDataStream would take longer for 100,000 keys than etcd to delete
+// them.
+
+struct RecordEncoder
+{
+    template<class T> void number(const T &field)
+    {
+        auto rest = quint64(field);
+        for (; rest >= 0x80; rest >>= 7)
+            out.push_back(char(rest | 0x80));
+        out.push_back(char(rest));
+    }
+    void bytes(const QByteArray &field)
+    {
+        number(field.size());
+        out.append(field.constData(), size_t(field.size()));
+    }
+    template<class T> bool isPresent(const std::optional<T> &field)
+    {
+        number(field.has_value());
+        return field.has_value();
+    }
+
+    std::string out;
+};
+
+struct RecordDecoder
+{
+    template<class T> void number(T &field)
+    {
+        quint64 value = 0;
+        for (int shift = 0;; shift += 7) {
+            isDamaged = isDamaged || rest.isEmpty() || shift > 63;
+            if (isDamaged)
+                break;
+            const auto byte = quint8(rest.front());
+            rest = rest.sliced(1);
+            value |= quint64(byte & 0x7f) << shift;
+            if (byte < 0x80)
+                break;
+        }
+        field = T(value);
+    }
+    void bytes(QByteArray &field)
+    {
+        quint64 size = 0;
+        number(size);
+        isDamaged = isDamaged || size > quint64(rest.size());
+        if (isDamaged)
+            return;
+        field = rest.first(qsizetype(size)).toByteArray();
+        rest = rest.sliced(qsizetype(size));
+    }
+    template<class T> bool isPresent(std::optional<T> &field)
+    {
+        bool present = false;
+        number(present);
+        if (present)
+            field.emplace();
+        return present;
+    }
+
+    QByteArrayView rest;
+    bool isDamaged = false;
+};
+
+// One description serves both directions.
+
+template<class Coder> void codeHead(Coder &coder, quint64 &number, JournalRun &run)
+{
+    coder.number(number);
+    coder.number(run.tag.id);
+    coder.number(run.tag.kind);
+    coder.number(run.tag.undoes);
+    coder.number(run.time);
+    coder.number(run.missing);
+}
+
+template<class Coder> void codeEntry(Coder &coder, JournalEntry &entry)
+{
+    coder.bytes(entry.key);
+    if (coder.isPresent(entry.before)) {
+        Entry &before = *entry.before;
+        qint64 lease = before.lease.stored();
+        coder.bytes(before.value);
+        coder.number(before.kind);
+        coder.number(before.createRevision);
+        coder.number(before.modRevision);
+        coder.number(before.version);
+        coder.number(lease);
+        if (coder.isPresent(before.timeToLive))
+            coder.number(*before.timeToLive);
+        before.key = entry.key;
+        before.lease = lease;
+    }
+    if (coder.isPresent(entry.after))
+        coder.bytes(*entry.after);
+    coder.number(entry.lease);
+    coder.number(entry.timeToLive.kind);
+    coder.number(entry.timeToLive.seconds);
+    coder.bytes(entry.partner);
+    coder.number(entry.isDirectory);
+}
+
+quint32 crcOf(QByteArrayView bytes)
+{
+    return quint32(crc32_z(0, reinterpret_cast<const Bytef *>(bytes.data()), size_t(bytes.size())));
+}
+
+Result<void> writeAll(QFile &file, QByteArrayView bytes)
+{
+    // A write that fills the disk is only short. The next one tells the reason.
+    while (!bytes.isEmpty()) {
+        const qint64 written = file.write(bytes.data(), bytes.size());
+        if (written <= 0)
+            return Error::local(file.errorString());
+        bytes = bytes.sliced(written);
+    }
+    return {};
+}
+
+Result<void> writeRecord(QFile &file, const WriteIntent &intent, qint64 missing, const std::string &entries)
+{
+    quint64 number = intent.number;
+    JournalRun run;
+    run.tag = intent.tag;
+    run.time = intent.time;
+    run.missing = missing;
+    RecordEncoder record{std::string(recordHead, '\0')};
+    codeHead(record, number, run);
+    record.out += entries;
+    const QByteArrayView body = QByteArrayView(record.out).sliced(recordHead);
+    qToLittleEndian(quint32(body.size()), record.out.data());
+    qToLittleEndian(crcOf(body), record.out.data() + 4);
+    Result<void> written = writeAll(file, record.out);
+#ifdef Q_OS_LINUX
+    if (entries.size() >= recordBytes)
+        ::sync_file_range(file.handle(), 0, 0, SYNC_FILE_RANGE_WRITE);
+#endif
+    return written;
+}
+
+Result<void> writeIntent(QFile &file, const WriteIntent &intent)
+{
+    const Writes &writes = *intent.writes;
+    if (!writes.hasValues() || writes.size() == 0)
+        return writeRecord(file, intent, writes.size(), {});
+    RecordEncoder entries;
+    qsizetype room = intent.maxBytes;
+    qint64 missing = 0;
+    for (quint32 group = 0; group < writes.size(); ++group) {
+        for (const Write &write : writes.at(group)) {
+            std::optional<JournalEntry> entry = JournalEntry::of(write);
+            if (!entry)
+                continue;
+            if (write.guard == Write::Guard::Nothing || entry->bytes() > room) {
+                ++missing;
+                continue;
+            }
+            room -= entry->bytes();
+            codeEntry(entries, *entry);
+        }
+        if (entries.out.size() >= recordBytes) {
+            if (Result<void> written = writeRecord(file, intent, 0, entries.out); !written)
+                return written;
+            entries.out.clear();
+        }
+    }
+    return entries.out.empty() && missing == 0 ? Result<void>()
+                                               : writeRecord(file, intent, missing, entries.out);
+}
+
+Result<void> synchronizeFile([[maybe_unused]] QFile &file)
+{
+#ifdef Q_OS_UNIX
+    if (::fsync(file.handle()) != 0 && errno != EINVAL && errno != ENOSYS) // not every file system can
+        return Error::local(qt_error_string(errno));
+#endif
+    return {};
+}
+
+std::optional<WriteAheadFile::Record> decodeRecord(QByteArrayView body)
+{
+    WriteAheadFile::Record record;
+    RecordDecoder decoder{body};
+    codeHead(decoder, record.number, record.run);
+    while (!decoder.rest.isEmpty() && !decoder.isDamaged) {
+        JournalEntry entry{.outcome = JournalEntry::Outcome::Unfinished};
+        codeEntry(decoder, entry);
+        record.run.append(std::move(entry));
+    }
+    return decoder.isDamaged ? std::nullopt : std::optional(std::move(record));
+}
+
+} // namespace
+
+void synchronizeFolderOf([[maybe_unused]] const QString &path)
+{
+#ifdef Q_OS_UNIX
+    const int folder = ::open(QFile::encodeName(QFileInfo(path).path()).constData(), O_RDONLY | O_CLOEXEC);
+    if (folder >= 0) {
+        ::fsync(folder);
+        ::close(folder);
+    }
+#endif
+}
+
+WriteAheadFile::WriteAheadFile(const QString &workPath)
+    : m_path(workPath + QLatin1String(".wal"))
+{
+}
+
+Result<std::vector<WriteAheadFile::Record>> WriteAheadFile::read()
+{
+    const QMutexLocker lock(&m_mutex);
+    m_size = 0;
+    m_lastNumber = 0;
+    std::vector<Record> records;
+    QFile file(m_path);
+    if (!file.exists())
+        return records;
+    if (!file.open(QIODevice::ReadOnly))
+        return Error::local(file.errorString());
+    const QByteArray magic = file.read(walMagic.size());
+    if (QByteArrayView(magic) != walMagic) {
+        if (walMagic.startsWith(magic) || magic.count('\0') == magic.size()) // it had only been begun
+            return records;
+        return Error::local(QStringLiteral("this is no write-ahead log of this version of the program"));
+    }
+    for (;;) {
+        m_size = file.pos();
+        const QByteArray head = file.read(recordHead);
+        if (size_t(head.size()) < recordHead)
+            return records;
+        const auto size = qFromLittleEndian<quint32>(head.constData());
+        const QByteArray body = file.read(std::min<qint64>(size, file.size() - file.pos()));
+        const bool isWhole =
+            body.size() == size && crcOf(body) == qFromLittleEndian<quint32>(head.constData() + 4);
+        std::optional<Record> record = isWhole ? decodeRecord(body) : std::nullopt;
+        if (!record)
+            return records;
+        m_lastNumber = std::max(m_lastNumber, record->number);
+        records.push_back(std::move(*record));
+    }
+}
+
+Result<void> WriteAheadFile::append(const WriteIntent &intent)
+{
+    const QMutexLocker lock(&m_mutex);
+    QFile file(m_path);
+    if (!file.open(QIODevice::ReadWrite | QIODevice::Unbuffered, QFile::ReadOwner | QFile::WriteOwner))
+        return Error::local(file.errorString());
+    if (file.size() < m_size) // somebody has removed the file
+        m_size = 0;
+    if ((file.size() > m_size && !file.resize(m_size)) || !file.seek(m_size))
+        return Error::local(file.errorString());
+    Result<void> written = m_size == 0 ? writeAll(file, walMagic) : Result<void>();
+    if (written)
+        written = writeIntent(file, intent);
+    if (written)
+        written = synchronizeFile(file);
+    if (!written) {
+        m_size == 0 ? file.remove() : file.resize(m_size);
+        return written;
+    }
+    if (m_size == 0)
+        synchronizeFolderOf(m_path);
+    m_size = file.pos();
+    m_lastNumber = intent.number;
+    return {};
+}
+
+void WriteAheadFile::removeUpTo(quint64 number)
+{
+    const QMutexLocker lock(&m_mutex);
+    if (m_lastNumber <= number && QFile::remove(m_path))
+        m_size = 0;
+}
+
+Result<void> WriteAheadFile::checkRoom(qsizetype bytes) const
+{
+    // The free space that a disk reports knows nothing of quotas.
+    QTemporaryFile probe(m_path);
+    if (!probe.open())
+        return Error::local(probe.errorString());
+#ifdef Q_OS_LINUX
+    const int problem = ::posix_fallocate(probe.handle(), 0, std::max<qsizetype>(bytes, 1));
+    if (problem != 0 && problem != EOPNOTSUPP && problem != EINVAL)
+        return Error::local(qt_error_string(problem));
+#else
+    if (!probe.resize(bytes))
+        return Error::local(probe.errorString());
+#endif
+    return {};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/journal.h"
+
+#include <QMutex>
+#include <QString>
+
+#include <memory>
+#include <vector>
+
+namespace etcdscope {
+
+/// Writes that are about to be sent.
+struct WriteIntent
+{
+    quint64 number = 0; ///< ascending in one file
+    RunTag tag = {};
+    qint64 time = 0; ///< milliseconds since 1970
+    std::shared_ptr<const Writes> writes = {};
+    qsizetype maxBytes = 0; ///< as JournalEntry::bytes(); the keys beyond that are only counted
+};
+
+/// The file of a WriteAheadLog. Intents are appended as records with a checksum each, so the end of the
+/// program or a power failure can only damage a record whose writes were not sent yet. Only this user can
+/// read the file (0600). All functions block, and may be called on any thread. Errors are of kind Local.
+class WriteAheadFile final
+{
+    Q_DISABLE_COPY_MOVE(WriteAheadFile)
+
+public:
+    /// An intent, or a part of a large one. All entries of `run` are unfinished.
+    struct Record
+    {
+        quint64 number = 0;
+        JournalRun run;
+    };
+
+    /// The file lies beside the file of saved work.
+    explicit WriteAheadFile(const QString &workPath);
+
+    [[nodiscard]] const QString &path() const { return m_path; }
+    /// Returns all whole records; none if there is no file. Call it before append().
+    [[nodiscard]] Result<std::vector<Record>> read();
+    /// Returns when the intent is on the disk. After an error the file is as before.
+    [[nodiscard]] Result<void> append(const WriteIntent &intent);
+    /// Removes the file, unless it has an intent with a greater number.
+    void removeUpTo(quint64 number);
+    /// Tries whether the disk takes so many more bytes.
+    [[nodiscard]] Result<void> checkRoom(qsizetype bytes) const;
+
+private:
+    const QString m_path;
+    QMutex m_mutex;
+    qint64 m_size = 0; // of the whole records
+    quint64 m_lastNumber = 0;
+};
+
+/// Waits until the name of a file that was created or replaced is on the disk.
+void synchronizeFolderOf(const QString &path);
+
+} // namespace etcdscope

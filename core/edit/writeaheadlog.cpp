@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/writeaheadlog.h"
+
+#include "core/base/onworker.h"
+
+#include <utility>
+
+namespace etcdscope {
+
+WriteAheadLog::WriteAheadLog(std::shared_ptr<WriteAheadFile> file)
+    : m_file(std::move(file))
+{
+    m_thread.setMaxThreadCount(1);
+}
+
+WriteAheadLog::~WriteAheadLog()
+{
+    m_thread.waitForDone();
+}
+
+void WriteAheadLog::start(quint64 lastNumber)
+{
+    m_isStarted = true;
+    m_lastNumber = lastNumber;
+    for (Waiting &waiting : std::exchange(m_waiting, {}))
+        append(std::move(waiting));
+}
+
+void WriteAheadLog::giveUp()
+{
+    for (const Waiting &waiting : std::exchange(m_waiting, {}))
+        waiting.promise.finish(Error::local(QStringLiteral("work is not kept on disk")));
+}
+
+Call<void> WriteAheadLog::begin(const WriteIntent &intent)
+{
+    const Promise<void> promise;
+    if (m_isStarted)
+        append({intent, promise});
+    else
+        m_waiting.push_back({intent, promise});
+    return promise.call();
+}
+
+void WriteAheadLog::append(Waiting waiting)
+{
+    if (waiting.promise.ended()) // cancelled while it waited, so nothing is sent
+        return;
+    waiting.intent.number = ++m_lastNumber;
+    m_open[waiting.intent.tag.id] = m_lastNumber;
+    m_underWay.emplace(m_lastNumber, std::move(waiting.promise));
+    m_thread.start([this, intent = std::move(waiting.intent)] {
+        QMetaObject::invokeMethod(
+            this,
+            [this, number = intent.number, written = m_file->append(intent)] {
+                const Promise<void> promise = std::move(m_underWay.extract(number).mapped());
+                if (!written)
+                    emit failed(QStringLiteral("%1: %2").arg(m_file->path(), written.error().detail));
+                promise.finish(written);
+            },
+            Qt::QueuedConnection);
+    });
+}
+
+void WriteAheadLog::end(quint64 run)
+{
+    if (m_open.erase(run) > 0)
+        emit ended();
+}
+
+Call<void> WriteAheadLog::checkRoom(qsizetype bytes)
+{
+    return onWorker<void>(this, [file = m_file, bytes] { return file->checkRoom(bytes); });
+}
+
+QList<quint64> WriteAheadLog::openNumbers() const
+{
+    QList<quint64> numbers;
+    for (const auto &[run, number] : m_open)
+        numbers += number;
+    return numbers;
+}
+
+} // namespace etcdscope
