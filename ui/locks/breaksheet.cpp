@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/locks/breaksheet.h"
 
+#include "core/base/chained.h"
+#include "core/coordination/lockboard.h"
+#include "core/edit/keyspace.h"
+#include "core/edit/removal.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
@@ -57,6 +61,19 @@ BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Cont
     setButtonRole(confirmButton(), ButtonRole::Danger);
     setFirstFocus(*this, &backButton());
     check();
+}
+
+Call<Position> breakLock(LockBoard &board, KeySpace &keys, const Contender &contender)
+{
+    // A contender does not have the value of every kind of key.
+    return chained<Position>(
+        keys.store().get(contender.key), &board, [&board, &keys, contender](const Result<ReadResult> &read) {
+            std::vector<Entry> former;
+            if (read && read->entry)
+                former.push_back(*read->entry);
+            return removeWithJournal(keys.journal(), RunTag::Kind::BrokenLock, former, former.empty() ? 1 : 0,
+                                     [&board, contender] { return board.remove(contender); });
+        });
 }
 
 } // namespace etcdscope

@@ -6,6 +6,9 @@
 
 namespace etcdscope {
 
+class KeySpace;
+class LockBoard;
+
 /// Asks the user whether to remove another client from a queue, and explains what that means. In production
 /// the user must type the cluster's name.
 class BreakSheet final : public Sheet
@@ -26,5 +29,8 @@ signals:
 protected:
     void confirm() override { emit confirmed(); }
 };
+
+/// Calls LockBoard::remove(), and notes the deleted key in the journal of `keys`.
+[[nodiscard]] Call<Position> breakLock(LockBoard &board, KeySpace &keys, const Contender &contender);
 
 } // namespace etcdscope

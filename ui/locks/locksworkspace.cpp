@@ -377,9 +377,9 @@ void LocksWorkspace::askToBreak()
     const Contender contender = *m_page->current();
     LockBoard *const board = current()->board;
     auto *const sheet = new BreakSheet(target(), *current(), contender, m_leases);
-    connect(sheet, &BreakSheet::confirmed, board, [this, board, contender] {
+    connect(sheet, &BreakSheet::confirmed, board, [this, board, link = linkOf(list().current()), contender] {
         sheets().closeSheet();
-        letFinish(board->remove(contender), this,
+        letFinish(breakLock(*board, link->keys(), contender), this,
                   [this, contender](const Result<Position> &result) { sayBroken(result, contender.key); });
     });
     connect(sheet, &BreakSheet::revocationRequested, this,
