@@ -218,10 +218,15 @@ def take_a_save_back_and_do_it_again(me):
     me.replaces_all("8081")
     me.saves()
     me.expects("port", "8081")
-    me.presses("Escape", "ctrl+z")
-    me.expects("port", "8080")
-    me.presses("ctrl+shift+z")
-    me.expects("port", "8081")
+    me.presses("Escape")
+    for keys, before, after in (("ctrl+z", "8081", "8080"), ("ctrl+shift+z", "8080", "8081")):
+        me.presses(keys)
+        me.sees("Apply 1 Change")
+        me.expects_on_server("port", before)
+        me.presses("ctrl+Return")
+        me.expects_on_server("port", after)
+        me.presses("ctrl+1")
+        me.expects("port", after)
 
 
 def stage_two_edits_and_apply_them(me):

@@ -17,7 +17,9 @@
 #include "ui/widgets/pagestack.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/keytext.h"
+#include "ui/workspace/sheet.h"
 #include "ui/workspace/sheetstack.h"
+#include "ui/workspace/undonote.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
@@ -81,6 +83,7 @@ ChangesView::ChangesView(Session &session, Link &link, ActionRegistry &registry,
     , m_review(new ReviewPage(this))
     , m_stage(new StagePanel(link, *m_target, *m_sheets, this))
     , m_journal(new JournalPanel(m_keys, *m_undoer, this))
+    , m_undoNote(new UndoNote(m_keys.journal(), QStringLiteral("apply"), this))
     , m_undoBar(new FrameRow(FrameRow::Kind::Actions, this))
     , m_undoText(new CutLabel(this))
 {
@@ -152,7 +155,9 @@ void ChangesView::buildLayout()
     auto *const lists = new QVBoxLayout(left);
     lists->setContentsMargins(0, 0, 0, 0);
     lists->setSpacing(0);
+    m_undoNote->setContentsMargins(12, 3, 12, 3);
     lists->addWidget(m_stage, 1);
+    lists->addWidget(m_undoNote);
     lists->addWidget(m_journal, 1);
     m_sides->setChildrenCollapsible(false);
     m_sides->addWidget(left);
@@ -215,6 +220,14 @@ void ChangesView::refresh()
         !m_journal->isAncestorOf(window()->focusWidget()))
         m_stage->setFocus(Qt::OtherFocusReason); // what has the focus is about to go
     m_stage->refresh();
+    qsizetype bytes = 0;
+    for (const SharedChange &change : m_keys.stage().changes()) {
+        const Write &write = change->write;
+        const qsizetype before = write.expected ? write.expected->value.size() : 0;
+        bytes += Journal::bytesFor(write.key.size(), before,
+                                   write.wanted == Write::Wanted::Unchanged ? before : write.value.size());
+    }
+    m_undoNote->expect(bytes);
     fillReview();
     const Stage::Counts &counts = m_keys.stage().counts();
     if (!std::exchange(m_wasBlocked, counts.conflicts + counts.endedLeases > 0) && m_wasBlocked &&

@@ -25,6 +25,7 @@ class Session;
 class SheetStack;
 class StagePanel;
 class TransactionPage;
+class UndoNote;
 class Undoer;
 class WriteTarget;
 
@@ -73,6 +74,7 @@ private:
     ReviewPage *m_review;
     StagePanel *m_stage;
     JournalPanel *m_journal;
+    UndoNote *m_undoNote;
     FrameRow *m_undoBar;
     CutLabel *m_undoText;
     ApplyBar *m_applyBar = nullptr;

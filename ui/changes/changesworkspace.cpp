@@ -137,14 +137,16 @@ void ChangesWorkspace::offerUndo()
     if (!isVisible() && badge() == 0)
         turnTo(view);
     const JournalRun *const run = keys.journal().find(m_written.undoes);
-    if (!run || run->size() == 0 || run->summary().hasUnknown)
+    if (!run || run->size() == 0 || run->summary().hasUnknown || run->tag.kind == RunTag::Kind::BrokenLock)
         return emit offerRequested({}, nullptr);
     m_offered = m_written;
     const bool isQuick = view.undoer().isQuick(run->tag.id);
     m_offer->setText(ChangeText::isUndo(*run, keys.journal()) ? (isQuick ? tr("Redo") : tr("Redo…"))
                      : isQuick                                ? tr("Undo")
                                                               : tr("Undo…"));
-    emit offerRequested(ChangeText::title(*run, keys.journal(), keys.index().separator()), m_offer);
+    const QString title = ChangeText::title(*run, keys.journal(), keys.index().separator());
+    emit offerRequested(
+        run->displaced > 0 ? title + QStringLiteral(" · ") + ChangeText::displaced(*run) : title, m_offer);
 }
 
 void ChangesWorkspace::undoLast()
@@ -165,7 +167,7 @@ void ChangesWorkspace::undoLast()
     if (!why.isEmpty())
         emit messageRequested(why);
     else
-        view.undoer().undo(id);
+        view.undoer().stage(id); // nothing on screen need say which write this is
 }
 
 void ChangesWorkspace::redoLast()
@@ -180,7 +182,7 @@ void ChangesWorkspace::redoLast()
     for (auto run = journal.runs().rbegin();
          !m_lastStaged && run != journal.runs().rend() && run->second.tag.kind == RunTag::Kind::Undo; ++run) {
         if (!run->second.isTakenBack() && ChangeText::isUndo(run->second, journal))
-            return view.undoer().undo(run->first);
+            return view.undoer().stage(run->first);
     }
     emit messageRequested(tr("There is nothing to redo."));
 }

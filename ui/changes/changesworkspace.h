@@ -18,7 +18,7 @@ namespace etcdscope {
 class ChangesView;
 
 /// What this program has written or is going to write, with one ChangesView for each API. It also offers Undo
-/// to the whole session: in the status line after each write, and as Ctrl+Z.
+/// to the whole session: in the status line after each write, and as Ctrl+Z, which only stages.
 class ChangesWorkspace final : public Workspace
 {
     Q_OBJECT

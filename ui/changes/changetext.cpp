@@ -69,6 +69,8 @@ QString ChangeText::title(const JournalRun &run, const Journal &journal, char se
         return tr("Took back a change of %1").arg(what);
     if (run.tag.kind == Revocation)
         return tr("Revoked the lease of %1").arg(what);
+    if (run.tag.kind == BrokenLock)
+        return tr("Broke a lock: deleted %1").arg(what);
     if (run.tag.kind == Transaction)
         return tr("Ran a transaction on %1").arg(what);
     if (sum.renamed == keys)
@@ -87,8 +89,16 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features)
 {
     const JournalRun::Summary &sum = run.summary();
     QStringList parts;
-    if (sum.hasUnknown || (run.size() == 0 && run.missing == 0))
+    if (sum.hasUnfinished)
+        parts += tr("interrupted; reading what was written");
+    else if (sum.hasUnknown || (run.size() == 0 && run.missing == 0))
         parts += tr("no answer came");
+    if (run.isIncomplete)
+        parts += tr("the number of keys is not certain");
+    if (sum.hasUnknownLease)
+        parts += tr("lease not known");
+    if (run.displaced > 0)
+        parts += displaced(run);
     if (run.isTakenBack() && run.takenBackAt.isValid())
         parts += tr("taken back at %1").arg(positionText(features, run.takenBackAt.value));
     else if (run.takenBack > 0)
@@ -104,7 +114,13 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features)
         if (count > 0 && run.size() > 1)
             parts += words.arg(formatNumber(count));
     }
+    parts.removeDuplicates();
     return parts.join(QStringLiteral(" · "));
+}
+
+QString ChangeText::displaced(const JournalRun &run)
+{
+    return tr("%Ln older change(s) forgotten to make room", nullptr, int(run.displaced));
 }
 
 QString ChangeText::effect(const ReviewItem &item)
@@ -127,6 +143,8 @@ QString ChangeText::expiry(qint64 leaseBefore, qint64 leaseAfter, const TimeToLi
 {
     if (time.kind == TimeToLive::Kind::Seconds)
         return tr("TTL %1").arg(timeLeftText(time.seconds * 1'000));
+    if (!KeyLease(leaseAfter).isKnown())
+        return tr("lease not known");
     if (leaseAfter != leaseBefore && leaseAfter != 0)
         return tr("lease %1").arg(leaseText(leaseAfter));
     return leaseAfter != leaseBefore || (time.kind == TimeToLive::Kind::None && !isNew) ? tr("TTL removed")

@@ -19,6 +19,8 @@ public:
     [[nodiscard]] static bool isUndo(const JournalRun &run, const Journal &journal);
     /// "3 created, 1 deleted · taken back at revision 47,120".
     [[nodiscard]] static QString detail(const JournalRun &run, const StoreFeatures &features);
+    /// "3 older changes were forgotten to make room".
+    [[nodiscard]] static QString displaced(const JournalRun &run);
     /// "1 line", "new, 96 B", "deleted".
     [[nodiscard]] static QString effect(const ReviewItem &item);
     /// What others did to the key of an overtaken change, as a sentence.

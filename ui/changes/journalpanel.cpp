@@ -190,7 +190,8 @@ ListCell JournalPanel::cell(const QByteArray &id, int column) const
                               .toolTip = positionText(features, position),
                               .tone = features.history ? Tone::Information : Tone::Muted};
     default:
-        return {.text = run->isTakenBack() || run->size() == 0       ? QString()
+        return {.text = run->isTakenBack() || run->size() == 0 || run->tag.kind == RunTag::Kind::BrokenLock
+                            ? QString()
                         : ChangeText::isUndo(*run, m_keys.journal()) ? tr("Redo…")
                                                                      : tr("Undo…"),
                 .tone = Tone::Information};

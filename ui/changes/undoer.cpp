@@ -25,7 +25,8 @@ quint64 Undoer::last() const
 {
     const auto &runs = m_keys.journal().runs();
     const auto found = std::find_if(runs.rbegin(), runs.rend(), [](const auto &run) {
-        return run.second.tag.kind != RunTag::Kind::Undo && !run.second.isTakenBack();
+        return run.second.tag.kind != RunTag::Kind::Undo && run.second.tag.kind != RunTag::Kind::BrokenLock &&
+               !run.second.isTakenBack();
     });
     return found == runs.rend() ? 0 : found->first;
 }
@@ -35,6 +36,10 @@ QString Undoer::objection(quint64 id) const
     const JournalRun *const run = m_keys.journal().find(id);
     if (!run)
         return tr("There is no write to undo.");
+    if (run->tag.kind == RunTag::Kind::BrokenLock)
+        return tr("Keys of locks are not brought back: nobody would release them.");
+    if (run->summary().hasUnfinished)
+        return tr("The keys are being read, to find out what was written.");
     if (m_keys.isWritingMany() || m_keys.apply().state() != StageApply::State::Idle)
         return tr("Keys are still being written.");
     return run->size() == 0 ? tr("This cannot be undone: the former values are not known.") : QString();
@@ -43,10 +48,10 @@ QString Undoer::objection(quint64 id) const
 bool Undoer::isQuick(quint64 id) const
 {
     constexpr qint64 longestAge =
-        5 * 60'000; // milliseconds; later, a person no longer knows what Ctrl+Z would write
+        5 * 60'000; // milliseconds; later, a person no longer knows the former value
     const JournalRun *const run = m_keys.journal().find(id);
     return run && run->size() == 1 && run->missing == 0 && run->takenBack == 0 &&
-           !run->summary().hasUnknown && !endedLock(run->at(0)) &&
+           !run->summary().hasUnknown && !run->summary().hasUnknownLease && !endedLock(run->at(0)) &&
            QDateTime::currentMSecsSinceEpoch() - run->time < longestAge &&
            !m_target.environment().isProduction() && m_target.refusal().isEmpty() &&
            !m_keys.stage().find(run->at(0).key);
@@ -99,6 +104,9 @@ void Undoer::stage(quint64 id, const QByteArray &key)
                 sentences += tr("Left out, because a change is staged already: %1. Apply that change or "
                                 "leave it out first.")
                                  .arg(keysText(leftOut));
+            if (run.summary().hasUnknownLease)
+                sentences += tr("The lease that this change gave its keys is not known. Keys that exist keep "
+                                "the lease they have.");
             if (run.missing > 0 && key.isEmpty())
                 sentences +=
                     tr("Left out, because the former value is not known: %1.").arg(keysText(run.missing));

@@ -12,8 +12,8 @@ namespace etcdscope {
 class KeySpace;
 class WriteTarget;
 
-/// Takes back runs of the journal. A recent write of one key is undone at once, except in production.
-/// Everything else is staged, so that the person sees it first.
+/// Takes back runs of the journal. An undo is staged, so that the person sees it first. Only a link beside
+/// words that name a recent write of one key undoes it at once, and never in production.
 class Undoer final : public QObject
 {
     Q_OBJECT
@@ -23,12 +23,13 @@ public:
     /// Both are borrowed.
     Undoer(KeySpace &keys, const WriteTarget &target, QObject *parent);
 
-    /// The newest run that is neither an undo nor taken back; 0 = none.
+    /// The newest run that is neither an undo, nor taken back, nor a broken lock; 0 = none.
     [[nodiscard]] quint64 last() const;
     /// Why a run cannot be taken back now; empty if it can.
     [[nodiscard]] QString objection(quint64 id) const;
     [[nodiscard]] bool isQuick(quint64 id) const;
-    /// Writes at once if isQuick(). Otherwise, or if that meets an obstacle, it stages.
+    /// For a link that names the write. Writes at once if isQuick(). Otherwise, or if that meets an obstacle,
+    /// it stages.
     void undo(quint64 id);
     /// Stages the opposite of a run, or of its entry for `key`.
     void stage(quint64 id, const QByteArray &key = {});

@@ -14,6 +14,7 @@
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/undonote.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
@@ -31,6 +32,7 @@ RevokeSheet::RevokeSheet(WriteTarget &target, Link &link, qint64 lease)
     , m_facts(makeSentences(QStringLiteral("revokeFacts"), this))
     , m_keys(new LeaseKeyTable(QStringLiteral("revokeKeys"), this))
     , m_owner(new NoteLine(Glyph::Warning, QStringLiteral("revokeOwner"), this))
+    , m_undoNote(new UndoNote(link.keys().journal(), QStringLiteral("revoke"), this))
     , m_confirmation(new ConfirmationField(target, QStringLiteral("revoke"), this))
 {
     title().setText(tr("Revoke the lease %1 in %2?").arg(leaseText(lease), target.text()));
@@ -39,6 +41,7 @@ RevokeSheet::RevokeSheet(WriteTarget &target, Link &link, qint64 lease)
     setButtonRole(confirmButton(), ButtonRole::Danger);
     add(m_facts);
     add(m_owner);
+    add(m_undoNote);
     add(m_confirmation);
     addWide(m_keys);
     m_keys->setDoomed();
@@ -68,6 +71,10 @@ void RevokeSheet::showKeys(const LeaseContents &contents)
         facts += tr("That includes %1 outside of what this tab shows.").arg(keysText(outside));
     m_facts->setText(facts.join(u' '));
     m_keys->setContents(contents);
+    qsizetype bytes = 0;
+    for (const Entry &entry : contents.entries)
+        bytes += Journal::bytesFor(entry.key.size(), entry.value.size(), 0);
+    m_undoNote->expect(bytes);
     m_confirmation->ask(std::max(count, 1), {});
     if (count > 0)
         confirmButton().setText(tr("Revoke and Delete %Ln Key(s)", nullptr, count));

@@ -12,6 +12,7 @@ class LeaseKeyTable;
 class Link;
 class NoteLine;
 class SheetStack;
+class UndoNote;
 class Workspace;
 
 /// Shows all keys of a lease, and asks whether to revoke it.
@@ -38,6 +39,7 @@ private:
     QLabel *m_facts;
     LeaseKeyTable *m_keys;
     NoteLine *m_owner;
+    UndoNote *m_undoNote;
     ConfirmationField *m_confirmation;
     Call<LeaseContents> m_reading;
 };

@@ -19,6 +19,7 @@
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -52,6 +53,7 @@ TransactionPage::TransactionPage(KeySpace &keys, WriteTarget &target, std::funct
     , m_responses(new RowTextView(this))
     , m_state(makeSentences(QStringLiteral("txnState"), this))
     , m_keepFormer(new QCheckBox(tr("Keep former values"), this))
+    , m_undoNote(new UndoNote(keys.journal(), QStringLiteral("txn"), this))
     , m_run(new QPushButton(this))
 {
     setObjectName(QStringLiteral("transactionPage"));
@@ -156,6 +158,8 @@ QWidget *TransactionPage::newAnswerPage()
     addTitle(m_responses);
     layout->addWidget(m_outcome);
     layout->addWidget(m_responses, 1);
+    m_undoNote->setContentsMargins(16, 3, 12, 3);
+    layout->addWidget(m_undoNote);
     layout->addWidget(m_state);
     layout->addWidget(buttons);
     return page;
@@ -233,6 +237,8 @@ void TransactionPage::follow()
     if (isRunning())
         problem = tr("Waiting for the cluster…");
     m_state->setText(problem.isEmpty() ? words.size(transaction) : problem);
+    m_undoNote->expect(
+        problem.isEmpty() && transaction.mutates() ? Journal::bytesFor(0, 0, factsOf(transaction).bytes) : 0);
     QFont look = font();
     look.setBold(!problem.isEmpty());
     m_state->setFont(look);

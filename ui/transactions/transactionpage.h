@@ -22,6 +22,7 @@ class MessageBar;
 class RowTextView;
 class SheetStack;
 class TxnEditor;
+class UndoNote;
 class WriteTarget;
 
 /// A transaction that the person puts together by hand: the editor, the same in words, and the responses. For
@@ -67,6 +68,7 @@ private:
     RowTextView *m_responses;
     QLabel *m_state;
     QCheckBox *m_keepFormer;
+    UndoNote *m_undoNote;
     QPushButton *m_run;
     QString m_settled; // the text that was last run or chosen
     Call<TransactionResult> m_running;

@@ -13,6 +13,7 @@
 #include "ui/workspace/effectsheet.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/transferrequest.h"
+#include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -184,7 +185,11 @@ void CopyPage::ask()
     auto *const sheet = new EffectSheet(target, QStringLiteral("copying"), Sheet::Kind::Question);
     sheet->setWords(tr("Copy %1 in %2?").arg(TransferText::mapping(plannedJob()), target.text()),
                     tr("Copy %Ln Key(s)", nullptr, int(counts.taken(choices()))), overwritten > 0);
-    sheet->showEffect([said] { return said; });
+    auto *const undoNote = new UndoNote(m_destination->keys()->journal(), QStringLiteral("copying"), sheet);
+    undoNote->expect(survey()->journalBytes() /
+                     std::max<qint64>(counts.all() - counts.of(KeyPair::Standing::Same), 1) *
+                     counts.taken(choices()));
+    sheet->showEffect([said] { return said; }, undoNote->aboveSpace());
     connect(sheet, &EffectSheet::confirmed, this, [this, sheet] {
         emit sheet->cancelled();
         start();

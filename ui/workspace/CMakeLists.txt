@@ -41,6 +41,8 @@ etcdscope_room(
   timetolivefield.cpp
   timetolivefield.h
   transferrequest.h
+  undonote.cpp
+  undonote.h
   workspace.h
   workspacespec.h
   writetarget.cpp
@@ -52,6 +54,7 @@ etcdscope_room(
   net
   store
   keys
+  edit
   values
   tunnel
   profiles

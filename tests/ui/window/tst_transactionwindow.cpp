@@ -54,7 +54,7 @@ private slots:
         QVERIFY(run("A comparison failed"));
         QCOMPARE(all(), "/doot/testing failure");
         QVERIFY(textOf("txnResponses").contains("was \"success\"") && w->click("txnBack") &&
-                w->trigger("changes.undoWrite"));
+                w->trigger("changes.undoWrite") && apply());
         ETCDSCOPE_SOON(all() == "/doot/testing success");
     }
 
@@ -184,7 +184,7 @@ private slots:
         holdsOnce("value(\"/k\") = 1\n\nput /k 2", "2");
         holdsOnce("mod(\"/k\") = " + QByteArray::number(entry("/k").modRevision) + "\n\nput /k 3", "3");
         holdsOnce("value(\"/k\") = 3\n\ndel /k", "");
-        QVERIFY(w->click("txnBack") && w->trigger("changes.undoWrite"));
+        QVERIFY(w->click("txnBack") && w->trigger("changes.undoWrite") && apply());
         ETCDSCOPE_SOON(entry("/k").value == "3");
     }
 

@@ -33,14 +33,21 @@ private slots:
         for (int i = 0; i < 5; ++i) // in the editor it never writes
             QTest::keyClick(w->part("valueText"), Qt::Key_Z, Qt::ControlModifier);
         QCOMPARE(keys().writer().writesUnderWay(), 0);
-        QVERIFY(w->trigger("view.keys"));
         for (const QByteArray expected : {"/a 2", "/a of /a"}) {
+            const QByteArray before = all();
+            QVERIFY(w->trigger("view.keys"));
             QTest::keyClick(w->window.focusWidget(), Qt::Key_Z, Qt::ControlModifier);
-            ETCDSCOPE_SOON(keys().writer().writesUnderWay() == 0 && all() == expected);
+            ETCDSCOPE_SOON(
+                w->says("changesMessage", "The undo is staged")); // elsewhere it shows the difference
+            QCOMPARE(all(), before);
+            QVERIFY(apply());
+            QCOMPARE(all(), expected);
         }
         QCOMPARE(field("/a", "Lease"), lease);
-        QVERIFY(w->trigger("view.changes") && w->select("journalList", "Redo") &&
-                w->trigger("changes.undo") && apply());
+        QVERIFY(w->trigger("changes.redoWrite"));
+        ETCDSCOPE_SOON(w->says("changesMessage", "The undo is staged"));
+        QCOMPARE(all(), "/a of /a");
+        QVERIFY(apply());
         QCOMPARE(all(), "/a 2");
     }
 

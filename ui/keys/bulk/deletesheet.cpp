@@ -14,6 +14,7 @@
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -33,6 +34,7 @@ DeleteSheet::DeleteSheet(BulkRunner &runner, WriteTarget &target, QWidget *paren
     , m_progress(new QProgressBar(this))
     , m_sample(new RowTextView(this))
     , m_facts(makeSentences(QStringLiteral("bulkDeleteFacts"), this))
+    , m_undoNote(new UndoNote(runner.journal(), QStringLiteral("bulkDelete"), this))
     , m_whole(new QCheckBox(tr("Delete each &directory in one step, with everything in it"), this))
     , m_confirmation(new ConfirmationField(target, QStringLiteral("bulkDelete"), this))
     , m_stage(addStageButton(QStringLiteral("bulkDelete")))
@@ -55,6 +57,7 @@ DeleteSheet::DeleteSheet(BulkRunner &runner, WriteTarget &target, QWidget *paren
     addWide(betweenLines(m_sample));
     add(m_whole);
     add(m_facts);
+    add(m_undoNote);
     add(m_confirmation);
     connect(m_stage, &QPushButton::clicked, this,
             [this] { emit staged([plan = m_preview->plan()] { return deletionOf(*plan); }); });
@@ -87,6 +90,7 @@ void DeleteSheet::read()
     m_message->dismiss();
     m_sample->setRows({});
     m_facts->clear();
+    m_undoNote->expect(0);
     m_whole->hide();
     m_whole->setChecked(false);
     m_confirmation->clear();
@@ -165,6 +169,7 @@ void DeleteSheet::showPlan()
                      .kind = RowKind::Heading});
     m_sample->setRows(rows);
     m_facts->setText(factsText());
+    m_undoNote->expect(m_preview->bytesInJournal());
     m_whole->setVisible(!m_runner.features().transactions && plan->directories() > 0);
     m_confirmation->ask(plan->size(),
                         m_selection.only.isDirectory() ? printable(m_selection.only.bytes) : QString());
@@ -193,9 +198,10 @@ QString DeleteSheet::factsText() const
         facts += tr("Preview at %1. Keys changed or created since then are skipped.").arg(at);
     if (plan->leasedKeys() > 0)
         facts += tr("With a lease: %1. The leases are kept.").arg(keysText(plan->leasedKeys()));
-    facts += m_preview->fitsJournal()
-                 ? tr("You can undo this in Changes.")
-                 : tr("This cannot be undone or staged: the values are too large to keep.");
+    facts += !m_preview->fitsJournal()
+                 ? tr("This cannot be undone or staged: the values are too large to keep.")
+             : m_runner.journal().log() ? tr("You can undo this in Changes.")
+                                        : tr("You can undo this in Changes until this tab is closed.");
     if (m_whole->isChecked()) {
         facts += tr("Each directory disappears in one step.");
     } else if (!features.transactions) {

@@ -17,6 +17,7 @@ namespace etcdscope {
 class ConfirmationField;
 class MessageBar;
 class RowTextView;
+class UndoNote;
 
 /// What deleting a directory or several rows would do: how many keys, the first of them, what is not touched,
 /// and whether it can be taken back. Above a hundred keys and on production something has to be typed.
@@ -65,6 +66,7 @@ private:
     QProgressBar *m_progress;
     RowTextView *m_sample;
     QLabel *m_facts;
+    UndoNote *m_undoNote;
     QCheckBox *m_whole; // where a directory can go in one step
     ConfirmationField *m_confirmation;
     QPushButton *m_stage;

@@ -13,6 +13,7 @@
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -43,6 +44,7 @@ RenameSheet::RenameSheet(BulkRunner &runner, KeyStore &store, char separator, Wr
     , m_progress(new QProgressBar(this))
     , m_sample(new RowTextView(this))
     , m_facts(makeSentences(QStringLiteral("renameFacts"), this))
+    , m_undoNote(new UndoNote(runner.journal(), QStringLiteral("rename"), this))
     , m_skip(new QCheckBox(this))
     , m_consent(new QCheckBox(this))
     , m_confirmation(new ConfirmationField(target, QStringLiteral("rename"), this))
@@ -73,6 +75,7 @@ RenameSheet::RenameSheet(BulkRunner &runner, KeyStore &store, char separator, Wr
     add(m_progress);
     addWide(betweenLines(m_sample));
     add(m_facts);
+    add(m_undoNote);
     add(m_skip);
     add(m_consent);
     add(m_confirmation);
@@ -351,6 +354,7 @@ void RenameSheet::showFacts()
             facts += tr("Checking the new names…");
     }
     m_facts->setText(facts.join(QLatin1Char('\n')));
+    m_undoNote->expect(isReady() ? m_preview->bytesInJournal() : 0);
     const qint64 occupied = m_lookedUp ? qint64(m_targets->occupied().size()) : 0;
     const int steps = m_lookedUp ? m_targets->steps() : 0;
     m_skip->setText(tr("&Skip %1 whose new names already exist").arg(keysText(occupied)));

@@ -22,6 +22,7 @@ namespace etcdscope {
 class ConfirmationField;
 class MessageBar;
 class RowTextView;
+class UndoNote;
 
 /// Renames or duplicates a key, a directory, or several rows into a directory: the new name is typed in
 /// printable form, the first keys show what becomes of them, and names that exist are found before anything
@@ -89,6 +90,7 @@ private:
     QProgressBar *m_progress;
     RowTextView *m_sample;
     QLabel *m_facts;
+    UndoNote *m_undoNote;
     QCheckBox *m_skip;
     QCheckBox *m_consent;
     ConfirmationField *m_confirmation;

@@ -9,6 +9,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QLabel>
@@ -20,12 +21,14 @@ DeleteKeySheet::DeleteKeySheet(KeySpace &keys, WriteTarget &target, QWidget *par
     : Sheet(target, QStringLiteral("delete"), Kind::Question, parent)
     , m_keys(keys)
     , m_facts(makeSentences(QStringLiteral("deleteFacts"), this))
+    , m_undoNote(new UndoNote(keys.journal(), QStringLiteral("delete"), this))
     , m_stage(addStageButton(QStringLiteral("delete")))
 {
     setObjectName(QStringLiteral("deleteQuestion"));
     setButtonRole(confirmButton(), ButtonRole::Danger);
     confirmButton().setText(tr("Delete"));
     add(m_facts);
+    add(m_undoNote);
     addSpace();
     connect(m_stage, &QPushButton::clicked, this, [this] {
         if (m_keys.stage().put({Write::remove(*m_entry)}) > 0)
@@ -82,6 +85,7 @@ void DeleteKeySheet::offer(const std::optional<Entry> &entry)
     if (m_keys.drafts().contains(m_key))
         facts += tr("Your unsaved edit is kept.");
     m_facts->setText(facts.join(QLatin1Char('\n')));
+    m_undoNote->expect(entry ? Journal::bytesFor(m_key.size(), entry->value.size(), 0) : 0);
     check();
 }
 

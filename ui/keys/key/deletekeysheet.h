@@ -9,6 +9,7 @@
 namespace etcdscope {
 
 class KeySpace;
+class UndoNote;
 
 /// Asks whether to delete one key. DeleteSheet asks for several keys, and where a confirmation must be typed.
 class DeleteKeySheet final : public Sheet
@@ -39,6 +40,7 @@ private:
 
     KeySpace &m_keys;
     QLabel *m_facts;
+    UndoNote *m_undoNote;
     QPushButton *m_stage;
     QByteArray m_key;
     std::optional<Entry> m_entry;

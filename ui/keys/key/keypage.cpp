@@ -55,7 +55,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     , m_editor(new ValueEditor(QStringLiteral("value"), this))
     , m_fileMessage(new MessageBar(this))
     , m_files(new ValueFiles(*m_editor, *m_fileMessage, this))
-    , m_save(new SaveSheet(target, this))
+    , m_save(new SaveSheet(target, key.keys().journal(), this))
     , m_notice(new EmptyView(this))
     , m_footer(new KeyFooter(key, *m_editor, actions, this))
 {

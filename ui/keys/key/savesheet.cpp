@@ -2,6 +2,7 @@
 #include "ui/keys/key/savesheet.h"
 
 #include "core/base/background.h"
+#include "core/edit/journal.h"
 #include "core/values/valuetext.h"
 #include "ui/values/decodingtext.h"
 #include "ui/widgets/diffrows.h"
@@ -12,6 +13,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QLabel>
@@ -22,9 +24,10 @@
 
 namespace etcdscope {
 
-SaveSheet::SaveSheet(WriteTarget &target, QWidget *parent)
+SaveSheet::SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent)
     : Sheet(target, QStringLiteral("save"), Kind::Form, parent)
     , m_limit(new MessageBar(this))
+    , m_undoNote(new UndoNote(journal, QStringLiteral("save"), this))
     , m_damage(new MessageBar(this))
     , m_stack(new QStackedWidget(this))
     , m_difference(new DiffView(this))
@@ -38,6 +41,7 @@ SaveSheet::SaveSheet(WriteTarget &target, QWidget *parent)
     m_stack->addWidget(waiting);
     m_stack->addWidget(m_difference);
     add(m_limit);
+    add(m_undoNote);
     add(m_damage);
     m_damage->setObjectName(QStringLiteral("saveDamage"));
     m_damage->setClosable(false);
@@ -75,6 +79,7 @@ void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreF
         m_limit->dismiss();
     else
         m_limit->showMessage(MessageBar::Severity::Warning, limit);
+    m_undoNote->expect(Journal::bytesFor(base.key.size(), base.value.size(), value.size()));
     m_stack->setCurrentIndex(0);
     setAccessibleName(title().text());
     setFocus(); // Enter must not go back because it came too soon

@@ -11,7 +11,9 @@ class QStackedWidget;
 namespace etcdscope {
 
 class DiffView;
+class Journal;
 class MessageBar;
+class UndoNote;
 
 /// What a save would change, before it is sent. Enter saves, Escape goes back to the editor.
 class SaveSheet final : public Sheet
@@ -21,7 +23,7 @@ class SaveSheet final : public Sheet
 
 public:
     /// The target is borrowed.
-    explicit SaveSheet(WriteTarget &target, QWidget *parent = nullptr);
+    SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent = nullptr);
 
     /// Compares on a worker and takes the focus when the difference is there.
     /// A request above the store's limit can be sent, but it is said that it may well be refused. What the
@@ -42,6 +44,7 @@ private:
     void nameButton();
 
     MessageBar *m_limit;
+    UndoNote *m_undoNote;
     MessageBar *m_damage;
     QStackedWidget *m_stack;
     DiffView *m_difference;

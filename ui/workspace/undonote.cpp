@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/workspace/undonote.h"
+
+#include "core/edit/writeaheadlog.h"
+
+#include <QStringList>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+UndoNote::UndoNote(Journal &journal, const QString &name, QWidget *parent)
+    : NoteLine(Glyph::Warning, name + QLatin1String("UndoNote"), parent)
+    , m_journal(journal)
+{
+}
+
+void UndoNote::expect(qsizetype bytes)
+{
+    const bool isSame = std::exchange(m_bytes, bytes) == bytes;
+    if (bytes == 0 || !m_journal.log()) {
+        m_check.cancel();
+        m_diskProblem.clear();
+    } else if (!isSame || !m_check.isActive()) {
+        m_check = m_journal.log()->checkRoom(std::min(bytes, m_journal.byteLimit()));
+        m_check.then(this, [this](const Result<void> &room) {
+            m_diskProblem = room ? QString() : room.error().detail;
+            setText(text());
+        });
+    }
+    setText(text());
+}
+
+QWidget *UndoNote::aboveSpace()
+{
+    auto *const space = new QWidget(parentWidget());
+    auto *const layout = new QVBoxLayout(space);
+    layout->setContentsMargins(16, 0, 16, 0);
+    layout->addWidget(this);
+    layout->addStretch(1);
+    return space;
+}
+
+QString UndoNote::text() const
+{
+    QStringList sentences;
+    if (!m_diskProblem.isEmpty())
+        sentences += tr("The former values cannot be kept on disk (%1). You can go on, but undo is lost when "
+                        "this tab is closed.")
+                         .arg(m_diskProblem);
+    if (const qint64 runs = m_bytes > 0 ? m_journal.runsDisplacedBy(m_bytes) : 0; runs > 0)
+        sentences += tr("To make room for this change, “What I changed” forgets its oldest %Ln change(s).",
+                        nullptr, int(runs));
+    return sentences.join(u' ');
+}
+
+} // namespace etcdscope

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "ui/widgets/noteline.h"
+
+namespace etcdscope {
+
+class Journal;
+
+/// Warns before a write if its former values will not reach the disk, or if the journal will forget older
+/// changes to make room for them. Hidden otherwise.
+class UndoNote final : public NoteLine
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(UndoNote)
+
+public:
+    /// `journal` is borrowed. The object name of the text is `name` + "UndoNote".
+    UndoNote(Journal &journal, const QString &name, QWidget *parent);
+
+    /// Says how large the write is, as Journal::bytesFor(); 0 = there is none. A worker asks the disk.
+    void expect(qsizetype bytes);
+    /// Moves the note into a new widget that takes the room that is left in a sheet, and returns that.
+    [[nodiscard]] QWidget *aboveSpace();
+
+private:
+    [[nodiscard]] QString text() const;
+
+    Journal &m_journal;
+    qsizetype m_bytes = 0;
+    QString m_diskProblem;
+    Call<void> m_check;
+};
+
+} // namespace etcdscope
