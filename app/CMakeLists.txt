@@ -29,6 +29,8 @@ add_library(
   tabconnections.h
   theme.cpp
   theme.h
+  workoffer.cpp
+  workoffer.h
   workshelf.cpp
   workshelf.h)
 target_link_libraries(

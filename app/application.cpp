@@ -94,7 +94,7 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     connect(m_window.get(), &MainWindow::snapshotRequested, m_snapshots.get(), &SnapshotOpener::ask);
     connect(m_snapshots.get(), &SnapshotOpener::ready, this, &Application::snapshotReady);
     connect(m_snapshots.get(), &SnapshotOpener::failed, this, &Application::snapshotFailed);
-    if (!m_stateFolder.isEmpty() && !m_commandLine.opensSession()) {
+    if (!m_stateFolder.isEmpty() && !(m_commandLine.opensSession() && m_commandLine.runsAnErrand())) {
         m_restore = std::make_unique<SessionRestore>(
             *m_window, QDir(m_stateFolder).filePath(QStringLiteral("tabs.json")));
         connect(m_restore.get(), &SessionRestore::openRequested, this, &Application::openRemembered);
@@ -120,6 +120,8 @@ void Application::start()
                                end(1);
                            });
     }
+    if (m_restore && m_commandLine.opensSession())
+        m_restore->startAside();
     if (!m_commandLine.snapshot.isEmpty()) {
         m_snapshots->open(m_commandLine.snapshot); // the worker reads while the window comes up
         return m_window->show();

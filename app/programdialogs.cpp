@@ -51,8 +51,9 @@ void deleteKept(const QString &stateFolder)
         if (WorkKeeper::remove(file.dir().filePath(file.completeBaseName())))
             QFile::remove(file.filePath());
     }
-    for (const QFileInfo &file : keptFiles(stateFolder, "work", "*.work"))
-        (void)WorkKeeper::remove(file.filePath());
+    for (const QString &path :
+         WorkKeeper::filesIn(QDir(stateFolder).filePath(QStringLiteral("work")), QStringLiteral("*.work")))
+        (void)WorkKeeper::remove(path);
     for (const QFileInfo &file : keptFiles(stateFolder, "preferences", "*.ini"))
         Preferences::forgetRecentIn(file.filePath());
 }
@@ -60,9 +61,9 @@ void deleteKept(const QString &stateFolder)
 qint64 keptBytes(const QString &stateFolder)
 {
     qint64 bytes = 0;
-    for (const QFileInfo &file : keptFiles(stateFolder, "names", "*") +
-                                     keptFiles(stateFolder, "work", "*.work") +
-                                     keptFiles(stateFolder, "work", "*.copy"))
+    for (const QFileInfo &file :
+         keptFiles(stateFolder, "names", "*") + keptFiles(stateFolder, "work", "*.work") +
+             keptFiles(stateFolder, "work", "*.wal") + keptFiles(stateFolder, "work", "*.copy"))
         bytes += file.size();
     return bytes;
 }

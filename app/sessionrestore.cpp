@@ -11,6 +11,7 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QPointer>
+#include <QUuid>
 
 #include <algorithm>
 #include <utility>
@@ -35,7 +36,7 @@ QString writeFile(const QString &path, const QByteArray &json)
 SessionRestore::SessionRestore(MainWindow &window, const QString &path)
     : m_window(window)
     , m_path(path)
-    , m_claim(path)
+    , m_claim(std::make_unique<FileClaim>(path))
 {
     m_writer.setMaxThreadCount(1);
     m_pause.setSingleShot(true);
@@ -51,13 +52,19 @@ SessionRestore::SessionRestore(MainWindow &window, const QString &path)
 SessionRestore::~SessionRestore()
 {
     m_window.disconnect(this);
+    if (m_isAside) {
+        m_writer.waitForDone();
+        QFile::remove(m_path);
+    }
 }
 
 bool SessionRestore::start()
 {
     QDir().mkpath(QFileInfo(m_path).path());
-    if (m_claim.take() == FileClaim::Outcome::Others)
+    if (m_claim->take() == FileClaim::Outcome::Others) {
+        startAside();
         return false;
+    }
     RememberedTabs remembered;
     QFile file(m_path);
     if (m_window.restoresSessions() && file.exists()) {
@@ -72,15 +79,56 @@ bool SessionRestore::start()
                 return false; // it stays, and nothing is written over it
         }
     }
+    const qsizetype saved = remembered.tabs.size();
+    restoreCrashed(remembered.tabs);
+    if (remembered.tabs.size() > saved)
+        remembered.current = int(saved);
     for (qsizetype i = 0; i < std::min(remembered.tabs.size(), mostTabs); ++i)
         addPage(remembered.tabs[i]);
-    connect(&m_window, &MainWindow::tabsChanged, &m_pause, qOverload<>(&QTimer::start));
-    connect(&m_window, &MainWindow::closing, this, &SessionRestore::save);
-    m_look.start();
+    follow();
     if (m_pages.isEmpty())
         return false;
     m_window.showTab(std::clamp(remembered.current, 0, int(m_window.tabs().size()) - 1));
     return true;
+}
+
+void SessionRestore::startAside()
+{
+    QDir().mkpath(QFileInfo(m_path).path());
+    m_isAside = true;
+    m_path += u'.' + QUuid::createUuid().toString(QUuid::Id128) + QLatin1String(".open");
+    m_claim = std::make_unique<FileClaim>(m_path);
+    if (m_claim->take() == FileClaim::Outcome::Ours)
+        follow();
+}
+
+void SessionRestore::follow()
+{
+    connect(&m_window, &MainWindow::tabsChanged, &m_pause, qOverload<>(&QTimer::start));
+    connect(&m_window, &MainWindow::closing, this, &SessionRestore::save);
+    m_look.start();
+}
+
+/// Adds the tabs of programs that ended without removing their file.
+void SessionRestore::restoreCrashed(QList<RememberedTab> &tabs)
+{
+    const QFileInfo own(m_path);
+    for (const QFileInfo &left :
+         own.dir().entryInfoList({own.fileName() + QLatin1String(".*.open")}, QDir::Files, QDir::Time)) {
+        QFile file(left.filePath());
+        if (FileClaim(left.filePath()).take() != FileClaim::Outcome::Ours || !file.open(QIODevice::ReadOnly))
+            continue;
+        const auto read = RememberedTabs::fromJson(file.readAll());
+        if (!read)
+            continue;
+        m_crashed += left.filePath();
+        for (const RememberedTab &tab : m_window.restoresSessions() ? read->tabs : QList<RememberedTab>()) {
+            const auto settings = tab.settings();
+            if (!settings ||
+                std::ranges::none_of(tabs, [&](const RememberedTab &one) { return one.isOf(*settings); }))
+                tabs += tab;
+        }
+    }
 }
 
 void SessionRestore::addPage(const RememberedTab &tab)
@@ -201,10 +249,14 @@ void SessionRestore::save()
     m_pause.stop();
     const RememberedTabs now = m_window.restoresSessions() ? current() : RememberedTabs();
     m_saved = now.toJson();
-    m_writer.start([path = m_path, json = m_saved, self = QPointer<SessionRestore>(this)] {
+    m_writer.start([path = m_path, json = m_saved, crashed = std::exchange(m_crashed, {}),
+                    self = QPointer<SessionRestore>(this)] {
+        const QString complaint = writeFile(path, json);
+        for (const QString &file : complaint.isEmpty() ? crashed : QStringList())
+            QFile::remove(file);
         QMetaObject::invokeMethod(
             QCoreApplication::instance(),
-            [self, complaint = writeFile(path, json)] {
+            [self, complaint] {
                 if (!self)
                     return;
                 const bool wasFailing = std::exchange(self->m_failing, !complaint.isEmpty());

@@ -10,6 +10,8 @@
 #include <QThreadPool>
 #include <QTimer>
 
+#include <memory>
+
 namespace etcdscope {
 
 class MainWindow;
@@ -20,7 +22,7 @@ class SessionView;
 /// opens its session only when the user first shows it. So nothing connects or writes by itself. What the
 /// tabs show is saved every few seconds, so that it is known after a crash. Only the
 /// user can read the file (0600). A worker thread writes it, always as a whole. If several copies of the
-/// program run, only the first one uses the file; the others neither restore nor save tabs.
+/// program run, only the first one uses the file; the others go on as after startAside().
 class SessionRestore final : public QObject
 {
     Q_OBJECT
@@ -34,6 +36,10 @@ public:
     /// Restores the saved tabs, if the user wants that, and returns whether there were any. From then on,
     /// changes are saved. If the user does not want tabs to be restored, nothing is saved either.
     bool start();
+    /// In place of start(), for a program that was started to show one cluster. Restores nothing, and leaves
+    /// the saved tabs alone. The tabs of the window are saved in a file beside them, which is removed when
+    /// this object is destroyed. After a crash it stays, and the next start() restores its tabs too.
+    void startAside();
     /// Opens the sessions of this profile in the restored tabs, even if those were not shown yet. Returns
     /// false when there are none.
     [[nodiscard]] bool request(const QUuid &profile);
@@ -61,13 +67,17 @@ private:
     };
 
     void addPage(const RememberedTab &tab);
+    void restoreCrashed(QList<RememberedTab> &tabs);
+    void follow();
     void save();
     [[nodiscard]] RememberedTabs current() const;
     [[nodiscard]] static RememberedTab tabOf(SessionView &view);
 
     MainWindow &m_window;
-    const QString m_path;
-    FileClaim m_claim; // held until the last write is done
+    QString m_path;
+    std::unique_ptr<FileClaim> m_claim; // held until the last write is done
+    bool m_isAside = false;
+    QStringList m_crashed; // files to remove once their tabs are saved
     QHash<const QObject *, RememberedTab> m_pages;
     QList<Awaited> m_awaited; // sessions that were requested and are not shown yet
     QSet<const QObject *> m_leftOut;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/workshelf.h"
 
+#include "app/workoffer.h"
 #include "core/base/background.h"
 #include "core/base/printable.h"
 #include "core/edit/savedwork.h"
@@ -8,6 +9,7 @@
 #include "core/session/session.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
 
 #include <QCryptographicHash>
@@ -36,6 +38,15 @@ QString namesOf(const QByteArrayList &keys)
     return names.join(QStringLiteral(", "));
 }
 
+/// Whether the cluster may still turn out to need a login. Until then it is not known whose work is wanted.
+bool mayAskForLogin(KeySpace &keys)
+{
+    const LiveFeed &feed = keys.feed();
+    if (feed.lastError())
+        return feed.lastError()->kind == ErrorKind::Unauthenticated;
+    return !feed.position().isValid() && keys.index().keyCount() == 0;
+}
+
 } // namespace
 
 WorkShelf::WorkShelf(SessionView &view, const QString &folder)
@@ -54,13 +65,12 @@ WorkShelf::WorkShelf(SessionView &view, const QString &folder)
 void WorkShelf::clear()
 {
     const QDir shelf(m_folder);
-    const auto files =
-        shelf.entryList({shelfName(m_view.session().settings()) + QLatin1String("-*.work")}, QDir::Files);
+    const QStringList files =
+        WorkKeeper::filesIn(m_folder, shelfName(m_view.session().settings()) + QLatin1String("-*.work"));
     for (const QString &copy : shelf.entryList(
              {shelfName(m_view.session().settings()) + QLatin1String("-*.work.copy")}, QDir::Files))
         QFile::remove(shelf.filePath(copy)); // see CopyRun
-    for (const QString &file : files) {
-        const QString path = shelf.filePath(file);
+    for (const QString &path : files) {
         inBackground(
             this, [path] { return WorkKeeper::removeJournal(path); },
             [this, path](const std::optional<SavedWork> &left) {
@@ -96,12 +106,27 @@ void WorkShelf::look()
         const auto &status = link->pulse().status();
         if (!status || status->clusterId == 0 || m_done.contains(link))
             continue;
+        KeySpace &keys = link->keys();
+        if (!m_followed.contains(link)) {
+            m_followed.insert(link);
+            keepPreferences(*link);
+            connect(&keys.feed(), &LiveFeed::stateChanged, this, &WorkShelf::look);
+            connect(&keys.feed(), &LiveFeed::firstRows, this, &WorkShelf::look);
+            connect(&keys.journal(), &Journal::settled, this,
+                    [this, &keys](quint64 run) { tellOfSettled(keys.journal(), run); });
+        }
+        if (m_view.session().user().isEmpty() && mayAskForLogin(keys))
+            continue;
         m_done.insert(link);
-        keepPreferences(*link);
-        if (m_view.session().settings().keepWork)
-            keep(link->keys(), pathFor(*link));
-        else
+        const QString path = pathFor(*link);
+        auto *const offer = new WorkOffer(m_view, keys, path);
+        if (m_view.session().settings().keepWork) {
+            keep(keys, path);
+            connect(keys.workKeeper(), &WorkKeeper::restored, offer, &WorkOffer::look);
+        } else {
+            offer->look();
             mayAsk = true;
+        }
     }
     if (mayAsk)
         clear();
@@ -110,19 +135,39 @@ void WorkShelf::look()
 /// The keys of the two APIs are apart, and so is the work on them.
 QString WorkShelf::pathFor(Link &link) const
 {
-    return QDir(m_folder).filePath(QStringLiteral("%1-%2%3.work")
-                                       .arg(shelfName(m_view.session().settings()))
-                                       .arg(link.pulse().status()->clusterId, 16, 16, QLatin1Char('0'))
-                                       .arg(link.api() == Api::V2 ? QStringLiteral("-v2") : QString()));
+    return QDir(m_folder).filePath(WorkName{.connection = shelfName(m_view.session().settings()),
+                                            .cluster = link.pulse().status()->clusterId,
+                                            .user = WorkName::tagOf(m_view.session().user()),
+                                            .isV2 = link.api() == Api::V2}
+                                       .fileName());
+}
+
+void WorkShelf::tellOfSettled(const Journal &journal, quint64 run)
+{
+    const JournalRun *const written = journal.find(run);
+    m_view.messages().show(
+        "interrupted",
+        {.text =
+             !written
+                 ? tr("A change was interrupted last time. Its keys were read: there is nothing to undo.")
+             : written->summary().hasUnknown
+                 ? tr("A change was interrupted last time. For some keys it is not known whether they were "
+                      "written. Their former values are in “What I changed”.")
+                 : tr("A change was interrupted last time. Its keys were read, and what it wrote can be "
+                      "undone "
+                      "in “What I changed”.")});
 }
 
 /// Once, and not before the cluster answers whose edits they are.
 void WorkShelf::askAbout(const SavedWork &left, const QString &path)
 {
     const auto links = m_view.session().links();
-    const auto found = std::ranges::find_if(
-        links, [&](Link *link) { return link->pulse().status() && pathFor(*link) == path; });
-    if (found == links.end() || m_asked.contains(path))
+    const WorkName name = WorkName::of(path);
+    const auto found = std::ranges::find_if(links, [&](Link *link) {
+        return m_done.contains(link) && link->pulse().status() &&
+               link->pulse().status()->clusterId == name.cluster && (link->api() == Api::V2) == name.isV2;
+    });
+    if (found == links.end() || m_asked.contains(path) || !name.isFor(m_view.session().user(), left.origin))
         return;
     m_asked.insert(path);
     KeySpace &space = (*found)->keys();
@@ -185,6 +230,20 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
                               "window before you save them."),
                            detail);
     });
+    connect(&keeper, &WorkKeeper::undoNotKept, this, [this](const QString &detail) {
+        m_view.messages().show(
+            "undo", {.severity = MessageBar::Severity::Warning,
+                     .text = tr("The former values of a change could not be kept on disk. The change "
+                                "went on, and may only be undoable until this tab is closed."),
+                     .details = detail});
+    });
+    const auto noteOrigin = [&keeper, &session = m_view.session()] {
+        const QByteArray user = session.user();
+        keeper.addOrigin({.connection = session.name(),
+                          .users = user.isEmpty() ? QByteArrayList() : QByteArrayList{user}});
+    };
+    connect(&m_view.session(), &Session::refreshed, &keeper, noteOrigin);
+    noteOrigin();
     keeper.start();
 }
 

@@ -7,6 +7,7 @@
 
 namespace etcdscope {
 
+class Journal;
 class KeySpace;
 class Link;
 class SessionView;
@@ -17,10 +18,11 @@ struct SessionSettings;
 [[nodiscard]] QString shelfName(const SessionSettings &settings);
 
 /// Saves the unsaved edits and the journal of a session on disk, as soon as it is known which cluster
-/// answers. There is one file for each combination of profile (or address), cluster and API. If work must not
-/// be saved on disk, an existing journal is deleted as soon as no other tab uses its file. Existing edits are
-/// not deleted: when their cluster answers, the user is asked whether to restore or delete them. Owned by the
-/// view.
+/// answers. There is one file for each combination of profile (or address), cluster, user and API; a
+/// WorkOffer finds the others of the same cluster and user. A tab stays with the file of its first user. If
+/// work must not be saved on disk, an existing journal is deleted as soon as no other tab uses its file.
+/// Existing edits are not deleted: when their cluster answers, the user is asked whether to restore or delete
+/// them. Owned by the view.
 class WorkShelf final : public QObject
 {
     Q_OBJECT
@@ -33,6 +35,7 @@ public:
 private:
     void look();
     void keep(KeySpace &space, const QString &path);
+    void tellOfSettled(const Journal &journal, quint64 run);
     void keepPreferences(Link &link);
     void clear();
     void askAbout(const SavedWork &left, const QString &path);
@@ -40,6 +43,7 @@ private:
 
     SessionView &m_view;
     const QString m_folder;
+    QSet<const Link *> m_followed; // their preferences are kept
     QSet<const Link *> m_done;
     QSet<QString> m_asked; // files about whose edits the user was asked
     QTimer m_clearing;

@@ -93,6 +93,8 @@ public:
     /// Shows a problem of the whole session. The message stays until the user closes it.
     void showProblem(const QString &text, const QString &details);
     void showInformation(const QString &text);
+    /// For messages with a topic or buttons of their own.
+    [[nodiscard]] MessageStack &messages() { return *m_messages; }
     /// Says why the key names from last time were not used, beside any other information.
     void showIgnoredCache(const QString &text, const QString &details);
     /// Offers to open the session again, because its saved connection has changed.
