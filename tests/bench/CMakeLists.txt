@@ -11,7 +11,8 @@ function(etcdscope_bench name)
   add_dependencies(benches ${name})
 endfunction()
 
-foreach(bench bench_index bench_fill bench_call bench_churn bench_put bench_watch bench_search bench_values bench_bulk)
+foreach(bench bench_index bench_fill bench_call bench_churn bench_put bench_watch bench_search bench_values bench_bulk
+              bench_save)
   etcdscope_bench(
     ${bench}
     Qt6::Network

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Deletes a directory as the window does: a preview with before-images, then the deletion, journal included.
+// The former values go to the disk first.
 #include "core/base/heartbeat.h"
 #include "core/edit/bulk/bulkrunner.h"
 #include "core/edit/journal.h"
 #include "tests/bench/benchsupport.h"
+#include "tests/bench/keptwork.h"
 #include "tests/support/journalentries.h"
 
 using namespace etcdscope;
@@ -12,7 +14,8 @@ namespace {
 
 struct Deletion
 {
-    Journal journal;
+    KeptWork work;
+    Journal &journal = work.journal;
     std::unique_ptr<BulkRunner> runner;
     std::unique_ptr<BulkPreview> preview;
     QElapsedTimer clock;

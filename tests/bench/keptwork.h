@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/savedwork.h"
+#include "core/edit/workkeeper.h"
+
+#include <QCoreApplication>
+#include <QTemporaryDir>
+#include <QThreadPool>
+
+#include <cstdio>
+#include <memory>
+
+namespace etcdscope {
+
+/// A journal that is kept on disk, as in a window. The files lie beside the benchmark, because the folder for
+/// temporary files may be in memory. A failure of the disk ends the benchmark.
+struct KeptWork
+{
+    KeptWork()
+    {
+        for (const auto signal : {&WorkKeeper::failed, &WorkKeeper::undoNotKept}) {
+            QObject::connect(keeper.get(), signal, keeper.get(), [](const QString &detail) {
+                std::fprintf(stderr, "%s\n", qPrintable(detail));
+                QCoreApplication::exit(1);
+            });
+        }
+        keeper->start();
+    }
+    ~KeptWork()
+    {
+        keeper.reset();
+        QThreadPool::globalInstance()->waitForDone(); // it writes into the folder
+    }
+    Q_DISABLE_COPY_MOVE(KeptWork)
+
+    QTemporaryDir folder{QCoreApplication::applicationDirPath() + QStringLiteral("/work-XXXXXX")};
+    DraftStore drafts;
+    Journal journal;
+    Stage stage;
+    TemplateStore templates;
+    std::unique_ptr<WorkKeeper> keeper = std::make_unique<WorkKeeper>(
+        drafts, journal, stage, templates, folder.filePath(QStringLiteral("bench.work")));
+};
+
+} // namespace etcdscope
