@@ -13,6 +13,8 @@ etcdscope_room(
   leaseclock.h
   leasecontents.cpp
   leasecontents.h
+  leasefinder.cpp
+  leasefinder.h
   leasesearch.cpp
   leasesearch.h
   lockboard.cpp

@@ -37,14 +37,26 @@ bool noteKey(KnownLease &lease, QByteArrayView key)
     return keepLeast(lease.firstKey);
 }
 
+template<class Test> void forgetKeysIf(KnownLease &lease, const Test &test)
+{
+    for (QByteArray *const key : {&lease.lockKey, &lease.otherKey}) {
+        if (test(*key))
+            key->clear();
+    }
+    if (test(lease.firstKey))
+        lease.firstKey = lease.otherKey.isEmpty() ? lease.lockKey : lease.otherKey;
+}
+
 } // namespace
 
 LeaseBoard::LeaseBoard(Leases &leases, KeyStore &store, KeyIndex &index)
     : m_leases(leases)
     , m_store(store)
     , m_index(index)
+    , m_finder(&leases, store, index)
 {
     index.addListener(*this);
+    connect(&m_finder, &LeaseFinder::finished, this, [this] { announce(false); });
     m_listTimer.setInterval(listInterval);
     connect(&m_listTimer, &QTimer::timeout, this, &LeaseBoard::list);
     m_askTimer.setInterval(questionInterval);
@@ -96,6 +108,7 @@ KnownLease &LeaseBoard::alive(qint64 id)
         lease.knownSince = steadyNow();
         announce(true);
     }
+    lease.aliveAt = steadyNow();
     return lease;
 }
 
@@ -110,6 +123,7 @@ void LeaseBoard::keyChanged(const Change &change)
     KnownLease &lease = alive(change.lease.idIfKnown());
     lease.keyCount += change.revision > lease.countedAt.value;
     lease.askAt = 0;
+    lease.isAbandoned = false;
     announce(noteKey(lease, change.key));
 }
 
@@ -117,7 +131,10 @@ void LeaseBoard::removeKey(KnownLease &lease, const Change &change)
 {
     if (lease.end == KnownLease::End::RevokedHere) // all its keys are known
         return;
-    if (change.isGone) {
+    const bool isDeleted = change.isGone && m_ranges.contains(change.key);
+    if (!isDeleted) {
+        forgetKeysIf(lease, [&change](const QByteArray &key) { return key == change.key; });
+    } else {
         const Position before{change.revision - 1};
         if (std::exchange(lease.lastKeysAt, before) != before)
             lease.lastKeys.clear();
@@ -126,9 +143,10 @@ void LeaseBoard::removeKey(KnownLease &lease, const Change &change)
         lease.endedAt = steadyNow(); // if it turns out to have ended
     }
     lease.askAt = 0;
-    announce(false);
+    announce(!isDeleted);
     if (change.revision > lease.countedAt.value && lease.keyCount > 0 && --lease.keyCount == 0)
         retire(lease.id);
+    lease.isAbandoned = lease.keyCount == 0 && !isDeleted;
 }
 
 void LeaseBoard::keysForgotten()
@@ -149,6 +167,36 @@ void LeaseBoard::end(KnownLease &lease)
         lease.clock.wasAtItsEnd(lease.endedAt) ? KnownLease::End::Expired : KnownLease::End::ExpiredOrRevoked;
     announce(true);
     retire(lease.id);
+}
+
+/// A lease that took no key with it is only listed as ended if somebody could see it end. For example, each
+/// Kubernetes API server moves its key to a new lease every ten seconds.
+void LeaseBoard::noteGone(KnownLease &lease)
+{
+    end(lease);
+    const bool tookNoKey = lease.keyCount == 0 && lease.lastKeys.empty();
+    if (tookNoKey && (lease.isAbandoned || !lease.isEndDated()))
+        m_known.erase(qint64(lease.id));
+}
+
+void LeaseBoard::forgetForeignKeys(KnownLease &lease) const
+{
+    forgetKeysIf(lease, [this](const QByteArray &key) { return !m_ranges.contains(key); });
+    if (std::erase_if(lease.lastKeys, [this](const QByteArray &key) { return !m_ranges.contains(key); }) > 0)
+        lease.lastEntries.reset();
+}
+
+void LeaseBoard::setRanges(const KeyRanges &ranges)
+{
+    if (std::exchange(m_ranges, ranges) == ranges)
+        return;
+    for (auto &[id, lease] : m_known) {
+        forgetForeignKeys(lease);
+        lease.keysAreHidden = false;
+        lease.askAt = 0;
+    }
+    m_finder.retry();
+    announce(true);
 }
 
 /// Limits the memory for leases that are gone, also while nobody looks. May forget another lease.
@@ -176,7 +224,7 @@ void LeaseBoard::noteRevoked(qint64 id, std::vector<QByteArray> keys, Position k
     KnownLease &lease = m_known.contains(id) ? m_known[id] : alive(id);
     end(lease);
     lease.end = KnownLease::End::RevokedHere;
-    lease.endedAt = steadyNow();
+    lease.aliveAt = lease.endedAt = steadyNow();
     lease.lastKeys = std::move(keys);
     lease.lastKeysAt = keysAt;
 }
@@ -202,6 +250,7 @@ void LeaseBoard::refresh()
         lease.askAt = 0;
         lease.keysAreHidden = false;
     }
+    m_finder.retry();
     list();
 }
 
@@ -234,7 +283,7 @@ void LeaseBoard::listed(std::vector<qint64> ids, qint64 sent)
     }
     for (const qint64 id : gone) {
         if (const auto found = m_known.find(id); found != m_known.end())
-            end(found->second);
+            noteGone(found->second);
     }
 }
 
@@ -350,6 +399,7 @@ void LeaseBoard::ask(KnownLease &lease)
                     take(found->second, *state, withKeys, sent);
                 } else if (withKeys && state.error().kind == ErrorKind::PermissionDenied) {
                     found->second.keysAreHidden = true;
+                    forgetForeignKeys(found->second);
                 } else {
                     m_timeError = state.error();
                     found->second.askAt = steadyNow() + listInterval;
@@ -360,8 +410,9 @@ void LeaseBoard::ask(KnownLease &lease)
 void LeaseBoard::take(KnownLease &lease, const LeaseState &state, bool hasKeys, qint64 sent)
 {
     if (!state.exists())
-        return end(lease);
+        return noteGone(lease);
     const qint64 now = steadyNow();
+    lease.aliveAt = now;
     const bool wasRunningOut = lease.clock.isRunningOut();
     const QByteArray firstKey = lease.firstKey;
     if (m_leases.countsDown())

@@ -2,7 +2,9 @@
 #pragma once
 
 #include "core/coordination/leaseclock.h"
+#include "core/coordination/leasefinder.h"
 #include "core/keys/keyindex.h"
+#include "core/store/keyranges.h"
 #include "core/store/keystore.h"
 
 #include <QObject>
@@ -25,6 +27,7 @@ struct KnownLease
     qint64 id = 0;
     LeaseClock clock;
     qint64 knownSince = 0;
+    qint64 aliveAt = 0; ///< when it was last known to exist
     /// The number of loaded keys. Once `countedAt` is valid, the number of all keys.
     qint64 keyCount = 0;
     Position countedAt;
@@ -32,6 +35,7 @@ struct KnownLease
     QByteArray lockKey;         ///< a key of LockRecipe::Etcd, if it has one
     QByteArray otherKey;        ///< the least key that is no such key
     bool keysAreHidden = false; ///< the user may not read all of its keys
+    bool isAbandoned = false;   ///< its last key was not deleted, but has got another lease or none
     qint64 askAt = 0;           ///< when the next question is due, if the lease is on screen
 
     End end = End::None;
@@ -44,6 +48,8 @@ struct KnownLease
     std::optional<std::vector<Entry>> lastEntries;
 
     [[nodiscard]] bool hasEnded() const { return end != End::None; }
+    /// False if it has ended while nobody looked, and no deleted key tells when.
+    [[nodiscard]] bool isEndDated() const { return !lastKeys.empty() || endedAt - aliveAt < 10'000; }
 };
 
 /// The leases of a store, and those that have ended lately. The board learns of leases from the loaded keys
@@ -66,6 +72,8 @@ public:
     ~LeaseBoard() override;
 
     [[nodiscard]] Leases &leases() const { return m_leases; }
+    /// Says whether the leases of all loaded keys are known.
+    [[nodiscard]] const LeaseFinder &finder() const { return m_finder; }
     [[nodiscard]] const std::map<qint64, KnownLease> &all() const { return m_known; }
     /// Null for an unknown lease. Valid until the event loop goes on.
     [[nodiscard]] const KnownLease *find(qint64 id) const;
@@ -82,6 +90,10 @@ public:
     [[nodiscard]] const std::optional<Error> &listError() const { return m_listError; }
     /// Why the last question for a lease's time failed.
     [[nodiscard]] const std::optional<Error> &timeError() const { return m_timeError; }
+
+    /// Says which keys the index has from now on. The names of all others are forgotten, because the user may
+    /// no longer be allowed to read them.
+    void setRanges(const KeyRanges &ranges);
 
     /// Adds a lease that this session has just granted.
     void noteGranted(qint64 id);
@@ -107,6 +119,8 @@ private:
     void removeKey(KnownLease &lease, const Change &change);
     KnownLease &alive(qint64 id);
     void end(KnownLease &lease);
+    void noteGone(KnownLease &lease);
+    void forgetForeignKeys(KnownLease &lease) const;
     void retire(qint64 id);
 
     void list();
@@ -122,6 +136,8 @@ private:
     Leases &m_leases;
     KeyStore &m_store;
     KeyIndex &m_index;
+    LeaseFinder m_finder;
+    KeyRanges m_ranges = KeyRange::all();
     std::map<qint64, KnownLease> m_known;
     std::deque<qint64> m_retired; // leases that have ended or lost their last key, oldest first
     std::map<const QObject *, std::set<qint64>> m_followed;

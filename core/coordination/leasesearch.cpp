@@ -23,16 +23,21 @@ void LeaseSearch::setText(const QByteArray &text)
     if (m_text == text.toLower())
         return;
     m_text = text.toLower();
+    restart();
+}
+
+void LeaseSearch::restart()
+{
     m_found.clear();
     m_next.clear();
-    if (text.isEmpty())
+    if (m_text.isEmpty())
         return m_slicer.cancel();
     m_slicer.start([this] {
         int keysLeft = 2'000;
         m_index.visit(std::exchange(m_next, {}), [&](QByteArrayView key, const KeyIndex::Row &row) {
             if (--keysLeft == 0)
                 m_next = key.toByteArray();
-            else if (row.lease != 0 && matches(key))
+            else if (row.lease.idIfKnown() != 0 && matches(key))
                 m_found.insert(row.lease.idIfKnown());
             return keysLeft > 0;
         });

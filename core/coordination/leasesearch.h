@@ -22,6 +22,8 @@ public:
 
     /// Starts anew if `text` is another one. The case of ASCII letters does not matter. Empty = no search.
     void setText(const QByteArray &text);
+    /// Searches for the same text again, because the index knows more leases now.
+    void restart();
     [[nodiscard]] bool matches(QByteArrayView key) const;
     [[nodiscard]] bool hasFound(qint64 lease) const { return m_found.contains(lease); }
     [[nodiscard]] bool isActive() const { return m_slicer.isActive(); }

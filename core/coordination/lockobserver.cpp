@@ -27,6 +27,13 @@ LockObserver::LockObserver(KeySpace &keys, LeaseLocks &claims, const LeaseBoard 
         m_furtherIndex.addListener(locks);
         add(locks);
     }
+    m_furtherLeases = std::make_unique<LeaseFinder>(nullptr, keys.store(), m_furtherIndex);
+    for (const LeaseFinder *finder : {&leases.finder(), &std::as_const(*m_furtherLeases)}) {
+        connect(finder, &LeaseFinder::finished, this, [this] {
+            refresh();
+            emit changed();
+        });
+    }
     connect(&keys.feed(), &LiveFeed::stateChanged, this, [this] {
         if (!m_isStarted)
             return;
@@ -111,8 +118,12 @@ std::optional<Error> LockObserver::error() const
 
 bool LockObserver::isRead() const
 {
+    const auto isFinding = [](const LeaseFinder &finder) {
+        return finder.state() == LeaseFinder::State::Finding;
+    };
     return std::ranges::all_of(m_sources, &Source::wasRead) &&
-           (!m_furtherFeed || m_furtherFeed->isComplete());
+           (!m_leases || !isFinding(m_leases->finder())) &&
+           (!m_furtherFeed || (m_furtherFeed->isComplete() && !isFinding(*m_furtherLeases)));
 }
 
 // --- prefixes ---

@@ -88,6 +88,7 @@ private:
     std::map<QByteArray, ObservedLock> m_locks;
     QByteArrayList m_prefixes;
     KeyIndex m_furtherIndex; // keys below m_prefixes that the session has not loaded
+    std::unique_ptr<LeaseFinder> m_furtherLeases;
     std::unique_ptr<LiveFeed> m_furtherFeed;
     Position m_since; // of the keys at start()
     bool m_isStarted = false;

@@ -240,6 +240,7 @@ KeyOutcome WriteBatch::judge(Item &item, std::span<const StepResult> now) const
     if (found.outcome == KeyOutcome::Pending && last.wanted == Wanted::Copy) {
         last.wanted = Wanted::Value;
         last.value = now.front().entries.front().value;
+        last.lease = LeaseChoice::of(now.front().entries.front().lease); // a read of keys alone may lack it
     }
     return found.outcome;
 }

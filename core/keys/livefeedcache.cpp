@@ -55,6 +55,8 @@ void LiveFeed::loadOrRestore()
             load(false, {});
         return setState(State::Loading);
     }
+    // The file does not say whether it has all leases. It has if this server's listings have them.
+    image->contents.hasUnknownLeases = !m_store.features().leasesWithoutValues;
     m_index.setContents(std::move(image->contents));
     m_sample = std::move(image->sample);
     m_wholeLoader.setClusterId(image->clusterId);

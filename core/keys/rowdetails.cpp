@@ -20,6 +20,16 @@ RowDetails::RowDetails(KeyStore &store, Leases *leases, const KeyIndex &index,
     m_rest.setTimerType(Qt::PreciseTimer);
     connect(&m_rest, &QTimer::timeout, this, &RowDetails::rest);
     connect(&m_values, &ValuePreviews::arrived, this, &RowDetails::valuesArrived);
+    connect(&m_values, &ValuePreviews::arrived, this, [this] {
+        if (m_unknownLeases.isActive())
+            look();
+    });
+    // The index does not announce the keys that turn out to have no lease.
+    m_unknownLeases.setInterval(1'000);
+    connect(&m_unknownLeases, &QTimer::timeout, this, [this] {
+        if (!m_index.hasUnknownLeases())
+            look();
+    });
     if (m_leases)
         connect(m_leases.get(), &LeaseTimes::changed, this, &RowDetails::leaseChanged);
 }
@@ -69,26 +79,40 @@ void RowDetails::setValuesWanted(bool wanted)
         m_values.clear();
 }
 
+KeyLease RowDetails::lease(RowRef at) const
+{
+    const KeyIndex::Row row = m_index.row(at);
+    if (row.lease.isKnown())
+        return row.lease;
+    const ValuePreviews::Preview *const preview = m_values.find(m_index.key(at));
+    return preview && preview->modRevision == row.modRevision ? preview->lease : row.lease;
+}
+
 void RowDetails::rest()
 {
     const std::vector<RowSpan> rows = m_onScreen();
     std::set<qint64> leases;
     m_hasExpiring = false;
+    bool hasUnknown = false;
     for (const RowSpan &span : rows) {
         for (int i = span.first; i < std::min(span.last + 1, m_index.rowCount(span.directory)); ++i) {
-            const KeyIndex::Row row = m_index.row(span.directory, i);
-            m_hasExpiring |= row.lease != 0 || row.expires != 0;
-            if (row.lease != 0)
-                leases.insert(row.lease.idIfKnown());
+            const KeyLease one = lease({span.directory, i});
+            hasUnknown |= !one.isKnown();
+            m_hasExpiring |= one.idIfKnown() != 0 || m_index.row(span.directory, i).expires != 0;
+            if (one.idIfKnown() != 0)
+                leases.insert(one.idIfKnown());
         }
     }
+    if (m_unknownLeases.isActive())
+        emit leaseChanged(0);
+    hasUnknown ? m_unknownLeases.start() : m_unknownLeases.stop();
     if (m_leases)
         m_leases->follow(leases);
     // Values that are being read now are of rows on screen too. Over a slow connection, beginning anew each
     // time would never come to an end.
     if (m_values.isReading())
         m_rest.start();
-    else if (m_wantsValues)
+    else if (m_wantsValues || hasUnknown)
         m_values.read(rows);
     emit rested();
 }

@@ -40,7 +40,8 @@ public:
     void take(const EntryBatch &changes, qsizetype first, qsizetype last);
     /// Whether the list is visible; true at first. Nothing is read for a hidden list.
     void setVisible(bool visible);
-    /// Whether to read values; true at first. False forgets the values that were read.
+    /// Whether to read values; true at first. False forgets the values that were read. They are still
+    /// read where they are needed for the lease.
     void setValuesWanted(bool wanted);
     /// Call this when the store has another history, in which a revision can have another value.
     void forget() { m_values.clear(); }
@@ -50,6 +51,8 @@ public:
     {
         return m_values.find(key);
     }
+    /// The lease of a row. Where the index does not know it, it comes with the value.
+    [[nodiscard]] KeyLease lease(RowRef at) const;
     [[nodiscard]] const LeaseTimes::Time *leaseTime(qint64 lease) const
     {
         return m_leases ? m_leases->find(lease) : nullptr;
@@ -61,6 +64,7 @@ signals:
     /// The rows on screen have stayed there for a moment.
     void rested();
     void valuesArrived(const QByteArrayList &keys);
+    /// The end of this lease has changed. 0 = keys without a lease may have been taken for unknown ones.
     void leaseChanged(qint64 lease);
 
 private:
@@ -71,6 +75,7 @@ private:
     ValuePreviews m_values;
     std::unique_ptr<LeaseTimes> m_leases;
     QTimer m_rest;
+    QTimer m_unknownLeases; // runs while some are on screen
     bool m_isVisible = true;
     bool m_wantsValues = true;
     bool m_hasExpiring = false;

@@ -175,7 +175,8 @@ void ValuePreviews::keep(const EntryBatch &entries, qsizetype i)
         return; // a watch was faster than this listing
     kept.preview = {.begin = value.first(std::min(value.size(), keptBytes)).toByteArray(),
                     .size = value.size() + qint64(item.cutBytes),
-                    .modRevision = item.modRevision};
+                    .modRevision = item.modRevision,
+                    .lease = item.lease};
 }
 
 void ValuePreviews::readNext()

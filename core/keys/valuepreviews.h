@@ -32,6 +32,7 @@ public:
         QByteArray begin; ///< at most keptBytes of the value
         qint64 size = 0;  ///< of the whole value
         qint64 modRevision = 0;
+        KeyLease lease = {};
     };
     static constexpr qsizetype keptBytes = 256;
     /// The most keys whose values are kept. Those that were not on screen for the longest time go first.

@@ -245,7 +245,7 @@ void KeyTreeModel::tellLeaseChanged(qint64 lease)
     for (const VisibleRange &range : ranges) {
         for (int row = range.first; row <= std::min(range.last, m_index.rowCount(range.directory) - 1);
              ++row) {
-            if (m_index.row(range.directory, row).lease == lease)
+            if (this->lease({range.directory, row}) == lease)
                 tellChanged(range.directory, row, row, {Qt::DisplayRole, ExpiresRole, LifetimeRole});
         }
     }

@@ -50,7 +50,7 @@ public:
         CountRole,                   ///< qlonglong: number of keys below a directory
         ModRevisionRole,             ///< qlonglong
         VersionRole,                 ///< qlonglong
-        LeaseRole,                   ///< qlonglong: 0 = none
+        LeaseRole,                   ///< qlonglong: KeyLease::stored()
         ExpiresRole,                 ///< qlonglong: as steadyNow(); 0 = never, or not known yet
         RecentRole,                  ///< bool: changed after recentSince()
         GoingRole,                   ///< bool: deleted, but still shown
@@ -155,7 +155,8 @@ private:
     void tellKeysChanged(const QByteArrayList &keys);
     void tellLeaseChanged(qint64 lease);
     [[nodiscard]] QVariant count(DirectoryId directory) const;
-    [[nodiscard]] qint64 expires(const KeyIndex::Row &row) const;
+    [[nodiscard]] KeyLease lease(RowRef at) const;
+    [[nodiscard]] qint64 expires(RowRef at) const;
     [[nodiscard]] QVariant valueFact(RowRef at, int role) const;
     [[nodiscard]] QVariant cell(RowRef at, const KeyIndex::Row &row, int column) const;
 

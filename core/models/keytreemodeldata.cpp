@@ -41,11 +41,15 @@ QVariant KeyTreeModel::count(DirectoryId directory) const
     return m_index.unreadCount() > 0 ? QVariant() : QVariant(qlonglong(m_index.keyCount(directory)));
 }
 
-qint64 KeyTreeModel::expires(const KeyIndex::Row &row) const
+KeyLease KeyTreeModel::lease(RowRef at) const
 {
-    const auto *const lease =
-        row.lease != 0 && m_details ? m_details->leaseTime(row.lease.idIfKnown()) : nullptr;
-    return lease ? lease->ends : row.expires;
+    return m_details ? m_details->lease(at) : m_index.row(at).lease;
+}
+
+qint64 KeyTreeModel::expires(RowRef at) const
+{
+    const auto *const time = m_details ? m_details->leaseTime(lease(at).idIfKnown()) : nullptr;
+    return time ? time->ends : m_index.row(at).expires;
 }
 
 QVariant KeyTreeModel::valueFact(RowRef at, int role) const
@@ -66,13 +70,13 @@ QVariant KeyTreeModel::cell(RowRef at, const KeyIndex::Row &row, int column) con
     case SizeColumn:
         return row.isDirectory() ? QVariant() : valueFact(at, SizeRole);
     case ExpiresColumn:
-        return unlessZero(expires(row));
+        return unlessZero(expires(at));
     case VersionColumn:
         return unlessZero(row.version);
     case RevisionColumn:
         return unlessZero(row.modRevision);
     case LeaseColumn:
-        return unlessZero(row.lease.idIfKnown());
+        return unlessZero(lease(at).stored());
     default:
         return {};
     }
@@ -105,9 +109,9 @@ QVariant KeyTreeModel::data(const QModelIndex &index, int role) const
     case VersionRole:
         return qlonglong(row.version);
     case LeaseRole:
-        return qlonglong(row.lease.idIfKnown());
+        return qlonglong(lease(at).stored());
     case ExpiresRole:
-        return qlonglong(expires(row));
+        return qlonglong(expires(at));
     case RecentRole:
         return row.modRevision > m_recentSince;
     case GoingRole:
@@ -126,9 +130,8 @@ QVariant KeyTreeModel::data(const QModelIndex &index, int role) const
     case SizeRole:
         return row.isDirectory() ? QVariant() : valueFact(at, role);
     case LifetimeRole: {
-        const auto *const lease =
-            row.lease != 0 && m_details ? m_details->leaseTime(row.lease.idIfKnown()) : nullptr;
-        return qlonglong(lease ? lease->granted : 0);
+        const auto *const time = m_details ? m_details->leaseTime(lease(at).idIfKnown()) : nullptr;
+        return qlonglong(time ? time->granted : 0);
     }
     default:
         return {};

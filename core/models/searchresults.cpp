@@ -198,15 +198,16 @@ SearchResults::Facts SearchResults::factsOf(int row) const
     Facts facts;
     if (const auto place = m_space.index().find(keyAt(row))) {
         const KeyIndex::Row loaded = m_space.index().row(*place);
-        facts = {loaded.modRevision, loaded.version, loaded.lease.idIfKnown(), true, loaded.isGoing};
+        facts = {loaded.modRevision, loaded.version, loaded.lease.stored(), true, loaded.isGoing};
     } else {
         facts.isGoing = m_source == Source::Loaded;
     }
     if (m_source == Source::Server) {
         const EntryBatch::Item &item = m_server.entries().at(row);
+        if (item.lease.isKnown() || facts.modRevision != item.modRevision)
+            facts.lease = item.lease.stored();
         facts.modRevision = item.modRevision;
         facts.version = item.version;
-        facts.lease = item.lease.idIfKnown();
     }
     return facts;
 }

@@ -21,6 +21,21 @@ bool comparesRanges(const QByteArray &version)
     return numbers.size() < 2 || numbers[0].toInt() != 3 || numbers[1].toInt() >= 3;
 }
 
+void markUnknownLeases(const std::vector<Step> &steps, std::vector<StepResult> &results)
+{
+    for (size_t i = 0; i < steps.size(); ++i) {
+        StepResult &result = results[i];
+        if (const auto *const nested = std::get_if<NestedStep>(&steps[i]))
+            markUnknownLeases(result.succeeded ? nested->transaction->success : nested->transaction->failure,
+                              result.steps);
+        const auto *const read = std::get_if<ReadStep>(&steps[i]);
+        for (Entry &entry : result.entries) {
+            if (read && read->keysOnly && entry.lease == 0)
+                entry.lease = KeyLease::unknown();
+        }
+    }
+}
+
 } // namespace
 
 V3KeyStore::V3KeyStore(std::shared_ptr<Channel> channel, QObject *parent)
@@ -33,16 +48,21 @@ V3KeyStore::~V3KeyStore() = default;
 
 StoreFeatures V3KeyStore::features() const
 {
-    return {.rangeConditions = m_comparesRanges, .watchesMayBeHeldBack = !m_channel->isIncremental()};
+    return {.rangeConditions = m_comparesRanges,
+            .leasesWithoutValues = m_leasesWithoutValues.value_or(false),
+            .watchesMayBeHeldBack = !m_channel->isIncremental()};
 }
 
 void V3KeyStore::noteVersion(const QByteArray &version)
 {
     m_comparesRanges = m_comparesRanges && comparesRanges(version);
+    const auto number = QVersionNumber::fromString(QString::fromLatin1(version));
+    // etcd 3.7 answers keys-only ranges from an index that has no leases (etcd issue 22209).
+    m_leasesWithoutValues =
+        m_leasesWithoutValues.value_or(true) && !number.isNull() && number < QVersionNumber(3, 7);
     // A progress request crashes the grpc-proxy of etcd 3.3. That of 3.4.23 is the oldest that was seen to
     // survive one.
-    if (const auto number = QVersionNumber::fromString(QString::fromLatin1(version));
-        !number.isNull() && number < QVersionNumber(3, 4, 23))
+    if (!number.isNull() && number < QVersionNumber(3, 4, 23))
         m_takesProgress = false;
 }
 
@@ -71,7 +91,8 @@ Call<ReadResult> V3KeyStore::get(const QByteArray &key, const ReadOptions &optio
 
 std::unique_ptr<Listing> V3KeyStore::list(const ListQuery &query)
 {
-    return std::make_unique<V3Listing>(*m_channel, withConsistency(query));
+    return std::make_unique<V3Listing>(*m_channel, withConsistency(query),
+                                       query.keysOnly && !features().leasesWithoutValues);
 }
 
 std::unique_ptr<ChangeStream> V3KeyStore::watch(const WatchQuery &query)
@@ -85,11 +106,15 @@ Call<TransactionResult> V3KeyStore::commit(const Transaction &transaction)
     options.isAutomatic = transaction.isAutomatic;
     auto call = v3::Kv(*m_channel)
                     .txn(v3messages::txn(transaction), options)
-                    .transform([transaction](
+                    .transform([transaction, hasLeases = features().leasesWithoutValues](
                                    Result<etcdserverpb::TxnResponse> response) -> Result<TransactionResult> {
                         if (!response)
                             return response.error();
-                        return v3messages::result(*response, transaction);
+                        Result<TransactionResult> result = v3messages::result(*response, transaction);
+                        if (result && !hasLeases)
+                            markUnknownLeases(result->succeeded ? transaction.success : transaction.failure,
+                                              result->steps);
+                        return result;
                     });
     if (transaction.mutates())
         return call;

@@ -4,6 +4,7 @@
 #include "core/store/keystore.h"
 
 #include <memory>
+#include <optional>
 
 namespace etcdscope {
 
@@ -18,7 +19,8 @@ public:
     explicit V3KeyStore(std::shared_ptr<Channel> channel, QObject *parent = nullptr);
     ~V3KeyStore() override;
 
-    /// Call this for the version of each member that may answer. features() are those of the oldest version.
+    /// Call this for the version of each member that may answer. features() has only what all of them can
+    /// do. Until the first call, it does not promise leases without values.
     void noteVersion(const QByteArray &version);
 
     [[nodiscard]] Api api() const override { return Api::V3; }
@@ -33,6 +35,7 @@ private:
     std::shared_ptr<Channel> m_channel;
     bool m_comparesRanges = true; // true for all versions noted so far
     bool m_takesProgress = true;
+    std::optional<bool> m_leasesWithoutValues;
 };
 
 } // namespace etcdscope

@@ -29,11 +29,14 @@ EntryBatch::Item itemOf(const KeyValueView &keyValue)
 
 void V3Listing::Decoder::keyValue(const KeyValueView &keyValue)
 {
-    m_batch.append(keyValue.key, keyValue.value, itemOf(keyValue));
+    EntryBatch::Item item = itemOf(keyValue);
+    if (keyValue.lease == 0)
+        item.lease = m_absentLease;
+    m_batch.append(keyValue.key, keyValue.value, item);
 }
 
-V3Listing::V3Listing(Channel &channel, const ListQuery &query)
-    : m_decoder(m_pending)
+V3Listing::V3Listing(Channel &channel, const ListQuery &query, bool lacksLeases)
+    : m_decoder(m_pending, lacksLeases ? KeyLease::unknown() : KeyLease())
     , m_stream(v3::Kv(channel).openRange(v3messages::query(query), m_decoder, query.deadline))
 {
     connect(m_stream.get(), &ServerStream::received, this, [this] {

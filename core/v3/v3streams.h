@@ -19,7 +19,8 @@ class V3Listing final : public Listing
     Q_OBJECT
 
 public:
-    V3Listing(Channel &channel, const ListQuery &query);
+    /// With `lacksLeases`, a key that comes without a lease gets KeyLease::unknown().
+    V3Listing(Channel &channel, const ListQuery &query, bool lacksLeases);
     ~V3Listing() override;
 
     [[nodiscard]] Position position() const override { return {m_decoder.revision()}; }
@@ -32,8 +33,9 @@ private:
     class Decoder final : public RangeDecoder
     {
     public:
-        explicit Decoder(EntryBatch &batch)
+        Decoder(EntryBatch &batch, KeyLease absentLease)
             : m_batch(batch)
+            , m_absentLease(absentLease)
         {
         }
 
@@ -42,6 +44,7 @@ private:
 
     private:
         EntryBatch &m_batch;
+        const KeyLease m_absentLease;
     };
 
     Decoder m_decoder;

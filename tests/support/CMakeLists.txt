@@ -18,6 +18,8 @@ etcdscope_room(
   hostileserver.h
   hostname.cpp
   hostname.h
+  leaselessrelay.cpp
+  leaselessrelay.h
   nginxfront.cpp
   nginxfront.h
   otherclient.h
@@ -35,6 +37,7 @@ etcdscope_room(
   base
   playground
   LIBRARIES
+  etcdscope_proto
   etcdscope_qttest
   PkgConfig::Nghttp2
   Qt6::Network)

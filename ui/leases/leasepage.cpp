@@ -120,6 +120,8 @@ void LeasePage::read(const KnownLease &lease)
         const std::optional<Error> error = read ? read->valueError : read.error();
         if (read)
             m_keys->setContents(*read);
+        else if (error->kind == ErrorKind::PermissionDenied) // another user may have signed in
+            m_keys->setContents({});
         // History does not change. Many keys take several calls, so they are read less often.
         const bool isFinal = hasEnded && !(error && error->mayPass());
         m_fresh = isFinal ? QDeadlineTimer(QDeadlineTimer::Forever)

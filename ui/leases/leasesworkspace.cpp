@@ -63,6 +63,7 @@ LeasesWorkspace::LeasesWorkspace(Session &session, ActionRegistry &registry, QWi
     connect(&m_board, &LeaseBoard::changed, this,
             [this](bool isReordered) { isReordered ? rowsChanged() : cellsChanged(); });
     connect(&m_search, &LeaseSearch::finished, this, &LeasesWorkspace::rowsChanged);
+    connect(&m_board.finder(), &LeaseFinder::finished, &m_search, &LeaseSearch::restart);
     connect(&m_board, &LeaseBoard::holdEnded, this, [this](qint64 id, const Error &error) {
         const QString text = tr("The lease %1 is no longer kept alive.").arg(leaseText(id));
         sayFailed(text, error);
@@ -163,7 +164,13 @@ void LeasesWorkspace::updateRows()
 void LeasesWorkspace::explainList()
 {
     const std::optional<Error> &error = m_board.listError();
-    if (error && !error->mayPass())
+    const LeaseFinder::State found = m_board.finder().state();
+    if (error && !error->mayPass() && found == LeaseFinder::State::OnlyLocks)
+        doubt().setText(
+            tr("The cluster does not tell this user which keys have a lease. Only the leases of locks, "
+               "and of keys that were written while you watched, are shown. %1")
+                .arg(errorSentence(*error)));
+    else if (error && !error->mayPass())
         doubt().setText(
             tr("Only the leases of loaded keys are shown, because the cluster does not list the others. %1")
                 .arg(errorSentence(*error)));
@@ -175,7 +182,10 @@ void LeasesWorkspace::explainList()
         doubt().setText({});
 
     if (!filterText().isEmpty())
-        nothing().setContent(m_search.isActive() ? tr("Searching…") : tr("No lease matches"), {});
+        nothing().setContent(m_search.isActive() || found == LeaseFinder::State::Finding
+                                 ? tr("Searching…")
+                                 : tr("No lease matches"),
+                             {});
     else if (error)
         nothing().setContent(tr("The leases cannot be listed"), errorText(*error));
     else if (!m_board.isListed())

@@ -39,7 +39,7 @@ ListCell LeaseText::keys(const KnownLease &lease)
     const qint64 count =
         lease.lastKeys.empty() || !lease.hasEnded() ? lease.keyCount : qint64(lease.lastKeys.size());
     QStringList second{leaseText(lease.id)};
-    if (count > 1)
+    if (count > 1 && !lease.firstKey.isEmpty())
         second += tr("and %Ln more key(s)", nullptr, int(count - 1));
     if (const QString what = purpose(lease); !what.isEmpty())
         second += what;
@@ -47,9 +47,10 @@ ListCell LeaseText::keys(const KnownLease &lease)
                   .second = second.join(tr(" · ")),
                   .isFixed = !lease.firstKey.isEmpty()};
     if (lease.firstKey.isEmpty())
-        cell.text = lease.keysAreHidden         ? tr("keys that this user may not read")
-                    : lease.countedAt.isValid() ? tr("no keys")
-                                                : tr("no loaded keys");
+        cell.text = lease.keysAreHidden                              ? tr("keys that this user may not read")
+                    : count > 0                                      ? keysText(count)
+                    : lease.countedAt.isValid() || lease.isAbandoned ? tr("no keys")
+                                                                     : tr("no loaded keys");
     if (lease.firstKey.isEmpty() || lease.hasEnded())
         cell.tone = Tone::Muted;
     cell.isStruck = lease.hasEnded() && cell.isFixed;
@@ -63,6 +64,8 @@ QString LeaseText::left(const KnownLease &lease, const LeaseBoard &board)
     const qint64 now = steadyNow();
     if (lease.hasEnded() && !board.leases().countsDown())
         return tr("not in the snapshot");
+    if (lease.hasEnded() && !lease.isEndDated())
+        return tr("ended, not known when");
     const QString ago = roughly(now - lease.endedAt);
     switch (lease.end) {
     case KnownLease::End::Expired:

@@ -24,11 +24,12 @@ QList<std::pair<QString, QString>> TemplateMenu::usual() const
 {
     const StoreFeatures features = m_keys.store().features();
     const QByteArray key = m_keys.lastOpened();
-    const auto row = m_keys.index().find(key);
     const Condition still{.key = key, .target = Condition::Target::Value};
-    const PutStep update{.key = key,
-                         .lease = row && m_keys.index().row(*row).lease != 0 ? LeaseChoice::keep()
-                                                                             : LeaseChoice::detach()};
+    // Only a key that is known to be permanent may be written without a lease.
+    const auto row = m_keys.index().find(key);
+    const bool mayExpire = row ? m_keys.index().row(*row).lease != 0
+                               : features.leases && !key.isEmpty() && !m_keys.feed().isComplete();
+    const PutStep update{.key = key, .lease = mayExpire ? LeaseChoice::keep() : LeaseChoice::detach()};
     const auto text = [&](const Condition &condition, const Step &step) {
         return txnText({{condition},
                         {step},

@@ -67,7 +67,9 @@ public:
     [[nodiscard]] bool hasValues() const { return m_hasValues; }
     /// The total size of the values that were read.
     [[nodiscard]] qint64 valueBytes() const { return m_valueBytes; }
+    /// How many keys are known to have a lease. With hasUnknownLeases() there may be more.
     [[nodiscard]] qint64 leasedKeys() const { return m_leasedKeys; }
+    [[nodiscard]] bool hasUnknownLeases() const { return m_hasUnknownLeases; }
     [[nodiscard]] bool isDirectory(quint32 i) const { return at(i).kind == Entry::Kind::Directory; }
     /// How many of the keys are directories.
     [[nodiscard]] quint32 directories() const { return m_directories; }
@@ -99,6 +101,7 @@ private:
     Arena m_keys;
     Arena m_values;
     bool m_hasValues = true;
+    bool m_hasUnknownLeases = false;
     qint64 m_valueBytes = 0;
     qint64 m_leasedKeys = 0;
     quint32 m_directories = 0;

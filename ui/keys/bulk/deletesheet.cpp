@@ -196,7 +196,9 @@ QString DeleteSheet::factsText() const
         facts += tr("Preview at %1. Keys changed or created since then are skipped and listed.").arg(at);
     else
         facts += tr("Preview at %1. Keys changed or created since then are skipped.").arg(at);
-    if (plan->leasedKeys() > 0)
+    if (plan->hasUnknownLeases())
+        facts += tr("How many keys have a lease is not known. The leases are kept.");
+    else if (plan->leasedKeys() > 0)
         facts += tr("With a lease: %1. The leases are kept.").arg(keysText(plan->leasedKeys()));
     facts += !m_preview->fitsJournal()
                  ? tr("This cannot be undone or staged: the values are too large to keep.")

@@ -346,7 +346,9 @@ void RenameSheet::showFacts()
                          .arg(at);
         if (!m_preview->fitsJournal())
             facts += tr("This cannot be undone or staged: the values are too large to keep.");
-        if (plan->leasedKeys() > 0)
+        if (plan->hasUnknownLeases())
+            facts += tr("Keys with a lease keep it.");
+        else if (plan->leasedKeys() > 0)
             facts += tr("With a lease: %1. They keep it.").arg(keysText(plan->leasedKeys()));
         if (m_lookedUp && m_targets->steps() == 1)
             facts += tr("All keys are written in one step.");

@@ -103,7 +103,8 @@ QString lockMark(const QModelIndex &index)
                                                    : QString();
     }
     const QByteArray value = index.data(KeyTreeModel::ValueRole).toByteArray();
-    const auto recipe = recipeOf(key, index.data(KeyTreeModel::LeaseRole).toLongLong(), value);
+    const auto recipe =
+        recipeOf(key, KeyLease(index.data(KeyTreeModel::LeaseRole).toLongLong()).idIfKnown(), value);
     if (!recipe)
         return {};
     if (recipe == LockRecipe::Kubernetes)
@@ -149,6 +150,8 @@ QString KeyTreeDelegate::cellText(const QModelIndex &index)
         return left ? shortTimeLeft(*left) : QString();
     }
     case KeyTreeModel::LeaseColumn: {
+        if (!KeyLease(cell.toLongLong()).isKnown())
+            return QStringLiteral("?");
         // The end tells leases apart; the whole of it is in the tooltip and in the facts of the key.
         const QString lease = leaseText(cell.toLongLong());
         return lease.size() > 6 ? QChar(u'…') + lease.right(5) : lease;
@@ -351,8 +354,8 @@ QString KeyTreeDelegate::stateText(const QModelIndex &index)
                      .arg(timeLeftText(*left), formatExactTime(QDateTime::currentDateTime().addMSecs(*left)));
     else if (left)
         parts += tr("expired");
-    if (const qint64 lease = index.data(KeyTreeModel::LeaseRole).toLongLong())
-        parts += tr("on lease %1").arg(leaseText(lease));
+    if (const KeyLease lease = index.data(KeyTreeModel::LeaseRole).toLongLong(); lease != 0)
+        parts += lease.isKnown() ? tr("on lease %1").arg(leaseText(lease.stored())) : tr("lease not known");
     if (const QString mark = lockMark(index); !mark.isEmpty())
         parts += mark;
     if (const QString mark = index.data(KeyTreeModel::MarkRole).toString(); !mark.isEmpty())
