@@ -23,9 +23,8 @@ std::map<qint64, KeyVersion> keptVersions(const QByteArray &key, const Journal &
                 continue;
             const Entry before = entry.before.value_or(Entry());
             if (before.modRevision > 0)
-                versions.try_emplace(before.modRevision,
-                                     KeyVersion{kept, before.modRevision, before.version, false,
-                                                before.lease.stored(), before.value});
+                versions.try_emplace(before.modRevision, KeyVersion{kept, before.modRevision, before.version,
+                                                                    false, before.lease, before.value});
             if (entry.position.isValid())
                 versions[entry.position.value] = {kept,
                                                   entry.position.value,
@@ -64,7 +63,7 @@ std::vector<KeyVersion> timelineOf(const QByteArray &key, const std::vector<Entr
                entry.modRevision,
                entry.version,
                entry.createRevision == 0,
-               entry.lease.stored(),
+               entry.lease,
                {},
                one.time,
                one.isOwn};

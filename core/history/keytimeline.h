@@ -24,7 +24,7 @@ struct KeyVersion
     qint64 revision = 0; ///< 0 = unknown
     qint64 version = 0;  ///< 0 = unknown; for Gone: how many versions
     bool isDeletion = false;
-    qint64 lease = 0;
+    KeyLease lease = {};                  ///< may be unknown until the value is read
     std::optional<QByteArray> value = {}; ///< empty = a deletion, gone, or still to be read
     qint64 time = 0;    ///< at which this program wrote or saw it, in milliseconds since 1970; 0 = it did not
     bool isOwn = false; ///< this program wrote it

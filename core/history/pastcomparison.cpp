@@ -126,8 +126,9 @@ void PastComparison::readValues()
     const auto keys = std::make_shared<std::vector<QByteArray>>(m_keys.begin(), m_keys.end());
     m_reading = chained<StagedChanges>(
         readKeys(m_past.store(), *keys), this, [this, keys](Result<std::vector<Entry>> then) {
-            return then ? changesTowards(m_present.store(), *keys, std::move(*then), m_now)
-                        : answered<StagedChanges>(then.error());
+            return then
+                       ? changesTowards(m_present.store(), *keys, std::move(*then), LeaseMatch::SameId, m_now)
+                       : answered<StagedChanges>(then.error());
         });
     m_reading.then(this, [this](const Result<StagedChanges> &changes) { end(changes); });
 }

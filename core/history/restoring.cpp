@@ -12,7 +12,32 @@ namespace etcdscope {
 
 namespace {
 
-StagedChanges changesBetween(const std::vector<Entry> &present, const std::vector<Entry> &wanted)
+bool isLockKey(const Entry *entry)
+{
+    return entry && entry->lease != 0 && recipeOf(entry->key, entry->lease.idIfKnown(), entry->value);
+}
+
+bool hasSameExpiry(const Entry &now, const Entry &then, LeaseMatch match)
+{
+    const auto expires = [](const Entry &entry) { return entry.lease != 0 || entry.timeToLive; };
+    return expires(now) == expires(then) && (match == LeaseMatch::AnyLease || now.lease == then.lease);
+}
+
+std::optional<Write> writeTowards(const Entry *now, const Entry *then, LeaseMatch match)
+{
+    if (!then)
+        return Write::remove(*now);
+    const TimeToLive time = then->timeToLive ? TimeToLive::of(*then->timeToLive) : TimeToLive::none();
+    if (now && hasSameExpiry(*now, *then, match))
+        return now->value == then->value ? std::nullopt : std::optional(Write::save(*now, then->value));
+    Write write = Write::create(then->key, then->value, LeaseChoice::of(then->lease), time);
+    if (now)
+        write.expected = *now;
+    return write;
+}
+
+StagedChanges changesBetween(const std::vector<Entry> &present, const std::vector<Entry> &wanted,
+                             LeaseMatch match)
 {
     std::map<QByteArray, std::pair<const Entry *, const Entry *>> sides;
     for (const Entry &entry : present)
@@ -22,15 +47,10 @@ StagedChanges changesBetween(const std::vector<Entry> &present, const std::vecto
     StagedChanges changes;
     for (const auto &[key, both] : sides) {
         const auto [now, then] = both;
-        const Entry &any = now ? *now : *then;
-        if ((now && then && now->value == then->value) ||
-            (any.lease != 0 && recipeOf(key, any.lease.stored(), any.value)))
+        if (isLockKey(now) || isLockKey(then))
             continue;
-        const TimeToLive time = any.timeToLive ? TimeToLive::of(*any.timeToLive) : TimeToLive::none();
-        changes +=
-            sharedChange({!then ? Write::remove(*now)
-                          : now ? Write::save(*now, then->value)
-                                : Write::create(key, then->value, LeaseChoice::of(then->lease), time)});
+        if (std::optional<Write> write = writeTowards(now, then, match))
+            changes += sharedChange({std::move(*write)});
     }
     return changes;
 }
@@ -38,19 +58,19 @@ StagedChanges changesBetween(const std::vector<Entry> &present, const std::vecto
 } // namespace
 
 Call<StagedChanges> changesTowards(KeyStore &store, const std::vector<QByteArray> &keys,
-                                   std::vector<Entry> wanted, Position now)
+                                   std::vector<Entry> wanted, LeaseMatch match, Position now)
 {
     using Entries = std::vector<Entry>;
     return chained<StagedChanges>(
         readKeys(store, keys, now), &store,
-        [&store, then = std::make_shared<Entries>(std::move(wanted))](Result<Entries> read) {
+        [&store, match, then = std::make_shared<Entries>(std::move(wanted))](Result<Entries> read) {
             if (!read)
                 return answered<StagedChanges>(read.error());
             const Promise<StagedChanges> promise;
             inBackground(
                 &store,
-                [then, present = std::make_shared<Entries>(std::move(*read))] {
-                    return changesBetween(*present, *then);
+                [then, match, present = std::make_shared<Entries>(std::move(*read))] {
+                    return changesBetween(*present, *then, match);
                 },
                 [promise](const StagedChanges &changes) { promise.finish(changes); });
             return promise.call();

@@ -11,12 +11,19 @@ namespace etcdscope {
 /// More differences than this are not compared or staged at once.
 constexpr size_t mostRestored = 100'000;
 
+/// When a key has the lease that is wanted.
+enum class LeaseMatch {
+    SameId,   ///< for the past of the same cluster
+    AnyLease, ///< for entries that may be of another cluster: only having a lease or a time to live counts
+};
+
 /// Returns the changes that make `keys` as `wanted` has them. Keys that are missing there are deleted. Both
 /// are in byte order. It reads the keys at `now`; invalid = newest.
 ///
-/// A key that exists keeps its lease, so only values differ. A key that comes back names its former lease.
+/// A lease is a difference too, see LeaseMatch. A change names the lease of `wanted`, which may have ended.
 /// The keys of locks are left out: only their holders may write them.
 [[nodiscard]] Call<StagedChanges> changesTowards(KeyStore &store, const std::vector<QByteArray> &keys,
-                                                 std::vector<Entry> wanted, Position now = {});
+                                                 std::vector<Entry> wanted, LeaseMatch match,
+                                                 Position now = {});
 
 } // namespace etcdscope

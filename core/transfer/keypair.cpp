@@ -13,6 +13,7 @@ bool CopyChoices::takes(KeyPair::Standing standing, KeyPair::Sort sort) const
                           (standing == Conflicting && existing == Existing::Overwrite);
     return isWanted && (sort == Sort::Plain || (sort == Sort::Directory && keepsDirectories) ||
                         (sort == Sort::Expiring && expiring != Expiring::LeaveOut) ||
+                        (sort == Sort::OnlyExpiry && expiring == Expiring::SameTime) ||
                         (sort == Sort::Ended && expiring == Expiring::Forever));
 }
 

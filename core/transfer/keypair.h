@@ -14,9 +14,9 @@ struct KeyPair
 {
     enum class Standing {
         New,         ///< the destination has no such key
-        Same,        ///< it has the same value
-        Changed,     ///< it has another value
-        Conflicting, ///< it has another value, which was written after Mapping::unchangedSince
+        Same,        ///< it has the same value, and no other expiry
+        Changed,     ///< it has another value or expiry
+        Conflicting, ///< like Changed, but it was written after Mapping::unchangedSince
         Unfit,       ///< the destination cannot store this name or value
     };
     enum class Sort {
@@ -24,9 +24,11 @@ struct KeyPair
         Expiring,  ///< it has a lease or a time to live
         Ended,     ///< its lease is over
         Directory, ///< an empty one, for a destination without directories
+        /// Like Expiring, and the destination has the same value for ever. So only its expiry can be copied.
+        OnlyExpiry,
     };
     static constexpr size_t standings = 5;
-    static constexpr size_t sorts = 4;
+    static constexpr size_t sorts = 5;
 
     Entry source;
     qint64 seconds = 0;              ///< as SourcePart::seconds
@@ -36,6 +38,10 @@ struct KeyPair
     Sort sort = Sort::Plain;
     bool isReversed = false; ///< in a comparison: only the destination has the key, and `source` is that key
     bool wasPassed = false;  ///< an earlier attempt of the copy has dealt with it
+    qint64 thereSeconds = 0; ///< as `seconds`, of `there`
+    /// Only one side expires, or their leases were granted for different times. Ids mean nothing in another
+    /// cluster, and the time left differs at every moment.
+    bool hasOtherExpiry = false;
 };
 
 /// Which keys are copied, and under what names.

@@ -3,10 +3,12 @@
 
 #include "core/base/foreachcall.h"
 #include "core/edit/keyspace.h"
+#include "core/store/leases.h"
 #include "core/store/readsteps.h"
 #include "core/values/textconversion.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace etcdscope {
@@ -38,6 +40,17 @@ KeyPair::Sort sortOf(const KeyPair &pair, const StoreFeatures &features)
     return pair.seconds == 0 ? Plain : pair.seconds == SourcePart::ended ? Ended : Expiring;
 }
 
+bool hasOtherExpiry(const KeyPair &pair, const StoreFeatures &destination)
+{
+    if (pair.source.lease != 0 && pair.there->lease != 0)
+        return pair.seconds > 0 && pair.thereSeconds > 0 && pair.seconds != pair.thereSeconds;
+    // Between two v2 stores, the time to live of a directory above the key is only known of the source.
+    if (destination.explicitDirectories && pair.seconds > 0 && pair.source.lease == 0 &&
+        !pair.source.timeToLive)
+        return false;
+    return (pair.seconds != 0) != (pair.thereSeconds != 0);
+}
+
 } // namespace
 
 Pairing::Pairing(std::unique_ptr<KeySource> source, KeySpace &destination, Mapping mapping, qint64 skipped,
@@ -59,6 +72,7 @@ void Pairing::close()
     m_starting.cancel();
     m_reading.cancel();
     m_lookingUp.cancel();
+    m_askingLeases.cancel();
     QMetaObject::invokeMethod(
         this, [this] { emit failed({TransferFailure::Cause::Closed}); }, Qt::QueuedConnection);
 }
@@ -113,6 +127,8 @@ void Pairing::pair(const SourcePart &part)
         pair.name = m_mapping.from == m_mapping.to
                         ? pair.source.key
                         : m_mapping.to + pair.source.key.sliced(m_mapping.from.size());
+        if (part.keys.at(i).expires != 0)
+            pair.source.timeToLive = pair.seconds;
         pair.wasPassed = wasPassed;
         pair.sort = sortOf(pair, features);
         if (fitsStore(pair, features))
@@ -121,12 +137,35 @@ void Pairing::pair(const SourcePart &part)
             pair.standing = KeyPair::Standing::Unfit;
     }
     m_lookingUp = lookUp(std::move(names));
-    m_lookingUp.then(this, [this, pairs](const Result<std::vector<Entry>> &found) {
+    m_lookingUp.then(this, [this, pairs](Result<std::vector<Entry>> found) {
         if (!found)
             return emit failed({TransferFailure::Cause::Destination, found.error()});
-        judge(*pairs, *found);
-        emit paired(*pairs);
+        const auto entries = std::make_shared<std::vector<Entry>>(std::move(*found));
+        m_askingLeases = askLeases(*entries);
+        m_askingLeases.then(this, [this, pairs, entries](const Result<void> &asked) {
+            if (!asked)
+                return emit failed({TransferFailure::Cause::Destination, asked.error()});
+            judge(*pairs, *entries);
+            emit paired(*pairs);
+        });
     });
+}
+
+Call<void> Pairing::askLeases(const std::vector<Entry> &found)
+{
+    constexpr size_t atOnce = 16;
+    std::set<qint64> unknown;
+    for (const Entry &entry : found) {
+        if (entry.lease != 0 && m_destination->leases() && !m_granted.contains(entry.lease.stored()))
+            unknown.insert(entry.lease.stored());
+    }
+    return forEachCall(
+        unknown.size(), atOnce, this, [this, ids = std::vector(unknown.begin(), unknown.end())](size_t i) {
+            return withoutValue(m_destination->leases()->state(ids[i], false),
+                                [this, id = ids[i]](const LeaseState &lease) {
+                                    m_granted[id] = lease.exists() ? lease.granted : SourcePart::ended;
+                                });
+        });
 }
 
 /// An index that is up to date knows which keys do not exist, so a copy into an empty place reads nothing.
@@ -172,7 +211,17 @@ void Pairing::judge(std::vector<KeyPair> &pairs, const std::vector<Entry> &found
         if (pair.standing == Unfit || there == found.end() || there->key != pair.name)
             continue;
         pair.there = *there;
-        pair.standing = there->value == pair.source.value                     ? Same
+        const auto granted = m_granted.find(there->lease.stored());
+        pair.thereSeconds = there->lease == 0            ? there->timeToLive.value_or(0)
+                            : granted == m_granted.end() ? SourcePart::ended
+                                                         : granted->second;
+        pair.hasOtherExpiry = hasOtherExpiry(pair, m_destination->store().features());
+        const bool isSameValue = there->value == pair.source.value;
+        const bool onlySourceExpires = isSameValue && pair.hasOtherExpiry && pair.thereSeconds == 0;
+        if (onlySourceExpires && pair.sort == KeyPair::Sort::Expiring && !m_ignoresSourceExpiry)
+            pair.sort = KeyPair::Sort::OnlyExpiry;
+        pair.standing = isSameValue && (!pair.hasOtherExpiry || (onlySourceExpires && m_ignoresSourceExpiry))
+                            ? Same
                         : there->modRevision > m_mapping.unchangedSince.value ? Conflicting
                                                                               : Changed;
     }

@@ -5,6 +5,7 @@
 
 #include <QObject>
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -28,6 +29,9 @@ public:
     /// The skipped keys get pairs too, see KeyPair::wasPassed. Call it before next().
     void pairSkipped() { m_pairsSkipped = true; }
 
+    /// A key that only differs in that the source's expires is the Same. Call it before next().
+    void ignoreSourceExpiry() { m_ignoresSourceExpiry = true; }
+
     /// One of the three signals follows, from the event loop. Their slots may destroy this object.
     void next();
 
@@ -49,6 +53,7 @@ private:
     void pair(const SourcePart &part);
     [[nodiscard]] Call<std::vector<Entry>> lookUp(std::vector<QByteArray> names) const;
     [[nodiscard]] bool isDense(const std::vector<QByteArray> &names) const;
+    [[nodiscard]] Call<void> askLeases(const std::vector<Entry> &found);
     void judge(std::vector<KeyPair> &pairs, const std::vector<Entry> &found) const;
     void close();
 
@@ -60,9 +65,12 @@ private:
     Position m_startedAt;
     qint64 m_passed = 0;
     bool m_pairsSkipped = false;
+    bool m_ignoresSourceExpiry = false;
+    std::map<qint64, qint64> m_granted; // by the leases of the destination, as SourcePart::seconds
     Call<void> m_starting;
     Call<SharedPart> m_reading;
     Call<std::vector<Entry>> m_lookingUp;
+    Call<void> m_askingLeases;
 };
 
 } // namespace etcdscope

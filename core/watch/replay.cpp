@@ -138,7 +138,7 @@ Call<StagedChanges> Replay::outcomeIn(KeyStore &store) const
                  .lease = last.lease,
                  .timeToLive = last.timeToLive > 0 ? std::optional(last.timeToLive) : std::nullopt});
     }
-    return changesTowards(store, keys, std::move(wanted));
+    return changesTowards(store, keys, std::move(wanted), LeaseMatch::AnyLease);
 }
 
 } // namespace etcdscope

@@ -132,6 +132,8 @@ QString ChangeText::effect(const ReviewItem &item)
         return item.after ? tr("new, %1").arg(formatSize(item.after->size())) : tr("deleted");
     if (item.before == item.after)
         return item.note;
+    if (!item.note.isEmpty()) // another lease must not hide behind the number of lines
+        return tr("edited, %1").arg(item.note);
     if (item.before->size() + item.after->size() <= mostCompared) {
         if (const Difference difference = differenceOf(*item.before, *item.after); !difference.binary)
             return tr("%n line(s)", nullptr, int(std::max(difference.added, difference.removed)));

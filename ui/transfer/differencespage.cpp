@@ -68,7 +68,7 @@ void DifferencesPage::refresh()
     const PairCounts &counts = found->counts();
     QList<Fact> facts{
         {tr("%1 same"), formatNumber(counts.of(Same))},
-        {tr("%1 with another value"), formatNumber(counts.of(Changed) + counts.of(Conflicting))},
+        {tr("%1 with another value or TTL"), formatNumber(counts.of(Changed) + counts.of(Conflicting))},
         {tr("%1 only left"), formatNumber(counts.of(New) + counts.of(Unfit))},
         {tr("%1 only right"), formatNumber(found->onlyInDestination())}};
     if (!found->hasAllRows())
@@ -78,7 +78,7 @@ void DifferencesPage::refresh()
         m_list->showNothing(counts.all() == 0 ? tr("No keys") : tr("No differences"),
                             counts.all() == 0
                                 ? tr("Neither side has a key with its prefix.")
-                                : tr("Both sides have the same names and values. Leases are not compared."));
+                                : tr("Both sides have the same names and values, and the same keys expire."));
     else
         m_list->showComparison(found->rows(), found->mapping());
     offerStaging();

@@ -89,15 +89,24 @@ public:
                         : pair.source.key.sliced((pair.isReversed ? mapping.to : mapping.from).size()));
         if (column == StandingColumn)
             return choices           ? effect(pair)
-                   : pair.there      ? PairList::tr("other value")
+                   : pair.there      ? difference(pair)
                    : pair.isReversed ? PairList::tr("only right")
                                      : PairList::tr("only left");
         const std::optional<QByteArray> value = valueOf(pair, column == SourceColumn);
         if (!value)
             return QStringLiteral("–");
-        return pair.source.kind == Entry::Kind::Directory
-                   ? PairList::tr("(empty directory)")
-                   : valueExcerpt(*value, valueOf(pair, column != SourceColumn).value_or(QByteArray()));
+        const QString excerpt =
+            pair.source.kind == Entry::Kind::Directory
+                ? PairList::tr("(empty directory)")
+                : valueExcerpt(*value, valueOf(pair, column != SourceColumn).value_or(QByteArray()));
+        if (!pair.hasOtherExpiry)
+            return excerpt;
+        const qint64 seconds = column == SourceColumn ? pair.seconds : pair.thereSeconds;
+        return PairList::tr("%1 · %2", "a lease, a value")
+            .arg(seconds > 0    ? PairList::tr("TTL %1").arg(formatDuration(std::chrono::seconds(seconds)))
+                 : seconds == 0 ? PairList::tr("no TTL")
+                                : PairList::tr("lease has ended"),
+                 excerpt);
     }
 
     QList<SharedPair> rows;
@@ -105,6 +114,13 @@ public:
     Mapping mapping;
 
 private:
+    [[nodiscard]] static QString difference(const KeyPair &pair)
+    {
+        return !pair.hasOtherExpiry                     ? PairList::tr("other value")
+               : pair.there->value == pair.source.value ? PairList::tr("other TTL")
+                                                        : PairList::tr("other value and TTL");
+    }
+
     [[nodiscard]] QString effect(const KeyPair &pair) const
     {
         if (pair.seconds <= 0 || choices->expiring != CopyChoices::Expiring::SameTime ||

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/chained.h"
+#include "core/base/foreachcall.h"
 #include "core/playground/oddkeys.h"
 #include "core/playground/samplefiles.h"
 #include "tests/ui/window/changesfixture.h"

@@ -250,6 +250,7 @@ bool KeyHistoryPage::hasValue(size_t place)
     m_reading.then(this, [this, place](const Result<ReadResult> &result) {
         if (result && result->entry && result->entry->modRevision == m_versions[place].revision) {
             m_versions[place].value = result->entry->value;
+            m_versions[place].lease = result->entry->lease;
             return showChosen();
         }
         m_view->showNothing(tr("This version could not be read"),
@@ -264,6 +265,8 @@ QString KeyHistoryPage::titleOf(const KeyVersion &version) const
     QStringList parts{VersionSlider::nameOf(version)};
     if (version.value)
         parts += formatSize(version.value->size());
+    if (version.lease.idIfKnown() != 0)
+        parts += tr("lease %1").arg(leaseText(version.lease.stored()));
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(version.time);
     if (version.time > 0)
         parts +=
@@ -313,19 +316,24 @@ void KeyHistoryPage::updateButtons()
     const KeyVersion *const one = chosen();
     const std::optional<Entry> &now = m_key.current();
     const bool isRead = one && one->value && (now || m_key.state() == OpenKey::State::Absent);
-    const QString objection = !isRead                           ? QString()
-                              : !m_key.features().changes       ? unchangeableText()
-                              : !m_key.mayWrite()               ? tr("This user may not write this key.")
-                              : m_key.draft()                   ? tr("Save or revert your edit first.")
-                              : now && now->value == one->value ? tr("The key has this value now.")
-                                                                : QString();
+    const QString objection = !isRead                     ? QString()
+                              : !m_key.features().changes ? unchangeableText()
+                              : !m_key.mayWrite()         ? tr("This user may not write this key.")
+                              : m_key.draft()             ? tr("Save or revert your edit first.")
+                              : now && now->value == one->value && !hasOtherLease()
+                                  ? tr("The key has this value now.")
+                                  : QString();
     m_stage->setEnabled(isRead && objection.isEmpty());
     m_restore->setEnabled(m_stage->isEnabled() && m_target.refusal().isEmpty());
     m_restore->setToolTip(plainToolTip(m_target.refusal()));
-    m_effect->setText(!m_stage->isEnabled() ? objection
-                      : now                 ? tr("Restoring writes a new version.")
-                      : one->lease != 0     ? tr("It comes back without its lease.")
-                                            : tr("Restoring creates the key again."));
+    m_effect->setText(
+        !m_stage->isEnabled()   ? objection
+        : !one->lease.isKnown() ? tr("Only the value is restored: the lease of that time is not known.")
+        : hasOtherLease() && one->lease == 0 ? tr("Restoring removes the lease: the key had none then.")
+        : hasOtherLease()
+            ? tr("Restoring puts the key on its lease of that time, %1.").arg(leaseText(one->lease.stored()))
+        : now ? tr("Restoring writes a new version.")
+              : tr("Restoring creates the key again."));
     const bool isText =
         isRead && QString::fromUtf8(*one->value).toUtf8() == one->value && !one->value->contains('\0');
     m_copy->setEnabled(isText);
@@ -335,8 +343,20 @@ void KeyHistoryPage::updateButtons()
     m_travel->setEnabled(one && one->source == KeyVersion::Source::Store);
 }
 
+bool KeyHistoryPage::hasOtherLease() const
+{
+    return chosen()->lease.isKnown() && chosen()->lease != m_key.current().value_or(Entry()).lease;
+}
+
 void KeyHistoryPage::restore(bool stages)
 {
+    // An edit has no lease. The stage shows both differences, and asks if the lease has ended.
+    if (hasOtherLease()) {
+        Write write = Write::create(m_key.key(), *chosen()->value, LeaseChoice::of(chosen()->lease));
+        write.expected = m_key.current();
+        m_key.keys().stage().put({write});
+        return Workspace::lead(this, {"changes", {}, m_key.keys().store().api()});
+    }
     if (m_key.keys().drafts().restore({.key = m_key.key(),
                                        .base = m_key.current().value_or(Entry{.key = m_key.key()}),
                                        .isNew = !m_key.current(),

@@ -62,6 +62,8 @@ private:
     [[nodiscard]] QString titleOf(const KeyVersion &version) const;
     [[nodiscard]] const KeyVersion *chosen() const;
     void updateButtons();
+    /// Whether the chosen version is known to have another lease than the key has now.
+    [[nodiscard]] bool hasOtherLease() const;
     void restore(bool stages);
 
     OpenKey &m_key;

@@ -5,6 +5,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
 
 #include <QGuiApplication>
 #include <QStringList>
@@ -44,9 +45,13 @@ void RestoreModel::tickIf(const std::function<bool(const Write &)> &test)
 
 QString RestoreModel::markOf(const Write &write)
 {
-    return write.wanted == Write::Wanted::Gone ? tr("− would be deleted")
-           : write.expected                    ? tr("~ changes")
-                                               : tr("+ comes back");
+    if (write.wanted == Write::Wanted::Gone)
+        return tr("− would be deleted");
+    if (!write.expected)
+        return tr("+ comes back");
+    return write.leaseAfter() == write.expected->lease ? tr("~ changes")
+           : write.leaseAfter() == 0                   ? tr("~ loses its lease")
+                                                       : tr("~ gets its former lease");
 }
 
 QString RestoreModel::markOf(const QByteArray &key, bool isFolder) const
@@ -78,9 +83,16 @@ QVariant RestoreModel::data(const QModelIndex &index, int role) const
         const QByteArray now = write.expected ? write.expected->value : QByteArray();
         if (role != Qt::DisplayRole)
             return {};
-        if (index.column() == ThenColumn)
-            return isGone ? QStringLiteral("–") : valueExcerpt(write.value, now);
-        return write.expected ? valueExcerpt(now, write.value) : QStringLiteral("–");
+        const bool isThen = index.column() == ThenColumn;
+        if (isThen ? isGone : !write.expected)
+            return QStringLiteral("–");
+        const QString value = isThen ? valueExcerpt(write.value, now) : valueExcerpt(now, write.value);
+        const qint64 leaseNow = write.expected ? write.expected->lease.stored() : 0;
+        if (isGone || write.leaseAfter() == leaseNow)
+            return value;
+        const qint64 lease = isThen ? write.leaseAfter() : leaseNow;
+        return tr("%1 · %2", "a lease, a value")
+            .arg(lease != 0 ? tr("lease …%1").arg(leaseText(lease).right(5)) : tr("no lease"), value);
     }
     switch (role) {
     case Qt::DisplayRole:

@@ -142,8 +142,14 @@ void RestorePanel::showKey(const QByteArray &key)
         const Write &write = change->write;
         if (const int row = int(placeOf(m_model->changes(), key)); m_table->currentIndex().row() != row)
             m_table->setCurrentIndex(m_model->index(row, 0));
-        return m_view->present(tr("%1 · what restoring changes").arg(shortName(key)),
-                               write.expected ? std::optional(write.expected->value) : std::nullopt,
+        const qint64 leaseNow = write.expected ? write.expected->lease.stored() : 0;
+        const QString title =
+            !write.valueAfter() || write.leaseAfter() == leaseNow
+                ? tr("%1 · what restoring changes").arg(shortName(key))
+            : write.leaseAfter() == 0
+                ? tr("%1 · restoring removes its lease").arg(shortName(key))
+                : tr("%1 · restoring puts it on lease %2").arg(shortName(key), leaseText(write.leaseAfter()));
+        return m_view->present(title, write.expected ? std::optional(write.expected->value) : std::nullopt,
                                write.valueAfter());
     }
     m_table->selectionModel()->clear();
