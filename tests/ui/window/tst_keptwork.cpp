@@ -55,7 +55,8 @@ private slots:
         ETCDSCOPE_SOON(files() == QStringList{own});
         QCOMPARE(all(), "/a 2 /b 1");
         openKept();
-        QVERIFY(keys().drafts().contains("/b") && w->trigger("changes.undoWrite"));
+        QVERIFY(keys().drafts().contains("/b") && w->trigger("view.changes") &&
+                w->select("journalList", "Saved /a") && w->trigger("changes.undo"));
         ETCDSCOPE_SOON(keys().stage().counts().changes == 2);
         QVERIFY(apply());
         QCOMPARE(all(), "/a 1 /b 1 /c staged");
@@ -91,7 +92,7 @@ private slots:
 
         // A tab that has to ask for the login finds the work of the user who signs in.
         closeTab();
-        ProgramRun run(*m_folder, {.endpoints = settings.endpoints});
+        ProgramRun run(*m_folder, withEndpoint());
         Session &session = run.window->currentSession()->session();
         ETCDSCOPE_SOON(session.firstLink() && session.firstLink()->keys().feed().lastError());
         session.setLogin({.user = u"ann"_s, .password = u"a"_s});
@@ -170,7 +171,7 @@ private slots:
     {
         const auto aside = [this] { return QDir(m_folder->path()).entryList({u"*.open"_s}); };
         {
-            const ProgramRun ordinary(*m_folder, {.endpoints = settings.endpoints});
+            const ProgramRun ordinary(*m_folder, withEndpoint());
             ETCDSCOPE_SOON(aside().size() == 1);
         }
         QVERIFY(aside().isEmpty());
@@ -197,6 +198,12 @@ private slots:
 private:
     [[nodiscard]] QString shelf() const { return m_folder->filePath(u"work"_s); }
     [[nodiscard]] QStringList files() const { return WorkKeeper::filesIn(shelf(), u"*.work"_s); }
+    [[nodiscard]] CommandLine withEndpoint() const
+    {
+        CommandLine line;
+        line.endpoints = settings.endpoints;
+        return line;
+    }
     void closeTab()
     {
         w.reset();
