@@ -21,6 +21,7 @@ etcdscope_room(
   onworker.h
   printable.cpp
   printable.h
+  refusingalarm.h
   result.h
   slicer.cpp
   slicer.h

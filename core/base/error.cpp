@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/error.h"
 
+#include "core/base/refusingalarm.h"
+
 namespace etcdscope {
 
 const char *toString(ErrorKind kind)
@@ -49,8 +51,9 @@ bool Error::mayPass() const
     switch (kind) {
     case ErrorKind::Network:
     case ErrorKind::Timeout:
-    case ErrorKind::Unavailable:
         return true;
+    case ErrorKind::Unavailable: // an alarm stays until somebody disarms it
+        return refusingAlarm(*this).isEmpty();
     default:
         return mayHaveHappened();
     }
@@ -63,8 +66,9 @@ bool Error::isOfEndpoint() const
     case ErrorKind::Tls:
     case ErrorKind::Timeout:
         return true;
-    case ErrorKind::Unavailable: // these two are true of the whole cluster
-        return !serverMessage.contains(QLatin1String("is a future revision")) &&
+    case ErrorKind::Unavailable: // these are true of the whole cluster
+        return refusingAlarm(*this).isEmpty() &&
+               !serverMessage.contains(QLatin1String("is a future revision")) &&
                !serverMessage.contains(QLatin1String("too many requests"));
     case ErrorKind::Protocol: // without a code of etcd, something else has answered, such as a proxy
         return grpcCode < 0 && v2Code == 0;
@@ -85,7 +89,7 @@ bool Error::concernsAll() const
     case ErrorKind::Unreadable:
         return true;
     default:
-        return false;
+        return !refusingAlarm(*this).isEmpty();
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rpc/status.h"
 
+#include "core/base/refusingalarm.h"
 #include "core/base/wire.h"
 
 #include <array>
@@ -211,8 +212,8 @@ Error errorFromStatus(int code, const QString &message)
                 .grpcCode = code,
                 .serverMessage = message};
     // A learner looks at the call alone. The checks of the quorum come before a change of members is
-    // proposed.
-    if (error.isOfLearner() || message.contains("unhealthy cluster"_L1) ||
+    // proposed. An alarm is a refusal, also when the service of locks reports it with another code.
+    if (error.isOfLearner() || !refusingAlarm(error).isEmpty() || message.contains("unhealthy cluster"_L1) ||
         message.contains("not enough started members"_L1))
         error.fate = RequestFate::Answered;
     return error;

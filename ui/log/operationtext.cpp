@@ -2,6 +2,7 @@
 #include "ui/log/operationtext.h"
 
 #include "core/base/printable.h"
+#include "core/base/refusingalarm.h"
 #include "core/net/operation.h"
 #include "ui/widgets/format.h"
 
@@ -114,6 +115,9 @@ QString resultText(const Operation &operation)
         return OperationText::tr("running");
     if (operation.cancelled)
         return OperationText::tr("cancelled");
+    if (const QByteArray alarm = operation.error ? refusingAlarm(*operation.error) : QByteArray();
+        !alarm.isEmpty())
+        return OperationText::tr("alarm %1").arg(QLatin1String(alarm));
     if (operation.error)
         return OperationText::failure(operation.error->kind);
     return operation.txn && operation.txn->compareFailed ? OperationText::tr("compare failed")

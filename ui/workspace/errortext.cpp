@@ -2,6 +2,7 @@
 #include "ui/workspace/errortext.h"
 
 #include "core/base/error.h"
+#include "core/base/refusingalarm.h"
 #include "core/net/transporterror.h"
 
 #include <QCoreApplication>
@@ -48,7 +49,7 @@ public:
         case ErrorKind::Compacted:
             return tr("This revision has been compacted.");
         case ErrorKind::NoSpace:
-            return tr("The cluster is out of space and accepts no writes.");
+            return tr("The alarm NOSPACE is raised: the cluster is full, and only reads and deletes.");
         case ErrorKind::Unavailable:
             return tr("The cluster has no leader or is not ready.");
         case ErrorKind::Unsupported:
@@ -163,7 +164,7 @@ public:
         case ErrorKind::Compacted:
             return tr("Reload to see the latest revision.");
         case ErrorKind::NoSpace:
-            return tr("Compact and defragment, then disarm the NOSPACE alarm.");
+            return tr("“End NOSPACE…” in the Cluster workspace makes room and disarms the alarm.");
         case ErrorKind::Unavailable:
             return tr("Wait for an election, or check that a majority of the members is running.");
         case ErrorKind::TooLarge:
@@ -190,6 +191,8 @@ QString errorSentence(const Error &error)
     QString summary = ofTls.isEmpty() ? ErrorText::summary(error) : ofTls;
     if (error.isOfLearner())
         summary = ErrorText::tr("This member is a learner. It serves no keys until it is promoted.");
+    else if (refusingAlarm(error) == "CORRUPT")
+        summary = ErrorText::tr("The alarm CORRUPT is raised: the cluster refuses all writes.");
     else if (error.isRedirect())
         summary = ErrorText::tr("The server redirects to another address.");
     const QString words = error.serverMessage.isEmpty() ? error.detail : error.serverMessage;
@@ -203,6 +206,8 @@ QString errorRemedy(const Error &error)
     if (error.isOfLearner())
         return ErrorText::tr(
             "Add another member's address, or promote this member. Etcdscope reconnects by itself.");
+    if (refusingAlarm(error) == "CORRUPT")
+        return ErrorText::tr("Replace the member that the Cluster workspace names, then disarm the alarm.");
     if (error.isRedirect())
         return redirectRemedy();
     if (isForeignAnswer(error))

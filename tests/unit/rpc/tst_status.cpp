@@ -15,6 +15,14 @@ class TestStatus : public QObject
     Q_OBJECT
 
 private slots:
+    void anAlarmIsNotWaitedOut()
+    {
+        for (const Error &error :
+             {errorFromStatus(15, QStringLiteral("etcdserver: corrupt cluster")),
+              errorFromStatus(8, QStringLiteral("etcdserver: mvcc: database space exceeded"))})
+            QVERIFY(!error.mayPass() && !error.isOfEndpoint() && error.concernsAll());
+    }
+
     void kindByCodeAndWords_data()
     {
         QTest::addColumn<int>("code");
@@ -59,6 +67,7 @@ private slots:
             open);
         row(14, "transport is closing", ErrorKind::Unavailable, open);
         row(15, "etcdserver: corrupt cluster", ErrorKind::Unavailable);
+        row(2, "etcdserver: corrupt cluster", ErrorKind::Unavailable);
         row(12, "unknown service", ErrorKind::Unsupported);
         row(4, "context deadline exceeded", ErrorKind::Timeout, open);
         row(2, "context deadline exceeded", ErrorKind::Timeout, open);
