@@ -204,8 +204,11 @@ void RangeWatches::noteListed(Position position)
 
 bool RangeWatches::isBehind() const
 {
-    return std::ranges::any_of(
-        m_watches, [](const Watch &watch) { return watch.openedAt.value_or(watch.resume) < watch.resume; });
+    return std::ranges::any_of(m_watches, [this](const Watch &watch) {
+        // A backup that was restored with --bump-revision is ahead in revisions, but its terms begin anew.
+        const quint64 term = watch.stream ? watch.stream->term() : 0;
+        return watch.openedAt.value_or(watch.resume) < watch.resume || (term != 0 && term < m_lastTerm);
+    });
 }
 
 bool RangeWatches::isOtherThan(quint64 clusterId) const

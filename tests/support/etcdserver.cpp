@@ -10,6 +10,7 @@
 #include <QDebug>
 #include <QDir>
 #include <QFile>
+#include <QFileInfo>
 #include <QHostAddress>
 #include <QStandardPaths>
 #include <QStorageInfo>
@@ -210,19 +211,25 @@ bool EtcdServer::saveBackup()
     return ok;
 }
 
-bool EtcdServer::restoreBackup()
+bool EtcdServer::restoreBackup(const QStringList &arguments)
 {
     kill();
     const QString data = m_directory.filePath(QStringLiteral("data"));
     if (!QDir(data).removeRecursively())
         return false;
-    const QByteArray peer = "http://127.0.0.1:" + QByteArray::number(m_peerPort);
-    bool ok = false;
-    etcdctl({"snapshot", "restore", QFile::encodeName(m_directory.filePath(QStringLiteral("backup"))),
-             "--name=test", "--data-dir=" + QFile::encodeName(data), "--initial-cluster=test=" + peer,
-             "--initial-advertise-peer-urls=" + peer},
-            {}, &ok);
-    return ok && restart();
+    // etcdctl has left this to etcdutl since 3.6.
+    const QString etcdutl =
+        QStandardPaths::findExecutable(QStringLiteral("etcdutl"), {QFileInfo(etcdctlPath()).path()});
+    const QString peer = QStringLiteral("http://127.0.0.1:%1").arg(m_peerPort);
+    QProcess restore;
+    restore.start(etcdutl.isEmpty() ? etcdctlPath() : etcdutl,
+                  QStringList{QStringLiteral("snapshot"), QStringLiteral("restore"),
+                              m_directory.filePath(QStringLiteral("backup")), QStringLiteral("--name=test"),
+                              QStringLiteral("--data-dir=") + data,
+                              QStringLiteral("--initial-cluster=test=") + peer,
+                              QStringLiteral("--initial-advertise-peer-urls=") + peer} +
+                      arguments);
+    return restore.waitForFinished(toolTime) && restore.exitCode() == 0 && restart();
 }
 
 bool EtcdServer::isRunning() const

@@ -57,7 +57,8 @@ public:
     [[nodiscard]] bool saveBackup();
     /// Ends the server, puts the snapshot in the place of its data, as an operator does, and starts it again:
     /// the same cluster id, another history.
-    [[nodiscard]] bool restoreBackup();
+    /// `arguments` are further ones for `snapshot restore`.
+    [[nodiscard]] bool restoreBackup(const QStringList &arguments = {});
     [[nodiscard]] bool isRunning() const;
     /// TCP first, then `etcdctl endpoint health` (a linearizable read: there is a leader).
     [[nodiscard]] bool waitUntilReady(int milliseconds = 30'000);
