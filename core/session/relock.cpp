@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/relock.h"
 
+#include "core/edit/stage/stageapply.h"
 #include "core/session/session.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace etcdscope {
+
+RelockHold::RelockHold(Session &session)
+    : QObject(&session)
+{
+}
 
 Relock::Relock(Session &session, QObject *parent)
     : QObject(parent)
@@ -15,8 +21,12 @@ Relock::Relock(Session &session, QObject *parent)
     connect(&m_look, &QTimer::timeout, this, &Relock::look);
     connect(&session, &Session::readOnlyChanged, this, &Relock::follow);
     const auto noteWrite = [this](const Operation &operation) {
-        if (operation.mutates && !operation.isAutomatic)
-            touch();
+        if (!operation.mutates || operation.isAutomatic)
+            return;
+        m_writes.insert(operation.id);
+        touch();
+        if (!operation.running)
+            m_writes.remove(operation.id);
     };
     connect(&session.network(), &NetworkAccess::operationStarted, this, noteWrite);
     connect(&session.network(), &NetworkAccess::operationFinished, this, noteWrite);
@@ -78,13 +88,23 @@ qint64 Relock::idleFor() const
     return std::max(m_since.elapsed(), m_sinceWall.msecsTo(QDateTime::currentDateTimeUtc()));
 }
 
+bool Relock::isWorking() const
+{
+    const auto writesMany = [](Link *link) {
+        return link->keys().isWritingMany() || link->keys().apply().state() != StageApply::State::Idle;
+    };
+    return !m_writes.isEmpty() || std::ranges::any_of(m_session.links(), writesMany) ||
+           m_session.findChild<RelockHold *>(QString(), Qt::FindDirectChildrenOnly);
+}
+
 void Relock::look()
 {
-    const auto links = m_session.links();
-    if (std::ranges::any_of(links, [](Link *link) { return link->keys().bulk().isBusy(); })) {
+    if (isWorking()) {
         restart();
+        emit counted();
         return;
     }
+    const auto links = m_session.links();
     // Running writes delay the lock but do not count as activity. Their operations do, unless they are
     // automatic.
     if (std::ranges::any_of(links, [](Link *link) { return link->keys().writer().writesUnderWay() > 0; }))

@@ -4,6 +4,7 @@
 #include <QDateTime>
 #include <QElapsedTimer>
 #include <QObject>
+#include <QSet>
 #include <QTimer>
 
 #include <chrono>
@@ -13,12 +14,23 @@ namespace etcdscope {
 
 class Session;
 
+/// Keeps a Relock from locking the session for as long as it lives. For work that writes in several steps,
+/// and that the session does not own. The session is its parent, so it ends with the session at the latest.
+class RelockHold final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(RelockHold)
+
+public:
+    explicit RelockHold(Session &session);
+};
+
 /// Makes a production session read-only again when the user has been idle for a while. Writes count as
 /// activity, but automatic renewals do not. The window reports other activity with touch().
 ///
-/// announced() comes first. A session is never locked during a write or a bulk operation. The time that the
-/// computer sleeps counts as idle. Afterwards, locks are still renewed, see Session::setReadOnly(); leases
-/// are not kept alive.
+/// announced() comes first. A session is never locked while a write is under way, or work that writes: a bulk
+/// operation, Apply, a copy, or the owner of a RelockHold. The time that the computer sleeps counts as idle.
+/// Afterwards, locks are still renewed, see Session::setReadOnly(); leases are not kept alive.
 class Relock final : public QObject
 {
     Q_OBJECT
@@ -56,13 +68,15 @@ private:
     void restart();
     void withdraw();
     void look();
+    [[nodiscard]] bool isWorking() const;
     [[nodiscard]] qint64 idleFor() const;
 
     Session &m_session;
     std::chrono::milliseconds m_idle = usual;
     QTimer m_look;
-    QElapsedTimer m_since; // does not count sleep
-    QDateTime m_sinceWall; // counts sleep, but the clock can be set
+    QElapsedTimer m_since;  // does not count sleep
+    QDateTime m_sinceWall;  // counts sleep, but the clock can be set
+    QSet<quint64> m_writes; // the user's operations that wait for their answers
     bool m_announced = false;
 };
 

@@ -3,6 +3,7 @@
 
 #include "core/base/chained.h"
 #include "core/base/printable.h"
+#include "core/session/relock.h"
 #include "core/session/session.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
@@ -317,9 +318,11 @@ void AccessWorkspace::present(AccountSheet *sheet)
         sheet->setSending(true);
         ++m_running;
         letFinish(sheet->realm().book.apply(changes, *seen), this,
-                  [this, changes, seen, open = QPointer(sheet)](const Result<AccountBook::Outcome> &outcome) {
+                  [this, changes, seen, open = QPointer(sheet),
+                   hold = new RelockHold(m_session)](const Result<AccountBook::Outcome> &outcome) {
                       using enum AccountChange::Kind;
                       --m_running;
+                      hold->deleteLater();
                       if (open) {
                           *seen = open->realm().accounts();
                           open->setSending(false);

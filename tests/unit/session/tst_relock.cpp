@@ -5,6 +5,7 @@
 
 #include <QNetworkReply>
 #include <QSignalSpy>
+#include <QTcpServer>
 #include <QTest>
 #include <QTimer>
 
@@ -37,6 +38,8 @@ private slots:
     void lockedSessionsAreLeftAlone();
     void renewalsAreNobody_data();
     void renewalsAreNobody();
+    void workHoldsTheLockOff_data();
+    void workHoldsTheLockOff();
 };
 
 void TestRelock::announcesAndThenLocks()
@@ -158,6 +161,40 @@ void TestRelock::renewalsAreNobody()
     QTRY_VERIFY_WITH_TIMEOUT(idle.isReadOnly(), 20'000);
     QVERIFY(started.size() > 5);
     QCOMPARE(session.isReadOnly(), isAutomatic);
+}
+
+void TestRelock::workHoldsTheLockOff_data()
+{
+    QTest::addColumn<QByteArray>("work");
+    for (const char *work : {"a write without an answer", "a hold"})
+        QTest::newRow(work) << QByteArray(work);
+}
+
+/// Transactions, leases and members are single writes. Maintenance and accounts take a hold.
+void TestRelock::workHoldsTheLockOff()
+{
+    QFETCH(const QByteArray, work);
+    Session session(settingsFor(Environment::Kind::Production));
+    Relock relock(session);
+    QTcpServer silent;
+    QVERIFY(silent.listen(QHostAddress::LocalHost));
+    std::unique_ptr<QObject> running;
+    if (work == "a hold") {
+        running = std::make_unique<RelockHold>(session);
+    } else {
+        QSignalSpy started(&session.network(), &NetworkAccess::operationStarted);
+        QNetworkRequest request(QUrl(QStringLiteral("http://127.0.0.1:%1/").arg(silent.serverPort())));
+        CallInfo{.method = "v2 POST /v2/members", .mutates = true, .key = {}}.attachTo(request);
+        running.reset(session.network().post(request, QByteArray()));
+        QTRY_COMPARE(started.size(), 1);
+    }
+    const QSignalSpy looks(&relock, &Relock::counted);
+    relock.setIdleTime(50ms);
+    QTRY_VERIFY(looks.size() > 30 || session.isReadOnly());
+    QVERIFY(!session.isReadOnly());
+
+    running.reset();
+    QTRY_VERIFY(session.isReadOnly());
 }
 
 ETCDSCOPE_TEST_MAIN(TestRelock, QCoreApplication)
