@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "tests/support/shareddata.h"
+
+#include <QFile>
+#include <QProcess>
+#include <QStandardPaths>
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace etcdscope::testing {
+
+/// The rows of a test over the files that newer servers wrote.
+inline void newerServers()
+{
+    QTest::addColumn<QString>("version");
+    for (const char *version : {"3.6.6", "3.7.1"})
+        QTest::newRow(version) << QString::fromLatin1(version);
+}
+
+/// What one member of this etcd version wrote, from the shared data sets. It is unpacked into a temporary
+/// folder, without the write-ahead log.
+class ServerFiles final
+{
+public:
+    explicit ServerFiles(const QString &version)
+        : m_name(QStringLiteral("etcd-") + version)
+    {
+        const QString archive = sharedPath(QStringLiteral("servers/%1.tar.xz").arg(m_name));
+        m_isAvailable = !archive.isEmpty() && !QStandardPaths::findExecutable(QStringLiteral("xz")).isEmpty();
+        if (m_isAvailable)
+            QProcess::execute(QStringLiteral("tar"),
+                              {QStringLiteral("-xJf"), archive, QStringLiteral("--exclude=*.wal"),
+                               QStringLiteral("-C"), m_folder.path()});
+    }
+
+    /// False without the data sets, or without xz.
+    [[nodiscard]] bool isAvailable() const { return m_isAvailable; }
+    [[nodiscard]] QString path(const QString &name) const { return m_folder.filePath(m_name + u'/' + name); }
+    [[nodiscard]] QByteArray read(const QString &name) const
+    {
+        QFile file(path(name));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+private:
+    const QString m_name;
+    QTemporaryDir m_folder;
+    bool m_isAvailable = false;
+};
+
+} // namespace etcdscope::testing
