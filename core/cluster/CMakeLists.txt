@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   clustermonitor.cpp
   clustermonitor.h
+  clustermonitorrequests.cpp
+  clustermonitorstate.cpp
   clusterstate.cpp
   clusterstate.h
   findings.cpp

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/clustermonitor.h"
 
-#include "core/base/chained.h"
-#include "core/base/foreachcall.h"
 #include "core/base/steadytime.h"
 
 #include <QElapsedTimer>
@@ -11,38 +9,6 @@
 #include <utility>
 
 namespace etcdscope {
-
-namespace {
-
-// In milliseconds. With a question each second, a member that falls silent is noticed within 2.6 s.
-constexpr int tickInterval = 1'000;
-constexpr int timeToAnswer = 600;
-constexpr int longestSilence = 1'400;
-
-// A server can list any number.
-constexpr size_t mostMembers = 64;
-constexpr qsizetype mostUrls = 8;
-
-bool isRefusal(const Error &error)
-{
-    return error.kind == ErrorKind::Unauthenticated || error.kind == ErrorKind::PermissionDenied;
-}
-
-bool hasHappened(const MemberChange &change, const std::vector<Member> &members)
-{
-    const auto hasUrls = [&change](const Member &one) {
-        return std::ranges::is_permutation(one.peerUrls, change.peerUrls);
-    };
-    if (change.adds())
-        return std::ranges::any_of(members, hasUrls);
-    const auto member = std::ranges::find(members, change.id, &Member::id);
-    if (member == members.end())
-        return change.kind == MemberChange::Kind::Remove;
-    return (change.kind == MemberChange::Kind::Promote && !member->isLearner) ||
-           (change.kind == MemberChange::Kind::Update && hasUrls(*member));
-}
-
-} // namespace
 
 ClusterMonitor::ClusterMonitor(ClusterSources sources)
     : m_sources(std::move(sources))
@@ -54,14 +20,19 @@ ClusterMonitor::ClusterMonitor(ClusterSources sources)
     connect(&m_soon, &QTimer::timeout, this, &ClusterMonitor::conclude);
 }
 
+void ClusterMonitor::setActive(bool isActive)
+{
+    if (!isActive)
+        m_tick.stop();
+    else if (!m_tick.isActive())
+        m_tick.start();
+}
+
 void ClusterMonitor::setWatched(bool isWatched)
 {
     m_isWatched = isWatched;
-    if (!isWatched)
-        return;
-    if (!m_tick.isActive())
-        m_tick.start();
-    refresh();
+    if (isWatched && m_tick.isActive())
+        refresh();
 }
 
 void ClusterMonitor::refresh()
@@ -70,31 +41,34 @@ void ClusterMonitor::refresh()
     askAll();
 }
 
-// --- asking ---
-
 void ClusterMonitor::tick()
 {
     const qint64 number = m_ticks++;
     const bool records = number % (readingInterval / tickInterval) == 0;
-    if (!m_isWatched && !records)
-        return;
-    if (number % 2 == 0)
-        list();
-    askAll();
+    if (m_isWatched) {
+        if (number % 2 == 0)
+            list();
+        askAll();
+    } else if (records) {
+        askSparingly();
+    } else {
+        askNew();
+        if (std::ranges::none_of(m_probes, [](const auto &one) { return one.second.call.isActive(); }))
+            return;
+    }
     if (records)
         scrapeAll();
+
+    // The status of etcd 3.3 has no alarms. Asking for them adds to the raft log.
     const auto isOld = [](const MemberState &one) {
         return one.answers() && one.status->databaseSize > 0 && one.status->databaseInUse == 0;
     };
-    if (std::ranges::none_of(m_state.members, isOld)) {
+    if (!needsHealth() && (!m_isWatched || std::ranges::none_of(m_state.members, isOld)))
         m_askedAlarms.clear();
-    } else if (records && !m_alarming.isActive()) {
-        m_alarming =
-            m_sources.maintenance.alarms().then(this, [this](const Result<std::vector<Alarm>> &alarms) {
-                if (alarms)
-                    m_askedAlarms = *alarms;
-            });
-    }
+    else if (records && m_isWatched)
+        takeAlarms(needsHealth() ? m_sources.fetchAlarms(m_sources.endpoints().value(0))
+                                 : m_sources.maintenance.alarms());
+
     QTimer::singleShot(timeToAnswer, this, [this, records] {
         conclude();
         if (records)
@@ -102,10 +76,73 @@ void ClusterMonitor::tick()
     });
 }
 
+/// One round while nobody looks.
+void ClusterMonitor::askSparingly()
+{
+    const bool isListStale = m_state.listError ? m_state.listError->mayPass()
+                                               : !m_state.isListed || membershipMark() != m_listedMark;
+    const bool lists = isListStale && !m_state.isProxy && !m_hasJustListed;
+    m_hasJustListed = lists;
+    const QUrl inUse = m_sources.endpoints().value(0);
+    const bool isInUseKnown = (lists || needsHealth()) && takePulse();
+    askAll([&](const QUrl &address) { return !isInUseKnown || address != inUse; });
+    if (lists)
+        list();
+    else if (needsHealth())
+        takeAlarms(m_sources.fetchAlarms(inUse));
+}
+
+/// Lets the pulse answer for the endpoint in use. False if that has to be asked all the same.
+bool ClusterMonitor::takePulse()
+{
+    const auto found = m_probes.find(m_sources.endpoints().value(0));
+    if (found == m_probes.end())
+        return false;
+    Probe &probe = found->second;
+    Result<MemberStatus> pulse = m_sources.pulse();
+    if (!pulse)
+        return pulse.error().kind == ErrorKind::PermissionDenied && probe.isRefused();
+    if (probe.error || !probe.status || probe.memberId != pulse->memberId)
+        return false;
+    probe.status = std::move(*pulse); // `answeredAt` stays, so its index is not compared with newer ones
+    return true;
+}
+
+/// A number that changes when the members may have changed. Each such change is an entry in the raft log that
+/// makes no revision.
+double ClusterMonitor::membershipMark() const
+{
+    double mark = 0;
+    for (const MemberState &one : m_state.members) {
+        if (one.answers() && one.status->raftIndex > 0)
+            mark += double(one.status->raftIndex) - double(one.status->position.value);
+        else if (one.isKnownToRun() && !one.metrics.empty())
+            mark += one.metrics.back().second.committed;
+        else if (one.reach == MemberState::Reach::Down || one.reach == MemberState::Reach::NeverStarted)
+            return qQNaN(); // differs from every mark
+    }
+    return mark;
+}
+
+/// etcd 3.6 tells its status, and so its alarms, only to root.
+bool ClusterMonitor::needsHealth() const
+{
+    return m_state.isEndpointRefusing && std::ranges::none_of(m_state.members, &MemberState::answers);
+}
+
+void ClusterMonitor::takeAlarms(Call<std::vector<Alarm>> call)
+{
+    m_alarming = std::move(call).then(this, [this](const Result<std::vector<Alarm>> &alarms) {
+        if (alarms && std::exchange(m_askedAlarms, *alarms) != *alarms)
+            concludeSoon();
+    });
+}
+
 void ClusterMonitor::list()
 {
     if (m_listing.isActive())
         return;
+    m_listedMark = membershipMark();
     const MemberState *const substitute = m_state.find(m_state.substituteId);
     m_listing = m_sources.members.list(substitute ? substitute->endpoint : QUrl())
                     .then(this, [this](Result<std::vector<Member>> members) {
@@ -120,7 +157,7 @@ void ClusterMonitor::takeList(std::vector<Member> members)
     m_state.isProxy = std::ranges::count(members, quint64(0), &Member::id) > 0;
     if (m_state.isProxy)
         return concludeSoon();
-    members.resize(std::min(members.size(), mostMembers));
+    members.resize(std::min(members.size(), maxMembers));
     std::ranges::sort(members, {},
                       [](const Member &one) { return std::tuple(one.name.isEmpty(), one.name, one.id); });
     if (std::exchange(m_state.isListed, true) &&
@@ -133,21 +170,55 @@ void ClusterMonitor::takeList(std::vector<Member> members)
         rows.back().member = std::move(member);
     }
     m_state.members = std::move(rows);
-    askAll();
+    for (MemberState &one : m_state.members)
+        locate(one);
+    askNew();
     conclude();
 }
 
-void ClusterMonitor::askAll()
+/// While nobody looks, a member that runs is asked at one address only.
+bool ClusterMonitor::isNeeded(const QUrl &address) const
+{
+    const auto probe = m_probes.find(address);
+    const bool works = probe != m_probes.end() && (!probe->second.error || probe->second.isRefused());
+    if (const MemberState *owner = works ? m_state.find(probe->second.memberId) : nullptr;
+        owner && owner->isKnownToRun())
+        return owner->endpoint == address;
+    const auto leadsThere = [&](const QString &url) { return m_sources.addressOf(url) == address; };
+    return m_sources.endpoints().contains(address) ||
+           std::ranges::any_of(m_state.members, [&](const MemberState &one) {
+               return one.isKnownToRun()
+                          ? one.endpoint == address
+                          : std::ranges::any_of(one.member.clientUrls.mid(0, maxUrls), leadsThere);
+           });
+}
+
+/// Asks the addresses that were not needed so far.
+void ClusterMonitor::askNew()
+{
+    askAll([this](const QUrl &address) {
+        const auto probe = m_probes.find(address);
+        return probe == m_probes.end() || probe->second.isIdle;
+    });
+}
+
+void ClusterMonitor::askAll(const std::function<bool(const QUrl &)> &isDue)
 {
     QList<QUrl> addresses = m_sources.endpoints();
     for (const MemberState &one : m_state.members) {
-        for (const QString &url : one.member.clientUrls.mid(0, mostUrls))
+        for (const QString &url : one.member.clientUrls.mid(0, maxUrls))
             addresses += m_sources.addressOf(url);
     }
     addresses.removeAll(QUrl());
     std::erase_if(m_probes, [&addresses](const auto &one) { return !addresses.contains(one.first); });
-    for (const QUrl &address : std::as_const(addresses))
-        ask(address);
+    for (const QUrl &address : std::as_const(addresses)) {
+        if (m_isWatched || isNeeded(address)) {
+            if (!isDue || isDue(address))
+                ask(address);
+        } else if (const auto probe = m_probes.find(address); probe != m_probes.end()) {
+            probe->second.isIdle = true;
+        }
+    }
 }
 
 void ClusterMonitor::ask(const QUrl &address)
@@ -160,14 +231,19 @@ void ClusterMonitor::ask(const QUrl &address)
     probe.sentAt = steadyNow();
     probe.call =
         m_sources.maintenance.probe(address).then(this, [this, &probe, clock](Result<MemberStatus> status) {
-            const bool isNews = status ? probe.error || !probe.status ||
+            const bool wasIdle = std::exchange(probe.isIdle, false);
+            const bool isNews = status ? wasIdle || probe.error || !probe.status ||
                                              probe.status->leaderId != status->leaderId ||
                                              probe.status->alarms != status->alarms
                                        : !probe.error;
             probe.error = status ? std::nullopt : std::optional(status.error());
-            if (status) {
-                probe.roundTrip = double(clock.nsecsElapsed()) / 1e9;
+            if (status || probe.isRefused())
                 probe.answeredAt = steadyNow();
+            else if (isNews && probe.memberId != 0)
+                list(); // the member may have been removed
+            if (status) {
+                probe.memberId = status->memberId;
+                probe.roundTrip = double(clock.nsecsElapsed()) / 1e9;
                 probe.status = std::move(*status);
             }
             if (isNews)
@@ -178,20 +254,39 @@ void ClusterMonitor::ask(const QUrl &address)
 void ClusterMonitor::setMetricsAddresses(const QList<QUrl> &addresses)
 {
     m_metricsAddresses = addresses;
-    if (m_tick.isActive())
+    if (m_isWatched)
         scrapeAll();
+}
+
+/// The metrics of an endpoint that refuses its status say which member it is.
+QList<QUrl> ClusterMonitor::scrapedAddresses() const
+{
+    QList<QUrl> addresses = m_metricsAddresses;
+    for (const MemberState &one : m_state.members) {
+        if (one.isKnownToRun())
+            addresses += one.endpoint;
+    }
+    for (const QUrl &address : m_sources.endpoints()) {
+        const auto probe = m_probes.find(address);
+        if (probe != m_probes.end() && probe->second.isRefused() && !m_state.find(probe->second.memberId))
+            addresses += address;
+    }
+    return addresses;
 }
 
 void ClusterMonitor::scrapeAll()
 {
-    QList<QUrl> addresses = m_metricsAddresses;
-    for (const MemberState &one : m_state.members) {
-        if (one.answers() || one.reach == MemberState::Reach::Refuses)
-            addresses += one.endpoint;
-    }
+    const QList<QUrl> addresses = scrapedAddresses();
     std::erase_if(m_scrapes, [&addresses](const auto &one) { return !addresses.contains(one.first); });
-    for (const QUrl &address : std::as_const(addresses))
-        scrape(address);
+    QSet<quint64> asked; // members
+    for (const QUrl &address : addresses) {
+        const auto atEndpoint = std::ranges::find(m_state.members, address, &MemberState::endpoint);
+        const quint64 id =
+            atEndpoint == m_state.members.end() ? m_scrapes[address].memberId : atEndpoint->member.id;
+        if (m_isWatched || id == 0 || !asked.contains(id))
+            scrape(address);
+        asked.insert(id);
+    }
 }
 
 void ClusterMonitor::scrape(const QUrl &address)
@@ -207,8 +302,16 @@ void ClusterMonitor::scrape(const QUrl &address)
                 owner->certificateEnd = page->certificateEnd;
                 m_state.clientCertificateEnd = page->clientCertificateEnd;
             }
-            if (page->metrics && page->metrics->memberId != 0)
-                owner = m_state.find(page->metrics->memberId);
+            scrape.memberId = page->metrics ? page->metrics->memberId : 0;
+            if (scrape.memberId != 0) {
+                if (const auto probe = m_probes.find(address);
+                    probe != m_probes.end() && probe->second.isRefused()) {
+                    probe->second.memberId = scrape.memberId;
+                    if (m_state.listError || page->metrics->hasLeader == 0)
+                        addUnlisted(scrape.memberId, page->metrics->isLearner > 0);
+                }
+                owner = m_state.find(scrape.memberId);
+            }
             scrape.error.reset();
             if (!page->metrics)
                 scrape.error = page->metrics.error();
@@ -218,7 +321,7 @@ void ClusterMonitor::scrape(const QUrl &address)
                           .detail = QStringLiteral("the metrics are of no member of this cluster")};
             else
                 owner->takeMetrics(std::move(*page->metrics), steadyNow());
-            if (m_ticks == 0)
+            if (m_ticks == 0 || !m_isWatched)
                 concludeSoon();
         });
 }
@@ -234,273 +337,6 @@ std::map<QUrl, Error> ClusterMonitor::metricsErrors() const
             errors.emplace(address, *scrape.error);
     }
     return errors;
-}
-
-// --- concluding ---
-
-void ClusterMonitor::concludeSoon()
-{
-    if (!m_soon.isActive())
-        m_soon.start(10);
-}
-
-void ClusterMonitor::conclude()
-{
-    const qint64 now = steadyNow();
-    for (auto &[address, probe] : m_probes) {
-        if (probe.call.isActive() && now - probe.sentAt > longestSilence)
-            probe.error = Error{.kind = ErrorKind::Timeout, .fate = RequestFate::MaybeSent};
-        if (!m_state.isListed && m_state.listError && probe.status && !m_state.find(probe.status->memberId) &&
-            m_state.members.size() < mostMembers)
-            m_state.members.emplace_back().member = {.id = probe.status->memberId,
-                                                     .name = {},
-                                                     .peerUrls = {},
-                                                     .clientUrls = {},
-                                                     .isLearner = probe.status->isLearner};
-    }
-    for (MemberState &one : m_state.members) {
-        locate(one);
-        if (m_state.listHidesLearners && !one.metrics.empty())
-            one.member.isLearner = one.metrics.back().second.isLearner > 0;
-    }
-    findLeader();
-    findSubstitute();
-
-    const MemberState *const leader = m_state.find(m_state.leaderId);
-    m_state.alarms = m_askedAlarms;
-    for (MemberState &one : m_state.members) {
-        if (one.reach != MemberState::Reach::Down && !one.metrics.empty() &&
-            one.metrics.back().first < now - 2 * readingInterval)
-            one.forgetMetrics();
-        if (one.reach == MemberState::Reach::Unknown)
-            judgeUnreached(one);
-        if (!one.answers())
-            continue;
-        if (!m_scrapes.contains(one.endpoint))
-            scrape(one.endpoint);
-        // v2 tells only the index of its store.
-        const auto indexOf = [](const MemberStatus &status) {
-            return double(status.appliedIndex > 0 ? status.appliedIndex
-                          : status.raftIndex > 0  ? status.raftIndex
-                                                  : status.position.value);
-        };
-        if (!leader || !leader->answers() || indexOf(*one.status) <= 0)
-            one.now[Figure::Behind] = qQNaN();
-        else if (std::abs(leader->answeredAt - one.answeredAt) < timeToAnswer)
-            one.now[Figure::Behind] = std::max(indexOf(*leader->status) - indexOf(*one.status), 0.0);
-        for (const Alarm &alarm : one.status->alarms) {
-            if (std::ranges::count(m_state.alarms, alarm) == 0 && m_state.alarms.size() < mostMembers)
-                m_state.alarms.push_back(alarm);
-        }
-    }
-    emit changed();
-}
-
-/// Chooses the best address of a member. The session's own endpoints come first.
-void ClusterMonitor::locate(MemberState &one) const
-{
-    using enum MemberState::Reach;
-    const auto reachAt = [&](const QUrl &address, bool isAdvertised) {
-        const auto found = m_probes.find(address);
-        const Probe *const probe = found == m_probes.end() ? nullptr : &found->second;
-        if (!probe || (probe->status ? probe->status->memberId != one.member.id : !isAdvertised))
-            return Unknown;
-        if (probe->error)
-            return isRefusal(*probe->error) ? Refuses : probe->status ? Down : Unknown;
-        return probe->status ? Answers : Asking;
-    };
-    constexpr std::array order{Answers, Refuses, Down, Asking, Unknown};
-    one.reach = Unknown;
-    one.endpoint = m_sources.addressOf(one.member.clientUrls.value(0));
-    one.unreachableUrls.clear();
-    const auto consider = [&](const QUrl &address, bool isAdvertised) {
-        const MemberState::Reach reach = reachAt(address, isAdvertised);
-        if (std::ranges::find(order, reach) < std::ranges::find(order, one.reach)) {
-            one.reach = reach;
-            one.endpoint = address;
-        }
-        return reach;
-    };
-    for (const QUrl &address : m_sources.endpoints())
-        consider(address, false);
-    for (const QString &url : one.member.clientUrls.mid(0, mostUrls)) {
-        if (const auto reach = consider(m_sources.addressOf(url), true); reach == Unknown || reach == Down)
-            one.unreachableUrls += url;
-    }
-
-    const auto probe = m_probes.find(one.endpoint);
-    one.error = probe == m_probes.end() ? std::nullopt : probe->second.error;
-    if (!one.answers())
-        return;
-    one.status = probe->second.status;
-    one.answeredAt = probe->second.answeredAt;
-    one.now[Figure::RoundTrip] = probe->second.roundTrip;
-    for (const auto &[figure, bytes] : {std::pair{Figure::DatabaseSize, one.status->databaseSize},
-                                        {Figure::DatabaseInUse, one.status->databaseInUse},
-                                        {Figure::Quota, one.status->quota}}) {
-        if (bytes > 0)
-            one.now[figure] = double(bytes);
-    }
-}
-
-/// A member that is cut off may still name a former leader, or may count terms without one.
-void ClusterMonitor::findLeader()
-{
-    quint64 term = 0;
-    m_state.leaderId = 0;
-    for (const MemberState &one : m_state.members) {
-        // A learner never campaigns, so it does not notice that its leader is gone.
-        const bool counts =
-            one.answers() && one.status->leaderId != 0 && (!one.member.isLearner || !m_state.isListed);
-        if (counts && one.status->term >= term) {
-            term = one.status->term;
-            m_state.leaderId = one.status->leaderId;
-        }
-    }
-    const qint64 now = steadyNow();
-    if (m_state.leaderId != 0 && m_state.leaderId != m_lastLeader &&
-        std::exchange(m_lastLeader, m_state.leaderId) != 0)
-        m_state.leaderChanges.push_back(now);
-    std::erase_if(m_state.leaderChanges, [now](qint64 moment) { return moment < now - 15 * 60'000; });
-}
-
-void ClusterMonitor::findSubstitute()
-{
-    const bool isLost = std::ranges::all_of(m_sources.endpoints(), [this](const QUrl &address) {
-        const auto probe = m_probes.find(address);
-        return probe != m_probes.end() && probe->second.error && !isRefusal(*probe->second.error);
-    });
-    const auto other = std::ranges::find_if(m_state.members, [](const MemberState &one) {
-        return !one.member.isLearner && (one.answers() || one.reach == MemberState::Reach::Refuses);
-    });
-    m_state.substituteId = isLost && other != m_state.members.end() ? other->member.id : 0;
-}
-
-void ClusterMonitor::judgeUnreached(MemberState &one) const
-{
-    using enum MemberState::Reach;
-    if (m_state.isListed && one.member.name.isEmpty()) {
-        one.reach = NeverStarted;
-        return;
-    }
-    for (const MemberState &witness : m_state.members) {
-        // Servers that do not name themselves do not name their peers either.
-        if (witness.answers() && !witness.metrics.empty() && witness.metrics.back().second.memberId != 0 &&
-            one.reach != Hidden)
-            one.reach = witness.metrics.back().second.activePeers.contains(one.member.id) ? Hidden : Down;
-    }
-    if (one.reach == Unknown && one.member.id == m_state.leaderId)
-        one.reach = Hidden;
-}
-
-void ClusterMonitor::record()
-{
-    const qint64 now = steadyNow();
-    for (MemberState &one : m_state.members) {
-        one.history.push_back(one.reach != MemberState::Reach::Down ? one.now : Reading());
-        one.history.back().time = now;
-        while (one.history.front().time < now - historySpan)
-            one.history.pop_front();
-    }
-    emit recorded();
-}
-
-// --- on request ---
-
-void ClusterMonitor::trust(const QUrl &address)
-{
-    m_trusted.insert(address);
-    m_sources.maintenance.trust(address);
-}
-
-bool ClusterMonitor::isTrusted(const QUrl &address) const
-{
-    return m_trusted.contains(address) || m_sources.endpoints().contains(address);
-}
-
-void ClusterMonitor::compareHashes()
-{
-    m_hashing.clear();
-    HashCheck &check = m_state.hashes = {};
-    std::vector<const MemberState *> voters;
-    for (const MemberState &one : m_state.members) {
-        if (!one.answers() || one.member.isLearner)
-            continue;
-        check.at = voters.empty() ? one.status->position : std::min(check.at, one.status->position);
-        voters.push_back(&one);
-    }
-    const bool isIdle = std::ranges::all_of(
-        voters, [&check](const MemberState *one) { return one->status->position == check.at; });
-    check.open = int(voters.size());
-    for (const MemberState *one : voters) {
-        const quint64 id = one->member.id;
-        const QUrl address = one->endpoint;
-        const auto ofKeys = [this, isIdle, &check, id, address] {
-            return withoutValue(hashKeys(address, check.at, isIdle),
-                                [&check, id](const KeysHash &hash) { check.hashes[id] = hash; });
-        };
-        const auto ofDatabase = [this, &check, id, address] {
-            return withoutValue(m_sources.maintenance.hashDatabase(address),
-                                [&check, id](quint32 hash) { check.databases[id] = hash; });
-        };
-        m_hashing.push_back(
-            inSequence(this, {ofKeys, ofDatabase}).then(this, [this, &check](const Result<void> &told) {
-                if (!told)
-                    check.error = told.error();
-                concludeSoon();
-                if (--check.open == 0)
-                    emit hashesCompared();
-            }));
-    }
-}
-
-/// An idle cluster may be compacted to its newest revision. Asked for that revision by number, etcd refuses,
-/// or gives the hash from before the compaction.
-Call<KeysHash> ClusterMonitor::hashKeys(const QUrl &address, Position at, bool isIdle)
-{
-    return chained<KeysHash>(m_sources.maintenance.hashKeys(address, isIdle ? Position() : at), this,
-                             [=, this](const Result<KeysHash> &hash) {
-                                 return hash && isIdle && hash->newest != at
-                                            ? m_sources.maintenance.hashKeys(address, at)
-                                            : answered(hash);
-                             });
-}
-
-QUrl ClusterMonitor::endpointFor(const MemberChange &change) const
-{
-    const MemberState *const leader = m_state.find(m_state.leaderId);
-    const bool isForLeader =
-        change.kind == MemberChange::Kind::Promote || change.kind == MemberChange::Kind::MoveLeader;
-    return isForLeader && leader && (leader->answers() || leader->reach == MemberState::Reach::Refuses)
-               ? leader->endpoint
-               : QUrl();
-}
-
-Call<void> ClusterMonitor::apply(const MemberChange &change)
-{
-    return chained<void>(m_sources.members.change(change, endpointFor(change)), this,
-                         [this, change](const Result<void> &result) {
-                             refresh();
-                             return result || !result.error().mayHaveHappened()
-                                        ? answered<void>(result)
-                                        : settle(change, result.error(), 4);
-                         });
-}
-
-Call<void> ClusterMonitor::settle(const MemberChange &change, const Error &error, int attempts)
-{
-    const Promise<bool> pause;
-    QTimer::singleShot(tickInterval, this, [pause] { pause.finish(true); });
-    auto listing = chained<std::vector<Member>>(
-        pause.call(), this, [this](const Result<bool> &) { return m_sources.members.list(); });
-    return chained<void>(
-        std::move(listing), this,
-        [this, change, error, attempts](const Result<std::vector<Member>> &members) {
-            if (change.kind == MemberChange::Kind::MoveLeader ? m_state.leaderId == change.id
-                                                              : members && hasHappened(change, *members))
-                return answered<void>({});
-            return attempts > 1 ? settle(change, error, attempts - 1) : answered<void>(error);
-        });
 }
 
 } // namespace etcdscope

@@ -37,14 +37,21 @@ struct ClusterSources
     /// `address` is an endpoint, or a whole URL with a path. The call does not fail; MetricsPage::metrics
     /// may.
     std::function<Call<MetricsPage>(const QUrl &address)> fetchMetrics;
+    /// Reads the alarm that /health names. That needs no login.
+    std::function<Call<std::vector<Alarm>>(const QUrl &endpoint)> fetchAlarms;
+    /// The last answer that the session's pulse got from the endpoint in use.
+    std::function<Result<MemberStatus>()> pulse;
+    std::function<bool()> hasLogin;
     bool listHidesLearners = false;
 };
 
 /// Keeps a ClusterState up to date. Each address is asked on its own, so a silent member delays nobody. An
 /// address belongs to the member whose id it answers with, whatever the members advertise.
 ///
-/// The status is asked every second while somebody looks, and with the metrics every five seconds otherwise.
-/// Nothing is asked before somebody has looked.
+/// While somebody looks, every address is asked for its status each second. Otherwise a member gets two
+/// requests in five seconds, at one address: status and metrics. Neither adds to the raft log. When the
+/// members have to be listed, or /health to be read, that takes the place of the status that the pulse brings
+/// anyway.
 class ClusterMonitor final : public QObject
 {
     Q_OBJECT
@@ -56,6 +63,8 @@ public:
 
     explicit ClusterMonitor(ClusterSources sources);
 
+    /// An inactive monitor asks nothing by itself. An active one begins after a second.
+    void setActive(bool isActive);
     void setWatched(bool isWatched);
     /// Asks everybody now.
     void refresh();
@@ -98,21 +107,48 @@ private:
         qint64 sentAt = 0;
         qint64 answeredAt = 0;
         double roundTrip = 0;
+        quint64 memberId = 0; ///< from the status, or from the metrics if that is refused; 0 = not known
+        bool isIdle = false;  ///< it is not asked, so `status` is old
         std::optional<MemberStatus> status; ///< the last one
         std::optional<Error> error;
+
+        [[nodiscard]] bool isRefused() const
+        {
+            return error &&
+                   (error->kind == ErrorKind::Unauthenticated || error->kind == ErrorKind::PermissionDenied);
+        }
     };
     struct Scrape
     {
         Call<MetricsPage> call;
+        quint64 memberId = 0; ///< whose metrics came last
         std::optional<Error> error;
     };
 
+    // In milliseconds. With a question each second, a member that falls silent is noticed within 2.6 s.
+    static constexpr int tickInterval = 1'000;
+    static constexpr int timeToAnswer = 600;
+    static constexpr int longestSilence = 1'400;
+    static constexpr int longestUnwatchedSilence = 3'000; // a slow line must not put a mark on the tab
+    // A server can list any number.
+    static constexpr size_t maxMembers = 64;
+    static constexpr qsizetype maxUrls = 8;
+
     void tick();
+    void askSparingly();
+    [[nodiscard]] bool takePulse();
+    [[nodiscard]] double membershipMark() const;
+    [[nodiscard]] bool needsHealth() const;
+    void takeAlarms(Call<std::vector<Alarm>> call);
     void list();
     void takeList(std::vector<Member> members);
-    void askAll();
+    [[nodiscard]] bool isNeeded(const QUrl &address) const;
+    void askAll(const std::function<bool(const QUrl &)> &isDue = {});
+    void askNew();
     void ask(const QUrl &address);
+    [[nodiscard]] QList<QUrl> scrapedAddresses() const;
     void scrapeAll();
+    void addUnlisted(quint64 id, bool isLearner);
     void scrape(const QUrl &address);
     void concludeSoon();
     void conclude();
@@ -132,10 +168,12 @@ private:
     QSet<QUrl> m_trusted;
     Call<std::vector<Member>> m_listing;
     Call<std::vector<Alarm>> m_alarming;
-    std::vector<Alarm> m_askedAlarms; // of servers whose status has none
+    std::vector<Alarm> m_askedAlarms; // where no status has them
     std::vector<Call<void>> m_hashing;
     quint64 m_lastLeader = 0;
     qint64 m_ticks = 0;
+    double m_listedMark = 0; // membershipMark() when the members were last listed
+    bool m_hasJustListed = false;
     bool m_isWatched = false;
     QTimer m_tick;
     QTimer m_soon;

@@ -32,6 +32,14 @@ void MemberState::forgetMetrics()
     std::fill(now.values.begin() + size_t(Figure::Calls), now.values.end(), qQNaN());
 }
 
+void MemberState::forgetActivity()
+{
+    using enum Figure;
+    for (const Figure figure :
+         {Behind, Calls, FailedShare, Streams, Committed, Applied, Pending, FailedProposals, Sent, Received})
+        now[figure] = qQNaN();
+}
+
 void MemberState::takeMetrics(Metrics answer, qint64 time)
 {
     using enum Figure;
@@ -42,6 +50,10 @@ void MemberState::takeMetrics(Metrics answer, qint64 time)
         metrics.pop_front();
     if (answer.quota > 0 && !(status && status->quota > 0))
         now[Quota] = answer.quota;
+    if (!answers() && answer.databaseSize > 0) {
+        now[DatabaseSize] = answer.databaseSize;
+        now[DatabaseInUse] = answer.databaseInUse > 0 ? answer.databaseInUse : qQNaN();
+    }
     now[Streams] = std::max(answer.streams, 0.0);
     now[LeaderChanges] = answer.leaderChanges;
     now[Pending] = answer.pending;
@@ -97,6 +109,30 @@ std::vector<const MemberState *> ClusterState::runningVoters() const
     return voters;
 }
 
+std::vector<const MemberState *> ClusterState::missingVoters() const
+{
+    using enum MemberState::Reach;
+    std::vector<const MemberState *> voters;
+    for (const MemberState &one : members) {
+        if ((one.reach == Down || one.reach == NeverStarted) && !one.member.isLearner)
+            voters.push_back(&one);
+    }
+    return voters;
+}
+
+bool ClusterState::isLeaderless() const
+{
+    if (std::ranges::any_of(members, &MemberState::answers))
+        return leaderId == 0;
+    bool isTold = false;
+    for (const MemberState *one : runningVoters()) {
+        if (!one->metrics.empty() && one->metrics.back().second.hasLeader > 0)
+            return false;
+        isTold |= !one->metrics.empty();
+    }
+    return isTold;
+}
+
 Quorum ClusterState::quorum() const
 {
     return quorumAfter({.kind = MemberChange::Kind::AddLearner}); // which changes nothing
@@ -136,6 +172,29 @@ QVersionNumber ClusterState::newestVersion() const
             newest = std::max(newest, QVersionNumber::fromString(QLatin1String(one.status->version)));
     }
     return newest;
+}
+
+QVersionNumber ClusterState::downgradeTarget() const
+{
+    for (const MemberState &one : members) {
+        if (!one.answers() || one.status->downgradeTarget.isEmpty())
+            continue;
+        const auto target = QVersionNumber::fromString(QLatin1String(one.status->downgradeTarget));
+        return {target.majorVersion(), target.minorVersion()};
+    }
+    return {};
+}
+
+bool ClusterState::isHeldAtOlderVersion() const
+{
+    return isListed && !members.empty() && std::ranges::all_of(members, [](const MemberState &one) {
+               if (!one.answers() || one.metrics.empty())
+                   return false;
+               const auto own = QVersionNumber::fromString(QLatin1String(one.status->version));
+               const QVersionNumber &agreed = one.metrics.back().second.clusterVersion;
+               return agreed.majorVersion() == own.majorVersion() &&
+                      agreed.minorVersion() == own.minorVersion() - 1;
+           });
 }
 
 bool ClusterState::hasLearners() const

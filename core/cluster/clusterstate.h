@@ -74,7 +74,7 @@ struct MemberState
     std::optional<MemberStatus> status; ///< the last one
     qint64 answeredAt = 0;
     std::optional<Error> error;                     ///< why it does not answer
-    Reading now;                                    ///< keeps the last figures of a member that is down
+    Reading now;                                    ///< a member that is down keeps its sizes and times
     std::deque<Reading> history;                    ///< oldest first
     std::deque<std::pair<qint64, Metrics>> metrics; ///< the answers of the last minute
     QDateTime certificateEnd;
@@ -84,6 +84,8 @@ struct MemberState
     /// Adds an answer of /metrics, and works out the figures that come from it.
     void takeMetrics(Metrics answer, qint64 time);
     void forgetMetrics();
+    /// Forgets the figures that say what the member is doing: its rates, and how far it is behind.
+    void forgetActivity();
 };
 
 /// How many members vote, and how many of them are known to run.
@@ -120,7 +122,9 @@ struct ClusterState
     quint64 substituteId = 0;          ///< a voter that answers while none of the session's endpoints does
     quint64 leaderId = 0;              ///< 0 = no member that answers has a leader
     std::vector<qint64> leaderChanges; ///< the moments of those that were seen in the last 15 minutes
-    std::vector<Alarm> alarms;
+    std::vector<Alarm> alarms;         ///< the member is 0 where only /health has told of an alarm
+    bool hasLogin = false;             ///< the session signs in with a password
+    bool isEndpointRefusing = false;   ///< an endpoint of the session answers, but does not tell its status
     HashCheck hashes;
     QDateTime clientCertificateEnd;
 
@@ -131,6 +135,10 @@ struct ClusterState
     }
     /// The voters that answer from here, if only with a refusal.
     [[nodiscard]] std::vector<const MemberState *> runningVoters() const;
+    /// The voters that are down or were never started.
+    [[nodiscard]] std::vector<const MemberState *> missingVoters() const;
+    /// Members say that they have no leader, in their status or else in their metrics.
+    [[nodiscard]] bool isLeaderless() const;
     [[nodiscard]] Quorum quorum() const;
     /// A new voter does not run yet. A member with another address counts as cut off, because the address may
     /// be wrong.
@@ -140,6 +148,12 @@ struct ClusterState
     [[nodiscard]] std::optional<double> progressOf(const MemberState &member) const;
     /// Null while no member has told its version.
     [[nodiscard]] QVersionNumber newestVersion() const;
+    /// The target of a downgrade as the members report it, such as 3.5. Null if none does; etcd 3.5 never
+    /// does.
+    [[nodiscard]] QVersionNumber downgradeTarget() const;
+    /// All members run a newer version than the cluster has agreed on. That is all that etcd 3.5 shows of a
+    /// downgrade. It is also so for some seconds after an upgrade.
+    [[nodiscard]] bool isHeldAtOlderVersion() const;
     /// etcd before 3.4 would add a voter when it is asked for a learner.
     [[nodiscard]] bool hasLearners() const;
     /// A member that counts as a voter here may be a learner.

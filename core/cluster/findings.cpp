@@ -28,15 +28,17 @@ public:
         if (m_state.isProxy)
             return {{Proxy, Note}};
         const bool isAsking = count(Reach::Asking) > 0 || (!m_state.isListed && !m_state.listError);
-        if (count(Reach::Answers) + count(Reach::Refuses) == 0 && !isAsking &&
+        if (count(Reach::Answers) + count(Reach::Refuses) == 0 && !isAsking && !m_state.isEndpointRefusing &&
             (!m_state.listError || m_state.listError->mayPass()))
             return {{NothingAnswers, Critical}};
         quorum();
         cluster();
         for (const MemberState &one : m_state.members) {
             reach(one);
-            if (one.answers())
+            if (one.isKnownToRun())
                 figures(one);
+            if (one.answers())
+                errors(one);
         }
         std::ranges::stable_sort(m_found, {},
                                  [](const ClusterFinding &one) { return std::pair(one.severity, one.kind); });
@@ -57,19 +59,26 @@ private:
     void quorum()
     {
         const Quorum now = m_state.quorum();
-        const auto missing = std::ranges::count_if(m_state.members, [](const MemberState &one) {
-            return !one.member.isLearner && (one.reach == Reach::Down || one.reach == Reach::NeverStarted);
-        });
-        const bool isLeaderless = m_state.leaderId == 0 && count(Reach::Answers) > 0;
-        add(isLeaderless, {m_state.isListed && now.spare() < 0 ? NoQuorum : NoLeader, Critical});
+        const int missing = int(m_state.missingVoters().size());
+        const bool isLeaderless = m_state.isLeaderless();
+        // The members are listed with the login, so a list shows that the session is still signed in.
+        const bool cannotSignIn =
+            isLeaderless && m_state.hasLogin &&
+            (m_state.listError ? m_state.listError->mayPass() && !m_state.listError->isOfLearner()
+                               : !m_state.isListed);
+        add(cannotSignIn, {NoSignIn, Critical});
+        add(isLeaderless && (m_state.isListed || !cannotSignIn),
+            {m_state.isListed && now.spare() < 0 ? NoQuorum : NoLeader, Critical});
         add(m_state.substituteId != 0, {EndpointLost, Critical, m_state.substituteId});
-        add(m_state.listError.has_value(), {NotListed, Note});
+        add(m_state.listError && !cannotSignIn, {NotListed, Note});
         add(m_state.mayHideLearners(), {HiddenLearners, Note});
         if (!m_state.isListed)
             return;
         add(!isLeaderless && missing > 0 && now.voters - missing <= now.needed(), {QuorumAtRisk, Critical});
         add(now.voters == 1, {SingleVoter, Note});
-        add(now.voters % 2 == 0 && missing == 0 && !m_state.mayHideLearners(), {EvenVoters, Note});
+        if (now.voters % 2 == 0 && missing == 0 && !m_state.mayHideLearners())
+            add(true,
+                now.voters == 2 ? ClusterFinding{TwoVoters, Critical} : ClusterFinding{EvenVoters, Note});
     }
 
     void cluster()
@@ -96,7 +105,10 @@ private:
             }
         }
         versions.removeDuplicates();
-        add(versions.size() > 1, {VersionsDiffer, Warning, 0, 0, versions.join(u", ")});
+        const QVersionNumber target = m_state.downgradeTarget();
+        const bool isDowngrading = !target.isNull() || m_state.isHeldAtOlderVersion();
+        add(isDowngrading, {Downgrade, Warning, 0, 0, target.toString()});
+        add(!isDowngrading && versions.size() > 1, {VersionsDiffer, Warning, 0, 0, versions.join(u", ")});
     }
 
     void certificate(const QDateTime &end, quint64 id)
@@ -135,7 +147,8 @@ private:
         above(SlowCommit, now[Figure::Commit], alertLimits::commit);
         above(SlowPeers, now[Figure::PeerRoundTrip], alertLimits::peerRoundTrip);
         above(Behind, now[Figure::Behind], mostBehind);
-        if (!one.metrics.empty() &&
+        // Some versions count it as a failed call when they refuse this program their status.
+        if (one.answers() && !one.metrics.empty() &&
             one.metrics.back().second.failedCalls - one.metrics.front().second.failedCalls >=
                 leastFailedCalls)
             above(FailedCalls, now[Figure::FailedShare], alertLimits::failedShare,
@@ -143,9 +156,13 @@ private:
         const double inUse = now[Figure::DatabaseInUse];
         add(inUse > alertLimits::leastInUse && inUse < now[Figure::DatabaseSize] * alertLimits::inUseShare,
             {Unused, Warning, id, now[Figure::DatabaseSize] - inUse});
+    }
+
+    void errors(const MemberState &one)
+    {
         for (const QByteArray &error : one.status->errors)
             add(!error.contains("alarm:") && !(error.contains("no leader") && m_state.leaderId == 0),
-                {MemberError, Warning, id, 0, QString::fromUtf8(error)});
+                {MemberError, Warning, one.member.id, 0, QString::fromUtf8(error)});
     }
 
     const ClusterState &m_state;

@@ -30,12 +30,14 @@ struct ClusterFinding
     enum class Kind {
         NothingAnswers,
         EndpointLost, ///< its member is one that answers
+        NoSignIn,     ///< there is no leader, so etcd checks no password
         NoQuorum,
         NoLeader,
         Corrupt,
         NoSpace,
         HashesDiffer,
         QuorumAtRisk,
+        TwoVoters,
         MemberDown,
         NearQuota,       ///< share of the quota
         CertificateEnds, ///< seconds left; without a member it is this client's
@@ -48,6 +50,7 @@ struct ClusterFinding
         MemberError,
         SharedAddress,
         NeverStarted,
+        Downgrade, ///< `words` is the target; empty = the members do not report one
         VersionsDiffer,
         Unused, ///< bytes
         Proxy,

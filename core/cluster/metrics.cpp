@@ -32,6 +32,9 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
 {
     static const QHash<QByteArrayView, double Metrics::*> plain{
         {"etcd_server_is_learner", &Metrics::isLearner},
+        {"etcd_server_has_leader", &Metrics::hasLeader},
+        {"etcd_mvcc_db_total_size_in_bytes", &Metrics::databaseSize},
+        {"etcd_mvcc_db_total_size_in_use_in_bytes", &Metrics::databaseInUse},
         {"process_start_time_seconds", &Metrics::startTime},
         {"process_resident_memory_bytes", &Metrics::memory},
         {"etcd_http_received_total", &Metrics::calls},
@@ -67,6 +70,10 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
         metrics.failedCalls += value;
     } else if (name == "etcd_server_id") {
         metrics.memberId = labelOf(labels, "server_id=\"").toULongLong(nullptr, 16);
+    } else if (name == "etcd_cluster_version") {
+        const QByteArrayView version = labelOf(labels, "cluster_version=\"");
+        metrics.clusterVersion =
+            std::max(metrics.clusterVersion, QVersionNumber::fromString(QLatin1String(version)));
     } else if (name == "etcd_network_active_peers") {
         metrics.activePeers.insert(labelOf(labels, "Remote=\"").toULongLong(nullptr, 16));
     }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArrayView>
+#include <QVersionNumber>
 
 #include <map>
 #include <optional>
@@ -17,11 +18,14 @@ struct Metrics
 {
     quint64 memberId = 0; ///< 0 = not said
     double isLearner = 0; ///< 1 = it is
+    double hasLeader = 0; ///< 1 = it has
     double startTime = 0;
     double calls = 0;       ///< without streams
     double failedCalls = 0; ///< by a fault of the server, as etcd's alert rules count them
     double streams = 0;     ///< open now
     double quota = 0;
+    double databaseSize = 0;
+    double databaseInUse = 0;
     double committed = 0;
     double applied = 0;
     double pending = 0;
@@ -34,6 +38,8 @@ struct Metrics
     Histogram commit;
     Histogram peerRoundTrip; ///< to all peers together
     std::set<quint64> activePeers;
+    QVersionNumber
+        clusterVersion; ///< the version that the members have agreed on, such as 3.5; null = not said
 };
 
 /// Reads Prometheus' text format. Returns std::nullopt if the text has no metrics of an etcd server. May be

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/maintenance/maintenanceplan.h"
 
+#include <algorithm>
+
 namespace etcdscope {
 
 MaintenancePlan MaintenancePlan::compaction(Position position, bool physical)
@@ -33,6 +35,18 @@ MaintenancePlan MaintenancePlan::recovery(const ClusterState &state, Position po
     for (const auto kind : {CheckQuota, Disarm, TryWriting})
         plan.steps.push_back({kind});
     return plan;
+}
+
+std::vector<quint64> MaintenancePlan::fullLearners(const ClusterState &state)
+{
+    std::vector<quint64> ids;
+    for (const MemberState &one : state.members) {
+        const double share = one.now[Figure::DatabaseSize] / one.now[Figure::Quota];
+        const bool hasRaised = std::ranges::count(state.alarms, Alarm{one.member.id, "NOSPACE"}) > 0;
+        if (one.member.isLearner && (qIsNaN(share) ? hasRaised : share >= mostQuotaShare))
+            ids.push_back(one.member.id);
+    }
+    return ids;
 }
 
 } // namespace etcdscope

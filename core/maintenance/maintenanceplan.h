@@ -53,6 +53,10 @@ struct MaintenancePlan
     /// The way out of NOSPACE.
     [[nodiscard]] static MaintenancePlan recovery(const ClusterState &state, Position position);
 
+    /// The learners because of which recovery() cannot succeed. A learner cannot be defragmented, so its file
+    /// stays too large. If its size is not known, the alarm counts that it has raised.
+    [[nodiscard]] static std::vector<quint64> fullLearners(const ClusterState &state);
+
     std::vector<MaintenanceStep> steps;
     Position position = {}; ///< the oldest one that stays
 };

@@ -6,6 +6,8 @@
 #include "core/session/clientendpoints.h"
 #include "core/session/session.h"
 
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QNetworkReply>
 #include <QPointer>
 #include <QSslConfiguration>
@@ -41,13 +43,29 @@ void readMetrics(QNetworkReply &reply, const Promise<MetricsPage> &promise)
         });
 }
 
-Call<MetricsPage> fetchMetrics(NetworkAccess &network, const QUrl &url)
+/// etcd answers {"health":"false","reason":"ALARM NOSPACE"}, with the status 503.
+void readHealth(QNetworkReply &reply, const Promise<std::vector<Alarm>> &promise)
+{
+    constexpr qint64 largestHealth = 4'096; // bytes
+    const QJsonObject health =
+        QJsonDocument::fromJson(reply.isOpen() ? reply.read(largestHealth) : QByteArray()).object();
+    if (!health.contains(u"health"))
+        return promise.finish(Error{.kind = ErrorKind::Protocol});
+    std::vector<Alarm> alarms;
+    if (const QByteArray reason = health[u"reason"].toString().toUtf8(); reason.startsWith("ALARM "))
+        alarms.push_back({.kind = reason.mid(6)});
+    promise.finish(alarms);
+}
+
+template<class T>
+Call<T> fetchPage(NetworkAccess &network, const QUrl &url, const QByteArray &method,
+                  void (*read)(QNetworkReply &, const Promise<T> &))
 {
     QNetworkRequest request(url);
-    CallInfo{.method = "GET /metrics", .mutates = false, .key = {}, .deadline = 4'500, .isAutomatic = true}
-        .attachTo(request);
+    CallInfo{.method = method, .mutates = false, .key = {}, .deadline = 4'500, .isAutomatic = true}.attachTo(
+        request);
     QNetworkReply *const reply = network.get(request);
-    const Promise<MetricsPage> promise;
+    const Promise<T> promise;
     promise.onCancel([running = QPointer(reply)] {
         if (running)
             running->abort();
@@ -56,9 +74,9 @@ Call<MetricsPage> fetchMetrics(NetworkAccess &network, const QUrl &url)
         if (reply->bytesAvailable() > largestMetrics)
             reply->abort();
     });
-    QObject::connect(reply, &QNetworkReply::finished, reply, [reply, promise] {
+    QObject::connect(reply, &QNetworkReply::finished, reply, [reply, promise, read] {
         reply->deleteLater();
-        readMetrics(*reply, promise);
+        read(*reply, promise);
     });
     return promise.call();
 }
@@ -79,8 +97,21 @@ ClusterSources clusterSourcesOf(Session &session)
                         url.setPath((link.endpoints()->urls().contains(url) ? session.settings().basePath
                                                                             : QString()) +
                                     QLatin1String("/metrics"));
-                    return fetchMetrics(session.network(), url);
+                    return fetchPage(session.network(), url, "GET /metrics", readMetrics);
                 },
+            .fetchAlarms =
+                [&session](QUrl url) {
+                    url.setPath(session.settings().basePath + QLatin1String("/health"));
+                    url.setQuery(QStringLiteral("serializable=true")); // asks no other member
+                    return fetchPage(session.network(), url, "GET /health", readHealth);
+                },
+            .pulse = [&pulse = link.pulse()]() -> Result<MemberStatus> {
+                if (pulse.error() || !pulse.status())
+                    return pulse.error().value_or(pulse.refusal().value_or(Error()));
+                return *pulse.status();
+            },
+            .hasLogin = [&session,
+                         &link] { return link.api() == Api::V3 && !session.settings().login.user.isEmpty(); },
             .listHidesLearners = link.api() == Api::V2};
 }
 

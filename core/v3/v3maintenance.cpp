@@ -10,6 +10,7 @@
 
 #include <QPointer>
 #include <QRegularExpression>
+#include <QVersionNumber>
 
 namespace etcdscope {
 
@@ -25,6 +26,42 @@ CallOptions onlyAt(const QUrl &member, int deadline)
     options.deadline = deadline;
     options.connection = deadline == 0 ? ConnectionKind::Patient : ConnectionKind::Usual;
     return options;
+}
+
+Call<void> sendDowngrade(Channel &channel, DowngradeAction action, const QByteArray &version)
+{
+    using Request = etcdserverpb::DowngradeRequest;
+    Request request;
+    request.set_action(action == DowngradeAction::Validate ? Request::VALIDATE
+                       : action == DowngradeAction::Enable ? Request::ENABLE
+                                                           : Request::CANCEL);
+    request.set_version(version.toStdString());
+    CallOptions options;
+    options.isAutomatic = options.readOnly = action == DowngradeAction::Validate;
+    return withoutValue(channel.call<etcdserverpb::DowngradeResponse>(methods::downgrade, request, options));
+}
+
+bool isOfOtherTarget(const Result<void> &result)
+{
+    return !result && result.error().serverMessage.contains(u"invalid downgrade target");
+}
+
+/// A downgrade lowers the cluster's version at once. etcd 3.5 then rejects the target before it looks whether
+/// a downgrade is enabled, so it is asked again with the next lower one.
+Call<void> validateDowngrade(const std::shared_ptr<Channel> &channel, const QByteArray &version)
+{
+    return chained<void>(sendDowngrade(*channel, DowngradeAction::Validate, version), channel.get(),
+                         [channel, version](const Result<void> &result) {
+                             const auto target = QVersionNumber::fromString(QLatin1String(version));
+                             if (!isOfOtherTarget(result) || target.minorVersion() == 0)
+                                 return answered(result);
+                             const QVersionNumber lower(target.majorVersion(), target.minorVersion() - 1);
+                             return sendDowngrade(*channel, DowngradeAction::Validate,
+                                                  lower.toString().toLatin1())
+                                 .transform([result](const Result<void> &second) {
+                                     return second || isOfOtherTarget(second) ? result : second;
+                                 });
+                         });
 }
 
 } // namespace
@@ -175,30 +212,21 @@ Call<void> V3Maintenance::setAlarm(const Alarm &alarm, bool isRaised)
 
 Call<void> V3Maintenance::downgrade(DowngradeAction action, const QByteArray &version)
 {
-    using Request = etcdserverpb::DowngradeRequest;
-    Request request;
-    request.set_action(action == DowngradeAction::Validate ? Request::VALIDATE
-                       : action == DowngradeAction::Enable ? Request::ENABLE
-                                                           : Request::CANCEL);
-    request.set_version(version.toStdString());
-    CallOptions options;
-    options.isAutomatic = options.readOnly = action == DowngradeAction::Validate;
-    auto sent =
-        withoutValue(m_channel->call<etcdserverpb::DowngradeResponse>(methods::downgrade, request, options));
+    if (action == DowngradeAction::Validate)
+        return validateDowngrade(m_channel, version);
     // etcd 3.5 enables and cancels, but answers only that the request has timed out. A validation tells the
     // truth.
     return chained<void>(
-        std::move(sent), m_channel.get(), [channel = m_channel, action, version](const Result<void> &result) {
-            if (result || action == DowngradeAction::Validate || !result.error().mayHaveHappened())
+        sendDowngrade(*m_channel, action, version), m_channel.get(),
+        [channel = m_channel, action, version](const Result<void> &result) {
+            if (result || !result.error().mayHaveHappened())
                 return answered(result);
-            return V3Maintenance(channel)
-                .downgrade(DowngradeAction::Validate, version)
-                .transform([action, result](const Result<void> &valid) {
-                    const bool hasHappened = action == DowngradeAction::Cancel
-                                                 ? valid.ok()
-                                                 : !valid && valid.error().kind == ErrorKind::Conflict;
-                    return hasHappened ? Result<void>() : result;
-                });
+            return validateDowngrade(channel, version).transform([action, result](const Result<void> &valid) {
+                const bool hasHappened = action == DowngradeAction::Cancel
+                                             ? valid || isOfOtherTarget(valid)
+                                             : !valid && valid.error().kind == ErrorKind::Conflict;
+                return hasHappened ? Result<void>() : result;
+            });
         });
 }
 

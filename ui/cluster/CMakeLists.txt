@@ -1,6 +1,8 @@
 etcdscope_room(
   ui_cluster
   SOURCES
+  alerttext.cpp
+  alerttext.h
   chartgrid.cpp
   chartgrid.h
   clusteractions.h
@@ -8,10 +10,13 @@ etcdscope_room(
   clusterboard.h
   clusterworkspace.cpp
   clusterworkspace.h
+  clusterworkspacemembers.cpp
   findinglist.cpp
   findinglist.h
   findingtext.cpp
   findingtext.h
+  hashtext.cpp
+  hashtext.h
   maintenance/alarmspage.cpp
   maintenance/alarmspage.h
   maintenance/downgradepage.cpp

@@ -73,6 +73,7 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     m_metricsField->hide();
     buildCharts(actions);
     buildLayout(actions);
+    m_charts->advance(); // what was recorded before the board was first shown
 
     connect(m_findings, &FindingList::stepChosen, this, &ClusterBoard::stepChosen);
     connect(m_members, &GroupedList::activated, actions.showMember, &QAction::trigger);

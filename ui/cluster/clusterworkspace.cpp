@@ -2,18 +2,17 @@
 #include "ui/cluster/clusterworkspace.h"
 
 #include "core/base/background.h"
-#include "core/base/chained.h"
 #include "core/base/wholefile.h"
 #include "core/session/clustersources.h"
 #include "core/session/session.h"
+#include "ui/cluster/alerttext.h"
 #include "ui/cluster/clusterboard.h"
+#include "ui/cluster/hashtext.h"
 #include "ui/cluster/maintenance/maintenancetools.h"
 #include "ui/cluster/memberpage.h"
-#include "ui/cluster/membersheet.h"
 #include "ui/cluster/membertext.h"
 #include "ui/cluster/snapshotworkspace.h"
 #include "ui/values/valuefiles.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/errortext.h"
@@ -23,11 +22,11 @@
 #include <QAction>
 #include <QBuffer>
 #include <QClipboard>
+#include <QDateTime>
 #include <QGuiApplication>
 #include <QHideEvent>
 #include <QKeyEvent>
 #include <QList>
-#include <QPointer>
 #include <QPushButton>
 #include <QShowEvent>
 #include <QStringList>
@@ -39,7 +38,7 @@
 namespace etcdscope {
 
 ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
-    : Workspace(parent)
+    : AlertingWorkspace(parent)
     , m_session(session)
     , m_monitor(clusterSourcesOf(session))
     , m_target(new WriteTarget(session, this))
@@ -63,6 +62,9 @@ ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, Q
     connect(&m_monitor, &ClusterMonitor::hashesCompared, this, &ClusterWorkspace::sayHashes);
     connect(&session, &Session::linkAdded, this,
             [this](Link *link) { link->setWantsLocalReads(m_actions.readLocally->isChecked()); });
+    connect(&session, &Session::refreshed, &m_monitor, &ClusterMonitor::refresh);
+    connect(&session, &Session::stateChanged, this, &ClusterWorkspace::followSession);
+    followSession();
 }
 
 ClusterWorkspace::~ClusterWorkspace()
@@ -203,8 +205,25 @@ void ClusterWorkspace::focusFirst()
     (m_sheets->sheet() ? m_sheets->sheet() : page)->setFocus(Qt::OtherFocusReason);
 }
 
+void ClusterWorkspace::showFindings()
+{
+    if (m_sheets->sheet())
+        m_sheets->sheet()->putAside();
+    showMember(false);
+}
+
+void ClusterWorkspace::followSession()
+{
+    const bool isOpen = m_session.state() == Session::State::Open;
+    m_monitor.setActive(isOpen);
+    if (!isOpen)
+        setAlert({});
+}
+
 void ClusterWorkspace::refresh()
 {
+    if (m_session.state() == Session::State::Open)
+        setAlert(AlertText::of(state(), QDateTime::currentDateTimeUtc()));
     if (!isVisible())
         return updateActions();
     board().refresh();
@@ -323,6 +342,8 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
         return trigger(m_actions.recover);
     case FindingText::Step::ShowSpace:
         return trigger(m_actions.space);
+    case FindingText::Step::ShowDowngrade:
+        return trigger(m_actions.downgrade);
     case FindingText::Step::Defragment:
         board().select(finding.finding.memberId);
         return trigger(m_actions.defragmentMember);
@@ -373,24 +394,15 @@ void ClusterWorkspace::sayHashes()
     MessageBar &message = m_sheets->message();
     if (check.differs())
         return message.dismiss(); // that is a finding
-    if (!check.error) {
-        QStringList lines{check.isComparable()
-                              ? tr("%1 of %2 voters were asked, and have the same data at revision %3.")
-                                    .arg(check.hashes.size())
-                                    .arg(state().quorum().voters)
-                                    .arg(formatNumber(check.at.value))
-                              : tr("The hashes cannot be compared, because the members have compacted to "
-                                   "different revisions. Try again in a moment.")};
-        for (const auto &[id, hash] : check.hashes)
-            lines += tr("%1: keys (HashKV) %2, whole database now (Hash) %3")
-                         .arg(MemberText::name(state(), id), QString::number(hash.hash),
-                              QString::number(check.databases.at(id)));
-        return message.showMessage(MessageBar::Severity::Information, lines.join(u'\n'),
+    if (!check.error)
+        return message.showMessage(check.isComparable() && int(check.hashes.size()) == state().quorum().voters
+                                       ? MessageBar::Severity::Information
+                                       : MessageBar::Severity::Warning,
+                                   HashText::of(state()),
                                    tr("The hashes of whole databases can differ in a healthy cluster."));
-    }
     QList<QUrl> strangers;
     for (const MemberState &one : state().members) {
-        if (one.answers() && !m_monitor.isTrusted(one.endpoint))
+        if (one.isKnownToRun() && !one.member.isLearner && !m_monitor.isTrusted(one.endpoint))
             strangers += one.endpoint;
     }
     if (check.error->kind != ErrorKind::Unauthenticated || strangers.isEmpty())
@@ -424,56 +436,6 @@ void ClusterWorkspace::exportTo(const QString &suggestedName, const std::functio
                         tr("%1 could not be written: %2").arg(path, written.error().detail));
             });
     });
-}
-
-void ClusterWorkspace::ask(MemberChange::Kind kind)
-{
-    MemberChange change{.kind = kind};
-    if (!change.adds() && selected()) {
-        change.id = selected()->member.id;
-        change.peerUrls = selected()->member.peerUrls;
-    }
-    auto *const sheet = new MemberSheet(*m_target, m_monitor, change);
-    connect(sheet, &MemberSheet::confirmed, this, [this, sheet] { send(*sheet); });
-    m_sheets->present(sheet);
-}
-
-/// The sheet stays until the change has happened, so that nothing has to be typed again after a refusal.
-void ClusterWorkspace::send(MemberSheet &sheet)
-{
-    const MemberChange change = sheet.change();
-    for (const QString &url : change.adds() ? change.peerUrls : QStringList())
-        m_newcomers[url] = {sheet.name(), sheet.clientUrl()};
-    if (const QUrl leader = m_monitor.endpointFor(change); !leader.isEmpty())
-        m_monitor.trust(leader); // the sheet has named it
-    m_sheets->message().dismiss();
-    sheet.setSending(true);
-
-    letFinish(
-        m_monitor.apply(change), this, [this, change, open = QPointer(&sheet)](const Result<void> &result) {
-            if (result) {
-                m_awaitedPeer = change.adds() ? change.peerUrls.first() : QString();
-                if (open && open == m_sheets->sheet())
-                    m_sheets->closeSheet();
-                return emit messageRequested(change.kind == MemberChange::Kind::MoveLeader
-                                                 ? tr("The leader has handed over")
-                                                 : tr("The members were changed"));
-            }
-            if (open)
-                open->setSending(false);
-            const Error &error = result.error();
-            QString why = changeFailureText(error);
-            if (error.serverMessage.contains(u"unhealthy cluster") ||
-                error.serverMessage.contains(u"not enough started members"))
-                why = tr("The cluster protects its quorum: the voters have to be connected for five seconds "
-                         "first. (%1)")
-                          .arg(error.serverMessage);
-            const QString text = error.mayHaveHappened()
-                                     ? tr("No answer came, and the change cannot be seen in the member list. "
-                                          "It may have happened, or may still happen. %1")
-                                     : tr("Nothing was changed. %1");
-            m_sheets->message().showMessage(MessageBar::Severity::Error, text.arg(why), error.toString());
-        });
 }
 
 WorkspaceSpec clusterWorkspace()

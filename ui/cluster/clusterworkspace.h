@@ -3,7 +3,7 @@
 
 #include "core/cluster/clustermonitor.h"
 #include "ui/cluster/clusteractions.h"
-#include "ui/workspace/workspace.h"
+#include "ui/workspace/alertingworkspace.h"
 #include "ui/workspace/workspacespec.h"
 
 #include <QHash>
@@ -27,9 +27,9 @@ class SheetStack;
 class WriteTarget;
 struct FindingText;
 
-/// The members of a session's cluster, its leader and its health. It asks nothing until it is shown, and goes
-/// on recording from then on.
-class ClusterWorkspace final : public Workspace
+/// The members of a session's cluster, its leader and its health. It follows and records them for as long as
+/// the session is open, and asks more often while it is shown.
+class ClusterWorkspace final : public AlertingWorkspace
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ClusterWorkspace)
@@ -42,6 +42,7 @@ public:
     [[nodiscard]] QString title() const override { return tr("Cluster"); }
     [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
+    void showFindings() override;
     [[nodiscard]] int runCount() const override;
     [[nodiscard]] QJsonObject saveState() const override;
     void restoreState(const QJsonObject &state) override;
@@ -64,6 +65,7 @@ private:
     [[nodiscard]] ClusterBoard &board();
     [[nodiscard]] const MemberState *selected() const;
     [[nodiscard]] bool isV3() const;
+    void followSession();
     void refresh();
     void updateActions();
     void showPage(QWidget *page);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/findingtext.h"
 
+#include "core/maintenance/maintenanceplan.h"
 #include "ui/cluster/membertext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
@@ -33,6 +34,8 @@ QString FindingText::button() const
         return tr("End NOSPACE…");
     case Step::ShowSpace:
         return tr("What Takes the Space?");
+    case Step::ShowDowngrade:
+        return tr("Show Downgrade");
     case Step::Defragment:
         return tr("Defragment Member…");
     case Step::ShowMember:
@@ -63,6 +66,13 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
         return {
             tr("No member answers."),
             tr("The cluster may be down, or the network between here and there. Any figures below are old.")};
+    case NoSignIn:
+        return {
+            tr("Nobody can sign in, because the cluster has no leader."),
+            tr("A member answers, but etcd needs a quorum to check a password. Start the missing members. "
+               "Until then, a tab that is still signed in can read keys and save a snapshot. If the members "
+               "are lost, copy the file member/snap/db of a survivor: it opens here as a snapshot, and a new "
+               "cluster can be restored from it.")};
     case NoQuorum:
         return {tr("The cluster has no quorum."),
                 tr("%1 Nothing can be written, and keys that are read may be stale. Start the missing "
@@ -75,6 +85,22 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
     case QuorumAtRisk:
         return {quorum.spare() < 0 ? tr("The quorum is in doubt.") : tr("One more failure loses the quorum."),
                 tr("%1 Bring the missing members back before any other work.").arg(running)};
+    case TwoVoters:
+        return {tr("One more failure loses the quorum."),
+                tr("Only two members vote, and both are needed. Three voters survive one failure."),
+                Step::AddMember};
+    case Downgrade:
+        if (finding.words.isEmpty())
+            return {
+                tr("The cluster works at an older version than its members run."),
+                tr("That is so while a downgrade is enabled, and for some seconds after it was cancelled or "
+                   "after an upgrade."),
+                Step::ShowDowngrade};
+        return {tr("A downgrade to %1 is enabled.").arg(finding.words),
+                tr("Once their storage has that version, replace the members with etcd %1, one at a time. Or "
+                   "cancel the downgrade.")
+                    .arg(finding.words),
+                Step::ShowDowngrade};
     case HashesDiffer:
         return {tr("The members have different data."),
                 tr("Their hashes differ at revision %1. The page of each member shows its hash. Replace the "
@@ -87,7 +113,7 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
                     .arg(finding.figure)};
     case VersionsDiffer:
         return {tr("The members run different versions."),
-                tr("They are %1. Finish the upgrade, one member at a time.")
+                tr("They are %1. Finish the upgrade or the downgrade, one member at a time.")
                     .arg(shortName(finding.words.toUtf8()))};
     case SingleVoter:
         return {tr("Only one member votes."),
@@ -155,9 +181,12 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
         text.advice = tr("At the quota, etcd refuses new data. Compact, which discards all older revisions, "
                          "then defragment.");
     } else {
-        text.headline = tr("%1 has raised the alarm NOSPACE.").arg(name);
+        text.headline = finding.memberId == 0 ? tr("The alarm NOSPACE is raised.")
+                                              : tr("%1 has raised the alarm NOSPACE.").arg(name);
         text.advice = tr("The cluster only reads and deletes. Compact, which discards all older revisions, "
                          "then defragment and disarm the alarm.");
+        for (const quint64 learner : MaintenancePlan::fullLearners(state))
+            text.advice += u' ' + MemberText::fullLearner(state, learner);
     }
     return text;
 }
@@ -174,6 +203,11 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
     };
     switch (finding.kind) {
     case Corrupt:
+        if (finding.memberId == 0)
+            return {tr("The alarm CORRUPT is raised."),
+                    tr("The cluster refuses writes. A user with the role root can see which member has to be "
+                       "replaced."),
+                    Step::SignIn};
         return say(tr("%1 has raised the alarm CORRUPT."),
                    one ? tr("The cluster refuses writes. Remove this member, add it again with an empty data "
                             "directory, and disarm the alarm.")

@@ -17,6 +17,7 @@ public:
         None,
         Recover,
         ShowSpace,
+        ShowDowngrade,
         Defragment,
         ShowMember,
         AddMember,

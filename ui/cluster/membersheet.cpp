@@ -141,7 +141,11 @@ EffectSheet::Effect MemberSheet::effect() const
     else if (after.spare() < 0 && after.voters > 0 && wanted.kind != MoveLeader && wanted.kind != AddLearner)
         danger =
             tr("This can cost the cluster its quorum. Without a quorum, the change cannot be taken back.");
-    return {lines.join(u'\n'), problem(), danger};
+    const MemberState *const changed = state.find(wanted.id);
+    const bool isChecked = wanted.adds() || (wanted.kind == Remove && changed && changed->isKnownToRun() &&
+                                             !changed->member.isLearner);
+    return {lines.join(u'\n'), problem(), danger,
+            isChecked ? MemberText::missingVoters(state, 0) : QString()};
 }
 
 QString MemberSheet::addressProblem() const

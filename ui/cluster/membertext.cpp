@@ -128,6 +128,27 @@ QString MemberText::quorum(const Quorum &quorum)
         .arg(counts);
 }
 
+QString MemberText::fullLearner(const ClusterState &state, quint64 id)
+{
+    return tr("The learner %1 is too full, and a learner cannot be defragmented. Promote it or remove it "
+              "first.")
+        .arg(name(state, id));
+}
+
+QString MemberText::missingVoters(const ClusterState &state, quint64 except)
+{
+    QStringList names;
+    for (const MemberState *one : state.missingVoters()) {
+        if (one->member.id != except)
+            names += name(state, one->member.id);
+    }
+    return names.isEmpty()
+               ? QString()
+               : tr("Not running: %1. To protect its quorum, the cluster may refuse this change. Start "
+                    "what is missing first, or remove it if it is gone for good.")
+                     .arg(names.join(tr(", ")));
+}
+
 QList<GroupedList::Column> MemberText::columns()
 {
     return {{tr("Member")},
@@ -160,8 +181,9 @@ ListCell MemberText::role(const ClusterState &state, const MemberState &one)
         return {.text = kind, .second = tr("never started"), .tone = Tone::Warning};
     case Down:
         return {.text = tr("Not reached"),
-                .second = one.status ? tr("for %1").arg(timeLeftText(steadyNow() - one.answeredAt + 1))
-                                     : tr("its peers miss it too"),
+                .second = one.answeredAt != 0
+                              ? tr("for %1").arg(timeLeftText(steadyNow() - one.answeredAt + 1))
+                              : tr("its peers miss it too"),
                 .toolTip = why,
                 .tone = Tone::Error,
                 .isBold = true};
@@ -210,7 +232,7 @@ ListCell MemberText::cell(const ClusterState &state, const MemberState &one, int
             one.endpoint.isEmpty()
                 ? shortName(one.member.clientUrls.value(0, one.member.peerUrls.value(0)).toUtf8())
                 : one.endpoint.authority()};
-        if (one.endpoint == inUse && one.status)
+        if (one.endpoint == inUse && one.isKnownToRun())
             second += tr("connected here");
         if (one.answers() && !one.unreachableUrls.isEmpty())
             second += tr("not reachable at %1").arg(shortName(one.unreachableUrls.first().toUtf8()));

@@ -25,6 +25,11 @@ public:
     /// "3 members vote, and 2 are needed. 3 are known to run, so 1 may fail."
     [[nodiscard]] static QString quorum(const Quorum &quorum);
 
+    /// Why NOSPACE cannot be ended beside this learner, and what helps.
+    [[nodiscard]] static QString fullLearner(const ClusterState &state, quint64 id);
+    /// Says that voters other than `except` do not run, and what helps; empty if all run.
+    [[nodiscard]] static QString missingVoters(const ClusterState &state, quint64 except);
+
     [[nodiscard]] static QList<GroupedList::Column> columns();
     /// `inUse` is the endpoint of the session.
     [[nodiscard]] static ListCell cell(const ClusterState &state, const MemberState &one, int column,

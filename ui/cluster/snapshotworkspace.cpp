@@ -8,6 +8,7 @@
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/noteline.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
@@ -23,6 +24,8 @@
 #include <QLabel>
 #include <QToolButton>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace etcdscope {
 
@@ -52,6 +55,13 @@ SnapshotWorkspace::SnapshotWorkspace(Link &link, ActionRegistry &registry, QWidg
         if (members)
             m_members = std::move(*members);
         m_list->setNumberedRows(m_members.size());
+        // The file tells the minor version only.
+        if (m_link.snapshot()->facts().clusterVersion.startsWith("3.5.") &&
+            std::ranges::any_of(m_members, &Member::isLearner))
+            m_learnerNote->setText(
+                tr("A learner in this list may have been a voter. etcd 3.5 before 3.5.20 does "
+                   "not record a promotion in its database, and the file does not tell "
+                   "which 3.5 wrote it."));
     });
 }
 
@@ -76,6 +86,8 @@ QWidget *SnapshotWorkspace::buildOverview()
     caption->setObjectName(QStringLiteral("snapshotMembersTitle"));
     caption->setText(tr("Members, as the file lists them. Etcdscope does not contact them."));
     section->parts().addWidget(caption, 1);
+    m_learnerNote = new NoteLine(Glyph::Information, QStringLiteral("snapshotLearners"), page);
+    m_learnerNote->setContentsMargins(12, 4, 12, 4);
     m_list =
         new GroupedList({{tr("Member")}, {tr("Role"), 10}, {tr("Client addresses")}, {tr("Peer addresses")}},
                         GroupedList::Lines::Two, std::bind_front(&SnapshotWorkspace::cell, this), page);
@@ -90,6 +102,7 @@ QWidget *SnapshotWorkspace::buildOverview()
     layout->addWidget(buildFacts(page));
     layout->addWidget(newLine(page));
     layout->addWidget(section);
+    layout->addWidget(m_learnerNote);
     layout->addWidget(m_list, 1);
     return page;
 }

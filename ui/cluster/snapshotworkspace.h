@@ -17,6 +17,7 @@ namespace etcdscope {
 class ActionRegistry;
 class GroupedList;
 class Link;
+class NoteLine;
 class SpacePage;
 
 /// Takes the place of the Cluster workspace in a snapshot: the facts of the file, the members that it lists,
@@ -48,6 +49,7 @@ private:
     QStackedWidget *m_pages;
     QAction *m_showSpace;
     QAction *m_showOverview;
+    NoteLine *m_learnerNote = nullptr;
     GroupedList *m_list = nullptr;
     SpacePage *m_space = nullptr; // made when it is needed
     std::vector<Member> m_members;

@@ -53,9 +53,18 @@ void StatusDot::setState(State state, const QString &text)
     update();
 }
 
+void StatusDot::setShapeShown(bool isShown)
+{
+    if (m_isShapeShown == isShown)
+        return;
+    m_isShapeShown = isShown;
+    updateGeometry();
+    update();
+}
+
 int StatusDot::shapeSize() const
 {
-    return fontMetrics().ascent();
+    return m_isShapeShown ? fontMetrics().ascent() : 0;
 }
 
 QSize StatusDot::sizeHint() const
@@ -73,7 +82,8 @@ void StatusDot::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     const int size = shapeSize();
-    paintShape(painter, QRectF(0, (height() - size) / 2.0, size, size), m_state, palette());
+    if (m_isShapeShown)
+        paintShape(painter, QRectF(0, (height() - size) / 2.0, size, size), m_state, palette());
     painter.setPen(palette().color(QPalette::WindowText));
     const QRect words = rect().adjusted(size + gap, 0, 0, 0);
     painter.drawText(words, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextSingleLine,

@@ -27,6 +27,8 @@ public:
     /// Sets the state and its words, which are also the accessible name. If there is not enough room, the end
     /// of the words is cut off.
     void setState(State state, const QString &text);
+    /// Leaves the shape out, where another mark stands in its place.
+    void setShapeShown(bool isShown);
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] const QString &text() const { return m_text; }
 
@@ -46,6 +48,7 @@ private:
 
     State m_state = State::Idle;
     QString m_text;
+    bool m_isShapeShown = true;
 };
 
 } // namespace etcdscope

@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   aboutdialog.cpp
   aboutdialog.h
+  alertbutton.cpp
+  alertbutton.h
   closing.cpp
   closing.h
   closingclaims.cpp

@@ -6,6 +6,7 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/aboutdialog.h"
+#include "ui/window/alertbutton.h"
 #include "ui/window/commandpalette.h"
 #include "ui/window/keyboardkeeper.h"
 #include "ui/window/lockbutton.h"
@@ -35,6 +36,11 @@ namespace etcdscope {
 namespace {
 
 constexpr int layoutVersion = 1;
+
+TabEnd &tabEnd(const SessionTabs &tabs, int index)
+{
+    return *static_cast<TabEnd *>(tabs.bar().tabButton(index, QTabBar::RightSide));
+}
 
 } // namespace
 
@@ -111,6 +117,10 @@ SessionView *MainWindow::insertSession(int place, std::unique_ptr<Session> sessi
     m_tabs->insertTab(place, view, view->session().name());
     addMark(view, view->session().settings().environment);
     addCloseButton(view);
+    connect(&tabEnd(*m_tabs, m_tabs->indexOf(view)).alertButton(), &AlertButton::clicked, view, [this, view] {
+        m_tabs->setCurrentWidget(view);
+        view->showFindings();
+    });
     connect(view, &SessionView::summaryChanged, this, [this, view] { updateTab(view); });
     connect(view, &SessionView::actionsChanged, this, &MainWindow::fillMenus);
     return view;
@@ -287,18 +297,18 @@ void MainWindow::updateTab(SessionView *view)
     const int index = m_tabs->indexOf(view);
     if (index < 0)
         return;
+    const Alert &alert = view->summary().alert;
     static_cast<TabMark *>(m_tabs->bar().tabButton(index, QTabBar::LeftSide))
-        ->setLevel(view->summary().level);
+        ->setState(view->summary().level, alert.severity);
+    const bool isResized = tabEnd(*m_tabs, index).setAlert(alert);
     const QString name = view->session().name();
-    if (m_tabs->tabText(index) != name) { // compared, because a new text lays out all tabs
+    if (m_tabs->tabText(index) != name || isResized) { // compared, because a new text lays out all tabs
         m_tabs->setTabText(index, name);
         nameCloseButton(index);
     }
     m_tabs->bar().setAccessibleTabName(index, tabText(name, view->session().settings().environment));
-    m_tabs->setTabToolTip(
-        index,
-        plainToolTip(
-            tr("%1: %2", "a session and its state").arg(view->session().name(), view->summary().state)));
+    const QString state = tr("%1: %2", "a session and its state").arg(name, view->summary().state);
+    m_tabs->setTabToolTip(index, plainToolTip(alert ? state + u'\n' + alert.summary : state));
     updateTitle();
 }
 
@@ -310,20 +320,15 @@ void MainWindow::addMark(QWidget *tab, const Environment &environment)
 
 void MainWindow::addCloseButton(QWidget *tab)
 {
-    auto *button = new QToolButton(m_tabs->tabBar());
-    button->setObjectName(QStringLiteral("window.closeTab"));
-    button->setIcon(glyphIcon(Glyph::Close));
-    button->setIconSize(QSize(12, 12));
-    button->setAutoRaise(true);
-    button->setFocusPolicy(Qt::NoFocus); // Ctrl+W does it
-    connect(button, &QToolButton::clicked, tab, [this, tab] { closeTab(m_tabs->indexOf(tab)); });
-    m_tabs->tabBar()->setTabButton(m_tabs->indexOf(tab), QTabBar::RightSide, button);
+    auto *const end = new TabEnd(m_tabs->tabBar());
+    connect(&end->closeButton(), &QToolButton::clicked, tab, [this, tab] { closeTab(m_tabs->indexOf(tab)); });
+    m_tabs->tabBar()->setTabButton(m_tabs->indexOf(tab), QTabBar::RightSide, end);
     nameCloseButton(m_tabs->indexOf(tab));
 }
 
 void MainWindow::nameCloseButton(int index)
 {
-    QWidget *button = m_tabs->tabBar()->tabButton(index, QTabBar::RightSide);
+    QToolButton *const button = &tabEnd(*m_tabs, index).closeButton();
     button->setAccessibleName(tr("Close %1", "a tab").arg(m_tabs->tabText(index)));
     button->setToolTip(plainToolTip(button->accessibleName()));
 }

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What a SessionView says of its session as a whole, above its workspaces.
+#include "core/base/refusingalarm.h"
 #include "core/session/session.h"
 #include "core/tunnel/tunnel.h"
 #include "ui/connections/tlstext.h"
 #include "ui/widgets/format.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
+#include "ui/window/statusline.h"
+#include "ui/window/workspacerail.h"
+#include "ui/workspace/alertingworkspace.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/tunneltext.h"
 
@@ -27,6 +31,8 @@ constexpr char history[] = "history";
 constexpr char size[] = "size";
 constexpr char cache[] = "cache";
 constexpr char checksum[] = "checksum";
+constexpr char alarm[] = "alarm";
+constexpr char blocked[] = "blocked";
 } // namespace topic
 
 void SessionView::showProblem(const QString &text, const QString &details)
@@ -128,6 +134,51 @@ void SessionView::showRefusingMember(const QUrl &endpoint, const Error &error)
                       .details = error.toString()});
 }
 
+void SessionView::followAlerts(AlertingWorkspace &workspace, int index)
+{
+    m_alerting = &workspace;
+    connect(m_status, &StatusLine::alertClicked, this, &SessionView::showFindings);
+    connect(&m_session->network(), &NetworkAccess::operationFinished, &workspace,
+            [this](const Operation &operation) { showAlarmRefusal(operation); });
+    connect(&workspace, &AlertingWorkspace::alertChanged, this, [this, index] {
+        const Alert &alert = m_alerting->alert();
+        const Alert before = m_summary.alert;
+        if (before.isAlarm && !alert.isAlarm)
+            m_messages->dismiss(topic::alarm);
+        if (!alert.blocksSession)
+            m_messages->dismiss(topic::blocked);
+        else if (!before.blocksSession)
+            m_messages->show(topic::blocked, {.severity = MessageBar::Severity::Error, .text = alert.detail});
+        m_rail->setAlert(index, alert);
+        updateNow();
+    });
+}
+
+void SessionView::showFindings()
+{
+    if (!m_alerting)
+        return;
+    m_messages->dismiss(topic::alarm);
+    reveal(m_alerting);
+    m_alerting->showFindings();
+}
+
+/// Each panel says why its write has failed. The link to the way out is here, once for all of them.
+void SessionView::showAlarmRefusal(const Operation &operation)
+{
+    const QByteArray alarm = operation.error ? refusingAlarm(*operation.error) : QByteArray();
+    if (alarm.isEmpty() || operation.isAutomatic)
+        return;
+    m_messages->show(
+        topic::alarm,
+        {.severity = MessageBar::Severity::Error,
+         .text = tr("The cluster refuses writes because of the alarm %1.").arg(QLatin1String(alarm)),
+         .details = operation.error->toString(),
+         .buttons = {{.text = tr("Show the Way Out"),
+                      .objectName = QStringLiteral("session.showAlarm"),
+                      .clicked = [this] { showFindings(); }}}});
+}
+
 void SessionView::showChecksum()
 {
     const SnapshotInfo::Checksum checksum = m_session->snapshot()->checksum();
@@ -172,7 +223,14 @@ void SessionView::showGap(Api api, Position from, Position to)
                             "missed. The keys were reloaded.")
                        : tr("The history from revision %1 to %2 was compacted while this session was "
                             "disconnected. The keys were reloaded, but changes in between cannot be shown.");
-    m_messages->show(topic::history, {.text = text.arg(formatNumber(from.value), formatNumber(to.value))});
+    // The raft term does not always give a restore away. etcd's guide bumps the revision by a billion.
+    constexpr qint64 leap = 100'000'000;
+    const QString cause =
+        api == Api::V3 && to.value - from.value >= leap
+            ? u' ' + tr("A leap of this size can come from a backup that was restored with --bump-revision.")
+            : QString();
+    m_messages->show(topic::history,
+                     {.text = text.arg(formatNumber(from.value), formatNumber(to.value)) + cause});
 }
 
 void SessionView::proposeLoadingOnDemand(const LiveFeed &feed)

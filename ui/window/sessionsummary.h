@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/workspace/alert.h"
+
 #include <QString>
 
 namespace etcdscope {
@@ -30,6 +32,8 @@ struct SessionSummary
     QString roundTrip; ///< "12 ms"; empty until known
     QString user;      ///< the user who is logged in; empty = nobody
     bool ages = false; ///< the words contain a time and must be updated regularly
+
+    Alert alert; ///< the worst finding about the cluster; of() leaves it empty
 
     [[nodiscard]] static SessionSummary of(const Session &session);
 };

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/sessiontab.h"
 
+#include "ui/widgets/glyphs.h"
+#include "ui/window/alertbutton.h"
 #include "ui/window/statusline.h"
 #include "ui/workspace/environmentbadge.h"
 #include "ui/workspace/environmentlook.h"
@@ -8,13 +10,15 @@
 #include <QCoreApplication>
 #include <QHBoxLayout>
 #include <QPainter>
+#include <QToolButton>
 
 namespace etcdscope {
 
 namespace {
 
 constexpr int dotSide = 10;
-constexpr int gap = 6;
+constexpr int markSide = 14;
+constexpr int gap = 4;
 
 struct TabWords
 {
@@ -35,26 +39,59 @@ TabMark::TabMark(const Environment &environment, QWidget *parent)
     setObjectName(QStringLiteral("window.tabMark"));
     setAttribute(Qt::WA_TransparentForMouseEvents); // a click is one on the tab
     auto *const layout = new QHBoxLayout(this);
-    layout->setContentsMargins(dotSide + gap, 0, 0, 0);
+    layout->setContentsMargins(markSide + gap, 0, 0, 0);
     auto *const badge = new EnvironmentBadge(environment, this);
     layout->addWidget(badge);
-    setMinimumSize(dotSide + 2, dotSide);
+    setMinimumSize(markSide, markSide);
 }
 
-void TabMark::setLevel(SessionSummary::Level level)
+void TabMark::setState(SessionSummary::Level level, Alert::Severity severity)
 {
-    if (m_level == level)
+    if (m_level == level && m_severity == severity)
         return;
     m_level = level;
+    m_severity = severity;
     update();
 }
 
 void TabMark::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    const double left = isRightToLeft() ? width() - dotSide : 0;
-    StatusDot::paintShape(painter, QRectF(left, (height() - dotSide) / 2.0, dotSide, dotSide), dotOf(m_level),
-                          palette());
+    const QRectF place(isRightToLeft() ? width() - markSide : 0, (height() - markSide) / 2.0, markSide,
+                       markSide);
+    if (m_severity != Alert::Severity::None && m_level != SessionSummary::Level::Failed)
+        return paintAlertMark(painter, place, m_severity, palette());
+    constexpr double inset = (markSide - dotSide) / 2.0;
+    StatusDot::paintShape(painter, place.adjusted(inset, inset, -inset, -inset), dotOf(m_level), palette());
+}
+
+TabEnd::TabEnd(QWidget *parent)
+    : QWidget(parent)
+    , m_alert(new AlertButton(AlertButton::Form::Word, this))
+    , m_close(new QToolButton(this))
+{
+    m_alert->setObjectName(QStringLiteral("window.tabAlert"));
+    m_close->setObjectName(QStringLiteral("window.closeTab"));
+    m_close->setIcon(glyphIcon(Glyph::Close));
+    m_close->setIconSize(QSize(12, 12));
+    m_close->setAutoRaise(true);
+    m_close->setFocusPolicy(Qt::NoFocus); // Ctrl+W does it
+    auto *const layout = new QHBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(gap);
+    layout->addWidget(m_alert);
+    layout->addWidget(m_close);
+}
+
+bool TabEnd::setAlert(const Alert &alert)
+{
+    const bool isNew = m_alert->text() != alert.word;
+    m_alert->setAlert(alert);
+    if (isNew) {
+        layout()->activate();
+        adjustSize();
+    }
+    return isNew;
 }
 
 } // namespace etcdscope

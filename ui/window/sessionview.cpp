@@ -18,6 +18,7 @@
 #include "ui/window/statusline.h"
 #include "ui/window/workspacerail.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/alertingworkspace.h"
 #include "ui/workspace/environmentbadge.h"
 #include "ui/workspace/shellcommand.h"
 
@@ -108,6 +109,7 @@ SessionView::~SessionView()
         link->keys().drafts().disconnect(this);
     }
     // The workspaces look at the session's key spaces until their last breath.
+    m_alerting = nullptr;
     delete m_splitter;
 }
 
@@ -388,6 +390,8 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
     };
     connect(workspace, &Workspace::badgeChanged, this, showBadge);
     showBadge();
+    if (auto *const alerting = qobject_cast<AlertingWorkspace *>(workspace))
+        followAlerts(*alerting, int(&entry - m_entries.data()));
     connect(workspace, &Workspace::frontChanged, this, &SessionView::actionsChanged);
     connect(workspace, &Workspace::itemRequested, this, [this](const Destination &destination) {
         if (Workspace *other = this->workspace(destination.workspace);
@@ -505,6 +509,8 @@ void SessionView::scheduleUpdate()
 void SessionView::updateNow()
 {
     m_summary = SessionSummary::of(*m_session);
+    if (m_alerting)
+        m_summary.alert = m_alerting->alert();
     m_status->showSummary(m_summary);
     if (m_summary.ages && !m_ageing.isActive())
         m_ageing.start();

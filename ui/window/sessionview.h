@@ -25,7 +25,9 @@ namespace etcdscope {
 
 struct Error;
 struct Login;
+struct Operation;
 class ActionRegistry;
+class AlertingWorkspace;
 class ConnectingPage;
 class EndpointLearning;
 class KeySpace;
@@ -78,6 +80,8 @@ public:
     /// Brings a workspace to the front, also before the session is open. False if there is none with this id.
     bool showWorkspace(const QByteArray &id);
 
+    /// Goes to the findings about the cluster. Does nothing if no workspace has them.
+    void showFindings();
     /// The number of keys whose edits would be lost by closing.
     [[nodiscard]] int unsavedCount() const;
 
@@ -150,6 +154,8 @@ private:
     void showGap(Api api, Position from, Position to);
     void showReplacedHistory();
     void proposeLoadingOnDemand(const LiveFeed &feed);
+    void followAlerts(AlertingWorkspace &workspace, int index);
+    void showAlarmRefusal(const Operation &operation);
     void showChecksum();
     void showRefusedLogin(const Error &error);
     void sayTlsTrouble();
@@ -169,6 +175,7 @@ private:
     QStackedWidget *m_stack;
     ConnectingPage *m_connecting;
     LogPanel *m_pinnedLog = nullptr;
+    AlertingWorkspace *m_alerting = nullptr;
     StatusLine *m_status;
     QActionGroup *m_group;
     QAction *m_refresh = nullptr;

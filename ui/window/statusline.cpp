@@ -5,6 +5,7 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/window/alertbutton.h"
 
 #include <QAction>
 #include <QBoxLayout>
@@ -58,6 +59,7 @@ StatusDot::State dotOf(SessionSummary::Level level)
 
 StatusLine::StatusLine(QWidget *parent)
     : QWidget(parent)
+    , m_alert(new AlertButton(AlertButton::Form::Summary, this))
     , m_state(new StatusDot(this))
     , m_endpoint(label("status.endpoint", this))
     , m_keys(label("status.keys", this))
@@ -69,6 +71,8 @@ StatusLine::StatusLine(QWidget *parent)
 {
     setObjectName(QStringLiteral("status"));
     setAccessibleName(tr("Session status"));
+    m_alert->setObjectName(QStringLiteral("status.alert"));
+    connect(m_alert, &AlertButton::clicked, this, &StatusLine::alertClicked);
     m_state->setObjectName(QStringLiteral("status.state"));
     m_note->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_note->setObjectName(QStringLiteral("status.note"));
@@ -76,6 +80,7 @@ StatusLine::StatusLine(QWidget *parent)
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(8, 4, 8, 4);
     layout->setSpacing(20);
+    layout->addWidget(m_alert);
     layout->addWidget(m_state);
     for (QLabel *fact : {m_endpoint, m_keys, m_unsaved, m_roundTrip, m_user})
         layout->addWidget(fact);
@@ -123,6 +128,10 @@ void StatusLine::resizeEvent(QResizeEvent *event)
 void StatusLine::showSummary(const SessionSummary &summary)
 {
     announceTrouble(summary);
+    if (m_alert->text() != summary.alert.summary)
+        announce(*m_alert, summary.alert.summary);
+    m_alert->setAlert(summary.alert);
+    m_state->setShapeShown(!summary.alert || summary.level != SessionSummary::Level::Live);
     m_state->setState(dotOf(summary.level), summary.state);
     m_state->setToolTip(plainToolTip(summary.detail.isEmpty() ? summary.state : summary.detail));
     setText(m_endpoint, summary.endpoint,

@@ -12,11 +12,13 @@ class QPushButton;
 
 namespace etcdscope {
 
+class AlertButton;
+
 /// Returns the shape for a level, for the status line and the tab.
 [[nodiscard]] StatusDot::State dotOf(SessionSummary::Level level);
 
-/// The status line of a session: its state, endpoint, number of loaded keys and response time, and short
-/// notes.
+/// The status line of a session: the worst finding, its state, endpoint, number of loaded keys and response
+/// time, and short notes.
 class StatusLine final : public QWidget
 {
     Q_OBJECT
@@ -35,6 +37,9 @@ public:
 
     [[nodiscard]] QSize minimumSizeHint() const override;
 
+signals:
+    void alertClicked();
+
 protected:
     void resizeEvent(QResizeEvent *event) override;
 
@@ -42,6 +47,7 @@ private:
     void makeRoom();
     void announceTrouble(const SessionSummary &summary);
 
+    AlertButton *m_alert;
     StatusDot *m_state;
     QLabel *m_endpoint;
     QLabel *m_keys;

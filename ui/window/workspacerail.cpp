@@ -3,6 +3,7 @@
 
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/window/alertbutton.h"
 
 #include <QBoxLayout>
 #include <QButtonGroup>
@@ -43,9 +44,21 @@ public:
         update();
     }
 
+    void setAlert(const Alert &alert)
+    {
+        m_severity = alert.severity;
+        setAccessibleDescription(alert ? alert.summary : m_badge);
+        update();
+    }
+
 private:
     void paintBadge(QPainter &painter) const
     {
+        if (m_severity != Alert::Severity::None) {
+            const QRect place = QStyle::alignedRect(layoutDirection(), Qt::AlignTop | Qt::AlignRight,
+                                                    {14, 14}, rect().adjusted(1, 1, -1, -1));
+            return paintAlertMark(painter, place, m_severity, palette());
+        }
         if (m_badge.isEmpty())
             return;
         const int side = fontMetrics().height();
@@ -94,6 +107,7 @@ private:
     }
 
     QString m_badge;
+    Alert::Severity m_severity = Alert::Severity::None;
 };
 
 } // namespace
@@ -170,6 +184,13 @@ void WorkspaceRail::setUnavailable(int index, const QString &reason)
     button->setEnabled(reason.isEmpty());
     button->setToolTip(plainToolTip(
         reason.isEmpty() ? m_toolTips[index] : tr("%1\nNot available: %2").arg(m_toolTips[index], reason)));
+}
+
+void WorkspaceRail::setAlert(int index, const Alert &alert)
+{
+    auto *const button = static_cast<RailButton *>(m_group->button(index));
+    button->setAlert(alert);
+    button->setToolTip(plainToolTip(alert ? m_toolTips[index] + u'\n' + alert.summary : m_toolTips[index]));
 }
 
 void WorkspaceRail::setBadge(int index, qint64 number)

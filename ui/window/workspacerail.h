@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/workspace/alert.h"
+
 #include <QList>
 #include <QWidget>
 
@@ -32,6 +34,8 @@ public:
 
     /// Shows a number on an entry; 0 = none.
     void setBadge(int index, qint64 number);
+    /// Marks an entry, and puts the words of the alert into its tooltip.
+    void setAlert(int index, const Alert &alert);
     /// Greys out an entry and shows the reason in its tooltip. An empty reason makes the entry available.
     void setUnavailable(int index, const QString &reason);
 

@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   actionregistry.cpp
   actionregistry.h
+  alert.h
+  alertingworkspace.h
   confirmationfield.cpp
   confirmationfield.h
   effectsheet.cpp

@@ -203,12 +203,15 @@ private slots:
         settings.login = {.user = u"root"_s, .password = u"pw"_s};
         open(settings);
         ETCDSCOPE_SOON(state().quorum().running == 3);
-        if (w->says("findings", "wants a login")) { // newer servers
-            ETCDSCOPE_SOON(!w->part("findingStep") || !w->click("findingStep"));
-            QVERIFY(w->trigger("cluster.compareHashes"));
-        } else {
-            QVERIFY(w->trigger("cluster.compareHashes") && w->click("hashesSignIn"));
+        const auto refusing = [this] {
+            return std::ranges::count(state().members, MemberState::Reach::Refuses, &MemberState::reach);
+        };
+        if (refusing() > 0) { // newer servers want a login for their status too
+            ETCDSCOPE_SOON(refusing() == 2 && w->says("findings", "wants a login"));
+            QVERIFY(w->click("findingStep"));
+            ETCDSCOPE_SOON(refusing() == 1);
         }
+        QVERIFY(w->trigger("cluster.compareHashes") && w->click("hashesSignIn"));
         ETCDSCOPE_SOON(w->says("clusterMessage", "3 of 3 voters"));
 
         settings.login.user = u"ada"_s;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/findings.h"
+#include "tests/support/serverfiles.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>
@@ -78,6 +79,72 @@ private slots:
         QCOMPARE(kinds(), (Kinds{QuorumAtRisk, NeverStarted}));
         m_state.leaderId = 0;
         QCOMPARE(kinds(), (Kinds{NoLeader, NeverStarted}));
+    }
+
+    void twoVotersAreAsBadAsOneDownOfThree()
+    {
+        m_state.members.pop_back();
+        const ClusterFinding worst = findingsOf(m_state, QDateTime::currentDateTime()).at(0);
+        QCOMPARE(worst.kind, TwoVoters);
+        QCOMPARE(worst.severity, ClusterFinding::Severity::Critical);
+    }
+
+    void aDowngradeIsNoUnfinishedUpgrade()
+    {
+        m_state.members[0].status->version = "3.6.6";
+        QCOMPARE(kinds(), Kinds{VersionsDiffer});
+        m_state.members[0].status->downgradeTarget = "3.5.0";
+        QCOMPARE(kinds(), Kinds{Downgrade});
+        QCOMPARE(findingsOf(m_state, QDateTime::currentDateTime()).at(0).words, u"3.5"_s);
+
+        init(); // etcd 3.5 reports no target
+        for (MemberState &one : m_state.members)
+            one.takeMetrics(
+                parseMetrics("etcd_server_has_leader 1\netcd_cluster_version{cluster_version=\"3.4\"} 1\n"
+                             "etcd_cluster_version{cluster_version=\"3.5\"} 0\n")
+                    .value(),
+                0);
+        QCOMPARE(kinds(), Kinds{Downgrade});
+        QCOMPARE(findingsOf(m_state, QDateTime::currentDateTime()).at(0).words, QString());
+    }
+
+    void metricsOfNewerServersAreRead_data() { testing::newerServers(); }
+    void metricsOfNewerServersAreRead()
+    {
+        QFETCH(const QString, version);
+        const testing::ServerFiles files(version);
+        if (!files.isAvailable())
+            QSKIP("needs the shared data sets, and xz");
+        QByteArray text = files.read(u"metrics.txt"_s);
+        const std::optional<Metrics> metrics = parseMetrics(text);
+        QVERIFY(metrics);
+        QVERIFY(
+            files.read(u"keys.json"_s).contains("\"member_id\":" + QByteArray::number(metrics->memberId)));
+        QCOMPARE(metrics->clusterVersion.toString(), version.first(3));
+        QCOMPARE(metrics->calls, 78.0);
+        QCOMPARE(metrics->failedCalls + metrics->streams, 0.0);
+        QCOMPARE(metrics->committed, 80.0);
+        QCOMPARE(metrics->sentBytes, 318'478.0);
+        QCOMPARE(metrics->logSync.rbegin()->second, 83.0);
+        QVERIFY(percentile99({}, metrics->commit) > 0 && metrics->memory > 0 && metrics->startTime > 0);
+
+        // These servers refuse their status to a client that has not signed in.
+        m_state.members.resize(1);
+        m_state.leaderId = 0;
+        last().reach = MemberState::Reach::Refuses;
+        last().status.reset();
+        last().takeMetrics(*metrics, 0);
+        QCOMPARE(last().now[Figure::DatabaseSize], 315'392.0);
+        QCOMPARE(last().now[Figure::Quota], 2'147'483'648.0);
+        QCOMPARE(kinds(), (Kinds{Refused, SingleVoter}));
+
+        m_state.isListed = false;
+        m_state.hasLogin = true;
+        m_state.listError = Error{.kind = ErrorKind::Timeout};
+        last().takeMetrics(
+            parseMetrics(text.replace("\netcd_server_has_leader 1", "\netcd_server_has_leader 0")).value(),
+            5'000);
+        QCOMPARE(kinds(), (Kinds{NoSignIn, Refused}));
     }
 
     void learnersAreUpdatedFromTheMendedVersionsOn()

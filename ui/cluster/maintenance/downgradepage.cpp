@@ -8,7 +8,7 @@
 
 #include <QVersionNumber>
 
-#include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -54,9 +54,14 @@ QByteArray DowngradePage::targetVersion() const
 bool DowngradePage::isUnderWay() const
 {
     return (m_validated && !isPossible() && m_validated->error().kind == ErrorKind::Conflict) ||
-           std::ranges::any_of(m_cluster.members, [](const MemberState &one) {
-               return one.answers() && !one.status->downgradeTarget.isEmpty();
-           });
+           !m_cluster.downgradeTarget().isNull();
+}
+
+/// A cluster that works at another version rejects the target, unless a downgrade is enabled.
+bool DowngradePage::isKnownToBeOff() const
+{
+    return m_validated && !isUnderWay() &&
+           (isPossible() || m_validated->error().serverMessage.contains(u"invalid downgrade target"));
 }
 
 /// Seen with etcd 3.5.16.
@@ -70,6 +75,13 @@ QString DowngradePage::warning() const
 
 void DowngradePage::validate()
 {
+    if (!m_cluster.downgradeTarget().isNull()) { // the cluster would refuse, and count a failed call
+        const bool wasValidated = std::exchange(m_validated, std::nullopt).has_value();
+        refresh();
+        if (wasValidated)
+            emit validated();
+        return;
+    }
     m_validating = m_maintenance.downgrade(DowngradeAction::Validate, targetVersion())
                        .then(this, [this](const Result<void> &result) {
                            m_validated = result;
@@ -82,17 +94,24 @@ void DowngradePage::refresh()
 {
     m_list->setNumberedRows(m_cluster.members.size());
     const QString version = QString::fromLatin1(targetVersion());
-    if (isUnderWay())
-        say(tr("A downgrade to %1 is enabled").arg(version),
+    if (const QString target = m_cluster.downgradeTarget().toString(); !target.isEmpty())
+        say(tr("A downgrade to %1 is enabled").arg(target),
             tr("Wait until every member that tells its storage version has %1. Then replace the members with "
                "etcd %1, one at a time. The downgrade ends by itself after the last one.")
-                    .arg(version) +
-                warning());
+                .arg(target));
+    else if (isUnderWay())
+        say(tr("A downgrade is enabled"),
+            tr("The members that answer here do not tell its target. Replace the members that still run the "
+               "newer version, one at a time. The downgrade ends by itself after the last one."));
     else if (!m_validated)
         say(tr("Downgrade"), tr("Asking the cluster…"));
     else if (isPossible())
         say(tr("A downgrade to %1 is possible").arg(version),
             tr("The cluster has validated it. No downgrade is enabled. Save a snapshot first."));
+    else if (isKnownToBeOff())
+        say(tr("No downgrade is enabled"),
+            tr("The cluster still works at an older version. It moves up by itself some seconds after all "
+               "members run the newer one."));
     else
         say(tr("A downgrade to %1 was not validated").arg(version), changeFailureText(m_validated->error()));
 }

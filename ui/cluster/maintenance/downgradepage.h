@@ -22,10 +22,12 @@ public:
     /// Everything is borrowed.
     DowngradePage(const ClusterMonitor &monitor, Maintenance &maintenance, const ClusterActions &actions);
 
-    /// One minor version below that of the newest member, such as "3.5".
+    /// What a new downgrade would go to: one minor version below that of the newest member, such as "3.5".
+    /// The target of one that is under way is ClusterState::downgradeTarget().
     [[nodiscard]] QByteArray targetVersion() const;
     [[nodiscard]] bool isPossible() const { return m_validated && m_validated->ok(); }
     [[nodiscard]] bool isUnderWay() const;
+    [[nodiscard]] bool isKnownToBeOff() const;
     /// The trap of this cluster's version, as sentences that follow others; empty if it has none.
     [[nodiscard]] QString warning() const;
     void validate();

@@ -2,6 +2,7 @@
 #include "ui/cluster/maintenance/maintenancetools.h"
 
 #include "core/base/chained.h"
+#include "core/session/relock.h"
 #include "core/session/session.h"
 #include "ui/cluster/maintenance/alarmspage.h"
 #include "ui/cluster/maintenance/downgradepage.h"
@@ -84,7 +85,7 @@ void MaintenanceTools::updateActions(quint64 selected)
     const std::pair busy{isRunning(), tr("Other maintenance is still running.")};
     const std::pair unasked{!m_downgrade, tr("Open the page Downgrade first.")};
     const QVersionNumber version = m_state.newestVersion();
-    const std::pair unknown{version.isNull(), tr("No member has answered in the Cluster workspace yet.")};
+    const std::pair unknown{version.isNull(), tr("No member has told its version.")};
     offer(m_actions.snapshot, {v2, {isSaving(), tr("A snapshot is being saved.")}});
     offer(m_actions.compact, {v2, proxy, busy});
     offer(m_actions.defragment, {v2, proxy, busy});
@@ -110,7 +111,7 @@ void MaintenanceTools::updateActions(quint64 selected)
           {unasked,
            {m_downgrade && !m_downgrade->isPossible(), tr("The cluster does not take a downgrade now.")}});
     offer(m_actions.cancelDowngrade,
-          {unasked, {m_downgrade && m_downgrade->isPossible(), tr("No downgrade is enabled.")}});
+          {unasked, {m_downgrade && m_downgrade->isKnownToBeOff(), tr("No downgrade is enabled.")}});
     offer(m_actions.showWork, {{!workPage(), tr("No maintenance has run in this tab.")}});
 
     const bool isCalm = m_state.alarms.empty();
@@ -172,6 +173,7 @@ void MaintenanceTools::run(const PlanSheet &sheet)
     m_run = new RunPage(std::make_unique<MaintenanceRun>(sheet.plan(), m_state, maintenance(),
                                                          *m_session.firstLink()->leases()),
                         m_state, m_actions);
+    connect(&m_run->run(), &MaintenanceRun::finished, new RelockHold(m_session), &QObject::deleteLater);
     connect(&m_run->run(), &MaintenanceRun::finished, this, [this] {
         m_lastEnded = m_run;
         m_isUnseen = !m_run->isVisible();
@@ -319,10 +321,10 @@ void MaintenanceTools::askToDowngrade(DowngradeAction action)
     const bool enables = action == DowngradeAction::Enable;
     const QByteArray version = m_downgrade->targetVersion();
     auto *const sheet = new EffectSheet(m_target, QStringLiteral("downgrading"), Sheet::Kind::Question);
-    sheet->setWords(
-        (enables ? tr("Enable the downgrade of %1 to %2?") : tr("Cancel the downgrade of %1 to %2?"))
-            .arg(m_target.text(), QLatin1String(version)),
-        enables ? tr("Enable Downgrade") : tr("Cancel Downgrade"), enables);
+    sheet->setWords(enables
+                        ? tr("Enable the downgrade of %1 to %2?").arg(m_target.text(), QLatin1String(version))
+                        : tr("Cancel the downgrade of %1?").arg(m_target.text()),
+                    enables ? tr("Enable Downgrade") : tr("Cancel Downgrade"), enables);
     sheet->showEffect([enables, warning = m_downgrade->warning()]() -> EffectSheet::Effect {
         if (!enables)
             return {tr("Members that run the older version already have to be upgraded again.")};

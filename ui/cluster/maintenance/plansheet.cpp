@@ -129,6 +129,10 @@ void PlanSheet::judgeMembers(Effect &effect) const
         else if (!one.isKnownToRun())
             effect.problem = tr("%1 does not answer here. All voters have to be healthy first.").arg(name);
     }
+    if (m_purpose == Purpose::Recover) {
+        for (const quint64 learner : MaintenancePlan::fullLearners(m_state))
+            effect.problem = MemberText::fullLearner(m_state, learner);
+    }
     if (m_plan.steps.empty() && effect.problem.isEmpty())
         effect.problem = tr("There is no member to defragment.");
 }

@@ -79,6 +79,9 @@ QString RunPage::explanation() const
             gained = gained.value_or(0) + std::max<qint64>(step.sizeBefore - step.sizeAfter, 0);
         if (step.state != MaintenanceStep::State::Failed)
             continue;
+        if (const MemberState *one = m_cluster.find(step.memberId);
+            !step.error && one && one->member.isLearner)
+            return MemberText::fullLearner(m_cluster, step.memberId);
         if (!step.error)
             return tr("%1 is still too full, so the alarm stays. Delete keys that are not needed, or keep "
                       "fewer revisions, and make room again. Or restart the members with a larger "

@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// How a ClusterMonitor turns the answers into a ClusterState.
+#include "core/base/steadytime.h"
+#include "core/cluster/clustermonitor.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+void ClusterMonitor::concludeSoon()
+{
+    if (!m_soon.isActive())
+        m_soon.start(10);
+}
+
+/// Until there is a list, the members are those that answer.
+void ClusterMonitor::addUnlisted(quint64 id, bool isLearner)
+{
+    if (!m_state.isListed && !m_state.isProxy && !m_state.find(id) && m_state.members.size() < maxMembers)
+        m_state.members.emplace_back().member = {
+            .id = id, .name = {}, .peerUrls = {}, .clientUrls = {}, .isLearner = isLearner};
+}
+
+void ClusterMonitor::conclude()
+{
+    const qint64 now = steadyNow();
+    m_state.hasLogin = m_sources.hasLogin();
+    m_state.isEndpointRefusing = false;
+    for (auto &[address, probe] : m_probes) {
+        if (probe.call.isActive() &&
+            now - probe.sentAt > (m_isWatched ? longestSilence : longestUnwatchedSilence))
+            probe.error = Error{.kind = ErrorKind::Timeout, .fate = RequestFate::MaybeSent};
+        if (probe.status && (m_state.listError || probe.status->leaderId == 0))
+            addUnlisted(probe.memberId, probe.status->isLearner);
+        m_state.isEndpointRefusing |= probe.isRefused() && m_sources.endpoints().contains(address);
+    }
+    for (MemberState &one : m_state.members) {
+        locate(one);
+        if (m_state.listHidesLearners && !one.metrics.empty())
+            one.member.isLearner = one.metrics.back().second.isLearner > 0;
+    }
+    findLeader();
+    findSubstitute();
+
+    const MemberState *const leader = m_state.find(m_state.leaderId);
+    m_state.alarms = m_askedAlarms;
+    for (MemberState &one : m_state.members) {
+        if (one.reach != MemberState::Reach::Down && !one.metrics.empty() &&
+            one.metrics.back().first < now - 2 * readingInterval)
+            one.forgetMetrics();
+        if (one.reach == MemberState::Reach::Unknown)
+            judgeUnreached(one);
+        if (one.reach == MemberState::Reach::Down)
+            one.forgetActivity();
+        if (!one.answers()) {
+            one.now[Figure::Behind] = qQNaN();
+            continue;
+        }
+        // v2 tells only the index of its store.
+        const auto indexOf = [](const MemberStatus &status) {
+            return double(status.appliedIndex > 0 ? status.appliedIndex
+                          : status.raftIndex > 0  ? status.raftIndex
+                                                  : status.position.value);
+        };
+        if (!leader || !leader->answers() || indexOf(*one.status) <= 0)
+            one.now[Figure::Behind] = qQNaN();
+        else if (std::abs(leader->answeredAt - one.answeredAt) < timeToAnswer)
+            one.now[Figure::Behind] = std::max(indexOf(*leader->status) - indexOf(*one.status), 0.0);
+        for (const Alarm &alarm : one.status->alarms) {
+            if (std::ranges::count(m_state.alarms, alarm) == 0 && m_state.alarms.size() < maxMembers)
+                m_state.alarms.push_back(alarm);
+        }
+    }
+    for (const QUrl &address : scrapedAddresses()) {
+        if (!m_scrapes.contains(address))
+            scrape(address);
+    }
+    emit changed();
+}
+
+/// Chooses the best address of a member. The session's own endpoints come first.
+void ClusterMonitor::locate(MemberState &one) const
+{
+    using enum MemberState::Reach;
+    const auto reachAt = [&](const QUrl &address, bool isAdvertised) {
+        const auto found = m_probes.find(address);
+        const Probe *const probe = found == m_probes.end() ? nullptr : &found->second;
+        if (!probe ||
+            (probe->status || probe->memberId != 0 ? probe->memberId != one.member.id : !isAdvertised))
+            return Unknown;
+        if (probe->error && !probe->isRefused())
+            return probe->memberId != 0 ? Down : Unknown;
+        if (probe->isIdle)
+            return Asking;
+        return probe->error ? Refuses : probe->status ? Answers : Asking;
+    };
+    constexpr std::array order{Answers, Refuses, Down, Asking, Unknown};
+    one.reach = Unknown;
+    one.endpoint = m_sources.addressOf(one.member.clientUrls.value(0));
+    one.unreachableUrls.clear();
+    const auto consider = [&](const QUrl &address, bool isAdvertised) {
+        const MemberState::Reach reach = reachAt(address, isAdvertised);
+        if (std::ranges::find(order, reach) < std::ranges::find(order, one.reach)) {
+            one.reach = reach;
+            one.endpoint = address;
+        }
+        return reach;
+    };
+    for (const QUrl &address : m_sources.endpoints())
+        consider(address, false);
+    for (const QString &url : one.member.clientUrls.mid(0, maxUrls)) {
+        if (const auto reach = consider(m_sources.addressOf(url), true); reach == Unknown || reach == Down)
+            one.unreachableUrls += url;
+    }
+
+    const auto probe = m_probes.find(one.endpoint);
+    one.error = probe == m_probes.end() ? std::nullopt : probe->second.error;
+    if (one.isKnownToRun())
+        one.answeredAt = probe->second.answeredAt;
+    if (!one.answers())
+        return;
+    one.status = probe->second.status;
+    one.now[Figure::RoundTrip] = probe->second.roundTrip;
+    for (const auto &[figure, bytes] : {std::pair{Figure::DatabaseSize, one.status->databaseSize},
+                                        {Figure::DatabaseInUse, one.status->databaseInUse},
+                                        {Figure::Quota, one.status->quota}}) {
+        if (bytes > 0)
+            one.now[figure] = double(bytes);
+    }
+}
+
+/// A member that is cut off may still name a former leader, or may count terms without one.
+void ClusterMonitor::findLeader()
+{
+    quint64 term = 0;
+    m_state.leaderId = 0;
+    for (const MemberState &one : m_state.members) {
+        // A learner never campaigns, so it does not notice that its leader is gone.
+        const bool counts =
+            one.answers() && one.status->leaderId != 0 && (!one.member.isLearner || !m_state.isListed);
+        if (counts && one.status->term >= term) {
+            term = one.status->term;
+            m_state.leaderId = one.status->leaderId;
+        }
+    }
+    const qint64 now = steadyNow();
+    if (m_state.leaderId != 0 && m_state.leaderId != m_lastLeader &&
+        std::exchange(m_lastLeader, m_state.leaderId) != 0)
+        m_state.leaderChanges.push_back(now);
+    std::erase_if(m_state.leaderChanges, [now](qint64 moment) { return moment < now - 15 * 60'000; });
+}
+
+void ClusterMonitor::findSubstitute()
+{
+    const bool isLost = std::ranges::all_of(m_sources.endpoints(), [this](const QUrl &address) {
+        const auto probe = m_probes.find(address);
+        return probe != m_probes.end() && probe->second.error && !probe->second.isRefused();
+    });
+    const auto other = std::ranges::find_if(m_state.members, [](const MemberState &one) {
+        return !one.member.isLearner && (one.answers() || one.reach == MemberState::Reach::Refuses);
+    });
+    m_state.substituteId = isLost && other != m_state.members.end() ? other->member.id : 0;
+}
+
+void ClusterMonitor::judgeUnreached(MemberState &one) const
+{
+    using enum MemberState::Reach;
+    if (m_state.isListed && one.member.name.isEmpty()) {
+        one.reach = NeverStarted;
+        return;
+    }
+    for (const MemberState &witness : m_state.members) {
+        // Servers that do not name themselves do not name their peers either.
+        if (witness.isKnownToRun() && !witness.metrics.empty() &&
+            witness.metrics.back().second.memberId != 0 && one.reach != Hidden)
+            one.reach = witness.metrics.back().second.activePeers.contains(one.member.id) ? Hidden : Down;
+    }
+    if (one.reach == Unknown && one.member.id == m_state.leaderId)
+        one.reach = Hidden;
+}
+
+void ClusterMonitor::record()
+{
+    const qint64 now = steadyNow();
+    for (MemberState &one : m_state.members) {
+        one.history.push_back(one.reach != MemberState::Reach::Down ? one.now : Reading());
+        one.history.back().time = now;
+        while (one.history.front().time < now - historySpan)
+            one.history.pop_front();
+    }
+    emit recorded();
+}
+
+} // namespace etcdscope

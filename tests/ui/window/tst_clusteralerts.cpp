@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/openkey.h"
+#include "tests/support/tcprelay.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/clusterfixture.h"
+
+#include <QApplication>
+#include <QElapsedTimer>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QSignalSpy>
+#include <QTabBar>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// What tab, rail and status line say of a real cluster while the Cluster workspace is hidden.
+class TestClusterAlerts : public QObject, ClusterFixture
+{
+    Q_OBJECT
+
+private slots:
+    void cleanup() { w.reset(); }
+
+    void aHiddenClusterAsksSparingly()
+    {
+        EtcdCluster cluster;
+        QVERIFY(cluster.start());
+        const TcpRelay wire(cluster.at(0).port()); // so that member has two addresses
+        open(settingsAt(wire.port()));
+        const auto raftIndex = [&cluster] {
+            const QByteArray json = cluster.at(0).etcdctl({"endpoint", "status", "-w", "json"});
+            return QJsonDocument::fromJson(json)[0][u"Status"][u"raftIndex"].toInteger();
+        };
+        const auto rounds = [this] { return state().members[0].history.size(); };
+        ETCDSCOPE_SOON(rounds() >= 3); // the members are listed once more when their status is known
+
+        for (const bool isBusy : {false, true}) {
+            QMap<QByteArray, QByteArrayList> calls; // by member
+            QObject counting;
+            connect(&w->view->session().network(), &NetworkAccess::operationStarted, &counting,
+                    [&](const Operation &call) {
+                        const bool isWire = call.endpoint.endsWith(':' + QByteArray::number(wire.port()));
+                        calls[isWire ? cluster.at(0).endpoint() : call.endpoint] += call.method;
+                    });
+            const QSignalSpy beats(&link().pulse(), &StorePulse::changed);
+            QElapsedTimer clock;
+            clock.start();
+            const qint64 index = raftIndex();
+            if (isBusy) // for all that the status tells, this could be a change of the members
+                cluster.at(0).etcdctl({"lease", "grant", "600"});
+            const size_t end = rounds() + 3;
+            ETCDSCOPE_SOON(rounds() >= end);
+            link().pulse().beat();
+            const qsizetype beaten = beats.size();
+            ETCDSCOPE_SOON(beats.size() > beaten); // so every beat that was counted has ended
+
+            // A slow machine only makes the bound wider. A timer may be 5 % early.
+            const qint64 allowed = clock.elapsed() / 4'750 + 1;
+            QCOMPARE(calls.size(), 3);
+            for (const auto &[member, methods] : calls.asKeyValueRange()) {
+                const qsizetype pulse = member == cluster.at(0).endpoint() ? beats.size() : 0;
+                const qsizetype statuses = methods.count("etcdserverpb.Maintenance/Status");
+                const qsizetype lists = methods.count("etcdserverpb.Cluster/MemberList");
+                const qsizetype metrics = methods.count("GET /metrics");
+                QVERIFY2(statuses + lists + metrics == methods.size(), methods.join(' ').constData());
+                QVERIFY2(metrics >= 2 && metrics <= allowed, methods.join(' ').constData());
+                QVERIFY2(statuses + lists - pulse <= allowed, methods.join(' ').constData());
+                QCOMPARE(lists > 0, isBusy && pulse > 0);
+            }
+            QCOMPARE(raftIndex(), index + isBusy);
+        }
+
+        cluster.at(0).etcdctl(
+            {"member", "add", "late", "--learner", "--peer-urls=http://" + deafAddress().toLatin1()});
+        ETCDSCOPE_SOON(tabWord() == u"Not started");
+        w.reset();
+    }
+
+    void anAlarmShowsInATabBehind_data()
+    {
+        QTest::addColumn<QByteArray>("alarm");
+        QTest::addColumn<QString>("word");
+        QTest::addColumn<QByteArray>("wayOut");
+        QTest::newRow("NOSPACE") << "NOSPACE"_ba << u"Full"_s << "Compact"_ba;
+        QTest::newRow("CORRUPT") << "CORRUPT"_ba << u"Corrupt"_s << "Remove this member"_ba;
+    }
+    void anAlarmShowsInATabBehind()
+    {
+        QFETCH(const QByteArray, alarm);
+        QFETCH(const QString, word);
+        QFETCH(const QByteArray, wayOut);
+        EtcdServer server;
+        QVERIFY(server.start());
+        server.etcdctl({"put", "/a", "1"});
+        open(settingsAt(server.port()));
+        QCOMPARE(tabWord(), QString()); // a single voter is only a note
+        QVERIFY(w->window.addSession(sessionOn(deafAddress())) && !w->view->isVisible());
+
+        const Alarm raised{state().members[0].member.id, alarm};
+        const Call<void> raising = link().maintenance()->setAlarm(raised, true);
+        ETCDSCOPE_SOON(tabWord() == word);
+        QVERIFY(w->window.findChild<QTabBar *>()->tabToolTip(0).contains(word));
+        QVERIFY(w->click("window.tabAlert") && w->view->isVisible());
+        ETCDSCOPE_SOON(w->says("findings", "alarm " + alarm));
+        QVERIFY(w->part("session.rail.cluster")->toolTip().contains(word));
+        QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
+
+        QVERIFY(w->trigger("view.keys") && w->says("status.alert", word.toUtf8() + ": writes are refused"));
+        QTest::keyClick(w->part("status.alert"), Qt::Key_Return);
+        QVERIFY(w->part("findings"));
+
+        QVERIFY(w->trigger("view.keys"));
+        auto *const keys = w->view->findChild<KeysWorkspace *>();
+        keys->goToKey("/a");
+        ETCDSCOPE_SOON(keys->current().value() == "1");
+        QVERIFY(w->type("valueText", "2") && w->trigger("keys.save") && w->click("saveConfirm"));
+        ETCDSCOPE_SOON(w->says("session.messages", "alarm " + alarm) &&
+                       w->says("session.stack", "The alarm " + alarm + " is raised"));
+        QVERIFY(!w->says("session.stack", "no leader") && !w->says("session.stack", "election"));
+        QVERIFY(w->click("session.showAlarm") && w->says("findings", wayOut));
+
+        QVERIFY(w->trigger("view.keys"));
+        const Call<void> disarming = link().maintenance()->setAlarm(raised, false);
+        ETCDSCOPE_SOON(tabWord().isEmpty() && !w->part("status.alert"));
+        QVERIFY(!w->part("session.rail.cluster")->toolTip().contains(word));
+    }
+
+    /// etcd 3.6 does not tell such a user its status.
+    void aUserWithFewRightsSeesTheAlarm()
+    {
+        EtcdServer server({.arguments = {u"--quota-backend-bytes=1000000"_s, u"--bcrypt-cost=4"_s}});
+        QVERIFY(server.start());
+        enableAuthentication(server);
+        SessionSettings settings = settingsAt(server.port());
+        settings.login = {u"ada"_s, u"pw"_s};
+        open(settings);
+        bool fits = true;
+        server.etcdctl({"--user=root:pw", "put", "/large"}, QByteArray(1'100'000, 'x'), &fits);
+        QVERIFY(!fits);
+        ETCDSCOPE_SOON(tabWord() == u"Full");
+        server.etcdctl({"--user=root:pw", "alarm", "disarm"});
+        ETCDSCOPE_SOON(tabWord() != u"Full");
+    }
+
+    void outOfReachIsNotDown()
+    {
+        EtcdCluster cluster;
+        for (const int member : {0, 1, 2})
+            cluster.addArguments(member, {u"--advertise-client-urls=http://"_s + deafAddress()});
+        QVERIFY(cluster.start());
+        open(settingsAt(cluster.at(0).port()));
+        ETCDSCOPE_SOON(std::ranges::count(state().members, MemberState::Reach::Hidden, &MemberState::reach) ==
+                           2 &&
+                       state().members[0].history.size() >= 2);
+        QCOMPARE(tabWord(), QString());
+
+        QVERIFY(w->trigger("view.cluster") && w->trigger("cluster.compareHashes"));
+        ETCDSCOPE_SOON(w->says("clusterMessage", "Nothing was compared"));
+        QVERIFY(w->says("clusterMessage", "m3: not reached") && !w->says("clusterMessage", "same data"));
+
+        QVERIFY(w->trigger("view.keys"));
+        cluster.killMember(2);
+        ETCDSCOPE_SOON(tabWord() == u"1 down");
+    }
+
+    void aDeadMemberIsNoLongerAtWork()
+    {
+        EtcdCluster cluster;
+        QVERIFY(cluster.start());
+        open(settingsAt(cluster.at(0).port()));
+        ETCDSCOPE_SOON(state().members[2].now[Figure::Calls] > 0 &&
+                       state().members[2].now[Figure::Behind] == 0);
+        cluster.killMember(2);
+        ETCDSCOPE_SOON(tabWord() == u"1 down");
+
+        QVERIFY(w->click("status.alert") && w->select("clusterMembers", "m3") &&
+                w->trigger("cluster.showMember"));
+        QVERIFY(w->select("memberFigures", "Database file"));
+        QCOMPARE(w->row("memberFigures", "behind") + w->row("memberFigures", "per second"), QByteArray());
+
+        ETCDSCOPE_SOON(state().leaderId != 0 && state().leaderId != state().members[2].member.id);
+        QVERIFY(w->trigger("cluster.add") && w->type("memberPeers", "http://" + deafAddress().toLatin1()) &&
+                w->click("memberLearner") && w->says("memberDanger", "Not running: m3"));
+        QVERIFY(w->type("memberTyped", w->view->session().name().toUtf8()) && w->click("memberConfirm"));
+        ETCDSCOPE_SOON(w->says("clusterMessage", "Not running: m3"));
+        QVERIFY(!w->says("clusterMessage", "five seconds"));
+
+        QVERIFY(w->trigger("view.keys"));
+        const QByteArray dead = QByteArray::number(state().members[2].member.id, 16);
+        cluster.at(0).etcdctl({"member", "remove", dead});
+        ETCDSCOPE_SOON(tabWord() == u"Two voters");
+        QCOMPARE(w->view->summary().alert.severity, Alert::Severity::Critical);
+
+        QVERIFY(w->click("status.alert"));
+        ETCDSCOPE_SOON(w->row("clusterMembers", "m1").contains("connected here"));
+        cluster.killMember(0);
+        ETCDSCOPE_SOON(w->row("clusterMembers", "m1").contains("Not reached"));
+        QVERIFY(!w->row("clusterMembers", "m1").contains("connected here"));
+    }
+
+    void withoutAQuorumNobodySignsIn()
+    {
+        EtcdCluster cluster({.arguments = {u"--bcrypt-cost=4"_s}}, 2);
+        QVERIFY(cluster.start());
+        enableAuthentication(cluster.at(0));
+        SessionSettings settings = settingsAt(cluster.at(0).port());
+        settings.login = {u"root"_s, u"pw"_s};
+        open(settings);
+        cluster.at(1).freeze();
+        ETCDSCOPE_SOON(state().isLeaderless());
+
+        w->view = w->window.addSession(std::make_unique<Session>(settings));
+        ETCDSCOPE_SOON(w->says("status.alert", "No leader: nobody can sign in"));
+        QVERIFY(w->says("session.messages", "Start the missing members") &&
+                w->says("session.messages", "member/snap/db"));
+        ETCDSCOPE_SOON(state().listError && link().keys().feed().lastError());
+        QVERIFY(!w->says("session.stack", "check the network"));
+        QVERIFY(w->click("status.alert") && w->says("findings", "Nobody can sign in"));
+        QVERIFY(!w->says("findings", "No member answers"));
+
+        QVERIFY(w->trigger("view.keys"));
+        cluster.at(1).thaw();
+        ETCDSCOPE_SOON(w->view->summary().level == SessionSummary::Level::Live &&
+                       !w->part("session.messages"));
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestClusterAlerts, QApplication)
+#include "tst_clusteralerts.moc"

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/stage/stageapply.h"
+#include "core/snapshot/snapshotopening.h"
+#include "tests/support/tcprelay.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/clusterfixture.h"
+#include "tests/unit/snapshot/boltfile.h"
+#include "ui/window/readonlyswitch.h"
+
+#include <QApplication>
+#include <QFile>
+#include <QSignalSpy>
+#include <QVersionNumber>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Upkeep that meets something in its way: a learner, the idle lock, a downgrade, a restored backup.
+class TestClusterUpkeep : public QObject, ClusterFixture
+{
+    Q_OBJECT
+
+private slots:
+    void cleanup() { w.reset(); }
+
+    void aFullLearnerIsNamedBeforeAnythingIsCompacted()
+    {
+        EtcdCluster cluster({.arguments = {u"--quota-backend-bytes=1450000"_s}}, 1);
+        QVERIFY(cluster.start() && cluster.addLearner());
+        const EtcdServer &server = cluster.at(0);
+        bool fits = true;
+        for (int i = 0; i < 100 && fits; ++i)
+            server.etcdctl({"put", "/large"}, QByteArray(1'320'000, 'x'), &fits);
+        server.etcdctl({"del", "/large"});
+        open(settingsAt(server.port()));
+        QVERIFY(w->trigger("view.cluster") && w->trigger("maintenance.recover"));
+        ETCDSCOPE_SOON(w->says("planProblem", "Promote it or remove it"));
+        QVERIFY(!w->part("planConfirm")->isEnabled());
+
+        QVERIFY(cluster.promoteLearner());
+        ETCDSCOPE_SOON(state().quorum().running == 2);
+        QVERIFY(w->confirm("plan"));
+        ETCDSCOPE_SOON(w->says("runTitle", "a write succeeded"));
+    }
+
+    void theIdleLockWaitsForWork_data()
+    {
+        QTest::addColumn<QByteArray>("work");
+        for (const char *work : {"maintenance", "Apply", "copy"})
+            QTest::newRow(work) << QByteArray(work);
+    }
+    /// All begin by reading, so no write is under way while the wire is paused.
+    void theIdleLockWaitsForWork()
+    {
+        QFETCH(const QByteArray, work);
+        EtcdServer server;
+        QVERIFY(server.start());
+        TcpRelay wire(server.port());
+        SessionSettings settings = settingsAt(wire.port());
+        settings.environment.kind = Environment::Kind::Production;
+        open(settings);
+        if (work == "copy") {
+            link().keys().setIsCopiedTo(true); // as a CopyRun does
+        } else if (work == "maintenance") {
+            QVERIFY(w->trigger("view.cluster") && w->trigger("maintenance.defragment") &&
+                    w->type("planTyped", w->view->session().name().toUtf8()) && w->click("planConfirm"));
+        } else {
+            link().keys().stage().put({Write::create("/a", "1")});
+            link().keys().apply().start(StageApply::Manner::AtOnce);
+        }
+        wire.setPaused(true);
+        Relock &relock = w->view->readOnly().relock();
+        const QSignalSpy looks(&relock, &Relock::counted);
+        relock.setIdleTime(std::chrono::milliseconds(50));
+        ETCDSCOPE_SOON(looks.size() > 30 || w->view->session().isReadOnly());
+        QVERIFY(!w->view->session().isReadOnly());
+
+        wire.setPaused(false);
+        link().keys().setIsCopiedTo(false);
+        ETCDSCOPE_SOON(w->view->session().isReadOnly());
+        QCOMPARE(w->says("runTitle", "is done"), work == "maintenance");
+        QCOMPARE(server.etcdctl({"get", "/a"}) == "/a\n1\n", work == "Apply");
+        w.reset();
+    }
+
+    void aDowngradeHasTheTargetThatTheClusterReports()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        open(settingsAt(server.port()));
+        const QVersionNumber version = state().newestVersion();
+        if (version < QVersionNumber(3, 5))
+            QSKIP("needs etcd 3.5");
+        const QByteArray target = "3." + QByteArray::number(version.minorVersion() - 1);
+        const bool isReported = version >= QVersionNumber(3, 6);
+        QVERIFY(w->trigger("view.cluster") && w->trigger("maintenance.downgrade") &&
+                w->trigger("maintenance.enableDowngrade") && w->confirm("downgrading", true));
+        ETCDSCOPE_SOON(w->says("downgradeTitle", isReported ? "A downgrade to " + target + " is enabled"
+                                                            : "A downgrade is enabled"_ba));
+        if (isReported) {
+            ETCDSCOPE_SOON(tabWord() == u"Downgrading" &&
+                           state().members[0].status->storageVersion.startsWith(target));
+            QVERIFY(w->click("status.alert") && w->says("findings", "the members with etcd " + target));
+            QVERIFY(!w->says("clusterVerdict", "All is well") && w->click("findingStep"));
+        }
+
+        QVERIFY(w->trigger("maintenance.cancelDowngrade") && w->confirm("downgrading"));
+        ETCDSCOPE_SOON(w->says("downgradeTitle", "is possible") ||
+                       w->says("downgradeTitle", "not validated"));
+        QVERIFY(w->says("downgradeTitle", "is possible"));
+    }
+
+    void aRestoreThatIsAheadIsNoticedAtOnce()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        server.etcdctl({"put", "/a", "1"});
+        QVERIFY(server.saveBackup());
+        for (int term = 0; term < 2; ++term) {
+            server.kill();
+            QVERIFY(server.restart());
+        }
+        TcpRelay wire(server.port());
+        open(settingsAt(wire.port()));
+        const LiveFeed &feed = link().keys().feed();
+        ETCDSCOPE_SOON(feed.state() == LiveFeed::State::Live);
+        const QSignalSpy replaced(&feed, &LiveFeed::historyReplaced);
+
+        wire.setListening(false);
+        wire.dropConnections();
+        if (state().newestVersion() >= QVersionNumber(3, 5, 10)) {
+            QVERIFY(server.restoreBackup({u"--bump-revision=4"_s, u"--mark-compacted"_s}));
+        } else { // the same by hand
+            QVERIFY(server.restoreBackup());
+            for (int i = 0; i < 4; ++i)
+                server.etcdctl({"put", "/bump", "1"});
+            server.etcdctl({"compact", "6"});
+        }
+        wire.setListening(true);
+        ETCDSCOPE_SOON(feed.state() == LiveFeed::State::Live && feed.position().value == 6);
+        QCOMPARE(replaced.size(), 1);
+        QVERIFY(w->says("session.messages", "restored from a backup"));
+
+        server.kill();
+        QVERIFY(server.restart());
+        server.etcdctl({"put", "/b", "1"});
+        ETCDSCOPE_SOON(feed.state() == LiveFeed::State::Live && feed.position().value == 7);
+        QCOMPARE(replaced.size(), 1);
+        w.reset();
+    }
+
+    void aLearnerInASnapshotMayHaveBeenPromoted_data()
+    {
+        QTest::addColumn<QByteArray>("version");
+        QTest::addColumn<bool>("isLearner");
+        QTest::addColumn<bool>("isDoubted");
+        QTest::newRow("3.5") << "3.5.0"_ba << true << true;
+        QTest::newRow("3.5, voters only") << "3.5.0"_ba << false << false;
+        QTest::newRow("3.6") << "3.6.0"_ba << true << false;
+    }
+    void aLearnerInASnapshotMayHaveBeenPromoted()
+    {
+        QFETCH(const QByteArray, version);
+        QFETCH(const bool, isLearner);
+        QFETCH(const bool, isDoubted);
+        using B = BoltFile;
+        const QByteArray member = R"({"name":"m","isLearner":)"_ba + (isLearner ? "true}" : "false}");
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(u"a.db"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(B().finish(
+            {B::bucket("cluster", {{"clusterVersion", version}}), B::bucket("key", {B::put(2, "/a", "1")}),
+             B::bucket("members", {{"a", member}}), B::bucket("meta", std::vector<B::Item>())}));
+        file.close();
+        SnapshotOpening opening(file.fileName());
+        QVERIFY(QSignalSpy(&opening, &SnapshotOpening::finished).wait(30'000) && !opening.fault());
+
+        QSettings settings(folder.filePath(u"a.ini"_s), QSettings::IniFormat);
+        MainWindow window(settings, {clusterWorkspace()});
+        window.show();
+        QVERIFY(window.addSession(std::make_unique<Session>(SessionSettings(), opening.services())));
+        const auto list = [&window] { return window.findChild<QAbstractItemView *>(u"snapshotMembers"_s); };
+        ETCDSCOPE_SOON(list() && list()->model()->rowCount() == 1);
+        const auto *const note = window.findChild<QLabel *>(u"snapshotLearners"_s);
+        QCOMPARE(note->isVisible() && note->text().contains(u"3.5.20"), isDoubted);
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestClusterUpkeep, QApplication)
+#include "tst_clusterupkeep.moc"

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/alerttext.h"
+
+#include "ui/cluster/findingtext.h"
+#include "ui/cluster/membertext.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+Alert AlertText::of(const ClusterState &state, const QDateTime &now)
+{
+    using enum ClusterFinding::Severity;
+    const std::vector<ClusterFinding> findings = findingsOf(state, now);
+    if (findings.empty() || findings[0].severity == Note ||
+        findings[0].kind == ClusterFinding::Kind::NothingAnswers)
+        return {};
+    const ClusterFinding &worst = findings[0];
+    const auto [word, meaning] = words(worst, state);
+    const FindingText text = FindingText::of(worst, state, false);
+    return {.severity = worst.severity == Critical ? Alert::Severity::Critical : Alert::Severity::Warning,
+            .word = word,
+            .summary = meaning.isEmpty()
+                           ? word
+                           : tr("%1: %2", "a finding in a word, what it means").arg(word, meaning),
+            .detail = text.headline + u' ' + text.advice,
+            .isAlarm = !state.alarms.empty(),
+            .blocksSession = worst.kind == ClusterFinding::Kind::NoSignIn};
+}
+
+std::pair<QString, QString> AlertText::words(const ClusterFinding &finding, const ClusterState &state)
+{
+    using enum ClusterFinding::Kind;
+    const QString member = finding.memberId == 0 ? QString() : MemberText::name(state, finding.memberId);
+    const auto down = std::ranges::count(state.members, MemberState::Reach::Down, &MemberState::reach);
+    switch (finding.kind) {
+    case EndpointLost:
+        return {tr("Endpoint lost"), tr("another member answers")};
+    case NoSignIn:
+        return {tr("No leader"), tr("nobody can sign in")};
+    case NoQuorum:
+        return {tr("No quorum"), tr("writes are refused")};
+    case NoLeader:
+        return {tr("No leader"), tr("writes are refused")};
+    case Corrupt:
+        return {tr("Corrupt"), tr("writes are refused")};
+    case NoSpace:
+        return {tr("Full"), tr("writes are refused")};
+    case HashesDiffer:
+        return {tr("Data differs"), {}};
+    case QuorumAtRisk:
+        return {down > 0 ? tr("%1 down", "a number of members").arg(down) : tr("Not started"),
+                tr("the quorum is at risk")};
+    case TwoVoters:
+        return {tr("Two voters"), tr("the quorum is at risk")};
+    case MemberDown:
+        return {tr("%1 down", "a number of members").arg(down), down == 1 ? member : QString()};
+    case NearQuota:
+        return {tr("Almost full"), member};
+    case CertificateEnds:
+        return {tr("Certificate"), finding.figure > 0 ? tr("expires soon") : tr("has expired")};
+    case SlowLog:
+    case SlowCommit:
+        return {tr("Slow disk"), member};
+    case SlowPeers:
+        return {tr("Slow peers"), member};
+    case FailedCalls:
+        return {tr("Calls fail"), member};
+    case LeaderChanges:
+        return {tr("Unstable"), tr("the leader keeps changing")};
+    case Behind:
+        return {tr("Lagging"), member};
+    case SharedAddress:
+        return {tr("Same address"), member};
+    case NeverStarted:
+        return {tr("Not started"), member};
+    case Downgrade:
+        return {finding.words.isEmpty() ? tr("Older version") : tr("Downgrading"), {}};
+    case VersionsDiffer:
+        return {tr("Mixed versions"), {}};
+    case Unused:
+        return {tr("Fragmented"), member};
+    default:
+        return {tr("Member error"), member};
+    }
+}
+
+} // namespace etcdscope

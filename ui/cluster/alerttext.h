@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/findings.h"
+#include "ui/workspace/alert.h"
+
+#include <QCoreApplication>
+
+#include <utility>
+
+namespace etcdscope {
+
+/// The worst finding in a word.
+struct AlertText
+{
+    Q_DECLARE_TR_FUNCTIONS(AlertText)
+
+public:
+    /// Empty if there are only notes. Also empty if nothing answers: the state of the session says that.
+    [[nodiscard]] static Alert of(const ClusterState &state, const QDateTime &now);
+
+private:
+    /// The word, and what it means in a few more.
+    [[nodiscard]] static std::pair<QString, QString> words(const ClusterFinding &finding,
+                                                           const ClusterState &state);
+};
+
+} // namespace etcdscope

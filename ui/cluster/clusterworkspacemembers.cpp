@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// How a ClusterWorkspace asks about a change of the members, and sends it.
+#include "core/base/chained.h"
+#include "ui/cluster/clusterworkspace.h"
+#include "ui/cluster/membersheet.h"
+#include "ui/cluster/membertext.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/sheetstack.h"
+
+#include <QPointer>
+
+namespace etcdscope {
+
+void ClusterWorkspace::ask(MemberChange::Kind kind)
+{
+    MemberChange change{.kind = kind};
+    if (!change.adds() && selected()) {
+        change.id = selected()->member.id;
+        change.peerUrls = selected()->member.peerUrls;
+    }
+    auto *const sheet = new MemberSheet(*m_target, m_monitor, change);
+    connect(sheet, &MemberSheet::confirmed, this, [this, sheet] { send(*sheet); });
+    m_sheets->present(sheet);
+}
+
+/// The sheet stays until the change has happened, so that nothing has to be typed again after a refusal.
+void ClusterWorkspace::send(MemberSheet &sheet)
+{
+    const MemberChange change = sheet.change();
+    for (const QString &url : change.adds() ? change.peerUrls : QStringList())
+        m_newcomers[url] = {sheet.name(), sheet.clientUrl()};
+    if (const QUrl leader = m_monitor.endpointFor(change); !leader.isEmpty())
+        m_monitor.trust(leader); // the sheet has named it
+    m_sheets->message().dismiss();
+    sheet.setSending(true);
+
+    letFinish(
+        m_monitor.apply(change), this, [this, change, open = QPointer(&sheet)](const Result<void> &result) {
+            if (result) {
+                m_awaitedPeer = change.adds() ? change.peerUrls.first() : QString();
+                if (open && open == m_sheets->sheet())
+                    m_sheets->closeSheet();
+                return emit messageRequested(change.kind == MemberChange::Kind::MoveLeader
+                                                 ? tr("The leader has handed over")
+                                                 : tr("The members were changed"));
+            }
+            if (open)
+                open->setSending(false);
+            const Error &error = result.error();
+            QString why = changeFailureText(error);
+            if (error.serverMessage.contains(u"unhealthy cluster") ||
+                error.serverMessage.contains(u"not enough started members")) {
+                const QString missing = MemberText::missingVoters(state(), change.id);
+                why = missing.isEmpty() ? tr("The cluster protects its quorum: the voters have to be "
+                                             "connected for five seconds "
+                                             "first. (%1)")
+                                              .arg(error.serverMessage)
+                                        : tr("%1 (%2)").arg(missing, error.serverMessage);
+            }
+            const QString text = error.mayHaveHappened()
+                                     ? tr("No answer came, and the change cannot be seen in the member list. "
+                                          "It may have happened, or may still happen. %1")
+                                     : tr("Nothing was changed. %1");
+            m_sheets->message().showMessage(MessageBar::Severity::Error, text.arg(why), error.toString());
+        });
+}
+
+} // namespace etcdscope

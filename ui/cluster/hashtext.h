@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clusterstate.h"
+
+#include <QCoreApplication>
+
+namespace etcdscope {
+
+/// The outcome of a HashCheck in words.
+struct HashText
+{
+    Q_DECLARE_TR_FUNCTIONS(HashText)
+
+public:
+    /// Precondition: the check has ended without an error, and no hashes differ.
+    [[nodiscard]] static QString of(const ClusterState &state);
+};
+
+} // namespace etcdscope

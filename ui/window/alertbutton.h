@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/workspace/alert.h"
+
+#include <QAbstractButton>
+
+namespace etcdscope {
+
+/// Paints the mark of an alert, filling `place`: a red disc or an amber triangle, with an exclamation mark.
+void paintAlertMark(QPainter &painter, const QRectF &place, Alert::Severity severity,
+                    const QPalette &palette);
+
+/// The words of an alert in its colour. A click leads to the finding. Hidden while there is no alert.
+class AlertButton final : public QAbstractButton
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(AlertButton)
+
+public:
+    enum class Form {
+        Word,    ///< for a tab, which has its mark elsewhere
+        Summary, ///< with the mark
+    };
+
+    AlertButton(Form form, QWidget *parent);
+
+    void setAlert(const Alert &alert);
+
+    [[nodiscard]] QSize sizeHint() const override;
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    [[nodiscard]] int indent() const;
+
+    const Form m_form;
+    Alert::Severity m_severity = Alert::Severity::None;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QString>
+
+namespace etcdscope {
+
+/// The worst finding about a cluster, as its tab, the rail and the status line show it. Plain text.
+struct Alert
+{
+    enum class Severity { None, Warning, Critical };
+
+    Severity severity = Severity::None;
+    QString word = {};          ///< "Full"
+    QString summary = {};       ///< begins with the word: "Full: writes are refused"
+    QString detail = {};        ///< what it is and what helps, in sentences
+    bool isAlarm = false;       ///< an alarm of etcd is raised, also if something else is worse
+    bool blocksSession = false; ///< nothing can be read, and only `detail` says why
+
+    explicit operator bool() const { return severity != Severity::None; }
+    friend bool operator==(const Alert &, const Alert &) = default;
+};
+
+} // namespace etcdscope
