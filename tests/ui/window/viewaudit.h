@@ -250,7 +250,7 @@ private:
             return std::ranges::any_of(button->group()->buttons(),
                                        [&](QWidget *one) { return reached.contains(one); });
         return button->objectName() == u"searchClear" || button->parent()->inherits("QTabBar") ||
-               button->parent()->inherits("QLineEdit");
+               button->parent()->inherits("etcdscope::TabEnd") || button->parent()->inherits("QLineEdit");
     }
 
     /// With the focus, at least as much as a text cursor must differ by 3:1 from the picture without.
