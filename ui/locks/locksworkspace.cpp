@@ -177,10 +177,25 @@ bool LocksWorkspace::matches(const ObservedLock &lock, const QString &text) cons
            });
 }
 
+QByteArrayList LocksWorkspace::expiredLocks() const
+{
+    QByteArrayList expired;
+    for (const Link *link : m_links) {
+        for (const auto &[id, lock] : link->lockObserver()->locks()) {
+            if (LockText(lock, m_leases).hasExpired())
+                expired += id;
+        }
+    }
+    std::ranges::sort(expired);
+    return expired;
+}
+
 void LocksWorkspace::updateRows()
 {
+    m_expired = expiredLocks();
     ListGroup contended{.title = tr("Others wait"), .warns = true};
     ListGroup held{.title = tr("Held")};
+    ListGroup expired{.title = tr("Expired")};
     ListGroup letGo{.title = tr("Let go while you watched"), .link = tr("Clear")};
     const QString text = filterText();
     for (const Link *link : m_links) {
@@ -189,11 +204,12 @@ void LocksWorkspace::updateRows()
             if (matches(lock, text))
                 (lock.queue.empty() && !lock.claim()         ? letGo
                  : lock.queue.size() > 1 && !lock.isElection ? contended
+                 : std::ranges::binary_search(m_expired, id) ? expired
                                                              : held)
                     .rows.push_back(id);
         }
     }
-    list().setGroups({contended, held, letGo});
+    list().setGroups({contended, held, expired, letGo});
 }
 
 QString LocksWorkspace::doubtAbout(Link &link) const
@@ -252,6 +268,8 @@ void LocksWorkspace::explainList()
 
 void LocksWorkspace::updateCells()
 {
+    if (isVisible() && m_expired != expiredLocks()) // no key changes when a Kubernetes lease expires
+        return rowsChanged();
     if (current() && !m_page) {
         m_page = new LockPage([this] { return current(); }, m_leases, m_actions);
         connect(m_page, &LockPage::currentChanged, this, &LocksWorkspace::cellsChanged);

@@ -46,6 +46,8 @@ private:
     [[nodiscard]] QString doubtAbout(Link &link) const;
     [[nodiscard]] bool matches(const ObservedLock &lock, const QString &text) const;
 
+    [[nodiscard]] QByteArrayList expiredLocks() const;
+
     [[nodiscard]] Link *linkOf(const QByteArray &id) const;
     [[nodiscard]] const ObservedLock *find(const QByteArray &id) const;
     [[nodiscard]] const ObservedLock *current() const { return find(list().current()); }
@@ -63,6 +65,7 @@ private:
     PrefixRow *m_prefixes;
     LockActions m_actions;
     QAction *m_acquire = nullptr;
+    QByteArrayList m_expired;   // as the rows are grouped
     LockPage *m_page = nullptr; // made when it is needed
 };
 

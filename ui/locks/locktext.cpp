@@ -57,6 +57,11 @@ bool LockText::listsWaiting() const
     return m_lock.recipe() != LockRecipe::SingleKey && m_lock.recipe() != LockRecipe::Kubernetes;
 }
 
+bool LockText::hasExpired() const
+{
+    return !m_lock.queue.empty() && isLapsed(m_lock.queue.front().contender);
+}
+
 ListCell LockText::name() const
 {
     return {.text = shortName(m_lock.recipe() == LockRecipe::Kubernetes ? m_lock.name : m_lock.place()),
@@ -110,7 +115,7 @@ ListCell LockText::holder() const
 
 ListCell LockText::heldFor() const
 {
-    if (m_lock.queue.empty())
+    if (m_lock.queue.empty() || hasExpired())
         return {};
     const LockTurn &turn = m_lock.queue.front();
     if (turn.contender.acquireTime != 0)

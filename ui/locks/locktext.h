@@ -25,6 +25,10 @@ public:
     /// "v3 · lock of etcd's own clients".
     [[nodiscard]] static QString recipe(LockRecipe recipe, bool isElection);
 
+    /// Whether the holder of a Kubernetes lease has stopped renewing it. The object stays, and still names
+    /// it.
+    [[nodiscard]] bool hasExpired() const;
+
     // The cells of the list.
     [[nodiscard]] ListCell name() const;
     [[nodiscard]] ListCell holder() const;
