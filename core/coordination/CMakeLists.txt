@@ -25,6 +25,7 @@ etcdscope_room(
   observedlock.h
   USES
   base
+  kubernetes
   store
   keys
   edit)

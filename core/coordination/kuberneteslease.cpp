@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/kuberneteslease.h"
 
-#include "core/base/wire.h"
+#include "core/kubernetes/protobuffields.h"
 
 #include <QByteArrayView>
 #include <QDateTime>
@@ -13,36 +13,6 @@ namespace etcdscope {
 
 namespace {
 
-/// Reads the fields of a protobuf message. A missing field is empty or 0. A malformed message sets
-/// `isBroken`.
-struct Fields
-{
-    QByteArrayView bytes;
-    quint64 number = 0;
-    bool &isBroken;
-
-    Fields operator[](quint32 field) const
-    {
-        Fields found{{}, 0, isBroken};
-        const char *const end = bytes.data() + bytes.size();
-        for (const char *at = bytes.data(); at != end;) {
-            wire::Head head;
-            const bool isRead = wire::readHead(at, end, head) == wire::Outcome::Ok;
-            const quint64 size = head.type == wire::Type::Length ? head.value : 0;
-            if (!isRead || size > quint64(end - at)) {
-                isBroken = true;
-                break;
-            }
-            if (head.field == field) {
-                found.bytes = {at, qsizetype(size)};
-                found.number = head.type == wire::Type::Varint ? head.value : 0;
-            }
-            at += size;
-        }
-        return found;
-    }
-};
-
 bool isLeaseType(QByteArrayView apiVersion, QByteArrayView kind)
 {
     return apiVersion.startsWith("coordination.k8s.io/") && kind == "Lease";
@@ -52,10 +22,10 @@ bool isLeaseType(QByteArrayView apiVersion, QByteArrayView kind)
 std::optional<KubernetesLease> fromProtobuf(QByteArrayView bytes)
 {
     bool isBroken = false;
-    const Fields envelope{bytes, 0, isBroken};
-    const Fields type = envelope[1];
-    const Fields spec = envelope[2][2];
-    const auto timeOf = [](const Fields &time) {
+    const ProtobufFields envelope{bytes, 0, isBroken};
+    const ProtobufFields type = envelope[1];
+    const ProtobufFields spec = envelope[2][2];
+    const auto timeOf = [](const ProtobufFields &time) {
         constexpr quint64 year10000 = 253'402'300'800;
         return time[1].number < year10000
                    ? qint64(time[1].number * 1'000 + time[2].number / 1'000'000 % 1'000)
@@ -84,9 +54,9 @@ std::optional<KubernetesLease> fromJson(const QByteArray &text)
 
 std::optional<KubernetesLease> decodeKubernetesLease(const QByteArray &value)
 {
-    const QByteArrayView magic("k8s\0", 4);
-    return value.startsWith(magic) ? fromProtobuf(QByteArrayView(value).sliced(magic.size()))
-                                   : fromJson(value);
+    return value.startsWith(kubernetesProtobufMagic)
+               ? fromProtobuf(QByteArrayView(value).sliced(kubernetesProtobufMagic.size()))
+               : fromJson(value);
 }
 
 } // namespace etcdscope

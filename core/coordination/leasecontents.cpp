@@ -2,6 +2,7 @@
 #include "core/coordination/leasecontents.h"
 
 #include "core/base/chained.h"
+#include "core/edit/guard/writecheck.h"
 #include "core/edit/removal.h"
 #include "core/store/lockrecipe.h"
 #include "core/store/readsteps.h"
@@ -74,7 +75,14 @@ LeaseContents restorable(const LeaseContents &contents)
 
 Call<qint64> revokeAsSeen(LeaseBoard &board, KeySpace &keys, const LeaseContents &seen)
 {
-    auto reading = readContents(board.leases(), keys.store(), seen.id, LeaseBoard::mostLastKeys);
+    std::vector<Write> removals;
+    std::ranges::transform(seen.entries, std::back_inserter(removals), &Write::remove);
+    CheckedWrites checked = CheckedWrites::of(std::move(removals));
+    checked.isPart = seen.entries.size() < seen.keys.size();
+    auto reading = afterCheck<LeaseContents>(
+        checkWrites(keys.store(), {}, std::move(checked)), &board, [&board, &keys, id = seen.id] {
+            return readContents(board.leases(), keys.store(), id, LeaseBoard::mostLastKeys);
+        });
     return chained<qint64>(
         std::move(reading), &board, [&board, &keys, seenKeys = seen.keys](const Result<LeaseContents> &now) {
             if (!now) {

@@ -22,6 +22,10 @@ etcdscope_room(
   bulk/rangereader.h
   draft.cpp
   draft.h
+  guard/writecheck.cpp
+  guard/writecheck.h
+  guard/writeguard.cpp
+  guard/writeguard.h
   journal.cpp
   journal.h
   journalrecovery.cpp
@@ -67,6 +71,7 @@ etcdscope_room(
   writerun.h
   USES
   base
+  kubernetes
   preferences
   store
   keys

@@ -2,6 +2,7 @@
 #include "core/edit/keywriter.h"
 
 #include "core/base/chained.h"
+#include "core/edit/guard/writecheck.h"
 #include "core/edit/orderedcreation.h"
 #include "core/edit/writerun.h"
 
@@ -69,8 +70,10 @@ quint64 KeyWriter::begin(const RunTag &tag, std::vector<Write> writes)
     const TimeToLive timeToLive = writes.front().timeToLive;
     m_runs.push_back({id, key, nullptr, {}});
     if (m_leases && timeToLive.kind == TimeToLive::Kind::Seconds) {
+        // The time of the lease would run while the guard asks.
         m_runs.back().granting =
-            m_leases->grant(timeToLive.seconds)
+            afterCheck<LeaseState>(checkWrites(m_store, tag, CheckedWrites::of(writes)), this,
+                                   [this, timeToLive] { return m_leases->grant(timeToLive.seconds); })
                 .then(this, [this, tag, id, key, writes](const Result<LeaseState> &lease) {
                     if (lease)
                         commit(tag, writes, lease->id);

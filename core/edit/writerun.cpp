@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/writerun.h"
 
+#include "core/edit/guard/writecheck.h"
 #include "core/edit/writebatch.h"
 
 #include <QPointer>
@@ -93,17 +94,35 @@ void WriteRun::start()
     if (m_state != State::Ready)
         return;
     setState(State::Running);
-    keepFormerValues();
+    checkAndKeep();
     prepare();
     pump();
 }
 
-void WriteRun::keepFormerValues()
+/// The guard asks first. Then the former values go to the disk.
+void WriteRun::checkAndKeep()
 {
-    if (!m_journal.log() || settled() == total())
-        return;
-    m_keeping = m_journal.beginWrites(m_tag, std::make_shared<OpenWrites>(m_writes, m_outcomes));
-    m_keeping.then(this, [this](const Result<void> &) { pump(); });
+    const auto keep = [this] {
+        if (m_journal.log() && settled() != total()) {
+            m_keeping = m_journal.beginWrites(m_tag, std::make_shared<OpenWrites>(m_writes, m_outcomes));
+            m_keeping.then(this, [this](const Result<void> &) { pump(); });
+        }
+    };
+    const auto pending = [this](quint32 group) {
+        return outcomeOf(group) == Outcome::Pending ? m_writes->at(group) : std::vector<Write>();
+    };
+    m_keeping = checkWrites(m_store, m_tag, {m_writes->size(), pending, m_writes->hasValues()});
+    if (!m_keeping.isActive())
+        return keep();
+    m_keeping.then(this, [this, keep](const Result<void> &checked) {
+        if (!checked) {
+            for (quint32 group = 0; m_persistence == Persistence::Once && group < total(); ++group)
+                setOutcome(group, Outcome::Refused, checked.error());
+            return fail(checked.error());
+        }
+        keep();
+        pump();
+    });
 }
 
 void WriteRun::resume()
@@ -114,7 +133,7 @@ void WriteRun::resume()
     m_backoff.reset();
     m_refusals = 0;
     setState(State::Running);
-    keepFormerValues();
+    checkAndKeep();
     QMetaObject::invokeMethod(this, &WriteRun::pump, Qt::QueuedConnection);
 }
 

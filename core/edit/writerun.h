@@ -79,7 +79,8 @@ public:
     void keepOrder() { m_mostFlights = 1; }
     /// Sends each group in a transaction of its own. Call it before start().
     void keepGroupsApart() { m_largestBatch = 1; }
-    /// Sends the first writes before it returns, unless the journal is kept on disk.
+    /// Sends the first writes before it returns, unless the journal is kept on disk or checkWrites() takes
+    /// longer. If the user declines its question, the run fails; resume() asks again.
     void start();
     /// Sends nothing more. The run comes to rest when all open transactions have ended, or after a second.
     void cancel();
@@ -167,7 +168,7 @@ private:
         quint32 last;
     };
 
-    void keepFormerValues();
+    void checkAndKeep();
     [[nodiscard]] std::optional<WriteBatch> nextBatch();
     void launch(WriteBatch batch);
     void answered(Flight *flight, const Result<TransactionResult> &result);
@@ -195,7 +196,7 @@ private:
     std::deque<Span> m_work;
     std::list<WriteBatch> m_again; // to be sent again, or to be read if their answers were lost
     std::vector<std::unique_ptr<Flight>> m_flights;
-    Call<void> m_keeping; // of the former values
+    Call<void> m_keeping; // the check of the guard, then the former values
     QTimer m_progress;
     QTimer m_retry;
     QTimer m_patience; // until a cancelled run stops waiting

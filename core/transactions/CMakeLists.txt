@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   handtransaction.cpp
   handtransaction.h
+  transactioncheck.cpp
+  transactioncheck.h
   txnparser.cpp
   txnparser.h
   txnsource.cpp

@@ -2,8 +2,10 @@
 #include "core/transactions/handtransaction.h"
 
 #include "core/base/chained.h"
+#include "core/edit/guard/writecheck.h"
 #include "core/edit/journal.h"
 #include "core/store/readsteps.h"
+#include "core/transactions/transactioncheck.h"
 
 #include <algorithm>
 #include <map>
@@ -188,17 +190,8 @@ Call<TransactionResult> commitByHand(KeyStore &store, Journal &journal, const Ru
     });
 }
 
-} // namespace
-
-TransactionFacts factsOf(const Transaction &transaction)
-{
-    TransactionFacts facts;
-    facts.operations = addTransaction(facts, transaction);
-    return facts;
-}
-
-Call<TransactionResult> runByHand(KeyStore &store, Journal &journal, const Transaction &transaction,
-                                  bool keepsFormer)
+Call<TransactionResult> keepAndCommit(KeyStore &store, Journal &journal, const Transaction &transaction,
+                                      bool keepsFormer)
 {
     const Transaction sent = prepared(transaction, keepsFormer);
     const RunTag tag = journal.newRun(RunTag::Kind::Transaction);
@@ -218,6 +211,24 @@ Call<TransactionResult> runByHand(KeyStore &store, Journal &journal, const Trans
                     return commitByHand(store, journal, tag, sent, writes);
                 });
         });
+}
+
+} // namespace
+
+TransactionFacts factsOf(const Transaction &transaction)
+{
+    TransactionFacts facts;
+    facts.operations = addTransaction(facts, transaction);
+    return facts;
+}
+
+Call<TransactionResult> runByHand(KeyStore &store, Journal &journal, const Transaction &transaction,
+                                  bool keepsFormer)
+{
+    return afterCheck<TransactionResult>(checkTransaction(store, transaction), &journal,
+                                         [&store, &journal, transaction, keepsFormer] {
+                                             return keepAndCommit(store, journal, transaction, keepsFormer);
+                                         });
 }
 
 KeyRange rangeOf(const Condition &condition)

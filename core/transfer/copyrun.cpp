@@ -6,6 +6,7 @@
 #include "core/base/onworker.h"
 #include "core/base/steadytime.h"
 #include "core/base/wholefile.h"
+#include "core/edit/guard/writecheck.h"
 #include "core/edit/keyspace.h"
 #include "core/store/leases.h"
 #include "core/store/readsteps.h"
@@ -244,7 +245,13 @@ void CopyRun::prepareWrites(const std::shared_ptr<std::vector<KeyPair>> &taken)
     m_step.then(this, [this, taken, fail](const Result<void> &read) {
         if (!read && read.error().kind != ErrorKind::Compacted) // then the keys count as new
             return fail(read.error());
-        m_step = grantLeases(*taken);
+        // The guard asks first, so that no lease runs out meanwhile.
+        const CheckedWrites writes{
+            .groups = quint32(taken->size()),
+            .at = [this, taken](quint32 i) { return std::vector{m_job.choices.writeOf((*taken)[i])}; },
+            .isPart = m_afterPart.passed < m_job.total};
+        m_step = afterCheck<void>(checkWrites(m_to.store(), {m_job.run}, writes), this,
+                                  [this, taken] { return grantLeases(*taken); });
         m_step.then(this, [this, taken, fail](const Result<void> &granted) {
             granted ? write(*taken) : fail(granted.error());
         });

@@ -33,6 +33,7 @@ const QMap<QString, Rooms> &coreOrder()
     static const QMap<QString, Rooms> order = {
         {QStringLiteral("core/base"), rooms("")},
         {QStringLiteral("core/values"), rooms("base")},
+        {QStringLiteral("core/kubernetes"), rooms("base")},
         {QStringLiteral("core/playground"), rooms("base")},
         {QStringLiteral("core/net"), rooms("base")},
         {QStringLiteral("core/tunnel"), rooms("base")},
@@ -43,13 +44,13 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/snapshot"), rooms("base store")},
         {QStringLiteral("core/keys"), rooms("base store")},
         {QStringLiteral("core/preferences"), rooms("base values")},
-        {QStringLiteral("core/edit"), rooms("base preferences store keys")},
+        {QStringLiteral("core/edit"), rooms("base kubernetes preferences store keys")},
         {QStringLiteral("core/tables"), rooms("base values preferences store keys edit")},
         {QStringLiteral("core/transfer"), rooms("base values preferences store keys edit")},
         {QStringLiteral("core/transactions"), rooms("base store keys edit")},
         {QStringLiteral("core/history"), rooms("base store keys edit")},
         {QStringLiteral("core/watch"), rooms("base store keys edit history")},
-        {QStringLiteral("core/coordination"), rooms("base store keys edit")},
+        {QStringLiteral("core/coordination"), rooms("base kubernetes store keys edit")},
         {QStringLiteral("core/cluster"), rooms("base store")},
         {QStringLiteral("core/maintenance"), rooms("base store keys cluster")},
         {QStringLiteral("core/access"), rooms("base store")},
@@ -78,7 +79,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/transactions"), QStringLiteral("core/history"),
         QStringLiteral("core/watch"),        QStringLiteral("core/tables"),
         QStringLiteral("core/preferences"),  QStringLiteral("core/transfer"),
-        QStringLiteral("core/tunnel"),
+        QStringLiteral("core/tunnel"),       QStringLiteral("core/kubernetes"),
     };
     return rooms;
 }

@@ -32,6 +32,7 @@ etcdscope_room(
   USES
   base
   values
+  kubernetes
   preferences
   widgets
   LIBRARIES

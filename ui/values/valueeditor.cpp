@@ -270,7 +270,7 @@ void ValueEditor::setEditable(bool editable)
 {
     m_editable = editable;
     m_text->setEditable(editable && !isLocked());
-    m_reader->setMayEdit(editable);
+    m_reader->setMayEdit(editable && !isLocked());
     m_hex->setReadOnly(!editable || isLocked());
 }
 

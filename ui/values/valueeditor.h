@@ -170,7 +170,8 @@ private:
     Encoding m_chosen;
     std::optional<DecodingError> m_readerError; // of the edited text in the reader
     bool m_isBlocked = false;
-    bool m_isUnlocked = false;     // a Kubernetes object may be edited
+    bool m_isOwned = false;        // by a Kubernetes API server
+    bool m_isUnlocked = false;     // it may be edited all the same
     bool m_awaitsEncoding = false; // the viewer was picked without knowing it
     ValueAnalysis *m_analysis;
 

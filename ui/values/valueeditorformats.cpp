@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/kubernetes/storedobject.h"
 #include "ui/values/decodingtext.h"
 #include "ui/values/formatmenu.h"
 #include "ui/values/valueanalysis.h"
@@ -79,6 +80,7 @@ void ValueEditor::setSaved(const QByteArray &value)
 
 void ValueEditor::analyse()
 {
+    m_isOwned = !m_isUnlocked && storedObject(m_saved.value_or(m_value));
     m_analysis->look(m_value, m_saved.value_or(m_value), m_chosen);
     analysed();
 }
@@ -98,13 +100,13 @@ void ValueEditor::analysed()
 
 bool ValueEditor::isLocked() const
 {
-    return encoding().format == "kubernetes" && !m_isUnlocked;
+    return m_isOwned && !m_isUnlocked;
 }
 
 /// A text without a format is tried as JSON, so that the reader says where it fails.
 Encoding ValueEditor::readerEncoding() const
 {
-    if (encoding().format == "kubernetes" && m_isUnlocked)
+    if (encoding().format == "kubernetes" && !isLocked())
         return {m_detection.format == ValueFormat::Json ? "json" : "kubernetes-fields", encoding().wrappers};
     return (m_chosen.isAutomatic() && hasNoFormat(encoding())) ||
                    (encoding().isAutomatic() && m_detection.format == ValueFormat::Json)

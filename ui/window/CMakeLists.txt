@@ -17,6 +17,8 @@ etcdscope_room(
   endpointlearning.h
   keyboardkeeper.cpp
   keyboardkeeper.h
+  kubernetesquestion.cpp
+  kubernetesquestion.h
   layoutmemory.cpp
   layoutmemory.h
   lockbutton.cpp
@@ -54,6 +56,7 @@ etcdscope_room(
   base
   net
   store
+  edit
   tunnel
   profiles
   session

@@ -12,6 +12,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/window/connectingpage.h"
 #include "ui/window/endpointlearning.h"
+#include "ui/window/kubernetesquestion.h"
 #include "ui/window/layoutmemory.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/readonlyswitch.h"
@@ -461,6 +462,7 @@ void SessionView::makeEntry(int index)
 
 void SessionView::followKeys(KeySpace &space)
 {
+    KubernetesQuestion::install(*m_session, space.store(), *this);
     LiveFeed &feed = space.feed();
     connect(&space.drafts(), &DraftStore::changed, this, &SessionView::scheduleUpdate);
     connect(&space.drafts(), &DraftStore::keptChanged, this, &SessionView::scheduleUpdate);

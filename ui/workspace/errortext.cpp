@@ -3,6 +3,7 @@
 
 #include "core/base/error.h"
 #include "core/base/refusingalarm.h"
+#include "core/edit/guard/writeguard.h"
 #include "core/net/transporterror.h"
 
 #include <QCoreApplication>
@@ -185,6 +186,8 @@ public:
 
 QString errorSentence(const Error &error)
 {
+    if (WriteGuard::isDeclined(error))
+        return ErrorText::tr("You cancelled the write to Kubernetes objects.");
     if (isForeignAnswer(error)) // its words are a page of HTML
         return ErrorText::foreignSummary(error);
     const QString ofTls = error.kind == ErrorKind::Tls ? tlsSentence(error.tlsCause) : QString();

@@ -2,6 +2,8 @@
 #include "core/edit/stage/stageapply.h"
 
 #include "core/base/foreachcall.h"
+#include "core/edit/guard/writecheck.h"
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/writebatch.h"
 #include "core/edit/writerun.h"
@@ -92,6 +94,14 @@ QList<StagedChanges> partsOf(const StagedChanges &changes, const StoreFeatures &
     return parts + directories;
 }
 
+/// A stage can mix undo with other changes, so this is finer than the check of a WriteRun.
+CheckedWrites allButUndo(const StagedChanges &changes)
+{
+    return {.groups = quint32(changes.size()), .at = [changes](quint32 i) {
+                return changes[i]->undoes == 0 ? std::vector{changes[i]->write} : std::vector<Write>();
+            }};
+}
+
 } // namespace
 
 StageApply::StageApply(KeySpace &keys)
@@ -165,7 +175,7 @@ void StageApply::checked(const std::optional<Error> &error)
     }
 }
 
-/// A lease that stays unused expires by itself.
+/// The guard asks first, so that no lease runs out meanwhile. A lease that stays unused expires by itself.
 void StageApply::grantLeases()
 {
     std::set<qint64> times;
@@ -179,7 +189,12 @@ void StageApply::grantLeases()
                     [this, seconds](const LeaseState &lease) { m_newLeases[seconds] = lease.id; });
             });
     }
-    m_granting = inSequence(this, grants);
+    auto check = checkWrites(m_keys.store(), {m_runId}, allButUndo(m_keys.stage().changes()));
+    m_granting = afterCheck<void>(std::move(check), this, [this, grants] {
+        if (WriteGuard *const guard = WriteGuard::of(m_keys.store()))
+            guard->allow(m_runId);
+        return inSequence(this, grants);
+    });
     m_granting.then(this, [this](const Result<void> &granted) {
         if (granted)
             return write();

@@ -43,7 +43,8 @@ private slots:
                        QByteArray::number(qint64(expected.size())) + " and lines[0]['expiring'] == 2"));
         QVERIFY(bytesOf("all").contains(R"({"key":"/v/empty","value":""})"));
         openOther();
-        QVERIFY(previewImport("all") && tells("copyEffect", "new lease of the same time: 2") && copy());
+        QVERIFY(previewImport("all") && tells("copyEffect", "new lease of the same time: 2"));
+        QVERIFY(startCopy() && w->click("kubernetesConfirm") && tells("copyMessage", "Copied"));
         QVERIFY(contentsOf(*other) == expected);
         QCOMPARE(grantedFor(*other, "/leased/a"), 600);
         QCOMPARE(fieldOfKey(*other, "/leased/a", "Lease"), fieldOfKey(*other, "/leased/b", "Lease"));

@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/guard/writecheck.h"
+
+#include "core/base/chained.h"
+#include "core/base/foreachcall.h"
+#include "core/base/slicer.h"
+#include "core/edit/guard/writeguard.h"
+#include "core/edit/journal.h"
+#include "core/store/readsteps.h"
+
+#include <QPointer>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr quint32 maxCheckedAtOnce = 4; // groups; a value may have a megabyte of JSON
+constexpr size_t maxSampledFolders = 256;
+constexpr size_t samplesInRead = 16;
+constexpr qint64 neighboursRead = 3; // one of them may be a stranger itself
+
+WriteEffects::Expiry expiryOf(const Write &write)
+{
+    using enum WriteEffects::Expiry;
+    const KeyLease before = write.expected ? write.expected->lease : KeyLease();
+    if (write.timeToLive.kind == TimeToLive::Kind::Seconds)
+        return Set;
+    if (write.lease.kind == LeaseChoice::Kind::Attach)
+        return before == write.lease.id ? Same : Set;
+    const bool expires = before != 0 || (write.expected && write.expected->timeToLive);
+    return expires && write.changesExpiry() ? Removed : Same;
+}
+
+/// A read of the check has failed, so the write was not sent.
+Error unsent(Error error)
+{
+    error.fate = RequestFate::NotSent;
+    return error;
+}
+
+/// Chooses the groups whose values are read. An API server keeps its objects in folders of their own, so one
+/// key tells of its folder. If there are too many folders, those that are taken lie evenly apart.
+class FolderSamples final
+{
+public:
+    void add(quint32 group, const QByteArray &key)
+    {
+        const QByteArrayView folder = QByteArrayView(key).first(key.lastIndexOf('/') + 1);
+        if (m_folders > 0 && folder == m_folder)
+            return;
+        m_folder = folder.toByteArray();
+        if (const QByteArray resources = usualResourceFolder(key);
+            !resources.isEmpty() && m_ofResources.size() < maxSampledFolders)
+            m_ofResources.try_emplace(resources, group);
+        if (m_folders++ % m_stride != 0)
+            return;
+        m_spread.push_back(group);
+        if (m_spread.size() < maxSampledFolders)
+            return;
+        for (size_t i = 0; i < maxSampledFolders / 2; ++i)
+            m_spread[i] = m_spread[2 * i];
+        m_spread.resize(maxSampledFolders / 2);
+        m_stride *= 2;
+    }
+
+    [[nodiscard]] std::vector<quint32> groups() const
+    {
+        std::vector<quint32> all = m_spread;
+        for (const auto &[folder, group] : m_ofResources) {
+            if (!std::ranges::binary_search(m_spread, group))
+                all.push_back(group);
+        }
+        return all;
+    }
+
+private:
+    QByteArray m_folder;
+    quint32 m_folders = 0;
+    quint32 m_stride = 1;
+    std::vector<quint32> m_spread;
+    std::map<QByteArray, quint32> m_ofResources;
+};
+
+/// One check that takes more than a moment. It deletes itself when its call has ended.
+class WriteCheck final : public QObject
+{
+public:
+    WriteCheck(KeyStore &store, WriteGuard &guard, quint64 run, CheckedWrites writes)
+        : QObject(&guard)
+        , m_store(store)
+        , m_run(run)
+        , m_writes(std::move(writes))
+    {
+        if (m_writes.isPart || !m_writes.hasValues)
+            m_examiner.setPartial();
+    }
+
+    [[nodiscard]] Call<void> start()
+    {
+        m_promise.onCancel([self = QPointer(this)] {
+            if (self)
+                self->stop();
+        });
+        connect(&m_slicer, &Slicer::finished, this, &WriteCheck::readSamples);
+        m_slicer.start([this] { return examineNext(); });
+        return m_promise.call();
+    }
+
+private:
+    bool examineNext()
+    {
+        if (m_next == m_writes.groups)
+            return false;
+        const std::vector<Write> group = m_writes.at(m_next);
+        if (m_writes.hasValues)
+            std::ranges::for_each(group, [this](const Write &write) { m_examiner.add(write); });
+        else if (!group.empty())
+            m_samples.add(m_next, group.front().key);
+        ++m_next;
+        return true;
+    }
+
+    void readSamples()
+    {
+        const std::vector<quint32> groups = m_samples.groups();
+        m_step =
+            forEachCall((groups.size() + samplesInRead - 1) / samplesInRead, 1, this, [=, this](size_t i) {
+                std::map<QByteArray, quint32> byKey;
+                std::vector<QByteArray> keys;
+                for (size_t at = i * samplesInRead; at < std::min(groups.size(), (i + 1) * samplesInRead);
+                     ++at)
+                    byKey[keys.emplace_back(m_writes.at(groups[at]).front().key)] = groups[at];
+                return withoutValue(
+                    readKeys(m_store, keys), [this, byKey](const std::vector<Entry> &entries) {
+                        for (const Entry &entry : entries) {
+                            if (const auto group = byKey.find(entry.key); group != byKey.end())
+                                examineSample(m_writes.at(group->second), entry);
+                        }
+                    });
+            });
+        m_step.then(this, [this](const Result<void> &read) {
+            if (!read)
+                return end(unsent(read.error()));
+            m_step = m_examiner.finish(m_store, m_run);
+            m_step.then(this, [this](const Result<void> &confirmed) { end(confirmed); });
+        });
+    }
+
+    void examineSample(std::vector<Write> group, const Entry &first)
+    {
+        group.front().expected = first;
+        for (Write &write : group) {
+            if (write.wanted == Write::Wanted::Copy)
+                write.value = first.value;
+            m_examiner.add(write);
+        }
+    }
+
+    void stop()
+    {
+        m_slicer.cancel();
+        m_step.cancel();
+        deleteLater();
+    }
+
+    void end(const Result<void> &result)
+    {
+        deleteLater();
+        m_promise.finish(result);
+    }
+
+    KeyStore &m_store;
+    const quint64 m_run;
+    const CheckedWrites m_writes;
+    quint32 m_next = 0;
+    WriteExaminer m_examiner;
+    FolderSamples m_samples;
+    Slicer m_slicer;
+    Call<void> m_step;
+    Promise<void> m_promise;
+};
+
+} // namespace
+
+void WriteExaminer::add(const Write &write)
+{
+    if (write.quiet || write.isDirectory()) // a quiet write only renews what was asked about when it was set
+        return;
+    const QByteArray before = write.expected ? write.expected->value : QByteArray();
+    if (write.wanted == Write::Wanted::Gone)
+        return m_effects.addDeletion(write.key, before);
+    if (write.wanted == Write::Wanted::Unchanged)
+        return m_effects.addExpiry(write.key, before, expiryOf(write));
+    if (m_effects.addPut(write.key, before, write.value, expiryOf(write)))
+        return;
+    if (const QByteArray folder = usualResourceFolder(write.key); !folder.isEmpty()) {
+        WriteEffects::Finding &strangers = m_strangers[folder];
+        if (strangers.count++ == 0)
+            strangers.key = write.key;
+    }
+}
+
+Call<void> WriteExaminer::finish(KeyStore &store, quint64 run) const
+{
+    WriteGuard *const guard = WriteGuard::of(store);
+    if (!guard)
+        return answered<void>({});
+    std::vector<ReadStep> steps;
+    for (const auto &[folder, strangers] : m_strangers) {
+        if (store.features().transactions && steps.size() < maxSampledFolders)
+            steps.push_back({.range = KeyRange::prefix(folder), .limit = neighboursRead});
+    }
+    return chained<void>(
+        readSteps(store, std::move(steps)), guard,
+        [guard, run, known = *this](const Result<std::vector<Entry>> &neighbours) {
+            if (!neighbours)
+                return answered<void>(unsent(neighbours.error()));
+            WriteExaminer all = known;
+            for (const Entry &entry : *neighbours) {
+                if (!storedObject(entry.value))
+                    continue;
+                if (const auto strangers = all.m_strangers.extract(usualResourceFolder(entry.key)))
+                    all.m_effects.addStrangers(strangers.mapped().key, strangers.mapped().count);
+            }
+            return guard->confirm(all.m_effects, run);
+        });
+}
+
+CheckedWrites CheckedWrites::of(std::vector<Write> writes)
+{
+    const auto groups = quint32(writes.size());
+    return {.groups = groups, .at = [all = std::move(writes)](quint32 i) { return std::vector{all[i]}; }};
+}
+
+Call<void> checkWrites(KeyStore &store, const RunTag &run, CheckedWrites writes)
+{
+    WriteGuard *const guard = WriteGuard::of(store);
+    if (!guard || run.kind == RunTag::Kind::Undo || guard->isAllowed(run.id))
+        return {};
+    if (writes.groups > maxCheckedAtOnce || !writes.hasValues)
+        return (new WriteCheck(store, *guard, run.id, std::move(writes)))->start();
+    WriteExaminer examiner;
+    for (quint32 group = 0; group < writes.groups; ++group)
+        std::ranges::for_each(writes.at(group), [&examiner](const Write &write) { examiner.add(write); });
+    if (writes.isPart)
+        examiner.setPartial();
+    return examiner.hasFindings() ? examiner.finish(store, run.id) : Call<void>();
+}
+
+} // namespace etcdscope

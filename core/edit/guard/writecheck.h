@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/chained.h"
+#include "core/edit/write.h"
+#include "core/kubernetes/writeeffects.h"
+
+#include <functional>
+#include <map>
+#include <vector>
+
+namespace etcdscope {
+
+class KeyStore;
+struct RunTag;
+
+/// Collects the effects of writes whose former values are known.
+class WriteExaminer final
+{
+public:
+    void add(const Write &write);
+    [[nodiscard]] bool hasEffects() const { return !m_effects.isEmpty(); }
+    /// Whether finish() has something to read, or has effects to report.
+    [[nodiscard]] bool hasFindings() const { return hasEffects() || !m_strangers.empty(); }
+    void setPartial() { m_effects.isPartial = true; }
+
+    /// Reads a few keys of each usualResourceFolder() that gets other values, to see whether it holds stored
+    /// objects. Then it asks the guard of the store, if there is something to ask.
+    [[nodiscard]] Call<void> finish(KeyStore &store, quint64 run) const;
+
+private:
+    WriteEffects m_effects;
+    std::map<QByteArray, WriteEffects::Finding> m_strangers; // by folder
+};
+
+/// The writes that checkWrites() looks at.
+struct CheckedWrites
+{
+    quint32 groups = 0;
+    /// As Writes::at(), but a group that needs no check is empty. Only called while the check is active.
+    std::function<std::vector<Write>(quint32)> at;
+    bool hasValues = true; ///< as Writes::hasValues()
+    bool isPart = false;   ///< further writes of the run may follow
+
+    /// Each write is a group.
+    [[nodiscard]] static CheckedWrites of(std::vector<Write> writes);
+};
+
+/// Lets the WriteGuard of the store judge writes before they are sent. The call succeeds if they may be sent.
+/// It is not active if that is clear at once: the store has no guard, the run is an undo or was confirmed, or
+/// a few writes touch nothing of Kubernetes.
+///
+/// Writes without values are judged by samples, which are read: the first key of some hundred folders, and of
+/// each usualResourceFolder(). What the user may not read is not judged.
+[[nodiscard]] Call<void> checkWrites(KeyStore &store, const RunTag &run, CheckedWrites writes);
+
+/// Answers with `next()` once a check has succeeded, and otherwise with the error of the check.
+template<class T>
+[[nodiscard]] Call<T> afterCheck(Call<void> check, QObject *context, std::function<Call<T>()> next)
+{
+    if (!check.isActive())
+        return next();
+    return chained<T>(std::move(check), context, [next = std::move(next)](const Result<void> &checked) {
+        return checked ? next() : answered<T>(checked.error());
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/guard/writeguard.h"
+
+#include "core/base/chained.h"
+#include "core/store/keystore.h"
+
+namespace etcdscope {
+
+namespace {
+constexpr QLatin1String declinedDetail("the write to a Kubernetes object was declined");
+}
+
+WriteGuard::WriteGuard(KeyStore &store, Question question)
+    : QObject(&store)
+    , m_question(std::move(question))
+{
+}
+
+WriteGuard *WriteGuard::of(const KeyStore &store)
+{
+    return store.findChild<WriteGuard *>(QString(), Qt::FindDirectChildrenOnly);
+}
+
+Call<void> WriteGuard::confirm(const WriteEffects &effects, quint64 run)
+{
+    if (effects.isEmpty())
+        return answered<void>({});
+    return chained<void>(m_question(effects), this, [this, run](const Result<bool> &isConfirmed) {
+        if (!isConfirmed || !*isConfirmed)
+            return answered<void>(Error::local(declinedDetail));
+        if (run != 0)
+            allow(run);
+        return answered<void>({});
+    });
+}
+
+bool WriteGuard::isDeclined(const Error &error)
+{
+    return error.kind == ErrorKind::Local && error.detail == declinedDetail;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/kubernetes/writeeffects.h"
+
+#include <QObject>
+#include <QSet>
+
+#include <functional>
+
+namespace etcdscope {
+
+class KeyStore;
+
+/// Asks the user before a write touches what a Kubernetes API server owns. The guard is a child of the store
+/// that it guards, so that every way to write finds it; see checkWrites(). A store without a guard asks
+/// nothing.
+class WriteGuard final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(WriteGuard)
+
+public:
+    /// Answers true if the write may go on. Cancelling the call withdraws the question.
+    using Question = std::function<Call<bool>(const WriteEffects &)>;
+
+    WriteGuard(KeyStore &store, Question question);
+
+    /// Null if the store has no guard.
+    [[nodiscard]] static WriteGuard *of(const KeyStore &store);
+
+    /// Succeeds if there are no effects, or if the user confirms them. Otherwise the error is isDeclined().
+    /// `run` is a RunTag::id, or 0 for a write that has none.
+    [[nodiscard]] Call<void> confirm(const WriteEffects &effects, quint64 run = 0);
+    /// Asks nothing more about this run, as if the user had confirmed it.
+    void allow(quint64 run) { m_allowed.insert(run); }
+    [[nodiscard]] bool isAllowed(quint64 run) const { return m_allowed.contains(run); }
+
+    /// Whether nothing was sent because the user has declined.
+    [[nodiscard]] static bool isDeclined(const Error &error);
+
+private:
+    const Question m_question;
+    QSet<quint64> m_allowed;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,10 @@
+etcdscope_room(
+  kubernetes
+  SOURCES
+  protobuffields.h
+  storedobject.cpp
+  storedobject.h
+  writeeffects.cpp
+  writeeffects.h
+  USES
+  base)

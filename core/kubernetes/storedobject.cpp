@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/kubernetes/storedobject.h"
+
+#include "core/kubernetes/protobuffields.h"
+
+#include <QCborMap>
+#include <QCborValue>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace etcdscope {
+
+namespace {
+
+/// The field numbers are those of runtime.Unknown, TypeMeta and ObjectMeta.
+StoredObject protobufObject(QByteArrayView message)
+{
+    bool isBroken = false;
+    const ProtobufFields envelope{message, 0, isBroken};
+    const ProtobufFields metadata = envelope[2][1];
+    StoredObject object{.kind = envelope[1][2].bytes.toByteArray(),
+                        .nameSpace = metadata[3].bytes.toByteArray(),
+                        .name = metadata[1].bytes.toByteArray()};
+    object.isDamaged = isBroken || object.kind.isEmpty();
+    return object;
+}
+
+/// "k8s:enc:aesgcm:v1:key2:" and the cipher text.
+StoredObject encryptedObject(const QByteArray &value)
+{
+    constexpr qsizetype longestHeader = 64;
+    const QByteArrayList parts = value.left(longestHeader).split(':');
+    return {.provider = parts.value(2), .isDamaged = parts.size() < 4 || parts[2].isEmpty()};
+}
+
+/// Kubernetes writes the names and strings of CBOR as byte strings.
+QCborValue memberOf(const QCborValue &map, const char *name)
+{
+    const QCborValue member = map[QLatin1String(name)];
+    return member.isUndefined() ? map.toMap().value(QCborValue(QByteArray(name))) : member;
+}
+
+QByteArray stringOf(const QCborValue &map, const char *name)
+{
+    const QCborValue member = memberOf(map, name);
+    return member.isString() ? member.toString().toUtf8() : member.toByteArray();
+}
+
+/// A manifest has no uid. What clients get has a resourceVersion, which the API server never stores.
+std::optional<StoredObject> documentObject(const QCborValue &document)
+{
+    const QCborValue metadata = memberOf(document, "metadata");
+    StoredObject object{.kind = stringOf(document, "kind"),
+                        .nameSpace = stringOf(metadata, "namespace"),
+                        .name = stringOf(metadata, "name")};
+    if (object.kind.isEmpty() || stringOf(document, "apiVersion").isEmpty() ||
+        stringOf(metadata, "uid").isEmpty() || !stringOf(metadata, "resourceVersion").isEmpty())
+        return std::nullopt;
+    return object;
+}
+
+/// The API server writes one line with its line feed. Calico, for one, keeps objects of the same shape in
+/// etcd by itself, without the line feed. The members of a custom resource are sorted, so any may come first.
+bool hasStoredJsonShape(const QByteArray &value)
+{
+    return value.endsWith("}\n") && value.startsWith("{\"") && value.indexOf('\n') == value.size() - 1 &&
+           value.contains("\"apiVersion\":\"");
+}
+
+} // namespace
+
+QByteArray StoredObject::subject() const
+{
+    if (kind.isEmpty() || name.isEmpty())
+        return kind;
+    return kind + ' ' + (nameSpace.isEmpty() ? name : QByteArray(nameSpace + '/' + name));
+}
+
+bool StoredObject::contradicts(QByteArrayView key) const
+{
+    const QByteArray folder = nameSpace.isEmpty() ? QByteArray() : QByteArray('/' + nameSpace);
+    return !name.isEmpty() && !key.endsWith(QByteArray(folder + '/' + name));
+}
+
+std::optional<StoredObject> storedObject(const QByteArray &value)
+{
+    if (value.startsWith(kubernetesProtobufMagic))
+        return protobufObject(QByteArrayView(value).sliced(kubernetesProtobufMagic.size()));
+    if (value.startsWith("k8s:enc:"))
+        return encryptedObject(value);
+    if (value.startsWith("\xd9\xd9\xf7")) // the tag of self-described CBOR
+        return documentObject(QCborValue::fromCbor(value).taggedValue());
+    if (hasStoredJsonShape(value))
+        return documentObject(QCborMap::fromJsonObject(QJsonDocument::fromJson(value).object()));
+    return std::nullopt;
+}
+
+QByteArray usualResourceFolder(const QByteArray &key)
+{
+    for (const QByteArrayView prefix : {QByteArrayView("/registry/"), QByteArrayView("/kubernetes.io/"),
+                                        QByteArrayView("/openshift.io/")}) {
+        if (key.startsWith(prefix))
+            return key.left(key.indexOf('/', prefix.size()) + 1);
+    }
+    return {};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/kubernetes/storedobject.h"
+
+#include <map>
+
+namespace etcdscope {
+
+/// What a Kubernetes API server makes of a write that goes past it. The most harmful comes first.
+enum class ApiServerEffect {
+    Unreadable,     ///< the value is no stored object, but takes the place of one or stands among them
+    BoundToKey,     ///< the value can be decrypted only under the key that it was stored with
+    Misnamed,       ///< the object names itself otherwise than its key does
+    Encrypted,      ///< the name inside cannot be checked
+    MisnamedGone,   ///< deleting it announces the object that it names as deleted
+    Deleted,        ///< without finalizers and without a grace period
+    Expires,        ///< it gets a lease or a time to live
+    Changed,        ///< without validation
+    Created,        ///< without validation
+    NoLongerExpires ///< it loses its lease or its time to live
+};
+
+/// Sums up what an API server will make of some writes.
+class WriteEffects final
+{
+public:
+    /// How a write changes the lease or the time to live of its key.
+    enum class Expiry { Same, Set, Removed };
+
+    /// All keys with one effect. `key` and `object` are those of the first.
+    struct Finding
+    {
+        QByteArray key;
+        StoredObject object;
+        qint64 count = 0;
+    };
+
+    /// Notes that `key` gets the value `after`. `before` is empty if the key is new. Returns whether one of
+    /// the two values is a stored object.
+    bool addPut(const QByteArray &key, const QByteArray &before, const QByteArray &after, Expiry expiry);
+    /// Notes that `key` keeps its value.
+    void addExpiry(const QByteArray &key, const QByteArray &value, Expiry expiry);
+    /// Deleting a damaged object has no effect here: it is the way to mend a cluster.
+    void addDeletion(const QByteArray &key, const QByteArray &value);
+    /// Notes `count` keys that get other values in a folder of stored objects. `key` is the first.
+    void addStrangers(const QByteArray &key, qint64 count);
+
+    [[nodiscard]] const std::map<ApiServerEffect, Finding> &findings() const { return m_findings; }
+    [[nodiscard]] bool isEmpty() const { return m_findings.empty(); }
+
+    bool isPartial = false; ///< not all keys were looked at, so the counts may be too low
+
+private:
+    void add(ApiServerEffect effect, const QByteArray &key, const StoredObject &object, qint64 count = 1);
+    void addExpiry(const QByteArray &key, const StoredObject &object, Expiry expiry);
+
+    std::map<ApiServerEffect, Finding> m_findings;
+};
+
+} // namespace etcdscope

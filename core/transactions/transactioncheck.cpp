@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transactions/transactioncheck.h"
+
+#include "core/base/chained.h"
+#include "core/base/foreachcall.h"
+#include "core/edit/bulk/rangereader.h"
+#include "core/edit/guard/writecheck.h"
+#include "core/edit/guard/writeguard.h"
+#include "core/store/readsteps.h"
+
+#include <QPointer>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+/// Reading a range ends after this many keys, once there is something to ask.
+constexpr qint64 keysCountedInRange = 1'000;
+
+struct TouchedKeys
+{
+    std::vector<Write> writes; // of single keys, without Write::expected
+    std::vector<KeyRange> deletedRanges;
+
+    void add(const Transaction &transaction)
+    {
+        for (const std::vector<Step> *const steps : {&transaction.success, &transaction.failure}) {
+            for (const Step &step : *steps) {
+                if (const auto *const inner = std::get_if<NestedStep>(&step))
+                    add(*inner->transaction);
+                else if (const auto *const put = std::get_if<PutStep>(&step); put && !put->key.isEmpty())
+                    add(*put);
+                else if (const auto *const removal = std::get_if<RemoveStep>(&step))
+                    add(removal->range);
+            }
+        }
+    }
+
+    void add(const PutStep &put)
+    {
+        writes.push_back({.key = put.key,
+                          .wanted = put.keepValue ? Write::Wanted::Unchanged : Write::Wanted::Value,
+                          .value = put.value,
+                          .lease = put.lease,
+                          .timeToLive = put.timeToLive});
+    }
+
+    void add(const KeyRange &range)
+    {
+        if (range.extent != KeyRange::Extent::Single)
+            deletedRanges.push_back(range);
+        else if (!range.begin.isEmpty())
+            writes.push_back({.key = range.begin, .wanted = Write::Wanted::Gone});
+    }
+};
+
+Call<void> examineKeys(KeyStore &store, const std::vector<Write> &writes,
+                       const std::shared_ptr<WriteExaminer> &examiner)
+{
+    constexpr size_t keysInRead = 32; // so that the largest values stay within the limit of readKeys()
+    const auto read = [&store, writes, examiner](size_t i) {
+        const std::vector<Write> part(writes.begin() + qsizetype(i * keysInRead),
+                                      writes.begin() +
+                                          qsizetype(std::min(writes.size(), (i + 1) * keysInRead)));
+        std::vector<QByteArray> keys;
+        std::ranges::transform(part, std::back_inserter(keys), &Write::key);
+        return withoutValue(readKeys(store, keys), [part, examiner](const std::vector<Entry> &entries) {
+            for (Write write : part) {
+                if (const auto now = std::ranges::find(entries, write.key, &Entry::key); now != entries.end())
+                    write.expected = *now;
+                examiner->add(write);
+            }
+        });
+    };
+    return forEachCall((writes.size() + keysInRead - 1) / keysInRead, 1, &store, read);
+}
+
+Call<void> examineRange(KeyStore &store, const KeyRange &range,
+                        const std::shared_ptr<WriteExaminer> &examiner)
+{
+    const Promise<void> promise;
+    auto *const reader = new RangeReader(store, {range}, {}, false, WriteGuard::of(store));
+    const auto stop = [reader = QPointer(reader)] { delete reader.data(); };
+    promise.onCancel(stop);
+    QObject::connect(reader, &RangeReader::received, reader,
+                     [=, seen = qint64(0)](quint32, const EntryBatch &batch) mutable {
+                         for (qsizetype i = 0; i < batch.size(); ++i) {
+                             if (seen++ >= keysCountedInRange && examiner->hasEffects()) {
+                                 examiner->setPartial();
+                                 stop();
+                                 return promise.finish({});
+                             }
+                             examiner->add(Write::remove(batch.entry(i)));
+                         }
+                     });
+    QObject::connect(reader, &RangeReader::finished, reader, [=](const std::optional<Error> &error) {
+        // The transaction itself tells best what is wrong with a range that is missing or forbidden.
+        const bool isFault = error && (error->mayPass() || error->kind == ErrorKind::Compacted);
+        stop();
+        promise.finish(isFault ? Result<void>(*error) : Result<void>());
+    });
+    reader->start();
+    return promise.call();
+}
+
+} // namespace
+
+Call<void> checkTransaction(KeyStore &store, const Transaction &transaction)
+{
+    if (!WriteGuard::of(store) || !transaction.mutates())
+        return {};
+    TouchedKeys touched;
+    touched.add(transaction);
+    const auto examiner = std::make_shared<WriteExaminer>();
+    std::vector<std::function<Call<void>()>> reads{
+        [&store, writes = touched.writes, examiner] { return examineKeys(store, writes, examiner); }};
+    for (const KeyRange &range : touched.deletedRanges)
+        reads.emplace_back([&store, range, examiner] { return examineRange(store, range, examiner); });
+    return chained<void>(inSequence(&store, reads), &store, [&store, examiner](const Result<void> &read) {
+        if (read)
+            return examiner->finish(store, 0);
+        Error error = read.error();
+        error.fate = RequestFate::NotSent; // the transaction was not
+        return answered<void>(error);
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/keystore.h"
+
+namespace etcdscope {
+
+/// As checkWrites(), for a transaction. It reads the keys that the transaction may write, and judges all
+/// branches, because nobody knows which will run. The call is not active if the store has no guard, or if the
+/// transaction only reads.
+[[nodiscard]] Call<void> checkTransaction(KeyStore &store, const Transaction &transaction);
+
+} // namespace etcdscope

@@ -1,0 +1,309 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/base/foreachcall.h"
+#include "tests/support/kubernetesobjects.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/transferfixture.h"
+#include "ui/leases/leasesworkspace.h"
+#include "ui/locks/locksworkspace.h"
+#include "ui/widgets/codeeditor.h"
+
+#include <QApplication>
+#include <QDateTime>
+#include <QTest>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Every command asks before it writes what a Kubernetes API server owns.
+class TestKubernetesGuard : public QObject, TransferFixture
+{
+    Q_OBJECT
+
+    const QByteArray web = "/registry/services/specs/shop/web";
+    const QByteArray service = testing::protobufObject("Service", "shop", "web");
+
+    void store(const QByteArray &key, const QByteArray &value) const { server->etcdctl({"put", key}, value); }
+    [[nodiscard]] bool exists(const QByteArray &key) const { return field(key, "Version") > 0; }
+    [[nodiscard]] bool asks(const QByteArray &text) const { return tells("kubernetesQuestion", text); }
+    [[nodiscard]] bool goOn() const { return w->click("kubernetesConfirm"); }
+    [[nodiscard]] bool decline() const { return w->click("kubernetesCancel"); }
+    [[nodiscard]] qint64 revision() const { return field("/", "Revision"); }
+    [[nodiscard]] bool rename(const char *action, const QByteArray &key, const QByteArray &name) const
+    {
+        return goTo(key) && w->trigger(action) && w->type("renameName", name) && w->confirm("rename");
+    }
+    [[nodiscard]] bool runTransaction(const QByteArray &text) const
+    {
+        if (!w->part("txnText") &&
+            !(w->trigger("view.changes") && w->trigger("changes.transaction") && w->click("txnAsText")))
+            return false;
+        w->part("txnText")->setProperty("plainText", QString::fromUtf8(text));
+        return w->click("txnRun") &&
+               (!w->part("txnAskConfirm") || w->confirm("txnAsk", text.contains("--prefix")));
+    }
+
+private slots:
+    void init()
+    {
+        begin();
+        settings.name = u"source"_s;
+        store(web, service);
+    }
+    void cleanup() { end(); }
+
+    void aDuplicateIsAskedAboutAndUndoneWithoutQuestion()
+    {
+        open();
+        QVERIFY(rename("keys.duplicate", web, web + '2'));
+        QVERIFY(asks("web2 (Service shop/web)\nThe name inside") && asks("also with Undo"));
+        QVERIFY(decline() && tells("bulkRunMessage", "You cancelled"));
+        QVERIFY(!exists(web + '2') && keys().journal().runs().empty());
+        QVERIFY(w->click("bulkRunAction") && asks("web2") && goOn());
+        ETCDSCOPE_SOON(exists(web + '2') && w->says("status.offer", "Undo"));
+        QVERIFY(w->click("status.offer"));
+        ETCDSCOPE_SOON(!exists(web + '2'));
+    }
+
+    void enterNeverConfirms()
+    {
+        open();
+        const auto ask = [this] {
+            keys().writer().start(Write::remove(entry(web)));
+            return asks("announces the object as deleted");
+        };
+        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Escape}) {
+            QVERIFY(ask());
+            QTest::keyClick(w->part("kubernetesQuestion")->focusWidget(), key);
+            ETCDSCOPE_SOON(keys().writer().writesUnderWay() == 0);
+            QVERIFY(exists(web));
+        }
+        QVERIFY(ask());
+        QWidget *const confirm = w->part("kubernetesConfirm");
+        confirm->setFocus();
+        QTest::keyClick(confirm, Qt::Key_Return);
+        QTest::keyClick(confirm, Qt::Key_Enter, Qt::KeypadModifier);
+        QVERIFY(w->part("kubernetesQuestion") && exists(web));
+        QTest::keyClick(confirm, Qt::Key_Space);
+        ETCDSCOPE_SOON(!exists(web));
+    }
+
+    void anEncryptedSecretCannotMove()
+    {
+        store("/k/secrets/shop/db", "k8s:enc:aesgcm:v1:key2:\xff\x01");
+        open();
+        QVERIFY(rename("keys.rename", "/k/secrets/shop/db", "/k/secrets/shop/other"));
+        QVERIFY(asks("other (encrypted with aesgcm)\nThis value can be decrypted only") &&
+                asks("db (encrypted with aesgcm)\nThe API server announces"));
+        QVERIFY(decline() && tells("bulkRunMessage", "You cancelled") && exists("/k/secrets/shop/db"));
+    }
+
+    void theLeaseOfATimeToLiveIsGrantedAfterTheAnswer()
+    {
+        open();
+        QVERIFY(goTo(web) && w->click("timeToLiveOpen") && w->type("timeToLiveField", "1 h") &&
+                w->click("timeToLiveSet") && asks("etcd deletes the object"));
+        QVERIFY(ctl("lease list").startsWith("found 0"));
+        QVERIFY(decline() && tells("timeToLiveMessage", "Nothing was written. You cancelled"));
+        QVERIFY(w->click("timeToLiveSet") && asks("etcd deletes the object") && goOn());
+        ETCDSCOPE_SOON(field(web, "Lease") > 0);
+        QVERIFY(w->click("timeToLiveRemove") && asks("no longer expires") && goOn());
+        ETCDSCOPE_SOON(field(web, "Lease") == 0);
+    }
+
+    void attachingAndRevoking()
+    {
+        const qint64 lease = leaseWithKeys(*server, 600, {"/mine"});
+        open({leasesWorkspace()});
+        QVERIFY(w->trigger("view.leases") && w->select("leasesList", "/mine") &&
+                w->trigger("leases.attach") && w->type("attachField", web) && w->click("attachConfirm") &&
+                asks("etcd deletes") && goOn());
+        ETCDSCOPE_SOON(field(web, "Lease") == lease);
+        QVERIFY(w->trigger("leases.revoke") && w->confirm("revoke") && asks("(Service shop/web)") &&
+                decline());
+        QVERIFY(tells("leasesMessage", "was not revoked. You cancelled") && exists(web));
+        QVERIFY(w->trigger("leases.revoke") && w->confirm("revoke") && asks("as deleted") && goOn());
+        ETCDSCOPE_SOON(!exists(web));
+    }
+
+    void aFolderIsAskedAboutOnce()
+    {
+        open({transferWorkspace()});
+        std::vector<SampleKey> widgets;
+        for (int i = 0; i < 300; ++i)
+            widgets.push_back(
+                {"/w/shop/" + QByteArray::number(i), testing::storedWidget(QByteArray::number(i))});
+        put(widgets);
+        ETCDSCOPE_SOON(keys().feed().changesSeen() >= 300);
+        QVERIFY(goTo("/w/") && w->trigger("keys.delete") && w->confirm("bulkDelete", true));
+        QVERIFY(asks("/w/shop/0 (Widget shop/0) and 299 more") && exists("/w/shop/0") && goOn());
+        ETCDSCOPE_SOON(w->part("bulkRunUndo"));
+        QVERIFY(contentsOf(*server, "/w/").empty());
+        QVERIFY(w->click("bulkRunUndo") && apply());
+        QCOMPARE(contentsOf(*server, "/w/").size(), 300u);
+    }
+
+    void runsWithoutValuesAreJudgedBySamples()
+    {
+        open({transferWorkspace()});
+        std::vector<SampleKey> others;
+        for (int i = 0; i < 1'000; ++i)
+            others.push_back({"/app/" + QByteArray::number(i) + "/key", "value"});
+        put(others);
+        BulkPreview preview(keys().store(), BulkScope({BulkPart::directory("/", '/')}), BulkKind::Delete,
+                            100);
+        preview.start();
+        ETCDSCOPE_SOON(preview.state() == BulkPreview::State::Ready);
+        QVERIFY(!preview.plan()->hasValues());
+        const BulkRun *const run = keys().bulk().remove(preview.plan());
+        QVERIFY(asks("(Service shop/web)") && asks("there may be more") && decline());
+        ETCDSCOPE_SOON(run->isResting());
+        QCOMPARE(contentsOf(*server).size(), 1'001u);
+    }
+
+    void ownKeysManifestsAndBrokenObjectsPass()
+    {
+        store("/registry/mine/a", "1");
+        store("/deploy/widget",
+              testing::storedWidget("a").replace("\"uid\"", "\"resourceVersion\":\"7\",\"uid\""));
+        store(web + "-broken", service + '\n');
+        open();
+        QVERIFY(save("/registry/mine/a", "2") && goTo("/deploy/widget"));
+        ETCDSCOPE_SOON(textOf("valueReader").contains("\"size\": 3"));
+        QVERIFY(!w->part("noteUnlock") && !w->part<CodeEditor>("valueReader")->isReadOnly());
+        for (const QByteArray &key : {"/deploy/widget"_qba, QByteArray(web + "-broken")}) {
+            QVERIFY(goTo(key) && w->trigger("keys.delete") && w->confirm("delete"));
+            ETCDSCOPE_SOON(!exists(key));
+        }
+    }
+
+    void theEditorLocksByContentInEveryFormat()
+    {
+        store("/w/shop/a", testing::storedWidget("a"));
+        open();
+        QVERIFY(goTo("/w/shop/a") && w->click("valueFormat") && w->pick("JSON") &&
+                tells("valueNote", "owns"));
+        QVERIFY(w->part<CodeEditor>("valueReader")->isReadOnly() && w->click("noteUnlock"));
+        ETCDSCOPE_SOON(!w->part<CodeEditor>("valueReader")->isReadOnly());
+    }
+
+    void aNewValueAmongObjectsIsAskedAbout()
+    {
+        open();
+        QVERIFY(w->trigger("keys.new") && w->type("newKeyName", web + "2") &&
+                w->type("newKeyValueText", "hello") && w->click("newKeyCreate") &&
+                asks("web2\nThe new value is not an object") && decline());
+        ETCDSCOPE_SOON(keys().writer().writesUnderWay() == 0);
+        QVERIFY(!exists(web + '2'));
+    }
+
+    void applyAsksForAllButUndo()
+    {
+        store("/w/shop/a", testing::storedWidget("a"));
+        open();
+        const quint64 run = keys().writer().start(Write::remove(entry("/w/shop/a")));
+        QVERIFY(asks("Widget") && goOn());
+        ETCDSCOPE_SOON(keys().writer().writesUnderWay() == 0);
+        const SharedChange undo = sharedChange({Write::create("/w/shop/a", testing::storedWidget("a")), run});
+        keys().stage().add({undo});
+        keys().stage().put({Write::save(entry(web), "text")});
+        const auto start = [this] {
+            return w->trigger("view.changes") && w->trigger("changes.apply") &&
+                   (!w->part("applyConfirm") || w->confirm("apply", w->part("applyTyped")));
+        };
+        QVERIFY(start() && asks("The new value is not an object") &&
+                !w->says("kubernetesQuestion", "Widget"));
+        QVERIFY(decline() && tells("changesMessage", "You cancelled"));
+        QCOMPARE(keys().stage().counts().changes, 2);
+        keys().stage().put({Write::save(entry(web), service), Write::create("/mine", "1")});
+        QVERIFY(apply() && exists("/w/shop/a") && exists("/mine"));
+    }
+
+    void restoringAnOldRevision()
+    {
+        ctl("del " + web);
+        store("/registry/a", "1");
+        open();
+        QVERIFY(goTo("/registry/") && w->trigger("keys.travel") && w->type("travelRevision", "2\r") &&
+                tells("travelTitle", "r 2") && w->click("restoreAll") && w->click("restoreStage"));
+        ETCDSCOPE_SOON(keys().stage().find(web));
+        keys().apply().start(StageApply::Manner::AtOnce);
+        QVERIFY(asks("serves the object without validating") && goOn());
+        ETCDSCOPE_SOON(exists(web));
+    }
+
+    void aCopyOfSeveralPartsAsksOnce()
+    {
+        openTransfer();
+        putMany();
+        put({{"/many/0/shop/a", testing::storedWidget("a")}, {"/many/z/shop/b", testing::storedWidget("b")}});
+        QVERIFY(preview("source", "/many/", "/new/") && startCopy());
+        QVERIFY(asks("/new/0/shop/a (Widget shop/a)") && asks("there may be more") && decline());
+        QVERIFY(tells("copyMessage", "You cancelled") && contentsOf(*server, "/new/").empty());
+        QVERIFY(w->click("copyResume") && asks("Widget") && goOn() && tells("copyMessage", "Copied"));
+        QCOMPARE(contentsOf(*server, "/new/").size(), 3'002u);
+    }
+
+    void importingOverAnObject()
+    {
+        files.emplace();
+        openTransfer();
+        QVERIFY(exportAll("all"));
+        store(web, "broken");
+        QVERIFY(previewImport("all") && tells("copyStatus", "1 conflicting") &&
+                w->choose("copyExisting", "Overwrite al") && startCopy());
+        QVERIFY(asks("serves the change without validating") &&
+                !w->says("kubernetesQuestion", "may be more"));
+        QVERIFY(goOn() && tells("copyMessage", "Copied"));
+        QCOMPARE(entry(web).value, service);
+    }
+
+    void stoppingWithdrawsTheQuestion()
+    {
+        open();
+        QVERIFY(rename("keys.duplicate", web, web + '2') && asks("web2"));
+        keys().bulk().current()->cancel();
+        ETCDSCOPE_SOON(!w->part("kubernetesQuestion") && !keys().bulk().isBusy());
+        keys().bulk().current()->resume();
+        QVERIFY(asks("web2"));
+        w.reset();
+        QVERIFY(!exists(web + '2'));
+    }
+
+    void aTransactionIsJudgedInAllBranches()
+    {
+        fill(1'200);
+        open();
+        const qint64 before = revision();
+        for (const QByteArray &text : QByteArrayList{"\nput " + web + " text", "\nput /a 1\n\ndel " + web,
+                                                     "\ndel --prefix /", "\ntxn {\n\ndel " + web + "\n}"}) {
+            QVERIFY2(runTransaction(text) && asks("(Service shop/web)") && decline(), text.constData());
+            QVERIFY(tells("txnOutcome", "Nothing was written. You cancelled"));
+        }
+        QCOMPARE(revision(), before);
+        QVERIFY(runTransaction("\ndel --prefix /many/\nget " + web) && tells("txnOutcome", "It ran"));
+        QVERIFY(runTransaction("\ndel " + web) && asks("as deleted") && goOn());
+        ETCDSCOPE_SOON(!exists(web));
+    }
+
+    void aLeaderThatStopsRenewingLeavesHeld()
+    {
+        open({locksWorkspace()});
+        const auto renew = [this](int seconds) {
+            store("/registry/leases/kube-system/scheduler",
+                  "{\"kind\":\"Lease\",\"apiVersion\":\"coordination.k8s.io/"
+                  "v1\",\"spec\":{\"holderIdentity\":\"cp2\","
+                  "\"leaseDurationSeconds\":" +
+                      QByteArray::number(seconds) + ",\"renewTime\":\"" +
+                      QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs).toLatin1() + "\"}}");
+        };
+        const auto has = [this](const QByteArray &group) { return !w->row("locksList", group).isEmpty(); };
+        QVERIFY(w->trigger("view.locks"));
+        renew(2);
+        ETCDSCOPE_SOON(has("Expired") && !has("Held"));
+        renew(600);
+        ETCDSCOPE_SOON(has("Held") && !has("Expired"));
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestKubernetesGuard, QApplication)
+#include "tst_kubernetesguard.moc"

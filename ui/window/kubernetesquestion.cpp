@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/window/kubernetesquestion.h"
+
+#include "core/edit/guard/writeguard.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QGridLayout>
+#include <QKeyEvent>
+#include <QPointer>
+#include <QPushButton>
+
+namespace etcdscope {
+
+namespace {
+
+struct EffectText
+{
+    Q_DECLARE_TR_FUNCTIONS(EffectText)
+
+public:
+    static QString keys(const WriteEffects::Finding &finding)
+    {
+        const QByteArray what = finding.object.subject();
+        QString first = shortName(finding.key);
+        if (!finding.object.provider.isEmpty())
+            first = tr("%1 (encrypted with %2)").arg(first, shortName(finding.object.provider));
+        else if (!what.isEmpty())
+            first = tr("%1 (%2)", "a key, and the object in it").arg(first, shortName(what));
+        return finding.count == 1 ? first : tr("%1 and %2 more").arg(first, formatNumber(finding.count - 1));
+    }
+
+    static QString consequence(ApiServerEffect effect)
+    {
+        switch (effect) {
+        case ApiServerEffect::Unreadable:
+            return tr("The new value is not an object as the API server stores it. If the API server cannot "
+                      "read it, listing this kind of object fails until the key is mended or deleted.");
+        case ApiServerEffect::BoundToKey:
+            return tr(
+                "This value can be decrypted only under the name that it was stored with, and only with "
+                "the same encryption key. Otherwise listing this kind of object fails until the key is "
+                "deleted.");
+        case ApiServerEffect::Misnamed:
+            return tr(
+                "The name inside the object differs from the key. The API server goes by the name inside, "
+                "and takes this for the original. Deleting the key later, also with Undo, announces the "
+                "original as deleted, and controllers remove what belongs to it.");
+        case ApiServerEffect::Encrypted:
+            return tr(
+                "The name inside cannot be checked. Under another name than its own, the API server takes "
+                "this for the original, and deleting it later, also with Undo, announces the original "
+                "as deleted. Without the same encryption key, listing this kind of object fails.");
+        case ApiServerEffect::MisnamedGone:
+            return tr(
+                "The name inside the object differs from the key. The API server announces the original "
+                "as deleted, and controllers remove what belongs to it.");
+        case ApiServerEffect::Deleted:
+            return tr("The API server announces the object as deleted, without waiting for finalizers. "
+                      "Controllers remove what belongs to it, and Undo does not bring that back.");
+        case ApiServerEffect::Expires:
+            return tr(
+                "etcd deletes the object when its time is up, without waiting for finalizers, unless the "
+                "API server writes it again before.");
+        case ApiServerEffect::Changed:
+            return tr("The API server serves the change without validating it, and controllers act on it. If "
+                      "it cannot read a field, listing this kind of object fails.");
+        case ApiServerEffect::Created:
+            return tr("The API server serves the object without validating it, and controllers act on it.");
+        case ApiServerEffect::NoLongerExpires:
+            return tr("The object no longer expires. It stays until somebody deletes it.");
+        }
+        return {};
+    }
+
+    static QString all(const WriteEffects &effects)
+    {
+        QStringList paragraphs;
+        for (const auto &[effect, finding] : effects.findings())
+            paragraphs += keys(finding) + u'\n' + consequence(effect);
+        if (effects.isPartial)
+            paragraphs +=
+                tr("Not all keys were examined, so there may be more. Your answer holds for them too.");
+        paragraphs +=
+            tr("An API server sees only the keys below its prefix, usually /registry/. There, kubectl "
+               "is the safe way.");
+        return paragraphs.join(QLatin1String("\n\n"));
+    }
+};
+
+} // namespace
+
+void KubernetesQuestion::install(Session &session, KeyStore &store, QWidget &view)
+{
+    if (WriteGuard::of(store))
+        return;
+    new WriteGuard(store, [&session, view = QPointer(&view)](const WriteEffects &effects) {
+        if (!view)
+            return answered<bool>(false);
+        const Promise<bool> promise;
+        auto *const question = new KubernetesQuestion(session, effects, *view);
+        promise.onCancel([question = QPointer(question)] {
+            if (question)
+                question->reject();
+        });
+        connect(question, &QDialog::finished, question,
+                [question, promise] { promise.finish(question->clickedButton() == question->m_confirm); });
+        question->open();
+        return promise.call();
+    });
+}
+
+KubernetesQuestion::KubernetesQuestion(Session &session, const WriteEffects &effects, QWidget &view)
+    : QMessageBox(Warning, tr("Kubernetes Objects"), {}, NoButton, &view)
+    , m_confirm(addButton(tr("Write Anyway"), DestructiveRole))
+{
+    setObjectName(QStringLiteral("kubernetesQuestion"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    setPlainText(*this, tr("Bypass the Kubernetes API server in %1?").arg(WriteTarget(session).text()),
+                 EffectText::all(effects));
+    m_confirm->setObjectName(QStringLiteral("kubernetesConfirm"));
+    m_confirm->setAutoDefault(false);
+    m_confirm->setToolTip(tr("Click, or press Space. Enter does not confirm."));
+    m_confirm->installEventFilter(this);
+    setButtonRole(*m_confirm, etcdscope::ButtonRole::Danger);
+    QPushButton *const cancel = addButton(tr("Cancel"), RejectRole);
+    cancel->setObjectName(QStringLiteral("kubernetesCancel"));
+    setDefaultButton(cancel);
+    setEscapeButton(cancel);
+    constexpr int textWidth = 600; // at its own width, a box of several paragraphs outgrows a small screen
+    if (auto *const grid = qobject_cast<QGridLayout *>(layout()))
+        grid->setColumnMinimumWidth(grid->columnCount() - 1, textWidth);
+}
+
+/// The button may appear just where the user has double-clicked.
+bool KubernetesQuestion::eventFilter(QObject *watched, QEvent *event)
+{
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->key() : 0;
+    const bool isTooEasy =
+        key == Qt::Key_Return || key == Qt::Key_Enter || event->type() == QEvent::MouseButtonDblClick;
+    return (watched == m_confirm && isTooEasy) || QMessageBox::eventFilter(watched, event);
+}
+
+} // namespace etcdscope
