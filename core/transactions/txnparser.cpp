@@ -4,9 +4,11 @@
 #include <QByteArrayView>
 #include <QList>
 #include <QMap>
+#include <QRegularExpression>
 #include <QStringView>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -17,6 +19,7 @@ namespace {
 using Problem = ParsedTxn::Problem;
 
 constexpr int deepestNesting = 16;
+constexpr const char *typographicSigns[] = {"“", "”", "„", "‘", "’", "‚", "–", "—"};
 
 /// Takes the parts of one line from left to right. After the first problem, results mean nothing.
 class TxnLine
@@ -81,6 +84,12 @@ QByteArray TxnLine::word(QByteArrayView ends)
         next == '\\' && quote == '"' ? bytes.append(escape()) : bytes.append(next);
     }
     require(!quote || m_at++ < m_text.size(), Problem::Quotes);
+    // In `put "a b "c"`, the quote before c was meant to open a word.
+    require(!quote || m_at >= m_text.size() || QByteArrayView(" \t,)").contains(m_text[m_at]),
+            Problem::Quotes);
+    // `del a —prefix` would delete the range from "a" to "—prefix".
+    const auto begins = [&bytes](const char *sign) { return bytes.startsWith(sign); };
+    require(quote || std::ranges::none_of(typographicSigns, begins), Problem::Typography);
     return bytes;
 }
 
@@ -183,6 +192,7 @@ Step TxnLine::step()
                         .limit = option("--limit", 10),
                         .at = {option("--rev", 10)}};
     } else if (verb == "del") {
+        flag("--range"); // since 3.6; it only keeps etcdctl from pausing with a warning
         step = RemoveStep{.range = range(), .wantPrevious = flag("--prev-kv")};
     } else {
         const bool keepsValue = flag("--ignore-value");
@@ -198,25 +208,86 @@ Step TxnLine::step()
     return step;
 }
 
-/// What `etcdctl txn --interactive` prints before each list. People copy it along.
-bool isPrompt(const QByteArray &line)
+enum TxnList { Compares, Success, Failure };
+
+/// Takes a heading off the start of `line`, and returns its list. A comment is a heading only if it has
+/// nothing else, so "# on failure:" is one and "# failure is rare" is not.
+std::optional<TxnList> takeHeading(QByteArray &line)
 {
-    return line == "compares:" || line.startsWith("success requests") || line.startsWith("failure requests");
+    static const QRegularExpression heading(
+        QStringLiteral(
+            R"(^(?:#+\s*)?(?:(?:on|if)\s+)?(?:(compares?|comparisons?|conditions?|if)|(success|then))"
+            R"(|failure|else|otherwise)(?:\s+(?:requests?|operations?|ops))?\s*(?:\([a-z, ]*\))?\s*(?::|$))"),
+        QRegularExpression::CaseInsensitiveOption);
+    constexpr qsizetype longestHeading = 200;
+    const QRegularExpressionMatch match = heading.match(QString::fromLatin1(line.left(longestHeading)));
+    if (!match.hasMatch())
+        return std::nullopt;
+    line = line.startsWith('#') ? QByteArray("#") : line.sliced(match.capturedLength()).trimmed();
+    return match.hasCaptured(1) ? Compares : match.hasCaptured(2) ? Success : Failure;
 }
+
+/// Follows which list a line belongs to. An empty line begins the next list, as for etcdctl. A heading
+/// overrules that, and where the two disagree nothing is guessed.
+class TxnPlace
+{
+public:
+    [[nodiscard]] int list() const { return m_list; }
+    /// The first line that may belong to either branch; 0 = there is none.
+    [[nodiscard]] int doubtfulLine() const { return m_doubtfulLine; }
+
+    void passEmptyLine()
+    {
+        if (m_heading == Success)
+            m_followsGap = true;
+        else if (m_heading != Failure)
+            ++m_list;
+    }
+    /// False if it is too late for this heading.
+    [[nodiscard]] bool passHeading(TxnList heading)
+    {
+        m_list = m_heading = heading;
+        m_followsGap = false;
+        m_doubtfulLine = 0;
+        return std::exchange(m_begun, heading) < heading;
+    }
+    void passStatement(int line)
+    {
+        m_begun = m_list;
+        if (m_followsGap && m_doubtfulLine == 0)
+            m_doubtfulLine = line;
+    }
+
+private:
+    int m_list = Compares;
+    int m_heading = -1; // the last one
+    int m_begun = -1;   // the last list with a heading or a statement
+    bool m_followsGap = false;
+    int m_doubtfulLine = 0;
+};
 
 Transaction readLists(const QList<QByteArray> &lines, ParsedTxn &parsed, int depth)
 {
     Transaction transaction;
-    for (int list = 0; parsed.problem == Problem::None && parsed.line < lines.size();) {
-        const QByteArray line = lines[parsed.line++].trimmed();
-        std::vector<Step> &steps = list == 1 ? transaction.success : transaction.failure;
-        if (line == "}" && depth > 0)
-            return transaction;
-        if (line.isEmpty() || isPrompt(line))
-            list += line.isEmpty();
-        else if (list > 2 || line == "}" || depth > deepestNesting)
+    TxnPlace place;
+    bool isClosed = depth == 0;
+    while (parsed.problem == Problem::None && parsed.line < lines.size()) {
+        QByteArray line = lines[parsed.line++].trimmed();
+        if (line == "}" && depth > 0) {
+            isClosed = true;
+            break;
+        }
+        if (line.isEmpty())
+            place.passEmptyLine();
+        else if (const auto heading = takeHeading(line); heading && !place.passHeading(*heading))
+            parsed.problem = Problem::Heading;
+        if (line.isEmpty() || line.startsWith('#') || parsed.problem != Problem::None)
+            continue;
+        place.passStatement(parsed.line);
+        std::vector<Step> &steps = place.list() == Success ? transaction.success : transaction.failure;
+        if (place.list() > Failure || line == "}" || depth > deepestNesting)
             parsed.problem = Problem::Structure;
-        else if (list == 0)
+        else if (place.list() == Compares)
             transaction.conditions.push_back(TxnLine(line, parsed.problem).condition());
         else if (line == "txn {")
             steps.emplace_back(
@@ -224,8 +295,12 @@ Transaction readLists(const QList<QByteArray> &lines, ParsedTxn &parsed, int dep
         else
             steps.push_back(TxnLine(line, parsed.problem).step());
     }
-    if (depth > 0 && parsed.problem == Problem::None)
+    if (parsed.problem == Problem::None && !isClosed) {
         parsed.problem = Problem::Structure;
+    } else if (parsed.problem == Problem::None && place.doubtfulLine() != 0) {
+        parsed.problem = Problem::NoHeading;
+        parsed.line = place.doubtfulLine();
+    }
     return transaction;
 }
 
@@ -234,7 +309,12 @@ Transaction readLists(const QList<QByteArray> &lines, ParsedTxn &parsed, int dep
 ParsedTxn parseTxn(const QString &text)
 {
     ParsedTxn parsed;
-    parsed.transaction = readLists(text.toUtf8().split('\n'), parsed, 0);
+    const QStringView content = QStringView(text).sliced(text.startsWith(QChar::ByteOrderMark) ? 1 : 0);
+    parsed.transaction = readLists(content.toUtf8().split('\n'), parsed, 0);
+    static const QRegularExpression command(QStringLiteral(R"(^(?!\s*(#|put\b)).*?\betcdctl\s(.*\s)?txn\b)"),
+                                            QRegularExpression::MultilineOption);
+    if (parsed.problem == Problem::Compare && command.match(text).hasMatch())
+        parsed.problem = Problem::ShellCommand;
     return parsed;
 }
 

@@ -15,7 +15,11 @@ struct ParsedTxn
         Operation, ///< the line is no get, put or del with the right number of arguments
         Option,
         Number,
-        Structure, ///< a fourth list, or braces that do not match
+        Structure,    ///< a fourth list, or braces that do not match
+        Heading,      ///< the heading comes after its own list or a later one has begun
+        NoHeading,    ///< the heading says success, and an empty line says failure
+        Typography,   ///< a word begins with a curly quote or a long dash, as word processors write them
+        ShellCommand, ///< the text is a whole command for a shell, not only its input
     };
 
     Transaction transaction;
@@ -26,8 +30,11 @@ struct ParsedTxn
 /// Reads the input of `etcdctl txn`: comparisons, operations for success, operations for failure, with an
 /// empty line after each list. Words in double quotes are string literals of Go.
 ///
-/// Two things go beyond etcdctl. `mod("a", "b") < "7"` compares all keys of a range. A nested transaction
-/// stands between the lines `txn {` and `}`.
+/// Lines that begin with `#` are comments. The prompts of `etcdctl txn --interactive`, such as "failure
+/// requests (get, put, del):", are headings, also as comments: what follows belongs to the list they name.
+///
+/// Two more things go beyond etcdctl. `mod("a", "b") < "7"` compares all keys of a range. A nested
+/// transaction stands between the lines `txn {` and `}`.
 [[nodiscard]] ParsedTxn parseTxn(const QString &text);
 
 } // namespace etcdscope

@@ -196,6 +196,15 @@ QString TxnWords::problem(const ParsedTxn &parsed)
         {Operation, tr("An operation is get KEY [END], put KEY VALUE or del KEY [END].")},
         {Option, tr("An option is unknown or does not fit the others.")},
         {Number, tr("A number is expected. Leases are hexadecimal.")},
+        {Heading,
+         tr("This heading comes too late. The order is: compares, success requests, failure requests.")},
+        {NoHeading,
+         tr("It is not clear whether this runs on success or on failure. Remove the empty line above "
+            "it, or write the heading “failure requests:” there.")},
+        {Typography,
+         tr("A word begins with a curly quote or a long dash. Type \" or -- instead. If the sign is "
+            "part of a key or value, put straight quotes around that.")},
+        {ShellCommand, tr("This is a command for a shell. Keep only the lines that etcdctl txn reads.")},
         {Structure,
          tr("A transaction has three lists, with one empty line between them. Each “txn {” needs its “}”.")}};
     return parsed.problem == None ? QString() : tr("Line %1: %2").arg(parsed.line).arg(texts[parsed.problem]);
