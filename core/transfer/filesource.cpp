@@ -7,6 +7,10 @@
 #include <QDateTime>
 #include <QFile>
 #include <QFileInfo>
+#include <QHash>
+
+#include <optional>
+#include <utility>
 
 namespace etcdscope {
 
@@ -32,17 +36,52 @@ struct FileSource::Reading
             facts = *head;
             facts.stamp = stamp.isEmpty() ? stampNow() : stamp;
         } else if (file.atEnd()) {
+            lineOfKey.clear(); // here, and not on the thread of the window
             return SharedPart();
         } else {
             while (!file.atEnd() && part->keys.size() < partKeys && part->keys.byteSize() < partBytes) {
                 const QByteArray text = nextLine(longestLine);
                 if (file.error() != QFile::NoError)
                     return fail(File);
-                if (!QByteArrayView(text).trimmed().isEmpty() && !readKeyLine(text, *part))
+                if (QByteArrayView(text).trimmed().isEmpty())
+                    continue;
+                if (!readKeyLine(text, *part))
                     return fail(BadLine);
+                const QByteArray key = part->keys.key(part->keys.size() - 1).toByteArray();
+                if (const qint64 first = noteKey(key); first != line) {
+                    failure = {RepeatedKey, Error::local({}), line, first, key};
+                    return failure.error;
+                }
             }
         }
         return facts.stamp == stampNow() ? Result<SharedPart>(part) : fail(TransferFailure::Cause::Changed);
+    }
+
+    /// Returns the first line that has this key. Ascending keys cannot repeat, so an export of any size needs
+    /// no memory. At the first key that is out of order, the earlier lines are read again.
+    qint64 noteKey(const QByteArray &key)
+    {
+        if (lineOfKey.isEmpty() && (!lastKey || *lastKey < key)) {
+            lastKey = key;
+            return line;
+        }
+        if (lineOfKey.isEmpty())
+            recallKeys();
+        qint64 &first = lineOfKey[key];
+        return first = first == 0 ? line : first;
+    }
+
+    void recallKeys()
+    {
+        const qint64 position = file.pos();
+        const qint64 present = std::exchange(line, 0);
+        file.seek(0);
+        while (line < present - 1) {
+            if (SourcePart one; readKeyLine(nextLine(longestLine), one))
+                lineOfKey[one.keys.key(0).toByteArray()] = line;
+        }
+        file.seek(position);
+        line = present;
     }
 
     /// A longer line is cut, and so is no JSON.
@@ -75,6 +114,8 @@ struct FileSource::Reading
     SourceFacts facts;
     TransferFailure failure;
     qint64 line = 0;
+    std::optional<QByteArray> lastKey;
+    QHash<QByteArray, qint64> lineOfKey; // empty while the keys are ascending
 };
 
 FileSource::FileSource(const SourceChoice &choice)

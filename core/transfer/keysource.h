@@ -62,6 +62,7 @@ struct TransferFailure
         File,         ///< it cannot be read or written; see `error.detail`
         NoExport,     ///< the file does not begin with the head of an export
         BadLine,      ///< see `line`
+        RepeatedKey,  ///< `key` stands in `firstLine` and again in `line`
         Changed,      ///< the source has other keys than in the preview
         OtherHistory, ///< one side was restored from a backup, or is another cluster now
     };
@@ -69,11 +70,13 @@ struct TransferFailure
     Cause cause = Cause::Source;
     Error error = {};
     qint64 line = 0; ///< from 1
+    qint64 firstLine = 0;
+    QByteArray key = {};
 };
 
 /// Hands out keys with their values, a part of about 1 MiB at a time, and reads only a little ahead. A key
 /// space gives them in byte order and at one position, as far as it has a history. A file gives them as they
-/// stand. Destroying the source cancels its work.
+/// stand, and fails at a key that stands twice. Destroying the source cancels its work.
 class KeySource : public QObject
 {
     Q_OBJECT

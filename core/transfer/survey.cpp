@@ -12,12 +12,11 @@ namespace etcdscope {
 
 namespace {
 
-/// A file may have a key twice. Its first line counts, as in a copy.
-StagedChanges withoutRepeats(StagedChanges changes)
+/// The keys of a file may stand in any order.
+StagedChanges sortedByKey(StagedChanges changes)
 {
     const auto keyOf = [](const SharedChange &change) -> const QByteArray & { return change->write.key; };
     std::ranges::stable_sort(changes, {}, keyOf);
-    changes.resize(std::ranges::unique(changes, {}, keyOf).begin() - changes.begin());
     return changes;
 }
 
@@ -60,10 +59,8 @@ void Survey::take(std::vector<KeyPair> &pairs)
         if (isReversed && pair.there)
             continue;
         m_onlyInDestination += isReversed;
-        if (!isReversed) {
+        if (!isReversed)
             m_counts.add(pair);
-            m_isOrdered = std::exchange(m_lastKey, pair.source.key) < pair.source.key && m_isOrdered;
-        }
         if (pair.seconds > 0 && pair.there && pair.there->lease == 0 && !pair.there->timeToLive)
             m_madeExpiring.add(pair);
         if (pair.standing == KeyPair::Standing::Same)
@@ -123,7 +120,7 @@ StagedChanges changesOfCopy(const QList<SharedPair> &rows, const CopyChoices &ch
         if (choices.takes(row->standing, row->sort))
             changes += sharedChange({choices.writeOf(*row)});
     }
-    return withoutRepeats(std::move(changes));
+    return sortedByKey(std::move(changes));
 }
 
 StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSource)
@@ -137,7 +134,7 @@ StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSourc
         else if (row->isReversed == isForSource && newKeys.takes(row->standing, row->sort))
             changes += sharedChange({newKeys.writeOf(*row)});
     }
-    return withoutRepeats(std::move(changes));
+    return sortedByKey(std::move(changes));
 }
 
 } // namespace etcdscope

@@ -48,8 +48,6 @@ public:
     {
         return m_madeExpiring.taken(choices);
     }
-    /// False if the keys of a file are not ascending. Then a key may stand twice.
-    [[nodiscard]] bool isOrdered() const { return m_isOrdered; }
     /// How much of the journal's limit writing all that differs would take.
     [[nodiscard]] qint64 journalBytes() const { return m_journalBytes; }
     /// The pairs that are not the Same. Once finished, those of key spaces are in byte order.
@@ -83,7 +81,6 @@ private:
     Position m_startedAt;
     PairCounts m_counts;
     PairCounts m_madeExpiring;
-    QByteArray m_lastKey;
     QList<SharedPair> m_rows;
     qsizetype m_forwardRows = -1; // -1 = the source is still being read
     qint64 m_rowBytes = 0;
@@ -91,7 +88,6 @@ private:
     qint64 m_keysRead = 0;
     qint64 m_suspectValues = 0;
     qint64 m_journalBytes = 0;
-    bool m_isOrdered = true;
     bool m_hasAllRows = true;
 };
 

@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
+#include "ui/transfer/transfertext.h"
 #include "ui/widgets/filefield.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/noteline.h"
@@ -193,8 +194,12 @@ void PlaceForm::arrange()
     setShown(m_file, isFile());
     setShown(m_revision, features && features->history);
     setShown(m_hidden, features && features->hiddenKeys);
-    m_note->setText(m_selection.isEmpty() ? QString() : tr("Only the keys that you have selected."),
-                    tr("All with This Prefix"));
+    // The page that offers a file is that of a copy, whose preview warns of hidden keys.
+    const bool hidesKeys = m_hidden && !m_offer.hasFile && features && features->hiddenKeys;
+    if (!m_selection.isEmpty())
+        m_note->setText(tr("Only the keys that you have selected."), tr("All with This Prefix"));
+    else
+        m_note->setText(hidesKeys ? TransferText::hiddenKeys() : QString());
     emit changed();
 }
 

@@ -35,6 +35,9 @@ QString TransferText::failure(const TransferFailure &failure)
         return tr("Line %1 of the file is not a key with a value and a valid time to live. The file may be "
                   "cut short or mistyped.")
             .arg(formatNumber(failure.line));
+    case RepeatedKey:
+        return tr("The key %1 stands twice in the file, in lines %2 and %3. Remove one of them.")
+            .arg(shortName(failure.key), formatNumber(failure.firstLine), formatNumber(failure.line));
     case Changed:
         return tr("The source has changed since the preview. Start again with a new preview.");
     case OtherHistory:
@@ -117,9 +120,8 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
     if (const qint64 announced = survey.sourceFacts().keys; announced >= 0 && announced != survey.keysRead())
         sentences += tr("The file was exported with %1, but has %2. It was cut short or edited.")
                          .arg(keysText(announced), formatNumber(survey.keysRead()));
-    if (!survey.isOrdered())
-        sentences +=
-            tr("The keys of the file are not in order. If a key stands twice, its first line counts.");
+    if (survey.choice().file.isEmpty() && survey.sourceFacts().api == Api::V2)
+        sentences += hiddenKeys();
     if (const QString missing = notFound(survey.sourceFacts()); !missing.isEmpty())
         sentences += missing;
     if (choices.expiring == CopyChoices::Expiring::SameTime && survey.madeExpiring(choices) > 0)
@@ -138,6 +140,12 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
         sentences += tr("Only a part of this can be undone, because the journal holds %1.")
                          .arg(formatSize(journalLimit));
     return sentences.join(u' ');
+}
+
+QString TransferText::hiddenKeys()
+{
+    return tr("The v2 API does not list names that begin with “_”. Such keys are left out, unless you enter "
+              "them under Hidden paths.");
 }
 
 QString TransferText::notFound(const SourceFacts &facts)

@@ -30,6 +30,8 @@ public:
     [[nodiscard]] static QString mapping(const CopyJob &job);
     /// What a copy that rests has done.
     [[nodiscard]] static QString outcome(const CopyRun &run);
+    /// What a source with the v2 API lacks.
+    [[nodiscard]] static QString hiddenKeys();
     /// Empty if all hidden paths were found.
     [[nodiscard]] static QString notFound(const SourceFacts &facts);
 };

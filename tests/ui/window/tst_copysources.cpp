@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/ui/window/transferfixture.h"
+
+#include <QApplication>
+
+using namespace etcdscope;
+
+/// A preview promises only what the copy will do: no key twice, and no key that the source does not list.
+class TestCopySources : public QObject, TransferFixture
+{
+    Q_OBJECT
+
+    void writeExport(const QByteArrayList &names) const
+    {
+        QFile file(path("keys"));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write("{\"format\":\"etcdscope-export\",\"version\":1}\n");
+        for (const QByteArray &name : names)
+            file.write(name.isEmpty() ? "\n"
+                                      : QByteArray("{\"key\":\"" + name + "\",\"value\":\"" +
+                                                   QByteArray::number(file.pos()) + "\"}\n"));
+    }
+
+private slots:
+    void cleanup() { end(); }
+
+    void aKeyTwiceIsRefusedWithBothLines()
+    {
+        begin();
+        files.emplace();
+        openTransfer();
+        QByteArrayList many; // more than a part of the source
+        for (int i = 0; i < 2'500; ++i)
+            many += "/k" + QByteArray::number(1'000 + i);
+        for (const auto &[names, said] :
+             {std::pair<QByteArrayList, QByteArray>{{"/a", "/a"},
+                                                    "/a stands twice in the file, in lines 2 and 3"},
+              {{"/b", "", "/a", "/c", "\\u002fa"}, "/a stands twice in the file, in lines 4 and 6"},
+              {many + QByteArrayList{"/k1005"}, "/k1005 stands twice in the file, in lines 7 and 2"}}) {
+            writeExport(names);
+            QVERIFY2(previewImport("keys") && tells("copyMessage", said), said.constData());
+            QVERIFY(!w->part("copyStart"));
+        }
+        QCOMPARE(all(), "");
+
+        writeExport({"/b", "/a", "/c"});
+        QVERIFY(previewImport("keys") && copy());
+        QCOMPARE(contentsOf(*server).size(), 3U);
+    }
+
+    void aCopyFromV2WarnsOfHiddenKeys()
+    {
+        if (!EtcdServer::hasV2())
+            QSKIP("this etcd has no v2 API");
+        beginBoth(v2Options().arguments);
+        settings.api = Profile::ApiChoice::V2;
+        openTransfer();
+        QVERIFY(awaited(keys().writer().outcomeOf(keys().writer().start(Write::create("/app/a", "1")))));
+        QVERIFY(w->trigger("view.transfer") && tells("exportNote", "begin with “_”"));
+        openOther();
+        QVERIFY(preview("source", "/app/", "/app/"));
+        QVERIFY(tells("copyWarning", "begin with “_”"));
+        QVERIFY(w->click("copyStart") && tells("messageText", "begin with “_”"));
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestCopySources, QApplication)
+#include "tst_copysources.moc"
