@@ -73,7 +73,7 @@ QString etcdctlWrites(const std::vector<const JournalEntry *> &entries, const Et
         if (entry == entries.back() || int(part.success.size()) == StoreFeatures().transactionLimit)
             commands += etcdctlTxn(txnText(std::exchange(part, {})), access);
     }
-    return commands.join(u'\n');
+    return etcdctlCommands(commands, access);
 }
 
 } // namespace

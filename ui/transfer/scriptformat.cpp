@@ -18,7 +18,11 @@ class ScriptExport final : public ExportFormat
         return "#!/bin/sh\n" + headComment(facts, counts) +
                "# Overwrites keys in the cluster of ETCDCTL_ENDPOINTS, without comparing them.\n"
                "set -e\n"
-               "export ETCDCTL_API=3\n"
+               "unset ETCDCTL_API ETCDCTL_WRITE_OUT\n"
+               "etcdctl version >/dev/null 2>&1 || export ETCDCTL_API=3 # before 3.4\n"
+               "case ${ETCDCTL_USER-} in '' | *:*) ;; *)\n" +
+               passwordPrompt().toUtf8() +
+               "esac\n"
                "lease=\n"
                "etcdctl() { command etcdctl ${lease:+--lease=$lease} \"$@\" >/dev/null; }\n"
                "grant() { granted=$(command etcdctl lease grant \"$1\") && echo \"$granted\" | cut -d ' ' -f "

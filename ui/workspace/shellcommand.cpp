@@ -7,6 +7,7 @@
 
 #include <QRegularExpression>
 #include <QStringList>
+#include <QVersionNumber>
 
 #include <algorithm>
 #include <string_view>
@@ -96,12 +97,38 @@ QString tunnelVariable(const QString &endpoint)
         .arg(QUrl(endpoint).authority().toUpper().replace(others, QStringLiteral("_")));
 }
 
+/// etcdctl ends if a flag and its variable are both set, even to nothing. The variables without a flag here
+/// may lead to another cluster, or send the login of another cluster to this one.
+QString etcdctlProgram(const EtcdctlAccess &access, std::string_view words)
+{
+    if (access.endpoint.isEmpty())
+        return QStringLiteral("etcdctl");
+    QString text = QStringLiteral("env");
+    const auto unset = [&text](const char *name) {
+        text += QLatin1String(" -u ETCDCTL_") + QLatin1String(name);
+    };
+    for (const char *name : {"API", "ENDPOINTS", "DISCOVERY_SRV", "USER", "AUTH_JWT_TOKEN", "CERT", "KEY"})
+        unset(name);
+    // etcdctl has no flag for an accepted fingerprint, so the shell's authority may be all that it has.
+    if (access.tls.acceptedFingerprints.isEmpty() || !access.tls.authorityFile.isEmpty())
+        unset("CACERT");
+    if (words.find("--command-timeout") != std::string_view::npos)
+        unset("COMMAND_TIMEOUT");
+    return text + QLatin1String(access.needsApiVariable ? " ETCDCTL_API=3 etcdctl" : " etcdctl");
+}
+
+/// etcdctl would read the password from standard input. So where that is taken, a subshell asks first.
+QString withPassword(const QString &commands, const EtcdctlAccess &access)
+{
+    return access.user.isEmpty() ? commands : u'(' + passwordPrompt() + commands + QLatin1String("\n)");
+}
+
 /// Puts a command together from words that are bytes.
 class CommandLine
 {
 public:
     CommandLine(const EtcdctlAccess &access, const char *verb)
-        : m_text(QStringLiteral("ETCDCTL_API=3 etcdctl"))
+        : m_text(etcdctlProgram(access, verb))
     {
         if (access.isTunnelled)
             addPlain(QStringLiteral("--endpoints=\"%1://%2\"")
@@ -166,10 +193,16 @@ std::optional<QString> commandFor(const char *verb, QByteArrayView key, const Et
 EtcdctlAccess etcdctlAccess(const Session &session)
 {
     const SessionSettings &settings = session.settings();
+    Link *const link = session.firstLink();
+    const QVersionNumber version =
+        link && link->pulse().status()
+            ? QVersionNumber::fromString(QLatin1String(link->pulse().status()->version))
+            : QVersionNumber();
     return {.endpoint = session.endpointInUse().toString(),
             .user = settings.login.user,
             .tls = settings.tls,
-            .isTunnelled = settings.tunnel.isSet()};
+            .isTunnelled = settings.tunnel.isSet(),
+            .needsApiVariable = !version.isNull() && version < QVersionNumber(3, 4)};
 }
 
 bool fitsArgument(QByteArrayView value)
@@ -205,9 +238,9 @@ std::optional<QString> etcdctlPut(QByteArrayView key, QByteArrayView value, qint
         return line.text();
     }
     const QString printing = printfs(value);
-    return (printing.contains(QLatin1Char('\n')) ? QLatin1String("{ ") + printing + QLatin1String("; }")
-                                                 : printing) +
-           QLatin1String(" | ") + line.text();
+    const QString input =
+        printing.contains(u'\n') ? QLatin1String("{ ") + printing + QLatin1String("; }") : printing;
+    return withPassword(input + QLatin1String(" | ") + line.text(), access);
 }
 
 QString etcdctlCommand(const char *words, const EtcdctlAccess &access)
@@ -237,7 +270,21 @@ QString shellWord(const QString &text)
 
 QString etcdctlTxn(const QString &input, const EtcdctlAccess &access)
 {
-    return QStringLiteral("%1 <<'END'\n%2END").arg(etcdctlCommand("txn", access), input);
+    return withPassword(QStringLiteral("%1 <<'END'\n%2END").arg(etcdctlCommand("txn", access), input),
+                        access);
+}
+
+QString etcdctlCommands(const QStringList &commands, const EtcdctlAccess &access)
+{
+    return commands.size() > 1 ? withPassword(commands.join(u'\n'), access) : commands.value(0);
+}
+
+QString passwordPrompt()
+{
+    return QStringLiteral("[ -n \"${ETCDCTL_PASSWORD-}\" ] || ETCDCTL_PASSWORD=$(exec </dev/tty; trap 'stty "
+                          "echo; echo >&2' EXIT; "
+                          "trap exit INT; stty -echo; printf 'Password: ' >&2; head -n 1)\n"
+                          "export ETCDCTL_PASSWORD=\"${ETCDCTL_PASSWORD:?}\"\n");
 }
 
 QString apiUrl(const Session &session, const Link &link)

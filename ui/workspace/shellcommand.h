@@ -6,6 +6,7 @@
 #include <QByteArray>
 #include <QByteArrayView>
 #include <QString>
+#include <QStringList>
 
 #include <optional>
 
@@ -14,16 +15,19 @@ namespace etcdscope {
 class Link;
 class Session;
 
-/// What etcdctl needs to reach the cluster in the same way as a session. Contains no secrets: etcdctl asks
-/// for the password.
+/// What etcdctl needs to reach the cluster in the same way as a session. Contains no secrets: a command
+/// takes the password from ETCDCTL_PASSWORD, or asks for it. It ignores the shell's other ETCDCTL_ variables
+/// that name a cluster or a login.
 struct EtcdctlAccess
 {
-    QString endpoint;  ///< for --endpoints
+    QString endpoint;  ///< for --endpoints; empty = the variables of the shell decide
     QString user = {}; ///< empty = no login
     TlsSettings tls = {};
     /// The endpoint lies behind a tunnel, and may be another cluster in the user's shell. Commands then take
     /// the address from a variable such as TUNNEL_TO_127_0_0_1_2379, and do not run while it is not set.
     bool isTunnelled = false;
+    /// The cluster is older than 3.4. The etcdctl of such a release needs ETCDCTL_API=3, of which 3.6 warns.
+    bool needsApiVariable = false;
 };
 
 /// Returns the access for this session, with the endpoint in use.
@@ -38,15 +42,19 @@ struct EtcdctlAccess
 [[nodiscard]] std::optional<QString> etcdctlGet(QByteArrayView key, const EtcdctlAccess &access);
 [[nodiscard]] std::optional<QString> etcdctlRemove(QByteArrayView key, const EtcdctlAccess &access);
 /// `lease` 0 = the key has none. A value that does not fit into an argument is passed through standard input.
-/// Then etcdctl cannot ask for the password, and ETCDCTL_PASSWORD must be set.
 [[nodiscard]] std::optional<QString> etcdctlPut(QByteArrayView key, QByteArrayView value, qint64 lease,
                                                 const EtcdctlAccess &access);
 
 /// Returns an etcdctl command such as "member list". `words` must not need quotes.
 [[nodiscard]] QString etcdctlCommand(const char *words, const EtcdctlAccess &access);
 
-/// Returns `etcdctl txn` with this input, see txnText(). etcdctl cannot ask for a password then.
+/// Returns `etcdctl txn` with this input, see txnText().
 [[nodiscard]] QString etcdctlTxn(const QString &input, const EtcdctlAccess &access);
+/// Joins commands for one paste. With a user, the shell reads all of them and then asks once for the
+/// password. Otherwise the second command would be taken for the password of the first.
+[[nodiscard]] QString etcdctlCommands(const QStringList &commands, const EtcdctlAccess &access);
+/// Returns lines for a shell that export ETCDCTL_PASSWORD. If it is empty, they ask for it on the terminal.
+[[nodiscard]] QString passwordPrompt();
 /// Returns a comparison for `etcdctl txn` that holds as long as the key is the one created at this revision.
 [[nodiscard]] QString etcdctlCompare(QByteArrayView key, qint64 createRevision);
 

@@ -10,6 +10,7 @@
 #include <QTest>
 
 using namespace etcdscope;
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -72,7 +73,7 @@ QByteArray TestShellCommand::paste(const QStringList &shell, const QString &text
         return QTest::qWaitFor(
             [&] {
                 shown += terminal.readAll();
-                return shown.contains(words);
+                return shown.endsWith(words); // the pasted text has these words too
             },
             30'000);
     };
@@ -81,7 +82,7 @@ QByteArray TestShellCommand::paste(const QStringList &shell, const QString &text
     shown.clear();
     terminal.write(text.toUtf8() + '\n');
     if (!typedAfter.isEmpty()) {
-        if (!waitFor("Password:"))
+        if (!waitFor("Password: "))
             return "no question: " + shown;
         terminal.write(typedAfter + '\n');
     }
@@ -178,11 +179,21 @@ void TestShellCommand::whoSignsInIsAskedForThePassword()
     server.etcdctl({"user", "grant-role", "root", "root"});
     server.etcdctl({"auth", "enable"});
     const EtcdctlAccess access{.endpoint = server.url().toString(), .user = QStringLiteral("root")};
-    for (const QByteArray value : {"plain", "two\nlines\n"}) {
+    for (const QByteArray &value : QByteArrayList{"plain", "two\nlines\n", "a\0b"_ba}) {
         const QByteArray shown =
             paste({QStringLiteral("sh")}, etcdctlPut("/a", value, 0, access).value(), "secret");
         QVERIFY2(server.etcdctl({"--user=root:secret", "get", "/a", "--print-value-only"}) == value + '\n',
                  shown.constData());
+    }
+    const QString several = etcdctlCommands({etcdctlTxn(u"\nput /b 1\n\n\n"_s, access),
+                                             *etcdctlPut("/c", "2", 0, access), *etcdctlRemove("/a", access)},
+                                            access);
+    for (const QString &shell : {u"sh"_s, u"bash --norc --noprofile"_s}) {
+        const QByteArray shown = paste({shell}, several, "secret");
+        QVERIFY2(server.etcdctl({"--user=root:secret", "get", "--prefix", "/"}) == "/b\n1\n/c\n2\n",
+                 shown.constData());
+        QVERIFY2(!shown.contains("secret"), shown.constData());
+        server.etcdctl({"--user=root:secret", "del", "--prefix", "/"});
     }
 }
 

@@ -201,8 +201,8 @@ void TestLogPanel::copiesCommandsWhereThatIsPossible()
     m_table->selectRow(1);
     QVERIFY(action("log.copyCommand")->isEnabled());
     action("log.copyCommand")->trigger();
-    QCOMPARE(QGuiApplication::clipboard()->text(),
-             QStringLiteral("ETCDCTL_API=3 etcdctl --endpoints=http://127.0.0.1:2379 member list"));
+    QCOMPARE(QGuiApplication::clipboard()->text().section(QLatin1String(" etcdctl "), 1),
+             QStringLiteral("--endpoints=http://127.0.0.1:2379 member list"));
 }
 
 void TestLogPanel::copiedCommandsComeToASecuredCluster()
@@ -214,8 +214,8 @@ void TestLogPanel::copiedCommandsComeToASecuredCluster()
     QTRY_COMPARE(m_table->model()->rowCount(), 1);
     m_table->selectRow(0);
     action("log.copyCommand")->trigger();
-    QCOMPARE(QGuiApplication::clipboard()->text(),
-             QStringLiteral("ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 --user=root "
+    QCOMPARE(QGuiApplication::clipboard()->text().section(QLatin1String(" etcdctl "), 1),
+             QStringLiteral("--endpoints=https://127.0.0.1:2379 --user=root "
                             "--cacert='/ca file.pem' member list"));
 }
 

@@ -133,9 +133,11 @@ void TestTunnelForm::copiedCommandsDoNotGoToThisComputer()
     const Session session(*sessionSettings(behindSsh()));
     const auto printed = [](const QString &script) {
         QProcess shell;
-        shell.start(QStringLiteral("sh"),
-                    {QStringLiteral("-c"),
-                     QLatin1String("etcdctl() { echo \"$@\"; }; curl() { echo \"$@\"; }; ") + script});
+        shell.start(
+            QStringLiteral("sh"),
+            {QStringLiteral("-c"),
+             QLatin1String("env() { echo \"$@\" | sed 's/.* etcdctl //'; }; curl() { echo \"$@\"; }; ") +
+                 script});
         shell.waitForFinished();
         return shell.readAllStandardOutput();
     };

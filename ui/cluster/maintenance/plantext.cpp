@@ -107,7 +107,8 @@ QString PlanText::commands(const MaintenancePlan &plan, const ClusterState &stat
                                     access);
         } else if (const MemberState *one = state.find(step.memberId)) {
             lines += etcdctlCommand("defrag --command-timeout=1h",
-                                    {one->endpoint.toString(), access.user, access.tls, access.isTunnelled});
+                                    {one->endpoint.toString(), access.user, access.tls, access.isTunnelled,
+                                     access.needsApiVariable});
         } else if (step.kind == Disarm &&
                    std::ranges::count(state.alarms, QByteArray("CORRUPT"), &Alarm::kind) == 0) {
             // etcdctl can only disarm all alarms.

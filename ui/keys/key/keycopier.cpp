@@ -108,7 +108,7 @@ void KeyCopier::copyCommands(const QByteArrayList &keys, const Command &command)
         }
         lines += *line;
     }
-    put(lines,
+    put({etcdctlCommands(lines, etcdctlAccess(m_session))},
         lines.size() == 1 ? tr("Command copied") : tr("%n command(s) copied", nullptr, int(lines.size())));
 }
 
@@ -125,15 +125,13 @@ void KeyCopier::copyPut(const QByteArrayList &keys)
                 return;
             }
             lines += *line;
-            if (!access.user.isEmpty() && !fitsArgument(entry.value))
-                note = tr("Command copied. Set ETCDCTL_PASSWORD before you run it");
-            else if (entry.lease != 0 && note.isEmpty())
+            if (entry.lease != 0)
                 note = tr("Command copied, with the lease of the key");
         }
         if (note.isEmpty())
             note = lines.size() == 1 ? tr("Command copied")
                                      : tr("%n command(s) copied", nullptr, int(lines.size()));
-        put(lines, note);
+        put({etcdctlCommands(lines, access)}, note);
     });
 }
 
