@@ -173,13 +173,17 @@ void Tunnel::readKubectl()
 
 void Tunnel::takeComplaint()
 {
+    using enum TunnelFailure::Cause;
+    const TunnelFailure failure = m_process->failure();
+    // With "StrictHostKeyChecking no", ssh logs in although the key has changed. It then forwards nothing,
+    // and does not end.
+    if (failure.cause == ChangedHostKey)
+        return goDown(failure);
     if (m_state != State::Up)
         return;
-    const TunnelFailure failure = m_process->failure();
-    if (failure.cause == TunnelFailure::Cause::NoPort) {
+    if (failure.cause == NoPort || failure.cause == NoTarget || failure.cause == ForwardBroken) {
         goDown(failure); // before 1.23, kubectl goes on although its pod is gone
-    } else if (failure.cause == TunnelFailure::Cause::ForwardRefused ||
-               failure.cause == TunnelFailure::Cause::FarHostNotFound) {
+    } else if (failure.cause == ForwardRefused || failure.cause == FarHostNotFound) {
         m_process->forgetComplaints(); // one refused address is not why the program ends later
         if (!std::exchange(m_failure, failure))
             emit failureChanged();

@@ -11,6 +11,7 @@ struct Sign
 {
     const char *text; ///< in lower case
     TunnelFailure::Cause cause;
+    const char *also = ""; ///< a further text that the same line must have
 };
 
 using enum TunnelFailure::Cause;
@@ -29,7 +30,12 @@ constexpr Sign signsOfSsh[] = {{"identification has changed", ChangedHostKey},
                                {"connect failed: temporary failure in name", FarHostNotFound},
                                {"timed out during banner", NoAnswer},
                                {"not responding", NoAnswer}};
-constexpr Sign signsOfKubectl[] = {{"error forwarding port", NoPort},
+constexpr Sign signsOfKubectl[] = {{"error forwarding port", NoPort, "connection refused"},
+                                   {"error forwarding port", NoTarget, "not running"},
+                                   {"error forwarding port", NoTarget, "failed to find sandbox"},
+                                   {"error forwarding port", NoTarget, "no such container"},
+                                   {"error forwarding port", NoTarget, "network namespace for sandbox"},
+                                   {"error forwarding port", ForwardBroken},
                                    {"does not have a service port", NoPort},
                                    {"context was not found", NoContext},
                                    {"error: context \"", NoContext},
@@ -55,10 +61,13 @@ TunnelFailure TunnelFailure::of(TunnelSettings::Kind kind, const QByteArray &out
                           .words = lines.mid(std::max<qsizetype>(0, lines.size() - 3)).join(u' ').right(400)};
     using Signs = std::span<const Sign>;
     for (const Sign &sign : kind == TunnelSettings::Kind::Ssh ? Signs(signsOfSsh) : Signs(signsOfKubectl)) {
-        const QStringList telling = lines.filter(QLatin1String(sign.text), Qt::CaseInsensitive);
+        const QStringList telling = lines.filter(QLatin1String(sign.text), Qt::CaseInsensitive)
+                                        .filter(QLatin1String(sign.also), Qt::CaseInsensitive);
         if (!telling.isEmpty()) {
             failure.cause = sign.cause;
-            failure.words = telling.last().left(400);
+            // kubectl names the cause at the end of a long line.
+            const QString &line = telling.last();
+            failure.words = line.size() <= 400 ? line : line.left(150) + u'…' + line.right(249);
             break;
         }
     }
@@ -68,7 +77,7 @@ TunnelFailure TunnelFailure::of(TunnelSettings::Kind kind, const QByteArray &out
 bool TunnelFailure::mayPass() const
 {
     return cause == Ended || cause == HostNotFound || cause == Unreachable || cause == NoAnswer ||
-           cause == NoTarget || cause == NoPort;
+           cause == NoTarget || cause == NoPort || cause == ForwardBroken;
 }
 
 } // namespace etcdscope

@@ -22,9 +22,10 @@ struct TunnelFailure
         ForwardRefused,  ///< the user is known, but may not forward
         FarHostNotFound, ///< the SSH server does not know the host of an endpoint
         NoContext,
-        NoTarget,     ///< no such namespace, pod or service, or the pod is not running
-        NoPort,       ///< the pod or service does not have the port
-        NotForwarded, ///< kubectl leads to the first endpoint alone, and another one was asked for
+        NoTarget,      ///< no such namespace, pod or service, or the pod is not running
+        NoPort,        ///< the pod or service does not have the port
+        NotForwarded,  ///< kubectl leads to the first endpoint alone, and another one was asked for
+        ForwardBroken, ///< kubectl has reached the node, which could not carry a connection; `words` say why
     };
 
     TunnelSettings::Kind kind = TunnelSettings::Kind::None;

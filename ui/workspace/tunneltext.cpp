@@ -76,6 +76,9 @@ std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
     case NoPort:
         return {tr("The pod or service does not answer on this port."),
                 tr("Check the port of the endpoint.")};
+    case ForwardBroken:
+        return {tr("Kubernetes could not carry the connection to the pod."),
+                tr("If this happens again, check the pod and its node.")};
     case NotForwarded:
         return {tr("kubectl leads only to the first endpoint."), tr("Remove the other endpoints.")};
     }

@@ -21,6 +21,7 @@ private slots:
     void otherAddressesAreRefused();
     void theGateNeedsItsPassword();
     void causesAreNamed();
+    void onlyARefusedConnectionIsBlamedOnThePort();
 
 private:
     [[nodiscard]] SessionSettings inPod(const char *endpoint = "https://etcd.invalid:2379") const
@@ -122,6 +123,25 @@ void TestKubectlTunnel::causesAreNamed()
     SessionSettings two = inPod();
     QVERIFY(two.endpoints.add(m_etcd.url()));
     QCOMPARE(tunnelCause(two, 1), int(Cause::NotForwarded));
+}
+
+void TestKubectlTunnel::onlyARefusedConnectionIsBlamedOnThePort()
+{
+    const QByteArray start =
+        "an error occurred forwarding 41234 -> 2379: error forwarding port 2379 to pod " +
+        QByteArray(400, 'a') + ", uid : ";
+    for (const auto &[end, cause] :
+         {std::pair{"dial tcp4 127.0.0.1:2379: connect: connection refused", Cause::NoPort},
+          {"container not running (1f2e)", Cause::NoTarget},
+          {"failed to find sandbox \"1f2e\" in store: not found", Cause::NoTarget},
+          {"network namespace for sandbox \"1f2e\" is closed", Cause::NoTarget},
+          {"read: connection reset by peer", Cause::ForwardBroken},
+          {"unable to do port forwarding: socat not found", Cause::ForwardBroken}}) {
+        const auto failure = TunnelFailure::of(TunnelSettings::Kind::Kubectl,
+                                               start + end + "\nerror: lost connection to pod\n");
+        QCOMPARE(failure.cause, cause);
+        QVERIFY2(failure.words.endsWith(QLatin1String(end)) && failure.mayPass(), end);
+    }
 }
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestKubectlTunnel, QCoreApplication)

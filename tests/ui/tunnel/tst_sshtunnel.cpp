@@ -24,6 +24,7 @@ private slots:
     void aNameThatTheServerDoesNotKnowIsCalledSo();
     void tryingAgainReplacesAProgramThatHangs();
     void aRefusedLoginIsNotRepeated();
+    void aChangedHostKeyIsFinalAlthoughSshGoesOn();
     void namesCannotBecomeOptionsOrCommands();
 
 private:
@@ -57,7 +58,8 @@ void TestSshTunnel::initTestCase()
               QStringLiteral("known %1changed %2").arg(publicKey("host.pub"), publicKey("other.pub")));
     writeFile(
         m_folder.filePath(QStringLiteral("config")),
-        QStringLiteral("Host changed\n HostKeyAlias changed\nHost unknown\n HostKeyAlias unknown\n"
+        QStringLiteral("Host lax\n HostKeyAlias changed\n StrictHostKeyChecking no\n"
+                       "Host changed\n HostKeyAlias changed\nHost unknown\n HostKeyAlias unknown\n"
                        "Host !stranger *\n IdentityFile %1/user\n"
                        "Host *\n HostName 127.0.0.1\n HostKeyAlias known\n UserKnownHostsFile %1/known\n"
                        " IdentityFile %1/other\n IdentitiesOnly yes\n KexAlgorithms curve25519-sha256\n"
@@ -209,6 +211,15 @@ void TestSshTunnel::aRefusedLoginIsNotRepeated()
     QVERIFY(!changes.wait(800)); // longer than the first pause
     session.refresh();
     QCOMPARE(session.tunnel()->state(), Tunnel::State::Starting);
+}
+
+void TestSshTunnel::aChangedHostKeyIsFinalAlthoughSshGoesOn()
+{
+    Tunnel tunnel(through(m_server->at("lax")).tunnel, m_etcd.url(), 5'000);
+    tunnel.start();
+    QTRY_COMPARE_WITH_TIMEOUT(tunnel.state(), Tunnel::State::Down, 20'000);
+    QCOMPARE(tunnel.failure()->cause, Cause::ChangedHostKey);
+    QVERIFY(tunnel.hasGivenUp());
 }
 
 void TestSshTunnel::namesCannotBecomeOptionsOrCommands()
