@@ -44,6 +44,29 @@ QString decimalText(qint64 exponent, const Datum &mantissa)
     return QLatin1String(isNegative ? "-" : "") + digits.insert(digits.size() + exponent, u'.');
 }
 
+/// In YAML 1.1, these are booleans too.
+bool isBooleanWord(const Datum &datum)
+{
+    return datum.kind == Datum::Kind::Text &&
+           QByteArrayList{"yes", "no", "on", "off"}.contains(datum.bytes().toLower());
+}
+
+/// What is wrong with `typed` in place of a number or a boolean. `typed` is null if it is no notation.
+std::optional<DecodingProblem> typeProblem(const Datum &field, bool isBoolean, const Datum *typed,
+                                           bool isTextFormat)
+{
+    using enum Datum::Kind;
+    if (typed && (typed->kind == Text || typed->kind == Null))
+        return std::nullopt;
+    if (isBoolean && (!typed || typed->kind != Boolean))
+        return DecodingProblem::NotABoolean;
+    if (field.isNumber() && (!typed || !(typed->isNumber() || typed->kind == Tagged)))
+        return DecodingProblem::NotANumber;
+    if (field.kind == Integer && typed->kind == Float && !isTextFormat)
+        return DecodingProblem::NotAnInteger;
+    return std::nullopt;
+}
+
 } // namespace
 
 const Datum *findField(const Datum &value, const FieldPath &path)
@@ -112,14 +135,16 @@ EncodedValue withField(const DecodedValue &value, const FieldPath &path, const Q
     const bool isBareWord = value.encoding.format == "yaml" &&
                             field->end - field->begin == field->text.size() && looksTyped(field->bytes()) &&
                             notation.ok();
+    const bool isTextFormat = decoderOf(value.encoding.format).isText;
+    const auto problem = typeProblem(*field, field->kind == Boolean || (isBareWord && isBooleanWord(*field)),
+                                     notation.ok() ? &parsed : nullptr, isTextFormat);
     if ((field->kind == Text && !isBareWord) || (field->kind == Null && (addsText || !notation.ok())))
         parsed = Datum::ofText(typed);
-    else if (!notation.ok() && field->isNumber())
-        return {.error = DecodingError{.problem = DecodingProblem::NotANumber,
-                                       .detail = QString::fromUtf8(typed).left(40)}};
+    else if (problem)
+        return {.error = DecodingError{.problem = *problem, .detail = QString::fromUtf8(typed).left(40)}};
     else if (!notation.ok())
         return {.error = notation.error};
-    else if (field->kind == Float && parsed.kind == Integer && !decoderOf(value.encoding.format).isText)
+    else if (field->kind == Float && parsed.kind == Integer && !isTextFormat)
         parsed = {Float, parsed.text + ".0"};
     *field = std::move(parsed);
     return encodeValue(value, wanted);

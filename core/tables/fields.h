@@ -22,7 +22,8 @@ using FieldPath = QByteArrayList;
 /// What a well-known tag stands for: a time, a UUID, a decimal. Empty for anything else.
 [[nodiscard]] QString meaningOf(const Datum &field);
 
-/// Returns the value with `typed` in a field; see fieldText(). A text stays a text, and a float a float. A
+/// Returns the value with `typed` in a field; see fieldText(). A text stays a text, a float a float, and a
+/// boolean a boolean. Only quotation marks or `null` change the type of a number or a boolean. A
 /// field that is missing is added: as a text with `addsText`, or if `typed` is no notation.
 [[nodiscard]] EncodedValue withField(const DecodedValue &value, const FieldPath &path,
                                      const QByteArray &typed, bool addsText);

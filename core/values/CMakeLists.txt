@@ -14,6 +14,7 @@ etcdscope_room(
   encoding.h
   formats/cbor.cpp
   formats/flatbuffers.cpp
+  formats/floatwidth.h
   formats/formats.h
   formats/json.cpp
   formats/kubernetes.cpp

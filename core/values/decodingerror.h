@@ -31,6 +31,10 @@ enum class DecodingProblem {
     OnlyScalars,   ///< when writing: nothing but numbers and texts can be changed safely
     SharedPart,    ///< when writing: the changed part stands in several places of the value
     NotANumber,    ///< when writing: `detail` was typed in place of a number
+    NotAnInteger,  ///< when writing: `detail` was typed in place of an integer of a binary format
+    NotABoolean,   ///< when writing: `detail` was typed in place of true or false
+    TooPrecise,    ///< when writing: the number `detail` does not fit the 16-bit or 32-bit float that it
+                   ///< replaces
     ReadOnly,      ///< when writing: the decoder has no encode()
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/valuedecoder.h"
 
+#include "core/values/formats/floatwidth.h"
 #include "core/values/formats/formats.h"
 #include "core/values/valuedetector.h"
 
@@ -156,10 +157,15 @@ EncodedValue encodeValue(const DecodedValue &former, const Datum &wanted)
     if (writing.ok()) {
         Coding reading(content, former.encoding);
         const Datum read = decoder.decode(reading);
-        if (!reading.ok())
+        if (!reading.ok()) {
             writing.refuse(wanted);
-        else if (!decoder.normalises && read != wanted)
-            writing.refuse(*changedParts(wanted, read).back().wanted);
+        } else if (!decoder.normalises && read != wanted) {
+            std::vector<ChangedPart> lost = changedParts(wanted, read);
+            std::erase_if(lost,
+                          [](const ChangedPart &part) { return isSameFloat(*part.wanted, *part.former); });
+            if (!lost.empty())
+                writing.refuse(*lost.back().wanted);
+        }
     }
     if (!writing.ok())
         return {.error = errorOfStep(writing, decoder.name)};

@@ -259,7 +259,9 @@ void TableActions::sayRefusal(const RowStager::Refusal &refusal)
     else if (refusal.encoding && refusal.encoding->problem == DecodingProblem::NotANumber)
         warn(tr("Nothing was staged. “%1” is not a number. Write numbers like 1500 or 1.5.")
                  .arg(refusal.encoding->detail));
-    else if (refusal.encoding && refusal.encoding->step.isEmpty())
+    else if (refusal.encoding && refusal.encoding->step.isEmpty() &&
+             refusal.encoding->problem != DecodingProblem::NotABoolean &&
+             refusal.encoding->problem != DecodingProblem::NotAnInteger)
         warn(tr("Nothing was staged. This field of %1 is not a text (%2). To make it one, use quotation "
                 "marks.")
                  .arg(name, DecodingText::problem(*refusal.encoding)));

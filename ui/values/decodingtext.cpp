@@ -55,6 +55,15 @@ QString DecodingText::problem(const DecodingError &error)
             .arg(formatName(error.step));
     case DecodingProblem::NotANumber:
         return tr("“%1” is not a number").arg(error.detail);
+    case DecodingProblem::NotAnInteger:
+        return tr("“%1” is not a whole number").arg(error.detail);
+    case DecodingProblem::NotABoolean:
+        return tr("“%1” is neither true nor false").arg(error.detail);
+    case DecodingProblem::TooPrecise:
+        return tr("%1 does not fit the narrow float that is stored here; type fewer digits, or float64(%1) "
+                  "to "
+                  "change its type")
+            .arg(error.detail);
     case DecodingProblem::ReadOnly:
         return tr("%1 is read-only here").arg(formatName(error.step));
     }

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/values/formats/floatwidth.h"
 #include "core/values/formats/formats.h"
 #include "core/values/textconversion.h"
 
 #include <QCborError>
 #include <QCborStreamReader>
+#include <QFloat16>
 
+#include <algorithm>
 #include <cmath>
 
 namespace etcdscope {
@@ -104,8 +107,10 @@ private:
             datum = {Datum::Kind::Integer, size == 0 ? lowestCborInteger : '-' + std::to_string(size)};
         } else if (m_stream.isDouble()) {
             datum = Datum::ofDouble(m_stream.toDouble());
-        } else if (m_stream.isFloat() || m_stream.isFloat16()) {
-            datum = Datum::ofDouble(m_stream.isFloat() ? m_stream.toFloat() : float(m_stream.toFloat16()));
+        } else if (m_stream.isFloat()) {
+            datum = Datum::ofFloat(m_stream.toFloat());
+        } else if (m_stream.isFloat16()) {
+            datum = Datum::ofDouble(float(m_stream.toFloat16()));
         } else if (m_stream.isBool()) {
             datum = Datum::ofBoolean(m_stream.toBool());
         } else if (!m_stream.isSimpleType()) {
@@ -130,17 +135,29 @@ QByteArray cborHead(QCborStreamReader::Type type, quint64 number)
     return char(type | (24 + power)) + bigEndian(number, 1 << power);
 }
 
+QByteArray cborFloat(Coding &coding, const Datum &wanted, const Datum *former)
+{
+    const double number = *wanted.toDouble();
+    const char was = former && former->kind == Datum::Kind::Float ? coding.sourceOf(*former).front() : '\0';
+    if (was == '\xfa') {
+        const auto bits = float32Bits(wanted);
+        return bits ? was + bigEndian(*bits, 4) : refuseAsTooPrecise(coding, wanted);
+    }
+    if (!std::isfinite(number) && was != '\xfb')
+        return '\xf9' + bigEndian(std::isnan(number) ? 0x7e00 : number > 0 ? 0x7c00 : 0xfc00, 2);
+    // Writers of 64-bit floats also store NaN and the infinities in 16 bits, so these tell no width.
+    if (was != '\xf9' || !std::isfinite(*former->toDouble()))
+        return '\xfb' + bigEndian(*wanted.toFloatBits(8), 8);
+    constexpr double largestHalf = 65'504;
+    const qfloat16 half(float(std::clamp(number, -largestHalf, largestHalf)));
+    return float(half) == number ? was + bigEndian(std::bit_cast<quint16>(half), 2)
+                                 : refuseAsTooPrecise(coding, wanted);
+}
+
 QByteArray cborNumber(Coding &coding, const Datum &wanted, const Datum *former)
 {
-    if (wanted.kind == Datum::Kind::Float && wanted.toDouble()) {
-        const double number = *wanted.toDouble();
-        if (!std::isfinite(number))
-            return '\xf9' + bigEndian(std::isnan(number) ? 0x7e00 : number > 0 ? 0x7c00 : 0xfc00, 2);
-        if (former && coding.sourceOf(*former).startsWith('\xfa') && wanted.toFloatBits(4) &&
-            double(float(number)) == number)
-            return '\xfa' + bigEndian(*wanted.toFloatBits(4), 4);
-        return '\xfb' + bigEndian(*wanted.toFloatBits(8), 8);
-    }
+    if (wanted.kind == Datum::Kind::Float && wanted.toDouble())
+        return cborFloat(coding, wanted, former);
     if (const auto number = wanted.toUnsigned())
         return cborHead(QCborStreamReader::UnsignedInteger, *number);
     const auto size = Datum{wanted.kind, wanted.text.substr(1)}.toUnsigned();
@@ -154,6 +171,8 @@ QByteArray encodeCbor(Coding &coding, const Datum &wanted, const Datum *former)
     using enum Datum::Kind;
     if (former && wanted == *former && former->end > 0)
         return coding.sourceOf(*former).toByteArray();
+    if (const Datum *const wide = widenedFloat(wanted))
+        return '\xfb' + bigEndian(*wide->toFloatBits(8), 8);
     if (wanted.isNumber())
         return cborNumber(coding, wanted, former);
     if (wanted.kind == Text || wanted.kind == Bytes)

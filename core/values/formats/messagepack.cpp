@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/values/formats/floatwidth.h"
 #include "core/values/formats/formats.h"
 
 #include <QByteArrayView>
@@ -56,8 +57,8 @@ private:
         if (type < 0xca)
             return extension(number(type - 0xc7));
         if (type < 0xcc)
-            return Datum::ofDouble(type == 0xca ? std::bit_cast<float>(quint32(number(2)))
-                                                : std::bit_cast<double>(number(3)));
+            return type == 0xca ? Datum::ofFloat(std::bit_cast<float>(quint32(number(2))))
+                                : Datum::ofDouble(std::bit_cast<double>(number(3)));
         if (type < 0xd0)
             return Datum::ofUnsigned(number(type - 0xcc));
         if (type < 0xd4)
@@ -99,11 +100,20 @@ QByteArray packedHead(int first, quint64 number, int leastPower = 0)
 
 QByteArray packedNumber(Coding &coding, const Datum &wanted, const Datum *former)
 {
-    if (const auto number = wanted.toDouble(); number && wanted.kind == Datum::Kind::Float) {
-        const bool isNarrow = former && coding.sourceOf(*former).startsWith('\xca') &&
-                              wanted.toFloatBits(4) && double(float(*number)) == *number;
-        return isNarrow ? '\xca' + bigEndian(*wanted.toFloatBits(4), 4)
-                        : '\xcb' + bigEndian(*wanted.toFloatBits(8), 8);
+    const int was = former && former->isNumber() ? uchar(coding.sourceOf(*former).front()) : 0;
+    if (wanted.kind == Datum::Kind::Float && wanted.toDouble()) {
+        if (was != 0xca)
+            return '\xcb' + bigEndian(*wanted.toFloatBits(8), 8);
+        const auto bits = float32Bits(wanted);
+        return bits ? '\xca' + bigEndian(*bits, 4) : refuseAsTooPrecise(coding, wanted);
+    }
+    // Some readers make an int32 of an int32 and an int8 of a fixint. So an integer keeps its type, or gets
+    // the next wider one of its family that it fits into.
+    for (int type = was; type >= 0xcc && type <= (was < 0xd0 ? 0xcf : 0xd3); ++type) {
+        const int size = 1 << (type & 3);
+        if (const auto bits =
+                type < 0xd0 ? wanted.toUnsigned(size) : std::optional<quint64>(wanted.toSigned(size)))
+            return char(type) + bigEndian(*bits, size);
     }
     if (const auto number = wanted.toSigned(1); number && *number >= -32)
         return bigEndian(*number, 1);
@@ -146,6 +156,8 @@ QByteArray encodeMessagePack(Coding &coding, const Datum &wanted, const Datum *f
     case Bytes:
         return packedHead(0xc4, size) + wanted.bytes();
     case Tagged:
+        if (const Datum *const wide = widenedFloat(wanted))
+            return '\xcb' + bigEndian(*wide->toFloatBits(8), 8);
         return packedExtension(coding, wanted);
     case List:
     case Map:

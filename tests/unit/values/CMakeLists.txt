@@ -1,4 +1,4 @@
-etcdscope_tests(values USES base values)
+etcdscope_tests(values USES base values tables)
 configure_file(places.h.in places.h)
 target_include_directories(test_values PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 etcdscope_test_classes(

@@ -62,7 +62,10 @@ private slots:
                                             value.datum.hasTag("3") || hex == "f7" || hex.startsWith("5f");
             const Datum expected = example.find("decoded") ? *example.find("decoded")
                                                            : datumOf(example.find("diagnostic")->bytes());
-            QVERIFY2(isSpelledOtherwise || value.datum == expected, hex.constData());
+            // A float32 is shown with the fewest digits that give it again.
+            const bool isSameFloat32 =
+                hex.startsWith("fa") && value.datum.toFloatBits(4) == expected.toFloatBits(4);
+            QVERIFY2(isSpelledOtherwise || isSameFloat32 || value.datum == expected, hex.constData());
             const EncodedValue again = encodeValue({{"cbor"}}, datumOf(notationOf(value.datum)));
             QVERIFY2(!again.error, hex.constData());
             if (!value.error && example.find("roundtrip")->text == "true" &&
