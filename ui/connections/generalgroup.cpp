@@ -122,6 +122,8 @@ void GeneralGroup::present(const Profile &profile)
     m_kind->setCurrentIndex(m_kind->findData(int(profile.environment.kind)));
     m_label->setText(profile.environment.label);
     m_colour = profile.environment.colour;
+    m_wasProduction = profile.environment.isProduction();
+    m_wasReadOnly = profile.readOnly;
     m_readOnly->setChecked(profile.readOnly);
     m_autoOpen->setChecked(profile.autoOpen);
     m_keepWork->setChecked(profile.keepWork);
@@ -160,8 +162,8 @@ void GeneralGroup::environmentChosen()
     const bool production = environment().isProduction();
     if ((m_isNew || production) && !m_keepWorkChosen)
         m_keepWork->setChecked(!production);
-    if (m_isNew && !m_readOnlyChosen)
-        m_readOnly->setChecked(production);
+    if (!m_readOnlyChosen)
+        m_readOnly->setChecked(m_isNew ? production : m_wasReadOnly || (production && !m_wasProduction));
     updateEnvironment();
     emit changed();
 }

@@ -19,8 +19,8 @@ class GeneralGroup final : public FormGroup
     Q_DISABLE_COPY_MOVE(GeneralGroup)
 
 public:
-    /// If `isNew`, choosing production also makes the connection read-only and turns off saving work on disk,
-    /// unless the user has set these fields.
+    /// Choosing production also makes the connection read-only and turns off saving work on disk, unless the
+    /// user has set these fields. If `isNew`, choosing another environment does the opposite.
     GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidget *parent = nullptr);
 
     [[nodiscard]] QString title() const override;
@@ -50,6 +50,8 @@ private:
     QCheckBox *m_keepWork;
     FieldNote *m_keepNote;
     QString m_colour;
+    bool m_wasProduction = false; // as it was presented
+    bool m_wasReadOnly = false;
     bool m_readOnlyChosen = false; // the user has set the field
     bool m_keepWorkChosen = false;
 };

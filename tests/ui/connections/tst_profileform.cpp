@@ -175,9 +175,13 @@ void TestProfileForm::aConnectionThatBecomesProductionKeepsNothingUnasked()
     m_data->connections.edit(id, m_window.get());
     choose("form.environment", int(Environment::Kind::Production));
     QVERIFY(!part<QCheckBox>("form.keepWork")->isChecked());
+    QVERIFY(part<QCheckBox>("form.readOnly")->isChecked());
+    choose("form.environment", int(Environment::Kind::Test));
     QVERIFY(!part<QCheckBox>("form.readOnly")->isChecked());
+    choose("form.environment", int(Environment::Kind::Production));
     click("form.save");
     QCOMPARE(m_data->store.profile(id)->environment.kind, Environment::Kind::Production);
+    QVERIFY(m_data->store.profile(id)->readOnly);
 }
 
 void TestProfileForm::versionPrefixAndRedirectsAreForV2Alone()
