@@ -6,6 +6,7 @@
 #include "ui/widgets/conflictview.h"
 #include "ui/widgets/diffview.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 
 #include <QApplication>
@@ -47,6 +48,17 @@ private:
 
     /// While nobody can reach the store a backup is restored, and /k is written at the same revision again.
     void restoreBackup(const QByteArray &value);
+
+    /// The names of the sheet's buttons in the accent colour.
+    [[nodiscard]] QString mainButtons() const
+    {
+        QStringList names;
+        for (const QPushButton *button : f->find<QWidget>("conflictSheet")->findChildren<QPushButton *>()) {
+            if (button->isVisible() && button->property("buttonRole").toInt() == int(ButtonRole::Main))
+                names += button->objectName();
+        }
+        return names.join(u' ');
+    }
 
     std::unique_ptr<KeysFixture> f;
 };
@@ -93,6 +105,7 @@ void TestKeyConflicts::theConflictShowsAllThreeAndEscapeKeepsTheEdit()
     const auto *view = f->find<ConflictView>("conflictView");
     QTRY_VERIFY(view->isVisible());
     QVERIFY(view->summary().contains(QLatin1Char('1')));
+    QCOMPARE(mainButtons(), QStringLiteral("conflictMerge"));
     f->press(Qt::Key_Escape);
     QVERIFY(f->text()->isVisible());
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("mine"));
@@ -199,7 +212,9 @@ void TestKeyConflicts::changesInDifferentLinesCanBothBeTaken()
     f->store->beforeNextCommit([this] { f->store->put("/k", "one\ntwo\nthree\nfour, theirs\n"); });
     f->saveByKeyboard();
     QTRY_VERIFY(f->isShown("conflictMergeBoth"));
-    f->click("conflictMergeBoth");
+    QCOMPARE(mainButtons(), QStringLiteral("conflictMergeBoth"));
+    f->find<QPushButton>("conflictMergeBoth")->setFocus();
+    f->press(Qt::Key_Return);
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("number one\ntwo\nthree\nfour, theirs\n"));
     f->saveByKeyboard();
     QTRY_COMPARE(f->store->entry("/k")->value, QByteArray("number one\ntwo\nthree\nfour, theirs\n"));

@@ -2,6 +2,7 @@
 #include "ui/keys/key/conflictsheet.h"
 
 #include "ui/keys/key/threesides.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/workspace/storetext.h"
 
 #include <QHBoxLayout>
@@ -41,12 +42,13 @@ ConflictSheet::ConflictSheet(const StoreFeatures &features, WriteTarget &target,
     m_mergeByHand->setToolTip(
         tr("Merges all changes that do not conflict. You edit the rest, with both versions shown above."));
     m_mergeBoth->setToolTip(tr("Merges both changes in the editor. You check the result and save it."));
+    setButtonRole(*m_mergeBoth, ButtonRole::Main);
     // In a row of their own: beside the two others they would leave no room for the name of a revision.
     auto *const ways = new QHBoxLayout;
     ways->setSpacing(8);
     ways->addStretch(1);
     for (QPushButton *const button : {m_reload, m_mergeBoth, m_mergeByHand}) {
-        button->setAutoDefault(false);
+        button->setAutoDefault(true); // Enter presses it while it has the focus
         ways->addWidget(button);
     }
     add(ways);
@@ -94,6 +96,7 @@ void ConflictSheet::present(const Draft &mine, const std::optional<Entry> &their
 void ConflictSheet::compared()
 {
     m_mergeBoth->setVisible(m_sides->isWhole());
+    setButtonRole(*m_mergeByHand, m_sides->isWhole() ? ButtonRole::Ordinary : ButtonRole::Main);
     if (m_armed && m_isUnseen)
         m_reading.start();
     else
@@ -121,12 +124,14 @@ void ConflictSheet::nameTheirs()
 {
     confirmButton().setText(
         tr("Click Again to Overwrite %1", "revision 812").arg(positionText(m_features, m_theirRevision)));
+    setButtonRole(confirmButton(), ButtonRole::Danger);
 }
 
 void ConflictSheet::disarm()
 {
     m_armed = false;
     confirmButton().setText(m_theirRevision == 0 ? tr("Create Again") : tr("Overwrite Theirs…"));
+    setButtonRole(confirmButton(), m_theirRevision == 0 ? ButtonRole::Main : ButtonRole::Ordinary);
 }
 
 void ConflictSheet::hideEvent(QHideEvent *event)

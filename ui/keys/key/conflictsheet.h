@@ -19,6 +19,8 @@ class ThreeSides;
 /// The key has moved on under an edit: what both started from, mine and theirs, and the ways out. Nothing is
 /// written or lost by looking. Escape goes back to the editor.
 ///
+/// The main button is the way that loses nothing: to take both changes, or else to merge by hand.
+///
 /// To overwrite theirs takes two clicks. After the first one the button names the revision that the second
 /// one overwrites. If others change the key in between, the button names the new revision, and does nothing
 /// until a person can have seen that revision. So a key that changes every second can be overwritten too.
