@@ -3,6 +3,7 @@
 
 #include "core/edit/bulk/bulkcopy.h"
 #include "core/edit/journalrecovery.h"
+#include "core/edit/renewal.h"
 #include "core/edit/stage/stageapply.h"
 #include "core/preferences/preferences.h"
 
@@ -44,6 +45,7 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
     , m_apply(std::make_unique<StageApply>(*this))
     , m_recovery(std::make_unique<JournalRecovery>(*this))
 {
+    followQuietRefreshes(*this);
     connect(&m_feed, &LiveFeed::historyReplaced, &m_bulk, &BulkRunner::forgetHistory);
     connect(&m_bulk, &BulkRunner::currentChanged, this, [this] {
         const BulkRun *const run = m_bulk.current();

@@ -111,6 +111,12 @@ void OpenKey::reload()
     startReading();
 }
 
+void OpenKey::setShown(bool isShown)
+{
+    m_isShown = isShown;
+    compareWithIndex();
+}
+
 void OpenKey::findStaged()
 {
     m_staged = m_keys.stage().find(m_key);
@@ -237,7 +243,7 @@ bool OpenKey::settleUnknown()
 
 void OpenKey::compareWithIndex()
 {
-    if (m_state != State::Present && m_state != State::Absent)
+    if (!m_isShown || (m_state != State::Present && m_state != State::Absent))
         return;
     if (isWriting())
         return; // its outcome brings the same news with more to it

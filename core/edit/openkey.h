@@ -49,6 +49,8 @@ public:
     void close();
     /// Reads the key again.
     void reload();
+    /// While nobody can see the key, changes by others are not read. Showing it catches up.
+    void setShown(bool isShown);
 
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] const QByteArray &key() const { return m_key; }
@@ -161,6 +163,7 @@ private:
     bool m_wasDeleted = false;
     qint64 m_lastRevision = 0; // of the key before it was deleted
     bool m_readAgain = false;
+    bool m_isShown = true;
     bool m_isInDoubt = false; // the feed was interrupted, and a restored backup can have the same revisions
     Call<ReadResult> m_reading;
     QTimer m_settle; // until no other key is opened any more

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/renewal.h"
 
+#include "core/base/chained.h"
+#include "core/base/steadytime.h"
+#include "core/edit/keyspace.h"
 #include "core/edit/keywriter.h"
 
 #include <algorithm>
@@ -12,6 +15,29 @@ constexpr int mostConflicts = 3;         // until a key that changes all the tim
 constexpr qint64 shortestInterval = 300; // milliseconds
 constexpr qint64 longestInterval = 86'400'000;
 constexpr int retryInterval = 500; // not a Backoff: the key may have little time left
+
+bool expiresInIndex(const KeyIndex &index, const QByteArray &key)
+{
+    const std::optional<DirectoryId> directory = index.findDirectory(key);
+    const std::optional<RowRef> ref =
+        directory && *directory != rootDirectory && key.endsWith(index.separator()) ? index.rowOf(*directory)
+                                                                                    : index.find(key);
+    return ref && !index.row(*ref).isGoing && index.row(*ref).expires != 0;
+}
+
+void takeExpiry(KeyIndex &index, const QByteArray &key, const Entry &entry)
+{
+    EntryBatch::Item item{.kind = entry.kind,
+                          .createRevision = entry.createRevision,
+                          .modRevision = entry.modRevision,
+                          .version = entry.version};
+    item.expires = steadyNow() + entry.timeToLive.value_or(0) * 1'000;
+    item.impliesDirectories = true;
+    EntryBatch batch;
+    batch.append(key, entry.value, item);
+    index.applyChanges(batch, 0, 1);
+}
+
 } // namespace
 
 Renewal::Renewal(KeyStore &store, KeyWriter &writer, QObject *parent)
@@ -100,6 +126,22 @@ void Renewal::end(End end, const WriteOutcome &outcome)
 {
     stop();
     emit ended(end, outcome);
+}
+
+void followQuietRefreshes(KeySpace &keys)
+{
+    if (!keys.store().features().quietRefresh)
+        return;
+    const auto reread = [&keys](const WriteOutcome &outcome) {
+        if (outcome.kind != WriteOutcome::Kind::Done || !expiresInIndex(keys.index(), outcome.key))
+            return;
+        letFinish(keys.store().get(outcome.key, {.isAutomatic = true}), &keys,
+                  [&keys, key = outcome.key](const Result<ReadResult> &read) {
+                      if (read && read->entry && read->entry->timeToLive && expiresInIndex(keys.index(), key))
+                          takeExpiry(keys.index(), key, *read->entry);
+                  });
+    };
+    QObject::connect(&keys.writer(), &KeyWriter::finished, &keys, reread);
 }
 
 } // namespace etcdscope

@@ -11,6 +11,7 @@
 
 namespace etcdscope {
 
+class KeySpace;
 class KeyWriter;
 
 /// Keeps one key or directory alive: renews its time to live each time a third of it has passed. Watchers are
@@ -65,5 +66,9 @@ private:
     Call<WriteOutcome> m_writing;
     QTimer m_timer;
 };
+
+/// No watch reports a refresh of a time to live (StoreFeatures::quietRefresh). So from now on, an expiring
+/// key that the writer of `keys` has written is read again for the index.
+void followQuietRefreshes(KeySpace &keys);
 
 } // namespace etcdscope

@@ -80,6 +80,9 @@ void OperationTap::ended(const QNetworkReply *reply)
     operation.cancelled = reply->error() == QNetworkReply::OperationCanceledError && !late;
     if (!running.annotated && !operation.cancelled && reply->error() != QNetworkReply::NoError)
         operation.error = transportError(*reply);
+    // The server never ends a stream of renewals. Closing it after an answer is its regular end.
+    if (operation.revision > 0 && operation.method.endsWith("/LeaseKeepAlive"))
+        operation.cancelled = false;
     tell(reply, operation);
 }
 

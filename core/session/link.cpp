@@ -1,14 +1,42 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/link.h"
 
+#include "core/base/chained.h"
 #include "core/coordination/lockobserver.h"
 #include "core/session/clientendpoints.h"
 
 #include <QPointer>
+#include <QTimer>
 
 #include <algorithm>
 
 namespace etcdscope {
+
+namespace {
+
+constexpr int deniedKeyInterval = 10'000; // milliseconds
+
+/// etcd tells no client that authentication was turned off, and asking for rights writes to the raft log. So
+/// while a tree is narrowed, one of the keys outside is read now and then.
+void tryDeniedKey(Link &link, const KeyRanges &wanted)
+{
+    const LiveFeed &feed = link.keys().feed();
+    const std::optional<AccessRights> &rights = link.rights().rights();
+    if (!rights || rights->everything || feed.state() != LiveFeed::State::Live)
+        return;
+    const KeyRanges denied = wanted.minus(feed.ranges()).minus(rights->readable);
+    if (denied.isEmpty())
+        return;
+    const QByteArray &first = denied.front().begin;
+    const QByteArray key = first.isEmpty() ? successorOf(first) : first;
+    letFinish(link.keys().store().get(key, {.isAutomatic = true}), &link,
+              [&link](const Result<ReadResult> &read) {
+                  if (read)
+                      link.rights().askAnew();
+              });
+}
+
+} // namespace
 
 Link::Link(Services services, const Scope &scope, QObject *parent)
     : QObject(parent)
@@ -23,6 +51,10 @@ Link::Link(Services services, const Scope &scope, QObject *parent)
     })
 {
     m_keys.useLeases(leases());
+    auto *const timer = new QTimer(this);
+    connect(timer, &QTimer::timeout, this,
+            [this, wanted = KeyRanges::prefixes(scope.prefixes)] { tryDeniedKey(*this, wanted); });
+    timer->start(deniedKeyInterval);
     if (leases())
         m_leaseBoard = std::make_unique<LeaseBoard>(*leases(), m_keys.store(), m_keys.index());
     if (locks())

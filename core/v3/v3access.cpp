@@ -10,6 +10,7 @@
 
 #include <functional>
 #include <set>
+#include <utility>
 #include <vector>
 
 namespace etcdscope {
@@ -243,12 +244,28 @@ Call<void> setPassword(Channel &channel, const AccountChange &change)
 Call<AccessRights> V3Access::rightsOf(const QByteArray &user)
 {
     const auto accounts = std::make_shared<Accounts>();
-    return readOwn(*m_channel, accounts, user)
-        .transform([accounts, user](const Result<void> &read) -> Result<AccessRights> {
-            if (!read)
-                return read.error();
-            return accounts->rightsOf(accounts->rolesOf(user));
-        });
+    Channel &channel = *m_channel;
+    const bool isFirst = !std::exchange(m_hasAskedRights, true);
+    const auto unlessOff = [=, &channel](const Result<void> &read) {
+        const Result<AccessRights> own =
+            read ? Result<AccessRights>(accounts->rightsOf(accounts->rolesOf(user))) : read.error();
+        // Only a cluster with authentication gives a token, but it keeps accepting one after it is turned
+        // off.
+        if ((isFirst && channel.hasToken()) ||
+            (own ? own->everything : own.error().kind != ErrorKind::NotFound))
+            return answered(own);
+        // The roles stay while authentication is off. Then everybody may list the users, and otherwise only
+        // root.
+        return askAuth<etcdserverpb::AuthUserListResponse>(channel, methods::userList,
+                                                           etcdserverpb::AuthUserListRequest())
+            .transform(
+                [own](const Result<etcdserverpb::AuthUserListResponse> &listed) -> Result<AccessRights> {
+                    return listed ? Result<AccessRights>(
+                                        AccessRights{.readable = {}, .writable = {}, .everything = true})
+                                  : own;
+                });
+    };
+    return chained<AccessRights>(readOwn(channel, accounts, user), &channel, unlessOff);
 }
 
 Call<Accounts> V3Access::read(const QByteArray &user)

@@ -19,13 +19,14 @@ public:
     }
 
     /// Asks for the user's roles, then for the permissions of each role. A role that is removed in between
-    /// counts as having no permissions.
+    /// counts as having no permissions. While authentication is off, every user may do everything.
     [[nodiscard]] Call<AccessRights> rightsOf(const QByteArray &user) override;
     [[nodiscard]] Call<Accounts> read(const QByteArray &user) override;
     [[nodiscard]] Call<void> change(const AccountChange &change) override;
 
 private:
     std::shared_ptr<Channel> m_channel;
+    bool m_hasAskedRights = false;
 };
 
 } // namespace etcdscope

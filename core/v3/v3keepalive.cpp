@@ -48,8 +48,10 @@ void V3KeepAlive::renew()
     m_due = 0;
     etcdserverpb::LeaseKeepAliveRequest request;
     request.set_id(m_id);
-    if (m_stream && m_stream->canSend())
+    if (m_stream && m_stream->canSend()) {
+        m_stream->setRevision(0);
         return m_stream->send(request);
+    }
 
     dropStream();
     CallOptions options;
@@ -94,6 +96,8 @@ std::optional<QString> V3KeepAlive::messageEnded()
     const qint64 seconds = boundedSeconds(response.ttl());
     m_answer =
         LeaseState{.id = m_id, .granted = seconds, .left = seconds, .term = response.header().raft_term()};
+    if (m_answer->exists() && m_stream) // by this, the log knows that the last renewal was answered
+        m_stream->setRevision(response.header().revision());
     return std::nullopt;
 }
 

@@ -78,6 +78,17 @@ KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &t
             showNothing();
     });
     showNothing();
+    m_key.setShown(false);
+}
+
+void KeyPanel::showEvent(QShowEvent *)
+{
+    m_key.setShown(true);
+}
+
+void KeyPanel::hideEvent(QHideEvent *)
+{
+    m_key.setShown(false);
 }
 
 void KeyPanel::leaveNewKey()

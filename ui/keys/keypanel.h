@@ -98,6 +98,10 @@ signals:
     /// A sheet was left: what the list stands on is to be shown again.
     void sheetLeft();
 
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+
 private:
     void makeNewKeyPage();
     [[nodiscard]] FolderPage &folderPage();

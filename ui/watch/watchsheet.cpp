@@ -88,12 +88,25 @@ Watcher::Options WatchSheet::options() const
             .timeout = readDuration(m_timeout->text()).value_or(0) * 1'000};
 }
 
+KeyRanges WatchSheet::ranges() const
+{
+    const KeyRange typed = options().range;
+    const std::optional<AccessRights> &rights = link().rights().rights();
+    const KeyRanges readable = rights && !rights->everything ? rights->readable.within(typed) : KeyRanges();
+    return readable.isEmpty() ? KeyRanges(typed) : readable; // if none is readable, the server says so
+}
+
 EffectSheet::Effect WatchSheet::effect()
 {
     constexpr qint64 longestTimeout = 24 * 24 * 3'600'000; // of a QTimer
     setShown(m_end, m_extent->currentIndex() == Span);
     const Watcher::Options typed = options();
     Effect now = effectOfStart();
+    if (!typed.range.isEmpty() && !ranges().covers(typed.range))
+        now.warning =
+            QString(tr("You may read only some of these keys. Each readable range gets its own watch.") +
+                    u' ' + now.warning)
+                .trimmed();
     if (m_extent->currentIndex() == Single && m_key->text().trimmed().isEmpty())
         now.problem = tr("Enter a key.");
     else if (typed.range.isEmpty())

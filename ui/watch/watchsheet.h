@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/store/keyranges.h"
 #include "core/watch/watcher.h"
 #include "ui/workspace/effectsheet.h"
 
@@ -28,6 +29,8 @@ public:
 
     [[nodiscard]] Link &link() const;
     [[nodiscard]] Watcher::Options options() const;
+    /// The range of options(), or the parts of it that the user may read. Each part needs a watch of its own.
+    [[nodiscard]] KeyRanges ranges() const;
     [[nodiscard]] bool notifies() const;
 
 private:

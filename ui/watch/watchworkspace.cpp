@@ -180,7 +180,11 @@ void WatchWorkspace::askForWatch()
     auto *const sheet = new WatchSheet(*m_target, m_session);
     connect(sheet, &WatchSheet::confirmed, this, [this, sheet] {
         m_sheets->closeSheet();
-        m_notifier->setWanted(watch(sheet->link(), sheet->options()).id(), sheet->notifies());
+        Watcher::Options options = sheet->options();
+        for (const KeyRange &range : sheet->ranges()) {
+            options.range = range;
+            m_notifier->setWanted(watch(sheet->link(), options).id(), sheet->notifies());
+        }
     });
     m_sheets->present(sheet);
 }

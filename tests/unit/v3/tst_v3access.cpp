@@ -63,6 +63,7 @@ void TestV3Access::rolesAreUnited()
     m_channel->expectReply(methods::roleGet, role(authpb::Permission::READ, "/a/", "/a0"));
     m_channel->expectReply(methods::roleGet, role(authpb::Permission::WRITE, "/a/", "/a0"));
     m_channel->expectReply(methods::roleGet, role(authpb::Permission::READWRITE, "/k", ""));
+    m_channel->expectError(methods::userList, Error{.kind = ErrorKind::PermissionDenied});
     const auto rights = ask();
     QVERIFY(rights.ok());
     QCOMPARE(m_channel->calls().first()->request<etcdserverpb::AuthUserGetRequest>().name(), "ann");
@@ -86,6 +87,7 @@ void TestV3Access::removedRolePermitsNothing()
     m_channel->expectError(methods::roleGet, Error{.kind = ErrorKind::NotFound});
     const std::string zero(1, '\0');
     m_channel->expectReply(methods::roleGet, role(authpb::Permission::READ, zero, zero));
+    m_channel->expectError(methods::userList, Error{.kind = ErrorKind::PermissionDenied});
     const auto rights = ask();
     QVERIFY(rights.ok());
     QCOMPARE(rights->readable, KeyRanges(KeyRange::all()));
