@@ -95,15 +95,24 @@ void TestAuthentication::rightsOnOnePrefix()
     settings.prefixes = {"/app/"};
     Session session(settings);
     QList<Operation> refused;
+    bool hasSignedIn = false;
     connect(&session.network(), &NetworkAccess::operationFinished, this, [&](const Operation &operation) {
+        hasSignedIn |= operation.method.endsWith("/Authenticate");
         // That there is no v2 API is no refusal.
-        if (operation.error && operation.error->kind != ErrorKind::Unsupported)
+        if (!operation.error || operation.error->kind == ErrorKind::Unsupported)
+            return;
+        // A Status without a token finds the transport before the password is sent, and any answer will do.
+        // Newer servers want a login for Status, and some of them root, whose refusal is still a pulse.
+        const ErrorKind expected = hasSignedIn ? ErrorKind::PermissionDenied : ErrorKind::Unauthenticated;
+        if (!operation.method.endsWith("/Status") || operation.error->kind != expected)
             refused << operation;
     });
     session.open();
     QTRY_VERIFY_WITH_TIMEOUT(isLive(session), 20'000);
     QCOMPARE(session.firstLink()->keys().index().keyCount(), 1);
-    QVERIFY(refused.isEmpty()); // nothing that needs root is part of connecting
+    // Connecting depends on nothing that needs root.
+    QVERIFY2(refused.isEmpty(), qPrintable(QString::fromLatin1(refused.value(0).method) + u' ' +
+                                           refused.value(0).error.value_or(Error()).toString()));
     QVERIFY(accounts.run({"put", "/app/c", "3"}, true));
     QTRY_COMPARE_WITH_TIMEOUT(session.firstLink()->keys().index().keyCount(), 2, 10'000);
 }
