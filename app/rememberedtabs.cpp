@@ -103,6 +103,9 @@ RememberedTab tabIn(const QJsonObject &object)
     tab.keepWork = at("keepWork").toBool(false);
     tab.isFromOthers = at("fromOthers").toBool(true);
     tab.workspaces = at("workspaces").toObject();
+    if (const QJsonValue trees = at("trees");
+        trees.isArray()) // the first release kept only the state of Keys
+        tab.workspaces.insert(QStringLiteral("keys"), QJsonObject{{QStringLiteral("trees"), trees}});
     return tab;
 }
 

@@ -5,10 +5,14 @@
 
 #include <QAbstractItemView>
 #include <QAction>
+#include <QBitArray>
+#include <QDataStream>
+#include <QHash>
 #include <QHeaderView>
 #include <QSet>
 #include <QSettings>
 #include <QSplitter>
+#include <QStandardItemModel>
 #include <QToolButton>
 
 namespace etcdscope {
@@ -42,13 +46,59 @@ template<class Part> void saveParts(const QWidget &root, QSettings &settings)
     }
 }
 
+void restorePart(QSplitter &splitter, const QString &name, const QSettings &settings)
+{
+    if (settings.contains(name))
+        splitter.restoreState(settings.value(name).toByteArray());
+}
+
+/// How many sections a result of QHeaderView::saveState() has. A header adapts a state to its own model, and
+/// does not tell.
+int sectionsIn(const QByteArray &state)
+{
+    QDataStream in(state);
+    in.setVersion(QDataStream::Qt_5_0);
+    in.skipRawData(5 * 4 + 1); // marker, version, orientation and the sort indicator
+    QList<int> order;
+    QBitArray hidden;
+    QHash<int, int> hiddenSizes;
+    int length = 0;
+    int count = 0;
+    in >> order >> order >> hidden >> hiddenSizes >> length >> count;
+    return count;
+}
+
+/// In the first release, lists of keys had four columns: the first and the last three of today's. The header
+/// of the tree was saved as "keyTree".
+void restorePart(QHeaderView &header, const QString &name, const QSettings &settings)
+{
+    constexpr int firstReleaseColumns = 4;
+    const bool isTree = name == QLatin1String("keyTreeColumns");
+    const QByteArray state =
+        settings.value(isTree && !settings.contains(name) ? QStringLiteral("keyTree") : name).toByteArray();
+    if (state.isEmpty())
+        return;
+    if ((!isTree && name != QLatin1String("searchResults")) || sectionsIn(state) != firstReleaseColumns) {
+        header.restoreState(state);
+        return;
+    }
+    QStandardItemModel columns(0, firstReleaseColumns);
+    QHeaderView saved(Qt::Horizontal);
+    saved.setModel(&columns);
+    saved.restoreState(state);
+    for (int column = 1; column < firstReleaseColumns; ++column) {
+        if (!saved.isSectionHidden(column))
+            header.resizeSection(header.count() - firstReleaseColumns + column, saved.sectionSize(column));
+    }
+}
+
 template<class Part> void restoreParts(QWidget &root, const QSettings &settings)
 {
     const auto parts = root.findChildren<Part *>();
     for (Part *part : parts) {
         const QString name = nameOf(*part);
-        if (!name.isEmpty() && settings.contains(name))
-            part->restoreState(settings.value(name).toByteArray());
+        if (!name.isEmpty())
+            restorePart(*part, name, settings);
     }
 }
 

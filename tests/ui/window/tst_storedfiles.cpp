@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/rememberedtabs.h"
+#include "core/edit/openkey.h"
+#include "core/keys/indexfile.h"
+#include "core/models/keytreemodel.h"
+#include "core/preferences/preferences.h"
+#include "core/profiles/profiledocument.h"
+#include "core/transfer/copyjob.h"
+#include "core/watch/replay.h"
+#include "tests/support/keysaccess.h"
+#include "tests/support/otherclient.h"
+#include "tests/support/shareddata.h"
+#include "tests/ui/window/programrun.h"
+#include "ui/keys/keysworkspace.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/settings/programsettings.h"
+#include "ui/window/sessionview.h"
+
+#include <QHeaderView>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Opens what each release has stored. The files in tests/stored never change: a new version of a format adds
+/// a folder. Those of the first release were put together from its sources; what its build wrote is among the
+/// shared data sets.
+class TestStoredFiles : public QObject
+{
+    Q_OBJECT
+
+    static QString storedPath(const QString &name)
+    {
+        return QFileInfo(QStringLiteral(__FILE__)).path() + u"/../../stored/"_s + name;
+    }
+    static QByteArray bytesOf(const QString &path)
+    {
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    static void write(const QString &path, const QByteArray &bytes)
+    {
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size());
+    }
+    static void bothReleases()
+    {
+        QTest::addColumn<QString>("release");
+        QTest::newRow("first") << u"d69abc0"_s;
+        QTest::newRow("second") << u"1e44c42"_s;
+    }
+
+    /// The first release had no tunnels, and did not note where a connection came from.
+    static Profile storedProfile(bool isFirst)
+    {
+        Profile profile;
+        profile.id = QUuid(u"50a1940c-ecce-4eb7-823b-d03615880cc6"_s);
+        profile.name = u"Zürich"_s;
+        profile.folder = QStringList{u"shop"_s, u"eu"_s};
+        profile.api = Profile::ApiChoice::V3;
+        profile.transport = Transport::Gateway;
+        profile.endpoints = QStringList{u"https://etcd-1.example:2379"_s, u"etcd-2.example"_s};
+        profile.basePath = u"/etcd"_s;
+        profile.prefixes = {"/shop/", "/\xff"};
+        profile.separator = ':';
+        profile.loadMode = LoadMode::OnDemand;
+        profile.user = u"reader"_s;
+        profile.secretKeeping = Profile::SecretKeeping::AskEachTime;
+        profile.tls = {
+            u"/pki/ca.crt"_s, u"/pki/c.crt"_s, u"/pki/c.key"_s, u"etcd"_s, {QByteArray(32, '\xab')}};
+        profile.proxy = {ProxySettings::Kind::Socks5, u"proxy.example"_s, 1080, u"guest"_s};
+        profile.environment = {Environment::Kind::Production, u"LIVE"_s, u"#d1332e"_s};
+        profile.readOnly = true;
+        profile.callTimeout = 3'000;
+        profile.keepWork = false;
+        if (!isFirst)
+            profile.tunnel = {.kind = TunnelSettings::Kind::Ssh, .host = u"bastion.example"_s};
+        return profile;
+    }
+
+private slots:
+    void connections_data() { bothReleases(); }
+    void connections()
+    {
+        QFETCH(const QString, release);
+        QList<UnreadField> unread;
+        const auto stored =
+            ProfileDocument::fromBytes(bytesOf(storedPath(release + u"/profiles.json"_s)), &unread);
+        QVERIFY(stored && unread.isEmpty() && stored->entries.size() == 1);
+        QVERIFY(stored->entries.first().profile == storedProfile(release == u"d69abc0"));
+
+        const QString path = sharedPath(u"stored/%1/config/profiles.json"_s.arg(release));
+        if (path.isEmpty())
+            QSKIP("the files that the builds wrote are missing");
+        const auto built = ProfileDocument::fromBytes(bytesOf(path), &unread);
+        QVERIFY(built && unread.isEmpty() && built->entries.size() == 1);
+        const Profile &kept = built->entries.first().profile;
+        QVERIFY(kept.name == u"kept-cluster" && kept.endpoints.value(0).endsWith(u"127.0.0.1:25220") &&
+                kept.keepWork && !kept.readOnly && !kept.tunnel.isSet());
+    }
+
+    void tabsAndLayout_data()
+    {
+        QTest::addColumn<QString>("release");
+        QTest::addColumn<QString>("layout");
+        QTest::addColumn<int>("revisionWidth");
+        for (const QString &release : {u"d69abc0"_s, u"1e44c42"_s}) {
+            QTest::addRow("%s", qPrintable(release))
+                << release << storedPath(release + u"/window.ini"_s) << 123;
+            QTest::addRow("%s as built", qPrintable(release))
+                << release << sharedPath(u"stored/%1/config/window.ini"_s.arg(release)) << 77;
+        }
+    }
+
+    void tabsAndLayout()
+    {
+        ETCDSCOPE_NEEDS_ETCD();
+        QFETCH(const QString, release);
+        QFETCH(const QString, layout);
+        if (layout.isEmpty())
+            QSKIP("the files that the builds wrote are missing");
+        EtcdServer server;
+        QVERIFY(server.start());
+        server.etcdctl({"put", "/shop/eu/a", "1"});
+        server.etcdctl({"put", "/users/b", "1"});
+        const QTemporaryDir folder;
+        write(folder.filePath(u"tabs.json"_s),
+              bytesOf(storedPath(release + u"/tabs.json"_s)).replace("127.0.0.1:25220", server.endpoint()));
+        write(folder.filePath(u"window.ini"_s), bytesOf(layout));
+        const ProgramRun run(folder);
+        ETCDSCOPE_SOON(!run.window->sessions().isEmpty() && keyTree(*run.window->sessions().first()));
+        const SessionView &view = *run.window->sessions().first();
+        ETCDSCOPE_SOON(view.findChild<KeysWorkspace *>()->current().key() == "/shop/eu/a");
+        QVERIFY(keyTree(view)->openDirectories(10).contains("/users/"));
+
+        QHeaderView *const header = keyTree(view)->header();
+        header->showSection(KeyTreeModel::RevisionColumn);
+        QTEST(header->sectionSize(KeyTreeModel::RevisionColumn), "revisionWidth");
+        const QHeaderView *const results =
+            view.findChild<QWidget *>(u"searchResults"_s)->findChild<QHeaderView *>();
+        QVERIFY(results->count() == KeyTreeModel::ColumnCount &&
+                results->isSectionHidden(KeyTreeModel::SizeColumn));
+        QCOMPARE(view.findChild<QAbstractButton *>(u"searchMatchCase"_s)->isChecked(),
+                 layout.startsWith(storedPath({})));
+    }
+
+    void settings()
+    {
+        QCOMPARE(
+            ProgramSettings::read(QSettings(storedPath(u"1e44c42/window.ini"_s), QSettings::IniFormat)).scale,
+            125);
+    }
+
+    void preferences()
+    {
+        const QTemporaryDir folder;
+        write(folder.filePath(u"a.ini"_s), bytesOf(storedPath(u"1e44c42/preferences.ini"_s)));
+        Preferences stored;
+        stored.keepIn(folder.filePath(u"a.ini"_s), true);
+        QTRY_COMPARE(stored.recent(), (QByteArrayList{"/a", "/b"}));
+        QCOMPARE(stored.favourites(), QByteArrayList{"/shop/\xff"});
+        QVERIFY((stored.rules().ruleOf("/orders/1").encoding ==
+                 Encoding{"protobuf", {"gzip"}, u"/schemas/order.proto"_s, u"shop.Order"_s}));
+        QCOMPARE(stored.tableChoice("/orders/", "fields").toList().value(0).value<QByteArrayList>(),
+                 (QByteArrayList{"place", "x"}));
+    }
+
+    void keyNames()
+    {
+        const Result<IndexImage> image = readIndexFile(storedPath(u"1e44c42/keys.names"_s));
+        QVERIFY(image && image->clusterId == 11 && image->user == "reader" &&
+                image->places.at(0).at.value == 7 && !image->sample.empty());
+        KeyIndex index;
+        index.setContents(image->contents);
+        QVERIFY(index.keyCount() == 2 && index.find("/shop/\xff") && index.find("/shop/a"));
+        const KeyIndex::Row row = index.row(*index.find("/shop/a"));
+        QVERIFY(row.modRevision == 5 && row.version == 2 && row.lease == 0x1f);
+    }
+
+    void copyJob()
+    {
+        const std::optional<CopyJob> job = CopyJob::fromBytes(bytesOf(storedPath(u"1e44c42/copy.job"_s)));
+        QVERIFY(job && job->source.ranges == KeyRanges(KeyRange::prefix("/shop/")) &&
+                job->source.at.value == 7 && job->source.hidden == QByteArrayList{"/shop/_a"});
+        QVERIFY(job->sourceName == u"staging" && job->sourceCluster == 11 && job->previewedAt.value == 9);
+        QVERIFY(job->mapping.from == "/shop/" && job->mapping.to == "/copy/" &&
+                job->mapping.unchangedSince.value == 6);
+        QVERIFY(job->choices.existing == CopyChoices::Existing::Overwrite &&
+                job->choices.expiring == CopyChoices::Expiring::Forever && job->choices.keepsDirectories);
+        QVERIFY(job->total == 100 && job->run == 4 && job->passed == 50 && job->written == 47 &&
+                job->leftAlone == 2 && job->refused == 1);
+    }
+
+    void exportedKeys()
+    {
+        const auto source = KeySource::open({.file = storedPath(u"1e44c42/export.jsonl"_s)}, nullptr);
+        QVERIFY(awaited(source->next()));
+        QVERIFY(source->facts().prefix == "/shop/" && source->facts().keys == 2 &&
+                source->facts().position.value == 7);
+        const Result<SharedPart> part = awaited(source->next());
+        QVERIFY(part && *part && (*part)->seconds == (std::vector<qint64>{600, 0}));
+        const Entry first = (*part)->keys.entry(0);
+        const Entry second = (*part)->keys.entry(1);
+        QVERIFY(first.key == "/shop/a" && first.value == "Zürich\n" && first.lease == 0x1f);
+        QVERIFY(second.key == "/shop/\xff" && second.value == "\0\xfe"_ba);
+    }
+
+    void recording()
+    {
+        using enum WatchEvent::Kind;
+        EventLog log;
+        const Replay replay(log, 1, storedPath(u"1e44c42/recording.jsonl"_s), 0);
+        QTRY_VERIFY(replay.state() == EventSource::State::Ended);
+        QCOMPARE(log.end(), 3);
+        const WatchEvent &change = *log.find(0);
+        QVERIFY(change.kind == Changed && change.key == "/shop/a" && change.value == "\xff" &&
+                change.previous == "old" && change.lease == 0x1f && change.revision == 5);
+        QVERIFY(log.find(1)->kind == Missed && log.find(1)->missedFrom == 6);
+        QVERIFY(log.find(2)->kind == Expired && log.find(2)->isOfV2 && log.find(2)->isDirectory);
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestStoredFiles, QApplication)
+#include "tst_storedfiles.moc"
