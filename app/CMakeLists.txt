@@ -11,6 +11,17 @@ add_library(
   commandline.h
   language.cpp
   language.h
+  measure/keyspart.h
+  measure/measuredacts.cpp
+  measure/measuredacts.h
+  measure/measuredfolder.cpp
+  measure/measuredfolder.h
+  measure/measuredsearch.cpp
+  measure/measuredsearch.h
+  measure/measurement.cpp
+  measure/measurement.h
+  measure/processclock.cpp
+  measure/processclock.h
   playgroundlauncher.cpp
   playgroundlauncher.h
   profileservices.cpp

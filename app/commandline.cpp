@@ -117,14 +117,13 @@ struct Options
         screenshotDelay.setFlags(QCommandLineOption::HiddenFromHelp);
     }
 
-    void addTo(QCommandLineParser &parser, CommandLine::Use use) const
+    void addTo(QCommandLineParser &parser) const
     {
         parser.addOptions({endpoint,       profile,   prefix,          key,  api,
                            transport,      basePath,  versionPrefix,   load, playground,
                            snapshot,       theme,     screenshot,      size, expand,
                            expandChildren, workspace, screenshotDelay, help, version});
-        if (use == CommandLine::Use::Measuring)
-            parser.addOptions({measure, measureSeconds, measureSearch, measureFolder, measureState});
+        parser.addOptions({measure, measureSeconds, measureSearch, measureFolder, measureState});
     }
 };
 
@@ -360,14 +359,14 @@ QString helpText(const QCommandLineParser &parser, const QString &program)
 
 } // namespace
 
-ParsedCommandLine parseCommandLine(const QStringList &arguments, const QString &version, CommandLine::Use use)
+ParsedCommandLine parseCommandLine(const QStringList &arguments, const QString &version)
 {
     const QString program =
         arguments.isEmpty() ? QStringLiteral("etcdscope") : QFileInfo(arguments.first()).fileName();
     QCommandLineParser parser;
     parser.setApplicationDescription(CommandLineText::tr("Desktop browser for etcd."));
     const Options options;
-    options.addTo(parser, use);
+    options.addTo(parser);
     parser.addPositionalArgument(
         QStringLiteral("link"),
         CommandLineText::tr(
@@ -401,8 +400,7 @@ ParsedCommandLine parseCommandLine(const QStringList &arguments, const QString &
     readSnapshot(parser, options, parsed.commandLine, refusal);
     readLooks(parser, options, parsed.commandLine, refusal);
     readOutputs(parser, options, parsed.commandLine, refusal);
-    if (use == CommandLine::Use::Measuring)
-        readMeasuring(parser, options, parsed.commandLine, refusal);
+    readMeasuring(parser, options, parsed.commandLine, refusal);
     readLink(parser, parsed.commandLine, refusal);
     checkTogether(parser, options, parsed.commandLine, refusal);
     if (!refusal.text().isEmpty())

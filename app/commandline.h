@@ -19,11 +19,6 @@ namespace etcdscope {
 /// The program's arguments, parsed.
 struct CommandLine
 {
-    enum class Use {
-        Ordinary,
-        Measuring, ///< with the options that begin with --measure
-    };
-
     EndpointSet endpoints;      ///< empty = not given
     QList<QUrl> olderEndpoints; ///< the same hosts, only for the v2 API; see olderEndpoints()
     Profile::ApiChoice api = Profile::ApiChoice::Auto;
@@ -68,7 +63,6 @@ struct ParsedCommandLine
 
 /// The first of the `arguments` is the name of the program. Works without an application object and without a
 /// display.
-[[nodiscard]] ParsedCommandLine parseCommandLine(const QStringList &arguments, const QString &version,
-                                                 CommandLine::Use use = CommandLine::Use::Ordinary);
+[[nodiscard]] ParsedCommandLine parseCommandLine(const QStringList &arguments, const QString &version);
 
 } // namespace etcdscope

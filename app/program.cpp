@@ -4,6 +4,7 @@
 #include "app/application.h"
 #include "app/commandline.h"
 #include "app/language.h"
+#include "app/measure/measurement.h"
 #include "ui/settings/programsettings.h"
 
 #include <QApplication>
@@ -77,7 +78,7 @@ ProgramSettings savedSettings(const CommandLine &commandLine)
                : ProgramSettings::read(QSettings(settingsFileIn(folder), QSettings::IniFormat));
 }
 
-int run(QApplication &application, const CommandLine &commandLine, const Companion &companion)
+int run(QApplication &application, const CommandLine &commandLine)
 {
     // An errand neither depends on what a person has arranged nor changes it.
     const QTemporaryDir scratch;
@@ -89,20 +90,19 @@ int run(QApplication &application, const CommandLine &commandLine, const Compani
                               ? commandLine.measureState
                               : QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
     Application program(commandLine, settings, state);
-    if (companion)
-        companion(program, commandLine);
+    if (!commandLine.measure.isEmpty())
+        new Measurement(program, commandLine);
     program.start();
     return application.exec();
 }
 
 } // namespace
 
-int runProgram(int argc, char **argv, const Companion &companion)
+int runProgram(int argc, char **argv)
 {
     QCoreApplication::setApplicationName(QStringLiteral("etcdscope"));
-    const auto parse = [arguments = argumentsOf(argc, argv), &companion] {
-        return parseCommandLine(arguments, QStringLiteral(ETCDSCOPE_VERSION),
-                                companion ? CommandLine::Use::Measuring : CommandLine::Use::Ordinary);
+    const auto parse = [arguments = argumentsOf(argc, argv)] {
+        return parseCommandLine(arguments, QStringLiteral(ETCDSCOPE_VERSION));
     };
     const ParsedCommandLine parsed = parse();
     const ProgramSettings saved = savedSettings(parsed.commandLine);
@@ -125,7 +125,7 @@ int runProgram(int argc, char **argv, const Companion &companion)
     QApplication::setDesktopFileName(QStringLiteral("io.github.etcdscope.Etcdscope"));
     QApplication::setWindowIcon(applicationIcon());
     const Language language(saved.language);
-    return run(application, parsed.commandLine, companion);
+    return run(application, parsed.commandLine);
 }
 
 } // namespace etcdscope

@@ -26,36 +26,11 @@ foreach(bench bench_index bench_fill bench_call bench_churn bench_put bench_watc
     etcdscope_edit)
 endforeach()
 
-# The whole program, which writes times and gaps of its event loop. Takes the options of etcdscope and --measure.
-add_executable(
-  etcdscope-measure
-  window/main.cpp
-  window/measuredacts.cpp
-  window/measuredacts.h
-  window/measuredfolder.cpp
-  window/measuredfolder.h
-  window/measuredsearch.cpp
-  window/measuredsearch.h
-  window/measurement.cpp
-  window/measurement.h
-  window/processclock.cpp
-  window/processclock.h)
-target_link_libraries(
-  etcdscope-measure
-  PRIVATE etcdscope_options
-          etcdscope_app
-          etcdscope_keysaccess
-          etcdscope_models
-          etcdscope_session
-          etcdscope_widgets
-          etcdscope_ui_keys
-          etcdscope_ui_window
-          Qt6::Core
-          Qt6::Network
-          Qt6::Widgets)
+# The program itself, under the name by which scripts start it with --measure.
+add_executable(etcdscope-measure "${CMAKE_SOURCE_DIR}/app/main.cpp")
+target_link_libraries(etcdscope-measure PRIVATE etcdscope_options etcdscope_app Qt6::Core Qt6::Network Qt6::Widgets)
 set_target_properties(etcdscope-measure PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
 etcdscope_quick_build(etcdscope-measure)
-etcdscope_compile_together(etcdscope-measure)
 add_dependencies(benches etcdscope-measure)
 
 # Takes --endpoint of an etcd with --enable-v2.

@@ -39,9 +39,7 @@ ProgramResult run(const QStringList &arguments, const QString &platform = {})
 ParsedCommandLine parse(const QString &words)
 {
     return parseCommandLine(QStringList{QStringLiteral("etcdscope")} + words.split(u' ', Qt::SkipEmptyParts),
-                            QStringLiteral("1.2.3"),
-                            words.contains(QLatin1String("--measure")) ? CommandLine::Use::Measuring
-                                                                       : CommandLine::Use::Ordinary);
+                            QStringLiteral("1.2.3"));
 }
 
 } // namespace
@@ -147,9 +145,6 @@ void TestCommandLine::looksAndOutputs()
     QVERIFY2(!acting.exitCode, qPrintable(acting.text));
     QCOMPARE(acting.commandLine.measureSearch, QStringLiteral("key"));
     QCOMPARE(acting.commandLine.measureFolder, QByteArray("/a b/"));
-    const QStringList arguments{QStringLiteral("etcdscope"), QStringLiteral("--endpoint"),
-                                QStringLiteral("a"), QStringLiteral("--measure"), QStringLiteral("m")};
-    QCOMPARE(parseCommandLine(arguments, QStringLiteral("1.2.3")).exitCode, 2);
 }
 
 void TestCommandLine::badUsageNamesTheArgument_data()

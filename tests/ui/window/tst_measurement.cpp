@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// What etcdscope-measure writes, run as a program on a real etcd.
+// What etcdscope --measure writes, run as a program on a real etcd.
 #include "tests/support/etcdserver.h"
 
 #include <QCoreApplication>
@@ -52,7 +52,7 @@ int TestMeasurement::measure(const QStringList &arguments)
     QFile::remove(path);
     QProcess process;
     process.setProcessChannelMode(QProcess::ForwardedChannels);
-    process.start(QStringLiteral(ETCDSCOPE_MEASURE),
+    process.start(QStringLiteral(ETCDSCOPE_PROGRAM),
                   QStringList{QStringLiteral("--endpoint"), m_server.url().toString(),
                               QStringLiteral("--measure"), path, QStringLiteral("--measure-seconds"),
                               QStringLiteral("0")} +

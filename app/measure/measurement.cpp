@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tests/bench/window/measurement.h"
+#include "app/measure/measurement.h"
 
 #include "app/application.h"
 #include "app/arrival.h"
 #include "app/commandline.h"
+#include "app/measure/keyspart.h"
+#include "app/measure/measuredfolder.h"
+#include "app/measure/measuredsearch.h"
+#include "app/measure/processclock.h"
 #include "core/session/session.h"
-#include "tests/bench/window/measuredfolder.h"
-#include "tests/bench/window/measuredsearch.h"
-#include "tests/bench/window/processclock.h"
-#include "tests/support/keysaccess.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
@@ -52,7 +52,7 @@ Measurement::Measurement(Application &program, const CommandLine &commandLine)
 void Measurement::begin()
 {
     if (!m_file.open(QIODevice::WriteOnly | QIODevice::Truncate)) {
-        QTextStream(stderr) << "etcdscope-measure: " << m_file.fileName()
+        QTextStream(stderr) << "etcdscope: " << m_file.fileName()
                             << " cannot be written: " << m_file.errorString() << '\n';
         m_program.end(1);
         return;
@@ -87,7 +87,7 @@ void Measurement::followKeys()
         followFeed(link->keys().feed());
     connect(&m_view->session(), &Session::linkAdded, this,
             [this](Link *link) { followFeed(link->keys().feed()); });
-    if (const KeyTreeView *tree = keyTree(*m_view)) {
+    if (const KeyTreeView *tree = keysPart<KeyTreeView>(*m_view)) {
         m_rows = tree->viewport();
         m_rows->installEventFilter(this);
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tests/bench/window/measuredsearch.h"
+#include "app/measure/measuredsearch.h"
 
+#include "app/measure/keyspart.h"
 #include "core/models/searchresults.h"
-#include "tests/support/keysaccess.h"
 #include "ui/keys/search/resultlist.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/widgets/filterfield.h"
@@ -13,9 +13,9 @@ namespace etcdscope {
 
 std::vector<MeasuredAct> searchActs(const SessionView &view, const QString &text)
 {
-    FilterField *const field = keyFilter(view);
-    ResultList *const list = resultList(view);
-    KeyTreeView *const tree = keyTree(view);
+    FilterField *const field = keysPart<FilterField>(view, QStringLiteral("keyFilter"));
+    ResultList *const list = keysPart<ResultList>(view);
+    KeyTreeView *const tree = keysPart<KeyTreeView>(view);
     if (!field || !list || !tree)
         return {};
     const auto *const results = qobject_cast<const SearchResults *>(list->model());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tests/bench/window/processclock.h"
+#include "app/measure/processclock.h"
 
 #include <QFile>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tests/bench/window/measuredfolder.h"
+#include "app/measure/measuredfolder.h"
 
+#include "app/measure/keyspart.h"
 #include "core/models/keytreemodel.h"
 #include "core/session/session.h"
-#include "tests/support/keysaccess.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/window/sessionview.h"
 
@@ -27,7 +27,7 @@ MeasuredFolder::MeasuredFolder(SessionView &view, const QByteArray &prefix, Meas
     : QObject(&acts)
     , m_space(view.session().firstLink()->keys())
     , m_index(m_space.index())
-    , m_tree(keyTree(view))
+    , m_tree(keysPart<KeyTreeView>(view))
     , m_acts(acts)
     , m_directory(m_index.findDirectory(prefix).value_or(noDirectory))
 {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/measure/measuredacts.h"
 #include "core/base/heartbeat.h"
-#include "tests/bench/window/measuredacts.h"
 
 #include <QElapsedTimer>
 #include <QFile>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "tests/bench/window/measuredacts.h"
+#include "app/measure/measuredacts.h"
 
 namespace etcdscope {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tests/bench/window/measuredacts.h"
+#include "app/measure/measuredacts.h"
 
 #include <QCoreApplication>
 #include <QEvent>

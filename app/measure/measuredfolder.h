@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/measure/measuredacts.h"
 #include "core/base/call.h"
 #include "core/keys/keyindex.h"
 #include "core/store/change.h"
-#include "tests/bench/window/measuredacts.h"
 
 #include <QByteArray>
 #include <QObject>
