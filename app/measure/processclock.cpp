@@ -36,6 +36,7 @@ std::optional<qint64> microsecondsSinceProcessStart()
 
 std::optional<qint64> peakResidentKiB()
 {
+#ifdef Q_OS_LINUX
     QFile file(QStringLiteral("/proc/self/status"));
     if (!file.open(QIODevice::ReadOnly))
         return std::nullopt;
@@ -44,6 +45,7 @@ std::optional<qint64> peakResidentKiB()
         if (line.startsWith("VmHWM:"))
             return line.simplified().split(' ').value(1).toLongLong();
     }
+#endif
     return std::nullopt;
 }
 
