@@ -22,6 +22,8 @@ constexpr qsizetype stepKeys = 1'000; // some 0.2 ms of work
 constexpr qsizetype pendingBound =
     4 * 1024 * 1024; // bytes waiting in one page before its server is held back
 constexpr int sweepKeys = 2'000;
+constexpr int uncountedTime = 2'000; // milliseconds of a streamed load; a count costs a sixth of the listing
+constexpr int streamDeadline = 600'000;
 
 /// Bytes of one kind are likely neighbours in names; the ends of the kinds are where to cut.
 uchar endOfClass(uchar byte)
@@ -67,7 +69,14 @@ IndexLoader::IndexLoader(KeyStore &store, KeyIndex &index, QObject *parent)
     : KeyLoader(parent)
     , m_store(store)
     , m_index(index)
+    , m_count(store)
 {
+    m_countLater.setSingleShot(true);
+    connect(&m_countLater, &QTimer::timeout, this, &IndexLoader::count);
+    connect(&m_count, &KeyCount::finished, this, [this](const std::optional<Error> &error) {
+        m_total = error ? 0 : m_count.keys();
+        emit progressed();
+    });
     connect(&m_pacer, &BatchPacer::wake, this, &IndexLoader::takePending);
     m_sweep.setInterval(0);
     connect(&m_sweep, &QTimer::timeout, this, &IndexLoader::sweep);
@@ -90,17 +99,52 @@ void IndexLoader::start(const KeyRanges &ranges, bool compare, Position notBefor
     m_active = true;
     if (compare)
         m_index.beginComparison();
-    for (const KeyRange &range : ranges)
-        m_waiting.push_back({range, firstPage, false});
+    m_streams = m_store.features().streams;
+    if (m_streams) {
+        addStreams();
+    } else {
+        for (const KeyRange &range : ranges)
+            m_waiting.push_back({range, firstPage, false});
+    }
     pump();
-    if (m_scout && m_index.rowCount(rootDirectory) == 0)
+    if (m_scout && !m_streams && m_index.rowCount(rootDirectory) == 0)
         m_scout->start(ranges);
     if (m_pages.empty()) // no key can be in the ranges
         QMetaObject::invokeMethod(this, &IndexLoader::takePending, Qt::QueuedConnection);
 }
 
+/// A stream names its position only at its end. So the least key is read first, which tells the position.
+void IndexLoader::addStreams()
+{
+    for (const KeyRange &range : m_ranges) {
+        if (!m_waiting.empty()) {
+            m_waiting.push_back({range});
+            continue;
+        }
+        const QByteArray least = range.begin.isEmpty() ? successorOf({}) : range.begin;
+        m_waiting.push_back({KeyRange::single(least), 1});
+        if (range.contains(successorOf(least)))
+            m_waiting.push_back({range.startingAt(successorOf(least))});
+    }
+    m_countLater.start(uncountedTime);
+}
+
+void IndexLoader::count()
+{
+    if (!m_active)
+        return;
+    if (!m_position.isValid())
+        return m_countLater.start(uncountedTime);
+    std::vector<KeyCount::Part> parts;
+    for (const KeyRange &range : m_ranges)
+        parts.push_back({range, m_position});
+    m_count.start(std::move(parts));
+}
+
 void IndexLoader::resume()
 {
+    if (m_streams && m_total == 0)
+        m_countLater.start(uncountedTime);
     m_refused.reset();
     m_active = true;
     pump();
@@ -112,6 +156,8 @@ void IndexLoader::cancel()
     ++m_run;
     m_active = false;
     m_sweep.stop();
+    m_countLater.stop();
+    m_count.cancel();
     m_pages.clear();
     m_waiting.clear();
     stopScout({});
@@ -127,10 +173,10 @@ void IndexLoader::open(const QByteArray &prefix)
 void IndexLoader::useScout()
 {
     m_scout = std::make_unique<RowScout>(m_store, m_index);
-    connect(m_scout.get(), &RowScout::found, this, &IndexLoader::takeScouted);
+    connect(m_scout.get(), &RowScout::found, this, &IndexLoader::announceRows);
 }
 
-void IndexLoader::takeScouted()
+void IndexLoader::announceRows()
 {
     const QPointer<IndexLoader> alive(this);
     if (!std::exchange(m_haveFirstRows, true))
@@ -175,6 +221,9 @@ void IndexLoader::startPage(const Interval &interval)
     if (features.history)
         query.at = m_position;
     query.keysOnly = true;
+    query.isStreamed = interval.limit == 0;
+    if (query.isStreamed)
+        query.deadline = streamDeadline;
     page->listing = m_store.list(query);
     Page *raw = page.get();
     connect(raw->listing.get(), &Listing::received, this, &IndexLoader::takePending);
@@ -253,7 +302,9 @@ void IndexLoader::takePending()
     }
     if (left)
         (void)m_pacer.ready(); // asks for wake()
-    if (taken)
+    if (taken && m_streams)
+        announceRows();
+    else if (taken)
         emit progressed();
     if (!alive || m_run != run || !m_active)
         return;
@@ -365,6 +416,8 @@ void IndexLoader::requeue(Page &page)
 
 void IndexLoader::settle(Page &page)
 {
+    if (page.error && page.error->kind == ErrorKind::Unsupported && m_streams && !m_store.features().streams)
+        return start(KeyRanges(m_ranges), m_compare || m_loaded > 0, std::max(m_notBefore, m_position));
     if (page.error) {
         if (page.error->kind == ErrorKind::PermissionDenied)
             if (const KeyRange *whole = m_ranges.find(page.interval.range.begin))
@@ -391,6 +444,15 @@ void IndexLoader::settle(Page &page)
             plan(page.probeKey, KeyRange::span(rest.begin, page.probeBeyond), page.probeCount - total);
             split(page.probeBeyond, rest.startingAt(page.probeBeyond), total);
         }
+        return;
+    }
+    if (page.interval.limit == 0 && total != page.received) {
+        requeue(page);
+        fail(
+            {.kind = ErrorKind::Protocol,
+             .fate = RequestFate::Answered,
+             .detail =
+                 QStringLiteral("the server has counted %1 keys and sent %2").arg(total).arg(page.received)});
         return;
     }
     if (!m_position.isValid())
@@ -476,6 +538,11 @@ void IndexLoader::checkEnd()
 {
     if (!m_active || !m_pages.empty() || !m_waiting.empty())
         return;
+    if (m_streams) {
+        m_countLater.stop();
+        m_count.cancel();
+        m_total = m_loaded;
+    }
     if (m_compare)
         m_sweep.start();
     else

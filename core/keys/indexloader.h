@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/keys/batchpacer.h"
+#include "core/keys/keycount.h"
 #include "core/keys/keyloader.h"
 #include "core/store/keystore.h"
 
@@ -23,7 +24,8 @@ class RowScout;
 /// after `/users/a17` it may go on with `/users/b`, `/users/c` and so on. The pieces always cover the whole
 /// range, so a bad cut costs time but never a key.
 ///
-/// A store without pages is asked for each range as a whole.
+/// A store without pages is asked for each range as a whole. So is a store with streams, which then
+/// need not count at all. Only a load that takes long asks for the total.
 class IndexLoader final : public KeyLoader
 {
     Q_OBJECT
@@ -47,7 +49,7 @@ public:
     /// A store without history has one position for each range. This is that of the first range. The others
     /// were read later, so watches from here on miss no change.
     [[nodiscard]] Position position() const override { return m_position; }
-    /// Counts a range once its first page has come.
+    /// Counts a range once its first page has come. With streams it is 0 until all ranges are counted.
     [[nodiscard]] qint64 total() const override { return m_total; }
     [[nodiscard]] quint64 clusterId() const override { return m_clusterId; }
     [[nodiscard]] bool isOtherHistory() const override { return m_otherHistory; }
@@ -59,7 +61,7 @@ private:
     struct Interval
     {
         KeyRange range;
-        qint64 limit = 0;
+        qint64 limit = 0;      ///< 0 = a stream
         bool isCounted = true; ///< m_total has the keys of this interval
         qint64 before = 0;     ///< keys that an earlier page brought before it failed
     };
@@ -70,7 +72,9 @@ private:
     };
 
     void pump();
-    void takeScouted();
+    void addStreams();
+    void count();
+    void announceRows();
     void stopScout(Position listed);
     void startPage(const Interval &interval);
     void startProbe(const QByteArray &lastKey, const KeyRange &rest, qint64 count, qsizetype depth,
@@ -94,6 +98,8 @@ private:
     BatchPacer m_pacer;
     std::unique_ptr<RowScout> m_scout;
     QTimer m_sweep;
+    QTimer m_countLater;
+    KeyCount m_count;
     std::vector<std::unique_ptr<Page>> m_pages; // in flight
     std::deque<Interval> m_waiting;
     KeyRanges m_ranges;
@@ -106,6 +112,7 @@ private:
     qint64 m_total = 0;
     bool m_active = false;
     bool m_compare = false;
+    bool m_streams = false;
     bool m_haveFirstRows = false;
     bool m_otherHistory = false;
 };

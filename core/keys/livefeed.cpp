@@ -138,6 +138,8 @@ void LiveFeed::loadAgain()
 
 qint64 LiveFeed::totalKeys() const
 {
+    if (!m_complete && m_mode == LoadMode::Everything && m_loader->total() == 0)
+        return 0;
     return m_complete ? m_index.keyCount() : std::max(m_loader->total(), m_index.keyCount());
 }
 

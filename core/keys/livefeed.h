@@ -122,7 +122,7 @@ public:
     /// The keys are those of an earlier session, and have not been up to date since.
     [[nodiscard]] bool isFromCache() const { return m_isFromCache; }
     [[nodiscard]] qint64 loadedKeys() const { return m_index.keyCount() - m_index.unlistedCount(); }
-    /// How many keys the ranges are known to have, loaded or not.
+    /// How many keys the ranges are known to have, loaded or not. 0 while a load has not counted them.
     [[nodiscard]] qint64 totalKeys() const;
     /// For how many milliseconds the index may have been out of date; 0 while Live. This includes the silence
     /// before the loss was noticed.

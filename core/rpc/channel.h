@@ -154,12 +154,19 @@ public:
     /// message only when it is complete.
     [[nodiscard]] virtual bool isIncremental() const = 0;
 
+    /// The version that the server named when the channel was opened; empty = it did not.
+    [[nodiscard]] const QByteArray &probedVersion() const { return m_probedVersion; }
+    void setProbedVersion(const QByteArray &version) { m_probedVersion = version; }
+
 protected:
     /// Returns the wire bytes of the one answer.
     [[nodiscard]] virtual Call<QByteArray>
     unary(const Method &method, const google::protobuf::Message &request, const CallOptions &options) = 0;
 
     [[nodiscard]] static Error malformed();
+
+private:
+    QByteArray m_probedVersion;
 };
 
 } // namespace etcdscope

@@ -97,9 +97,12 @@ private:
     {
         m_status = channel->call<etcdserverpb::StatusResponse>(methods::status, etcdserverpb::StatusRequest(),
                                                                m_options);
-        m_status.then(this, [next = std::move(next)](const Result<etcdserverpb::StatusResponse> &status) {
-            next(status ? std::nullopt : std::optional(status.error()));
-        });
+        m_status.then(this,
+                      [channel, next = std::move(next)](const Result<etcdserverpb::StatusResponse> &status) {
+                          if (status)
+                              channel->setProbedVersion(QByteArray::fromStdString(status->version()));
+                          next(status ? std::nullopt : std::optional(status.error()));
+                      });
     }
 
     void end(Result<std::shared_ptr<Channel>> result)

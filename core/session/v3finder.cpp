@@ -81,6 +81,7 @@ std::unique_ptr<Link> V3Finder::makeLink(const SessionSettings &settings, const 
         };
     }
     auto channel = std::make_shared<ClusterChannel>(settings.endpoints, std::move(connectTo));
+    channel->setProbedVersion(m_channel->probedVersion());
     channel->setCallTimeout(settings.callTimeout);
     channel->authenticator().setLogin(settings.login);
     return std::make_unique<V3Link>(std::move(channel), scope);

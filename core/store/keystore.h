@@ -30,6 +30,7 @@ struct StoreFeatures
     bool timeToLive = false; ///< each key can have one, without a lease
     bool explicitDirectories = false;
     bool pages = true;               ///< a listing can have a limit; otherwise it is always complete
+    bool streams = false;            ///< see ListQuery::isStreamed
     bool inOrderKeys = false;        ///< see KeyStore::createInOrder()
     bool quietRefresh = false;       ///< a time to live can be renewed without notifying watchers
     bool hiddenKeys = false;         ///< listings leave out names that begin with '_'
@@ -70,6 +71,10 @@ struct ListQuery
     /// Lists only the contents of the directory that contains the range: its keys and the names of its
     /// subdirectories. Then total() counts only these too. Requires features().explicitDirectories.
     bool oneLevel = false;
+    /// The server builds and sends its answer in small parts, and counts nothing beforehand. So any range can
+    /// be listed without a limit. Requires features().streams and `at`, and no sorting or bounds. position()
+    /// is only known at the end. After ErrorKind::Unsupported, the store no longer has that feature.
+    bool isStreamed = false;
     qint64 minModRevision = 0, maxModRevision = 0; ///< 0 = no bound
     qint64 minCreateRevision = 0, maxCreateRevision = 0;
     int deadline = 60'000; ///< milliseconds

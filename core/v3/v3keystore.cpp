@@ -50,6 +50,7 @@ StoreFeatures V3KeyStore::features() const
 {
     return {.rangeConditions = m_comparesRanges,
             .leasesWithoutValues = m_leasesWithoutValues.value_or(false),
+            .streams = m_streams.value_or(false) && m_channel->isIncremental(),
             .watchesMayBeHeldBack = !m_channel->isIncremental()};
 }
 
@@ -60,6 +61,7 @@ void V3KeyStore::noteVersion(const QByteArray &version)
     // etcd 3.7 answers keys-only ranges from an index that has no leases (etcd issue 22209).
     m_leasesWithoutValues =
         m_leasesWithoutValues.value_or(true) && !number.isNull() && number < QVersionNumber(3, 7);
+    m_streams = m_streams.value_or(true) && number >= QVersionNumber(3, 7);
     // A progress request crashes the grpc-proxy of etcd 3.3. That of 3.4.23 is the oldest that was seen to
     // survive one.
     if (!number.isNull() && number < QVersionNumber(3, 4, 23))
@@ -91,8 +93,15 @@ Call<ReadResult> V3KeyStore::get(const QByteArray &key, const ReadOptions &optio
 
 std::unique_ptr<Listing> V3KeyStore::list(const ListQuery &query)
 {
-    return std::make_unique<V3Listing>(*m_channel, withConsistency(query),
-                                       query.keysOnly && !features().leasesWithoutValues);
+    auto listing = std::make_unique<V3Listing>(*m_channel, withConsistency(query),
+                                               query.keysOnly && !features().leasesWithoutValues);
+    if (query.isStreamed) { // `etcd grpc-proxy` names the version of its cluster, but has no RangeStream
+        connect(listing.get(), &Listing::finished, this, [this](const std::optional<Error> &error) {
+            if (error && error->kind == ErrorKind::Unsupported)
+                m_streams = false;
+        });
+    }
+    return listing;
 }
 
 std::unique_ptr<ChangeStream> V3KeyStore::watch(const WatchQuery &query)

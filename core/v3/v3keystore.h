@@ -36,6 +36,7 @@ private:
     bool m_comparesRanges = true; // true for all versions noted so far
     bool m_takesProgress = true;
     std::optional<bool> m_leasesWithoutValues;
+    std::optional<bool> m_streams;
 };
 
 } // namespace etcdscope

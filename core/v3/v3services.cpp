@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v3/v3services.h"
 
+#include "core/rpc/channel.h"
 #include "core/v3/v3access.h"
 #include "core/v3/v3keystore.h"
 #include "core/v3/v3leases.h"
@@ -19,6 +20,8 @@ Services v3Services(std::shared_ptr<Channel> channel)
         if (store)
             store->noteVersion(version);
     };
+    if (!channel->probedVersion().isEmpty())
+        noteVersion(channel->probedVersion());
     auto leases = std::make_unique<V3Leases>(channel);
     auto locks = std::make_unique<V3LeaseLocks>(*leases);
     return {.keys = std::move(keys),

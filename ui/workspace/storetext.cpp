@@ -82,7 +82,7 @@ QString spaceState(Link &link)
 {
     KeySpace &keys = link.keys();
     const LiveFeed &feed = keys.feed();
-    const qint64 total = feed.isComplete() ? keys.index().keyCount() : feed.totalKeys();
+    const qint64 total = std::max(keys.index().keyCount(), feed.totalKeys());
     const QString count =
         keys.index().unreadCount() > 0
             ? StoreWords::tr("%1 loaded", "keys, of nobody knows how many").arg(keysText(total))

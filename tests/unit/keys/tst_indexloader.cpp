@@ -35,6 +35,8 @@ private slots:
     void brokenFirstPageOfUnknownPositionIsReadAgainAndCompared();
     void resumeGoesOnAfterTheLastKeyOfEachPage();
     void comparisonSurvivesFailureAndResume();
+    void aStreamIsPinnedAndResumedAndCountedLate();
+    void withoutStreamsAfterAllItLoadsPages();
     void emptyRangeFinishes();
     void stopInFirstRowsLeavesNothingUnderWay();
     void restartInFirstRowsIsNotMixedWithTheOldRun();
@@ -91,6 +93,55 @@ void TestIndexLoader::restOfABrokenFirstPageIsReadAtTheSamePosition()
     QCOMPARE(m_loader->total(), 3);
     QCOMPARE(m_loader->loaded(), 3);
     QCOMPARE(textOf(*m_index), "a@1 b@2 c@3");
+}
+
+void TestIndexLoader::aStreamIsPinnedAndResumedAndCountedLate()
+{
+    m_store->can.streams = true;
+    QSignalSpy firstRows(m_loader.get(), &IndexLoader::firstRows);
+    m_loader->start(KeyRange::prefix("a"), false);
+    QCOMPARE(m_store->listing()->query.range, KeyRange::single("a"));
+    m_store->listing()->at = {10};
+    m_store->listing()->end(0);
+    QTRY_VERIFY(m_store->listing() && m_store->listing()->query.isStreamed);
+    ScriptedListing *const stream = m_store->listing();
+    QCOMPARE(stream->query.at, Position{10});
+    stream->give({{"a1", 1}, {"a2", 2}});
+    QTRY_COMPARE(firstRows.size(), 1);
+    QCOMPARE(m_loader->total(), 0);
+    QTRY_VERIFY_WITH_TIMEOUT(m_store->listing()->query.countOnly, 30'000);
+    m_store->listing()->end(3);
+    QTRY_COMPARE(m_loader->total(), 3);
+
+    stream->fail(ErrorKind::Network);
+    QTRY_COMPARE(m_finished->size(), 1);
+    m_loader->resume();
+    QCOMPARE(m_store->listing()->query.range.begin, successorOf("a2"));
+    QCOMPARE(m_store->listing()->query.at, Position{10});
+    m_store->listing()->give({{"a3", 3}});
+    m_store->listing()->end(1);
+    QTRY_COMPARE(m_finished->size(), 2);
+    QVERIFY(!errorOf(*m_finished));
+    QCOMPARE(textOf(*m_index), "a1@1 a2@2 a3@3");
+}
+
+void TestIndexLoader::withoutStreamsAfterAllItLoadsPages()
+{
+    m_store->can.streams = true;
+    m_loader->start(KeyRange::prefix("a"), false);
+    m_store->listing()->at = {10};
+    m_store->listing()->give({{"a", 1}});
+    m_store->listing()->end(1);
+    QTRY_VERIFY(m_store->listing() && m_store->listing()->query.isStreamed);
+    m_store->can.streams = false;
+    m_store->listing()->fail(ErrorKind::Unsupported);
+    QTRY_VERIFY(m_store->listing() && !m_store->listing()->query.isStreamed);
+    m_store->listing()->at = {12};
+    m_store->listing()->give({{"a1", 11}});
+    m_store->listing()->end(1);
+    QTRY_COMPARE(m_finished->size(), 1);
+    QVERIFY(!errorOf(*m_finished));
+    QCOMPARE(textOf(*m_index), "a1@11"); // a was deleted between the two
 }
 
 void TestIndexLoader::brokenFirstPageOfUnknownPositionIsReadAgainAndCompared()

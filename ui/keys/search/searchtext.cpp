@@ -130,8 +130,7 @@ QString scopeText(KeySpace &keys, const SearchResults &results)
 
 qint64 valuesToSearch(KeySpace &keys, const ValueSearch &search)
 {
-    const qint64 keysThere = keys.feed().isComplete() ? keys.index().keyCount() : keys.feed().totalKeys();
-    return std::max(keysThere, search.searched());
+    return std::max({keys.index().keyCount(), keys.feed().totalKeys(), search.searched()});
 }
 
 QString valuesText(KeySpace &keys, const ValueSearch &search)

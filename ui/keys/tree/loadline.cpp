@@ -133,7 +133,8 @@ void LoadLine::updateNow()
     const qint64 keysLoaded = onDemand ? feed.loadedKeys() : loader.loaded();
     const qint64 keysInAll = onDemand ? feed.totalKeys() : std::max(loader.total(), loader.loaded());
     const QString loaded = formatNumber(keysLoaded);
-    const QString total = formatNumber(keysInAll);
+    const bool isCounted = onDemand || loader.total() > 0 || feed.isComplete();
+    const QString total = isCounted ? formatNumber(keysInAll) : QStringLiteral("?");
     const bool isCurrent = (onDemand || feed.isComplete()) && !isLoading(feed);
     const Position position = isCurrent  ? feed.position()
                               : onDemand ? feed.demandLoader().position()
@@ -170,8 +171,9 @@ void LoadLine::updateNow()
                        : tr("Loading the keys failed, retrying");
             button = tr("Try Again");
         } else {
-            text = position.isValid() ? tr("%1 of %2 keys at %3").arg(loaded, total, revision)
-                                      : tr("Loading the keys…");
+            text = !position.isValid() ? tr("Loading the keys…")
+                   : isCounted         ? tr("%1 of %2 keys at %3").arg(loaded, total, revision)
+                                       : tr("%1 so far at %2").arg(keysText(keysLoaded), revision);
             button = tr("Cancel");
         }
         break;
