@@ -174,6 +174,8 @@ void CopyRun::readNext()
             for (qsizetype i = m_journalled.size(); run && i < run->size(); ++i)
                 m_journalled.insert(run->at(i).key);
         }
+        if (m_job.choices.expiring != CopyChoices::Expiring::SameTime)
+            m_pairing->ignoreSourceExpiry();
         connect(m_pairing.get(), &Pairing::paired, this, &CopyRun::take);
         connect(m_pairing.get(), &Pairing::ended, this, &CopyRun::finish);
         connect(m_pairing.get(), &Pairing::failed, this,

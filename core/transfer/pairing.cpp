@@ -220,7 +220,8 @@ void Pairing::judge(std::vector<KeyPair> &pairs, const std::vector<Entry> &found
         const bool onlySourceExpires = isSameValue && pair.hasOtherExpiry && pair.thereSeconds == 0;
         if (onlySourceExpires && pair.sort == KeyPair::Sort::Expiring && !m_ignoresSourceExpiry)
             pair.sort = KeyPair::Sort::OnlyExpiry;
-        pair.standing = isSameValue && (!pair.hasOtherExpiry || (onlySourceExpires && m_ignoresSourceExpiry))
+        pair.standing = isSameValue && (!pair.hasOtherExpiry ||
+                                        (onlySourceExpires && pair.sort != KeyPair::Sort::OnlyExpiry))
                             ? Same
                         : there->modRevision > m_mapping.unchangedSince.value ? Conflicting
                                                                               : Changed;

@@ -20,6 +20,19 @@ StagedChanges sortedByKey(StagedChanges changes)
     return changes;
 }
 
+/// Makes one side like the other. A lease that has ended has no time to copy.
+Write writeOfDifference(const KeyPair &pair, bool isForSource)
+{
+    Write write = isForSource ? Write::save(pair.source, pair.there->value)
+                              : Write::save(*pair.there, pair.source.value);
+    const qint64 seconds = isForSource ? pair.thereSeconds : pair.seconds;
+    if (pair.hasOtherExpiry && seconds != SourcePart::ended) {
+        write.lease = LeaseChoice::detach();
+        write.timeToLive = seconds > 0 ? TimeToLive::of(seconds) : TimeToLive::none();
+    }
+    return write;
+}
+
 } // namespace
 
 Survey::Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const Mapping &mapping,
@@ -38,6 +51,13 @@ Survey::Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const M
 Survey::~Survey()
 {
     QThreadPool::globalInstance()->start([last = std::move(m_rows)] {}); // 100,000 take some 20 ms to free
+}
+
+qint64 Survey::madePermanent(const CopyChoices &choices) const
+{
+    return choices.expiring == CopyChoices::Expiring::Forever
+               ? m_expiringThere.taken(choices)
+               : m_expiringThere.taken(choices, KeyPair::Sort::Plain);
 }
 
 void Survey::follow(std::unique_ptr<Pairing> pairing)
@@ -63,6 +83,8 @@ void Survey::take(std::vector<KeyPair> &pairs)
             m_counts.add(pair);
         if (pair.seconds > 0 && pair.there && pair.there->lease == 0 && !pair.there->timeToLive)
             m_madeExpiring.add(pair);
+        if (pair.thereSeconds != 0)
+            m_expiringThere.add(pair);
         if (pair.standing == KeyPair::Standing::Same)
             continue;
         const qsizetype before = pair.there ? pair.there->value.size() : 0;
@@ -129,8 +151,7 @@ StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSourc
     StagedChanges changes;
     for (const SharedPair &row : rows) {
         if (row->there)
-            changes += sharedChange({isForSource ? Write::save(row->source, row->there->value)
-                                                 : Write::save(*row->there, row->source.value)});
+            changes += sharedChange({writeOfDifference(*row, isForSource)});
         else if (row->isReversed == isForSource && newKeys.takes(row->standing, row->sort))
             changes += sharedChange({newKeys.writeOf(*row)});
     }

@@ -48,6 +48,8 @@ public:
     {
         return m_madeExpiring.taken(choices);
     }
+    /// Keys that expire in the destination, and that an overwriting copy would make permanent.
+    [[nodiscard]] qint64 madePermanent(const CopyChoices &choices) const;
     /// How much of the journal's limit writing all that differs would take.
     [[nodiscard]] qint64 journalBytes() const { return m_journalBytes; }
     /// The pairs that are not the Same. Once finished, those of key spaces are in byte order.
@@ -81,6 +83,7 @@ private:
     Position m_startedAt;
     PairCounts m_counts;
     PairCounts m_madeExpiring;
+    PairCounts m_expiringThere;
     QList<SharedPair> m_rows;
     qsizetype m_forwardRows = -1; // -1 = the source is still being read
     qint64 m_rowBytes = 0;

@@ -81,7 +81,8 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
     CopyChoices onlyNew = choices;
     onlyNew.existing = CopyChoices::Existing::Skip;
     const CopyChoices everySort{choices.existing, Expiring::Forever, true};
-    const qint64 expiring = counts.taken(everySort, KeyPair::Sort::Expiring);
+    const qint64 expiring =
+        counts.taken(everySort, KeyPair::Sort::Expiring) + counts.taken(choices, KeyPair::Sort::OnlyExpiry);
     const qint64 ended = counts.taken(everySort, KeyPair::Sort::Ended);
     const qint64 directories = counts.taken(everySort, KeyPair::Sort::Directory);
     QStringList sentences{counts.taken(choices) == 0
@@ -127,6 +128,8 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
     if (choices.expiring == CopyChoices::Expiring::SameTime && survey.madeExpiring(choices) > 0)
         sentences +=
             tr("Permanent now, but expiring after the copy: %1.").arg(keysText(survey.madeExpiring(choices)));
+    if (const qint64 permanent = survey.madePermanent(choices); permanent > 0)
+        sentences += tr("Expiring now, but permanent after the copy: %1.").arg(keysText(permanent));
     if (survey.suspectValues() > 0)
         sentences +=
             tr("Values with the character U+FFFD: %1. The v2 API sends it in place of bytes that are "
