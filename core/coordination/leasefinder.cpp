@@ -22,16 +22,18 @@ constexpr size_t questionsAtOnce = 16;
 constexpr size_t maxLockKeys = 2'000;
 
 /// The ids that etcd hands out have a time stamp in them, so they have at least ten hexadecimal digits.
+/// Shorter names of decimal digits are far more often time stamps themselves.
 bool looksLikeLock(QByteArrayView key)
 {
     qsizetype digits = 0;
+    bool hasLetter = false;
     for (auto byte = key.rbegin(); byte != key.rend() && *byte != '/'; ++byte, ++digits) {
-        if ((*byte < '0' || *byte > '9') && (*byte < 'a' || *byte > 'f')) {
-            digits = 0;
-            break;
-        }
+        const bool isLetter = *byte >= 'a' && *byte <= 'f';
+        if (!isLetter && (*byte < '0' || *byte > '9'))
+            return false;
+        hasLetter |= isLetter;
     }
-    return (digits >= 10 && digits <= 16) || key.startsWith(usualPrefix(LockRecipe::SingleKey));
+    return digits >= (hasLetter ? 10 : 16) && digits <= 16;
 }
 
 } // namespace
@@ -149,7 +151,7 @@ void LeaseFinder::fileAnswers()
         if (!m_toAsk.empty())
             return m_pause.start(questionPause);
         m_index.setLeasesKnown(m_revision);
-        finish();
+        m_index.hasUnknownLeases() ? startSoon(quietTime) : finish();
     });
 }
 
@@ -161,11 +163,13 @@ void LeaseFinder::readLocks()
         m_index.visit(std::exchange(next, {}), [&](QByteArrayView key, const KeyIndex::Row &row) {
             if (--keysLeft == 0)
                 next = key.toByteArray();
-            else if (!row.lease.isKnown() && looksLikeLock(key))
+            else if (!row.lease.isKnown() && (key.startsWith(usualPrefix(LockRecipe::SingleKey))
+                                                  ? keys->size() < 2 * maxLockKeys
+                                                  : keys->size() < maxLockKeys && looksLikeLock(key)))
                 keys->push_back(key.toByteArray());
             return keysLeft > 0;
         });
-        return !next.isEmpty() && keys->size() < maxLockKeys;
+        return !next.isEmpty();
     };
     slice(collect, [this, keys] {
         m_call = withoutValue(readKeys(m_store, *keys), [this](const std::vector<Entry> &entries) {

@@ -265,6 +265,10 @@ void InsertWalk::update(const Change &change)
     }
     record.modRevision = item.modRevision;
     record.version = item.version;
+    if (!item.lease.isKnown()) {
+        m_data.leasesLostFrom = std::min(m_data.leasesLostFrom.value_or(item.modRevision), item.modRevision);
+        m_data.leasesKnownUpTo = std::min(m_data.leasesKnownUpTo, item.modRevision - 1);
+    }
     m_data.setTerm(record, change.key, item);
     m_data.tell({.key = change.key,
                  .revision = item.modRevision,

@@ -69,6 +69,9 @@ struct IndexData
     // become known in one step.
     qint64 leasesKnownUpTo = 0;
     qint64 leasesLeftOutUpTo = 0;
+    /// The least revision of a listed key that has replaced a stale record since setLeasesKnown(). What
+    /// setLease() had said of that key is lost, so leases from there on have to be found again.
+    std::optional<qint64> leasesLostFrom;
     struct LeaseAt
     {
         qint64 lease = 0;

@@ -460,6 +460,8 @@ void KeyIndex::setLease(QByteArrayView key, qint64 lease, qint64 revision)
 
 void KeyIndex::setLeasesKnown(qint64 revision)
 {
+    if (const auto lostFrom = std::exchange(d->leasesLostFrom, std::nullopt))
+        revision = std::min(revision, *lostFrom - 1);
     d->leasesKnownUpTo = revision;
     std::erase_if(d->leasesOfUnlisted,
                   [revision](const auto &one) { return one.second.revision < revision; });
@@ -475,6 +477,7 @@ void KeyIndex::Private::exchange(Contents &contents)
         std::exchange(contents.hasUnknownLeases, leasesLeftOutUpTo > leasesKnownUpTo);
     leasesLeftOutUpTo = comesWithUnknown ? newest.modRevision : 0;
     leasesKnownUpTo = 0;
+    leasesLostFrom.reset();
     leasesOfUnlisted.clear();
     untoldFrom = tree.directory(rootDirectory).rowCount > 0 ? std::optional(QByteArray()) : std::nullopt;
     goingKeys.clear();

@@ -262,7 +262,8 @@ public:
     /// a key that is listed later.
     void setLease(QByteArrayView key, qint64 lease, qint64 revision);
     /// Says that setLease() was called for all keys with a lease that were last written at or before
-    /// `revision`, so the others have none. The observer is not notified.
+    /// `revision`, so the others have none. The observer is not notified. If a listing has changed keys since
+    /// the last call, hasUnknownLeases() stays true, and the leases have to be set once more.
     void setLeasesKnown(qint64 revision);
 
     // --- all keys at once, for IndexCache ---

@@ -55,8 +55,11 @@ Link::Link(Services services, const Scope &scope, QObject *parent)
     connect(timer, &QTimer::timeout, this,
             [this, wanted = KeyRanges::prefixes(scope.prefixes)] { tryDeniedKey(*this, wanted); });
     timer->start(deniedKeyInterval);
-    if (leases())
+    if (leases()) {
         m_leaseBoard = std::make_unique<LeaseBoard>(*leases(), m_keys.store(), m_keys.index());
+        connect(&m_keys.feed(), &LiveFeed::stateChanged, m_leaseBoard.get(),
+                [this] { m_leaseBoard->setRanges(m_keys.feed().ranges()); });
+    }
     if (locks())
         m_lockObserver = std::make_unique<LockObserver>(*locks());
     else if (m_services.leaseLocks)

@@ -231,9 +231,9 @@ QString LocksWorkspace::doubtAbout(Link &link) const
         return tr(
             "This tab or its user sees only a part of the v3 keys. There may be locks among the others.");
     if (link.leaseBoard() && link.leaseBoard()->finder().state() == LeaseFinder::State::OnlyLocks)
-        return tr(
-            "The cluster does not tell this user which keys have a lease. Only keys whose names look like "
-            "those of locks were read, so there may be more locks.");
+        return tr("The cluster does not tell this user which keys have a lease. Only up to 2,000 keys whose "
+                  "names look like "
+                  "those of locks were read, so there may be more locks.");
     return {};
 }
 

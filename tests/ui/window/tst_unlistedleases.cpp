@@ -130,6 +130,22 @@ private slots:
         }
     }
 
+    void aStaleKeyThatIsListedAgainGetsItsNewLease()
+    {
+        const qint64 lease = leaseWithKeys(*server, 600, {"/a", "/leased"});
+        open();
+        KeyIndex index;
+        const LeaseFinder finder(keys().leases(), keys().store(), index);
+        for (const qint64 revision : {qint64(1), field("/leased", "ModRevision")}) {
+            EntryBatch listing;
+            listing.append("/leased", {},
+                           {.modRevision = revision, .version = 1, .lease = KeyLease::unknown()});
+            index.insertListing(listing, 0, 1);
+            ETCDSCOPE_SOON(finder.state() == LeaseFinder::State::Known);
+            QCOMPARE(index.row(*index.find("/leased")).lease.stored(), lease);
+        }
+    }
+
     void thePastTreeReadsTheLeaseWithTheValue()
     {
         const qint64 lease = leaseWithKeys(*server, 600, {"/a/k"});

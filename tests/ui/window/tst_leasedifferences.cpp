@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/coordination/leaseboard.h"
+#include "tests/integration/sessionfixture.h"
+#include "tests/ui/window/transferfixture.h"
+#include "ui/leases/leasesworkspace.h"
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// A lease is a difference like a value: in the past, and between clusters. And a key that leaves a lease has
+/// not ended with it.
+class TestLeaseDifferences : public QObject, TransferFixture
+{
+    Q_OBJECT
+
+private slots:
+    void init() { beginBoth(); }
+    void cleanup() { end(); }
+
+    void aFolderGetsItsLeasesBack()
+    {
+        const qint64 former = leaseWithKeys(*server, 600, {"/a/leased", "/a/moved"});
+        ctl("put /a/permanent 1");
+        const qint64 then = field("/a/permanent", "ModRevision");
+        const QByteArray later = QByteArray::number(leaseWithKeys(*server, 600, {}), 16);
+        ctl("put /a/permanent --ignore-value --lease=" + later);
+        ctl("put /a/moved other --lease=" + later);
+        ctl("put /a/leased --ignore-value");
+        open();
+        travelTo(then);
+        QVERIFY(tells("restoreTitle", "changes 3 key"));
+        QVERIFY(w->row("restoreTable", "/a/permanent").contains("loses its lease"));
+        QVERIFY(w->click("restoreStage") && apply());
+        QCOMPARE(field("/a/permanent", "Lease"), 0);
+        QCOMPARE(field("/a/leased", "Lease"), former);
+        QCOMPARE(field("/a/moved", "Lease"), former);
+    }
+
+    void restoringOntoAnEndedLeaseAsks()
+    {
+        const qint64 former = leaseWithKeys(*server, 600, {"/a/k"});
+        ctl("put /a/k --ignore-value");
+        ctl("lease revoke " + QByteArray::number(former, 16));
+        open();
+        travelTo(2);
+        QVERIFY(w->click("restoreStage") && w->click("reviewChooseTime") && w->confirm("endedLease") &&
+                apply());
+        QCOMPARE(grantedFor(*server, "/a/k"), 600);
+    }
+
+    void aVersionOfOneKeyGetsItsLeaseBack()
+    {
+        ctl("put /k 1");
+        ctl("put /k 1 --lease=" + QByteArray::number(leaseWithKeys(*server, 600, {}), 16));
+        open();
+        QVERIFY(goTo("/k") && w->trigger("keys.history") && tells("historyEffect", "removes the lease"));
+        QVERIFY(w->click("historyRestore") && tells("reviewNote", "TTL removed") && apply());
+        QCOMPARE(field("/k", "Lease"), 0);
+    }
+
+    void betweenClustersOnlyTheGrantedTimeCounts()
+    {
+        prepareBothSides();
+        QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->choose("leftPlace", "source") &&
+                w->choose("rightPlace", "destination") && w->click("differencesStart"));
+        QVERIFY(tells("differencesStatus", "1 same") && tells("differencesStatus", "3 with another"));
+        QVERIFY(w->row("differencesRows", "longer|other TTL|TTL 10 min").contains("|TTL 15 min"));
+        w->part<QAbstractItemView>("differencesRows")->selectAll();
+        QVERIFY(w->click("differencesToRight") && apply());
+        verifyDestination();
+    }
+
+    void aCopyOverwritesAnotherExpiryOnce()
+    {
+        prepareBothSides();
+        QVERIFY(preview("source", "/a/", "/a/") && tells("copyStatus", "3 changed"));
+        QVERIFY(w->choose("copyExisting", "Overwrite always") && w->choose("copyExpiring", "Never") &&
+                tells("copyStart", "2 Key"));
+        QVERIFY(w->choose("copyExpiring", "Same") && tells("copyStart", "3 Key"));
+        QVERIFY(tells("copyWarning", "permanent after the copy: 1 key") && copy());
+        verifyDestination();
+        QVERIFY(preview("source", "/a/", "/a/") && tells("copyStatus", "4 same"));
+    }
+
+    void aKeyThatMovedToAnotherLeaseHasNotEnded()
+    {
+        const qint64 first = leaseWithKeys(*server, 600, {"/server"});
+        open({leasesWorkspace()});
+        const LeaseBoard &board = *w->view->session().firstLink()->leaseBoard();
+        ETCDSCOPE_SOON(board.find(first) && board.find(first)->firstKey == "/server");
+        const qint64 second = leaseWithKeys(*server, 600, {"/server"});
+        ETCDSCOPE_SOON(board.find(second));
+        QCOMPARE(board.find(first)->firstKey, "");
+        ctl("lease revoke " + QByteArray::number(first, 16));
+        QVERIFY(w->trigger("view.leases"));
+        ETCDSCOPE_SOON(!board.find(first));
+        QVERIFY(w->select("leasesList", "/server") && w->row("leasesList", "ended").isEmpty());
+    }
+
+    void anotherUserGetsNoNamesOfTheOneBefore()
+    {
+        leaseWithKeys(*server, 600, {"/app/leased"});
+        const qint64 ended = leaseWithKeys(*server, 600, {"/secret/ended"});
+        EtcdAccounts accounts(*server);
+        QVERIFY(accounts.addRole("app", "/app/") && accounts.add("alice", "pw", "app") && accounts.enable());
+        settings.login = {u"root"_s, u"rootpw"_s};
+        open({leasesWorkspace()});
+        QVERIFY(w->trigger("view.leases") && w->select("leasesList", "/secret/ended"));
+        QVERIFY(accounts.run({"lease", "revoke", QByteArray::number(ended, 16)}, true) &&
+                w->select("leasesList", "1 key(s) deleted"));
+        w->view->session().setLogin({u"alice"_s, u"pw"_s});
+        ETCDSCOPE_SOON(w->row("leasesList", "/secret").isEmpty() && w->row("leaseKeys", "/secret").isEmpty());
+        QVERIFY(w->select("leasesList", "/app/leased"));
+    }
+
+private:
+    void travelTo(qint64 revision)
+    {
+        Workspace::lead(w->view->workspace("keys"),
+                        {.workspace = "keys", .item = "/a/", .revision = revision, .isFolder = true});
+    }
+    /// All values are the same on both sides.
+    void prepareBothSides()
+    {
+        leaseWithKeys(*server, 600, {"/a/same", "/a/longer", "/a/expiring", "/a/permanent"});
+        ctl("put /a/permanent --ignore-value");
+        leaseWithKeys(*other, 600, {"/a/same", "/a/expiring", "/a/permanent"});
+        leaseWithKeys(*other, 900, {"/a/longer"});
+        other->etcdctl({"put", "/a/expiring", "--ignore-value"});
+        openTransfer();
+        openOther();
+    }
+    void verifyDestination() const
+    {
+        for (const char *const key : {"/a/same", "/a/longer", "/a/expiring"})
+            QCOMPARE(grantedFor(*other, key), 600);
+        QCOMPARE(grantedFor(*other, "/a/permanent"), 0);
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestLeaseDifferences, QApplication)
+#include "tst_leasedifferences.moc"
