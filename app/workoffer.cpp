@@ -129,6 +129,12 @@ void WorkOffer::offer(const QString &path, const SavedWork &work)
             .arg(formatNumber(work.drafts.size()), formatNumber(work.staged.size()),
                  formatNumber(qint64(work.runs.size())));
     MessageStack::Message message{.text = found + u' ' + contents, .details = path};
+    qsizetype bytes = 0;
+    for (const JournalRun &run : work.runs)
+        bytes += run.summary().bytes;
+    if (m_keys.journal().byteSize() + bytes > m_keys.journal().byteLimit())
+        message.text +=
+            u' ' + tr("“What I changed” has no room for both, and would forget its oldest changes.");
     message.buttons.push_back({.text = tr("Take It Over"),
                                .objectName = QStringLiteral("session.takeWork"),
                                .clicked = [this, path] { takeOver(path); }});
@@ -157,8 +163,8 @@ void WorkOffer::takeOver(const QString &path)
             }
             if (!restoreWork(*work, m_keys.drafts(), m_keys.journal(), m_keys.stage(), m_keys.templates()))
                 return m_view.showInformation(
-                    tr("A part of the work was taken over. The rest stays on disk, because this "
-                       "tab has other edits of the same keys."));
+                    tr("A part of the work was taken over. The rest stays on disk, because this tab has "
+                       "other edits of the same keys, or no room for the former values."));
             m_view.showInformation(tr("The work was taken over. Nothing was written to the cluster."));
             if (WorkKeeper *const keeper = m_keys.workKeeper()) {
                 letFinish(keeper->save(), this, [this, path](const Result<void> &saved) {
@@ -171,7 +177,10 @@ void WorkOffer::takeOver(const QString &path)
 
 void WorkOffer::removeTaken(const QString &path)
 {
-    const QLatin1String copy(".copy"); // see CopyRun
+    if (const QString owner = WorkName::of(path).user; !owner.isEmpty() && owner != WorkName::tagOf(m_user))
+        return m_keys.workKeeper()->addOrigin(
+            {.otherClusters = {QFileInfo(path).fileName()}}); // it stays theirs
+    const QLatin1String copy(".copy");                        // see CopyRun
     if (WorkKeeper::remove(path) && QFile::exists(path + copy) &&
         FileClaim(path + copy).take() == FileClaim::Outcome::Ours &&
         QFile::rename(path + copy, m_ownPath + copy))

@@ -242,7 +242,10 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
         keeper.addOrigin({.connection = session.name(),
                           .users = user.isEmpty() ? QByteArrayList() : QByteArrayList{user}});
     };
-    connect(&m_view.session(), &Session::refreshed, &keeper, noteOrigin);
+    // Somebody who has only signed in has no share in the work.
+    connect(&space.journal(), &Journal::added, &keeper, noteOrigin);
+    connect(&space.drafts(), &DraftStore::changed, &keeper, noteOrigin);
+    connect(&space.stage(), &Stage::edited, &keeper, noteOrigin);
     noteOrigin();
     keeper.start();
 }

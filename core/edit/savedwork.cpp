@@ -229,7 +229,8 @@ bool restoreWork(const SavedWork &work, DraftStore &drafts, Journal &journal, St
         isWhole = isWhole && texts.value(one.key()) == one.value();
     templates.setTexts(texts);
     journal.restore(work.runs);
-    return isWhole;
+    return isWhole && std::ranges::all_of(
+                          work.runs, [&journal](const JournalRun &run) { return journal.find(run.tag.id); });
 }
 
 SavedWork workOf(const DraftStore &drafts, const Journal &journal, const Stage &stage,

@@ -4,6 +4,7 @@
 #include "core/base/chained.h"
 #include "core/edit/guard/writecheck.h"
 #include "core/edit/journal.h"
+#include "core/edit/writeaheadlog.h"
 #include "core/store/readsteps.h"
 #include "core/transactions/transactioncheck.h"
 
@@ -148,7 +149,7 @@ std::vector<Write> possibleWrites(const std::vector<Step> &steps, const std::vec
     return writes;
 }
 
-/// Returns what any branch would write now; nothing if the keys cannot be read.
+/// Returns what any branch would write now.
 Call<std::vector<Write>> readPossibleWrites(KeyStore &store, const Transaction &transaction)
 {
     std::vector<Step> steps;
@@ -164,7 +165,9 @@ Call<std::vector<Write>> readPossibleWrites(KeyStore &store, const Transaction &
                                                  : readKeys(store, keys);
     return std::move(reading).transform(
         [steps](const Result<std::vector<Entry>> &read) -> Result<std::vector<Write>> {
-            return read ? possibleWrites(steps, *read) : std::vector<Write>();
+            if (!read)
+                return read.error();
+            return possibleWrites(steps, *read);
         });
 }
 
@@ -200,8 +203,12 @@ Call<TransactionResult> keepAndCommit(KeyStore &store, Journal &journal, const T
     auto reading =
         keepsFormer ? readPossibleWrites(store, sent) : answered<std::vector<Write>>(std::vector<Write>());
     return chained<TransactionResult>(
-        std::move(reading), &journal,
-        [&store, &journal, tag, sent](const Result<std::vector<Write>> &possible) {
+        std::move(reading), &journal, [&store, &journal, tag, sent](Result<std::vector<Write>> possible) {
+            if (!possible) {
+                if (journal.log())
+                    emit journal.log()->failed(possible.error().toString());
+                possible = std::vector<Write>();
+            }
             std::vector<std::vector<Write>> groups;
             if (!possible->empty())
                 groups.push_back(*possible);

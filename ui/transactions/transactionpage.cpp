@@ -237,8 +237,9 @@ void TransactionPage::follow()
     if (isRunning())
         problem = tr("Waiting for the cluster…");
     m_state->setText(problem.isEmpty() ? words.size(transaction) : problem);
-    m_undoNote->expect(
-        problem.isEmpty() && transaction.mutates() ? Journal::bytesFor(0, 0, factsOf(transaction).bytes) : 0);
+    const TransactionFacts facts = factsOf(transaction);
+    m_undoNote->expect(problem.isEmpty() && transaction.mutates() ? Journal::bytesFor(0, 0, facts.bytes) : 0,
+                       !facts.deletedRanges.empty());
     QFont look = font();
     look.setBold(!problem.isEmpty());
     m_state->setFont(look);

@@ -2,6 +2,7 @@
 #include "ui/workspace/undonote.h"
 
 #include "core/edit/writeaheadlog.h"
+#include "ui/widgets/format.h"
 
 #include <QStringList>
 #include <QVBoxLayout>
@@ -17,8 +18,9 @@ UndoNote::UndoNote(Journal &journal, const QString &name, QWidget *parent)
 {
 }
 
-void UndoNote::expect(qsizetype bytes)
+void UndoNote::expect(qsizetype bytes, bool mayBeLarger)
 {
+    m_mayBeLarger = mayBeLarger && bytes > 0;
     const bool isSame = std::exchange(m_bytes, bytes) == bytes;
     if (bytes == 0 || !m_journal.log()) {
         m_check.cancel();
@@ -53,6 +55,9 @@ QString UndoNote::text() const
     if (const qint64 runs = m_bytes > 0 ? m_journal.runsDisplacedBy(m_bytes) : 0; runs > 0)
         sentences += tr("To make room for this change, “What I changed” forgets its oldest %Ln change(s).",
                         nullptr, int(runs));
+    else if (m_mayBeLarger && !m_journal.runs().empty())
+        sentences += tr("If the deleted keys take more than %1, “What I changed” forgets its oldest changes.")
+                         .arg(formatSize(m_journal.byteLimit() - m_journal.byteSize()));
     return sentences.join(u' ');
 }
 

@@ -20,7 +20,8 @@ public:
     UndoNote(Journal &journal, const QString &name, QWidget *parent);
 
     /// Says how large the write is, as Journal::bytesFor(); 0 = there is none. A worker asks the disk.
-    void expect(qsizetype bytes);
+    /// `mayBeLarger`: it also deletes ranges of unknown size.
+    void expect(qsizetype bytes, bool mayBeLarger = false);
     /// Moves the note into a new widget that takes the room that is left in a sheet, and returns that.
     [[nodiscard]] QWidget *aboveSpace();
 
@@ -29,6 +30,7 @@ private:
 
     Journal &m_journal;
     qsizetype m_bytes = 0;
+    bool m_mayBeLarger = false;
     QString m_diskProblem;
     Call<void> m_check;
 };
