@@ -54,6 +54,7 @@ target_link_libraries(
           etcdscope_snapshot
           etcdscope_keys
           etcdscope_edit
+          etcdscope_coordination
           etcdscope_preferences
           etcdscope_tunnel
           etcdscope_profiles

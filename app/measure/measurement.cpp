@@ -8,6 +8,7 @@
 #include "app/measure/measuredfolder.h"
 #include "app/measure/measuredsearch.h"
 #include "app/measure/processclock.h"
+#include "core/coordination/leaseboard.h"
 #include "core/session/session.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/window/mainwindow.h"
@@ -83,8 +84,15 @@ void Measurement::follow(SessionView &view, Arrival &arrival)
 
 void Measurement::followKeys()
 {
-    for (Link *link : m_view->session().links())
+    for (Link *link : m_view->session().links()) {
         followFeed(link->keys().feed());
+        if (!link->leaseBoard())
+            continue;
+        connect(&link->leaseBoard()->finder(), &LeaseFinder::finished, this, [this, link] {
+            if (!link->keys().store().features().leasesWithoutValues)
+                m_result.insert(QStringLiteral("leases_known_ms"), elapsed());
+        });
+    }
     connect(&m_view->session(), &Session::linkAdded, this,
             [this](Link *link) { followFeed(link->keys().feed()); });
     if (const KeyTreeView *tree = keysPart<KeyTreeView>(*m_view)) {

@@ -114,7 +114,7 @@ int main(int argc, char **argv)
     const QApplication application(argc, argv);
     const QStringList words = QApplication::arguments();
     if (words.size() != 4)
-        qFatal("usage: bench_coordination ENDPOINT fill-leases|leases|fill-locks|locks COUNT");
+        qFatal("usage: bench_coordination ENDPOINT fill-leases|fill-services|leases|fill-locks|locks COUNT");
     WorkspaceBench bench({words[1]});
     const int count = words[3].toInt();
     if (words[2] == u"leases") {
@@ -124,6 +124,13 @@ int main(int argc, char **argv)
     } else if (words[2] == u"fill-locks") {
         fill(bench, 3 * count, [count](int lease) {
             return QByteArrayList{etcdLockKey("/jobs/" + QByteArray::number(lease % count), lease)};
+        });
+    } else if (words[2] == u"fill-services") { // ten keys on each lease
+        fill(bench, count, [](int lease) {
+            QByteArrayList keys;
+            for (int i = 0; i < 10; ++i)
+                keys += "/services/" + QByteArray::number(lease) + "/key" + QByteArray::number(i);
+            return keys;
         });
     } else {
         fill(bench, count, [](int lease) {
