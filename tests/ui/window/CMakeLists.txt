@@ -85,5 +85,9 @@ etcdscope_test_classes(
 etcdscope_test_classes(ui_window CLASSES frame LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES snapshotwindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow watchwindow transactionwindow stagewindow undowindow exportwindow copywindow LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES clusteralerts clusterupkeep keptwork kubernetesguard leasedifferences unlistedleases
+                       LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES copiedcommands copysources releaseflags stayingcurrent storedfiles
+                       LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES help settings languages LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES accessibility LABELS ui integration TIMEOUT 400)

@@ -13,6 +13,7 @@ etcdscope_test_classes(
   jsonrewriter
   jsonscanner
   merge
+  numbertypes
   safefilename
   textconversion
   textreader
