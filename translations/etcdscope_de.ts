@@ -97,6 +97,131 @@
     </message>
 </context>
 <context>
+    <name>AlertText</name>
+    <message>
+        <source>%1: %2</source>
+        <comment>a finding in a word, what it means</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Endpoint lost</source>
+        <translation>Endpunkt verloren</translation>
+    </message>
+    <message>
+        <source>another member answers</source>
+        <translation>ein anderer Member antwortet</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>Kein Leader</translation>
+    </message>
+    <message>
+        <source>nobody can sign in</source>
+        <translation>niemand kann sich anmelden</translation>
+    </message>
+    <message>
+        <source>No quorum</source>
+        <translation>Kein Quorum</translation>
+    </message>
+    <message>
+        <source>writes are refused</source>
+        <translation>Schreiben wird abgelehnt</translation>
+    </message>
+    <message>
+        <source>Corrupt</source>
+        <translation>Beschädigt</translation>
+    </message>
+    <message>
+        <source>Full</source>
+        <translation>Voll</translation>
+    </message>
+    <message>
+        <source>Data differs</source>
+        <translation>Daten weichen ab</translation>
+    </message>
+    <message>
+        <source>%1 down</source>
+        <comment>a number of members</comment>
+        <translation>%1 ausgefallen</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Nicht gestartet</translation>
+    </message>
+    <message>
+        <source>the quorum is at risk</source>
+        <translation>das Quorum ist gefährdet</translation>
+    </message>
+    <message>
+        <source>Two voters</source>
+        <translation>Zwei Voter</translation>
+    </message>
+    <message>
+        <source>Almost full</source>
+        <translation>Fast voll</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>Zertifikat</translation>
+    </message>
+    <message>
+        <source>expires soon</source>
+        <translation>läuft bald ab</translation>
+    </message>
+    <message>
+        <source>has expired</source>
+        <translation>ist abgelaufen</translation>
+    </message>
+    <message>
+        <source>Slow disk</source>
+        <translation>Langsame Platte</translation>
+    </message>
+    <message>
+        <source>Slow peers</source>
+        <translation>Langsame Peers</translation>
+    </message>
+    <message>
+        <source>Calls fail</source>
+        <translation>Aufrufe scheitern</translation>
+    </message>
+    <message>
+        <source>Unstable</source>
+        <translation>Instabil</translation>
+    </message>
+    <message>
+        <source>the leader keeps changing</source>
+        <translation>der Leader wechselt ständig</translation>
+    </message>
+    <message>
+        <source>Lagging</source>
+        <translation>Im Rückstand</translation>
+    </message>
+    <message>
+        <source>Same address</source>
+        <translation>Gleiche Adresse</translation>
+    </message>
+    <message>
+        <source>Older version</source>
+        <translation>Ältere Version</translation>
+    </message>
+    <message>
+        <source>Downgrading</source>
+        <translation>Downgrade läuft</translation>
+    </message>
+    <message>
+        <source>Mixed versions</source>
+        <translation>Gemischte Versionen</translation>
+    </message>
+    <message>
+        <source>Fragmented</source>
+        <translation>Fragmentiert</translation>
+    </message>
+    <message>
+        <source>Member error</source>
+        <translation>Member-Fehler</translation>
+    </message>
+</context>
+<context>
     <name>BulkText</name>
     <message>
         <source>%1 skipped (changed since the preview)</source>
@@ -484,6 +609,33 @@
     <message>
         <source>Stopped. %1</source>
         <translation>Gestoppt. %1</translation>
+    </message>
+    <message>
+        <source>Broke a lock: deleted %1</source>
+        <translation>Sperre aufgebrochen: %1 gelöscht</translation>
+    </message>
+    <message>
+        <source>interrupted; reading what was written</source>
+        <translation>unterbrochen; das Geschriebene wird gelesen</translation>
+    </message>
+    <message>
+        <source>the number of keys is not certain</source>
+        <translation>die Zahl der Schlüssel ist unsicher</translation>
+    </message>
+    <message>
+        <source>lease not known</source>
+        <translation>Lease nicht bekannt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln older change(s) forgotten to make room</source>
+        <translation>
+            <numerusform>%Ln ältere Änderung aus Platzgründen vergessen</numerusform>
+            <numerusform>%Ln ältere Änderungen aus Platzgründen vergessen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>edited, %1</source>
+        <translation>geändert, %1</translation>
     </message>
 </context>
 <context>
@@ -1122,6 +1274,18 @@ Hilfe: &apos;%1 --help&apos;
         <source>Cannot be saved: %1</source>
         <translation>Nicht speicherbar: %1</translation>
     </message>
+    <message>
+        <source>“%1” is not a whole number</source>
+        <translation>„%1“ ist keine ganze Zahl</translation>
+    </message>
+    <message>
+        <source>“%1” is neither true nor false</source>
+        <translation>„%1“ ist weder true noch false</translation>
+    </message>
+    <message>
+        <source>%1 does not fit the narrow float that is stored here; type fewer digits, or float64(%1) to change its type</source>
+        <translation>%1 passt nicht in die kurze Gleitkommazahl, die hier gespeichert ist; geben Sie weniger Stellen ein, oder float64(%1), um den Typ zu ändern</translation>
+    </message>
 </context>
 <context>
     <name>DiffRows</name>
@@ -1169,6 +1333,70 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Only the first %1 lines of the difference are shown.</source>
         <translation>Nur die ersten %1 Zeilen des Unterschieds werden angezeigt.</translation>
+    </message>
+</context>
+<context>
+    <name>EffectText</name>
+    <message>
+        <source>%1 (encrypted with %2)</source>
+        <translation>%1 (verschlüsselt mit %2)</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a key, and the object in it</comment>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>The new value is not an object as the API server stores it. If the API server cannot read it, listing this kind of object fails until the key is mended or deleted.</source>
+        <translation>Der neue Wert ist kein Objekt, wie es der API-Server speichert. Kann der API-Server ihn nicht lesen, schlägt das Auflisten dieser Objektart fehl, bis der Schlüssel repariert oder gelöscht ist.</translation>
+    </message>
+    <message>
+        <source>This value can be decrypted only under the name that it was stored with, and only with the same encryption key. Otherwise listing this kind of object fails until the key is deleted.</source>
+        <translation>Dieser Wert lässt sich nur unter dem Namen entschlüsseln, unter dem er gespeichert wurde, und nur mit demselben Chiffrierschlüssel. Sonst schlägt das Auflisten dieser Objektart fehl, bis der Schlüssel gelöscht ist.</translation>
+    </message>
+    <message>
+        <source>The name inside the object differs from the key. The API server goes by the name inside, and takes this for the original. Deleting the key later, also with Undo, announces the original as deleted, and controllers remove what belongs to it.</source>
+        <translation>Der Name im Objekt weicht vom Schlüssel ab. Der API-Server richtet sich nach dem Namen im Objekt und hält dies für das Original. Wird der Schlüssel später gelöscht, auch mit „Rückgängig“, meldet er das Original als gelöscht, und Controller entfernen, was dazugehört.</translation>
+    </message>
+    <message>
+        <source>The name inside cannot be checked. Under another name than its own, the API server takes this for the original, and deleting it later, also with Undo, announces the original as deleted. Without the same encryption key, listing this kind of object fails.</source>
+        <translation>Der Name im Objekt lässt sich nicht prüfen. Unter einem fremden Namen hält der API-Server dies für das Original; wird es später gelöscht, auch mit „Rückgängig“, meldet er das Original als gelöscht. Ohne denselben Chiffrierschlüssel schlägt das Auflisten dieser Objektart fehl.</translation>
+    </message>
+    <message>
+        <source>The name inside the object differs from the key. The API server announces the original as deleted, and controllers remove what belongs to it.</source>
+        <translation>Der Name im Objekt weicht vom Schlüssel ab. Der API-Server meldet das Original als gelöscht, und Controller entfernen, was dazugehört.</translation>
+    </message>
+    <message>
+        <source>The API server announces the object as deleted, without waiting for finalizers. Controllers remove what belongs to it, and Undo does not bring that back.</source>
+        <translation>Der API-Server meldet das Objekt als gelöscht, ohne auf Finalizer zu warten. Controller entfernen, was dazugehört, und „Rückgängig“ holt das nicht zurück.</translation>
+    </message>
+    <message>
+        <source>etcd deletes the object when its time is up, without waiting for finalizers, unless the API server writes it again before.</source>
+        <translation>etcd löscht das Objekt nach Ablauf seiner Zeit, ohne auf Finalizer zu warten, sofern der API-Server es nicht vorher neu schreibt.</translation>
+    </message>
+    <message>
+        <source>The API server serves the change without validating it, and controllers act on it. If it cannot read a field, listing this kind of object fails.</source>
+        <translation>Der API-Server liefert die Änderung ungeprüft aus, und Controller handeln danach. Kann er ein Feld nicht lesen, schlägt das Auflisten dieser Objektart fehl.</translation>
+    </message>
+    <message>
+        <source>The API server serves the object without validating it, and controllers act on it.</source>
+        <translation>Der API-Server liefert das Objekt ungeprüft aus, und Controller handeln danach.</translation>
+    </message>
+    <message>
+        <source>The object no longer expires. It stays until somebody deletes it.</source>
+        <translation>Das Objekt läuft nicht mehr ab. Es bleibt, bis jemand es löscht.</translation>
+    </message>
+    <message>
+        <source>Not all keys were examined, so there may be more. Your answer holds for them too.</source>
+        <translation>Nicht alle Schlüssel wurden untersucht, es kann also weitere geben. Ihre Antwort gilt auch für sie.</translation>
+    </message>
+    <message>
+        <source>An API server sees only the keys below its prefix, usually /registry/. There, kubectl is the safe way.</source>
+        <translation>Ein API-Server sieht nur die Schlüssel unter seinem Präfix, meist /registry/. Dort ist kubectl der sichere Weg.</translation>
     </message>
 </context>
 <context>
@@ -1263,10 +1491,6 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>This revision has been compacted.</source>
         <translation>Diese Revision wurde kompaktiert.</translation>
-    </message>
-    <message>
-        <source>The cluster is out of space and accepts no writes.</source>
-        <translation>Der Cluster hat keinen Platz mehr und nimmt keine Schreibvorgänge an.</translation>
     </message>
     <message>
         <source>The cluster has no leader or is not ready.</source>
@@ -1431,10 +1655,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Laden Sie neu, um die neueste Revision zu sehen.</translation>
     </message>
     <message>
-        <source>Compact and defragment, then disarm the NOSPACE alarm.</source>
-        <translation>Kompaktieren und defragmentieren Sie, und heben Sie dann den Alarm NOSPACE auf.</translation>
-    </message>
-    <message>
         <source>Wait for an election, or check that a majority of the members is running.</source>
         <translation>Warten Sie eine Wahl ab, oder prüfen Sie, ob die Mehrheit der Member läuft.</translation>
     </message>
@@ -1486,6 +1706,26 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>The cluster refuses: %1</source>
         <translation>Der Cluster lehnt ab: %1</translation>
+    </message>
+    <message>
+        <source>The alarm NOSPACE is raised: the cluster is full, and only reads and deletes.</source>
+        <translation>Der Alarm NOSPACE ist ausgelöst: Der Cluster ist voll und liest und löscht nur noch.</translation>
+    </message>
+    <message>
+        <source>“End NOSPACE…” in the Cluster workspace makes room and disarms the alarm.</source>
+        <translation>„NOSPACE beheben…“ im Arbeitsbereich Cluster schafft Platz und hebt den Alarm auf.</translation>
+    </message>
+    <message>
+        <source>You cancelled the write to Kubernetes objects.</source>
+        <translation>Sie haben das Schreiben der Kubernetes-Objekte abgebrochen.</translation>
+    </message>
+    <message>
+        <source>The alarm CORRUPT is raised: the cluster refuses all writes.</source>
+        <translation>Der Alarm CORRUPT ist ausgelöst: Der Cluster lehnt alle Schreibvorgänge ab.</translation>
+    </message>
+    <message>
+        <source>Replace the member that the Cluster workspace names, then disarm the alarm.</source>
+        <translation>Ersetzen Sie den Member, den der Arbeitsbereich Cluster nennt, und heben Sie dann den Alarm auf.</translation>
     </message>
 </context>
 <context>
@@ -1581,10 +1821,6 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>The members run different versions.</source>
         <translation>Die Member haben verschiedene Versionen.</translation>
-    </message>
-    <message>
-        <source>They are %1. Finish the upgrade, one member at a time.</source>
-        <translation>Es sind %1. Schließen Sie das Upgrade ab, Member für Member.</translation>
     </message>
     <message>
         <source>Only one member votes.</source>
@@ -1806,6 +2042,54 @@ Hilfe: &apos;%1 --help&apos;
         <source>It says “%1”. Look at its log.</source>
         <translation>Er meldet „%1“. Prüfen Sie sein Log.</translation>
     </message>
+    <message>
+        <source>Show Downgrade</source>
+        <translation>Downgrade anzeigen</translation>
+    </message>
+    <message>
+        <source>Nobody can sign in, because the cluster has no leader.</source>
+        <translation>Niemand kann sich anmelden, weil der Cluster keinen Leader hat.</translation>
+    </message>
+    <message>
+        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, copy the file member/snap/db of a survivor: it opens here as a snapshot, and a new cluster can be restored from it.</source>
+        <translation>Ein Member antwortet, aber etcd braucht ein Quorum, um ein Passwort zu prüfen. Starten Sie die fehlenden Member. Bis dahin kann ein Tab, der noch angemeldet ist, Schlüssel lesen und einen Snapshot speichern. Sind die Member verloren, kopieren Sie die Datei member/snap/db eines verbliebenen: Sie lässt sich hier als Snapshot öffnen, und aus ihr lässt sich ein neuer Cluster wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Only two members vote, and both are needed. Three voters survive one failure.</source>
+        <translation>Nur zwei Member stimmen ab, und beide werden gebraucht. Drei Voter überstehen einen Ausfall.</translation>
+    </message>
+    <message>
+        <source>The cluster works at an older version than its members run.</source>
+        <translation>Der Cluster arbeitet mit einer älteren Version als seine Member.</translation>
+    </message>
+    <message>
+        <source>That is so while a downgrade is enabled, and for some seconds after it was cancelled or after an upgrade.</source>
+        <translation>Das ist so, solange ein Downgrade aktiviert ist, und einige Sekunden nach seinem Abbruch oder nach einem Upgrade.</translation>
+    </message>
+    <message>
+        <source>A downgrade to %1 is enabled.</source>
+        <translation>Ein Downgrade auf %1 ist aktiviert.</translation>
+    </message>
+    <message>
+        <source>Once their storage has that version, replace the members with etcd %1, one at a time. Or cancel the downgrade.</source>
+        <translation>Sobald ihr Speicher diese Version hat, ersetzen Sie die Member nacheinander durch etcd %1. Oder brechen Sie das Downgrade ab.</translation>
+    </message>
+    <message>
+        <source>They are %1. Finish the upgrade or the downgrade, one member at a time.</source>
+        <translation>Es sind %1. Beenden Sie das Upgrade oder das Downgrade, einen Member nach dem anderen.</translation>
+    </message>
+    <message>
+        <source>The alarm NOSPACE is raised.</source>
+        <translation>Der Alarm NOSPACE ist ausgelöst.</translation>
+    </message>
+    <message>
+        <source>The alarm CORRUPT is raised.</source>
+        <translation>Der Alarm CORRUPT ist ausgelöst.</translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes. A user with the role root can see which member has to be replaced.</source>
+        <translation>Der Cluster lehnt Schreibvorgänge ab. Ein Benutzer mit der Rolle root sieht, welcher Member ersetzt werden muss.</translation>
+    </message>
 </context>
 <context>
     <name>Format</name>
@@ -1940,6 +2224,29 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Kubernetes Fields</source>
         <translation>Kubernetes-Felder</translation>
+    </message>
+</context>
+<context>
+    <name>HashText</name>
+    <message>
+        <source>Nothing was compared, because only one voter could be asked.</source>
+        <translation>Es wurde nichts verglichen, weil nur ein Voter gefragt werden konnte.</translation>
+    </message>
+    <message>
+        <source>The hashes cannot be compared, because the members have compacted to different revisions. Try again in a moment.</source>
+        <translation>Die Hashes sind nicht vergleichbar, da die Member bis zu verschiedenen Revisionen kompaktiert haben. Versuchen Sie es gleich erneut.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters were asked, and have the same data at revision %3.</source>
+        <translation>%1 von %2 Votern wurden abgefragt und haben bei Revision %3 dieselben Daten.</translation>
+    </message>
+    <message>
+        <source>%1: keys (HashKV) %2, whole database now (Hash) %3</source>
+        <translation>%1: Schlüssel (HashKV) %2, ganze Datenbank jetzt (Hash) %3</translation>
+    </message>
+    <message>
+        <source>%1: not reached, so its data is not known</source>
+        <translation>%1: nicht erreicht, seine Daten sind daher unbekannt</translation>
     </message>
 </context>
 <context>
@@ -2154,6 +2461,10 @@ Lease %2, dezimal %3</translation>
         <source>%1 %2</source>
         <comment>two sentences</comment>
         <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>ended, not known when</source>
+        <translation>beendet, Zeitpunkt unbekannt</translation>
     </message>
 </context>
 <context>
@@ -2870,6 +3181,18 @@ Lease %2, dezimal %3</translation>
         <source>Hash at revision %1</source>
         <translation>Hash bei Revision %1</translation>
     </message>
+    <message>
+        <source>The learner %1 is too full, and a learner cannot be defragmented. Promote it or remove it first.</source>
+        <translation>Der Learner %1 ist zu voll, und ein Learner lässt sich nicht defragmentieren. Stufen Sie ihn zuerst hoch oder entfernen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>Not running: %1. To protect its quorum, the cluster may refuse this change. Start what is missing first, or remove it if it is gone for good.</source>
+        <translation>Läuft nicht: %1. Um sein Quorum zu schützen, kann der Cluster diese Änderung ablehnen. Starten Sie zuerst, was fehlt, oder entfernen Sie es, wenn es für immer verloren ist.</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
 </context>
 <context>
     <name>Menus</name>
@@ -3064,6 +3387,10 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>Delivery</source>
         <translation>Zustellung</translation>
+    </message>
+    <message>
+        <source>alarm %1</source>
+        <translation>Alarm %1</translation>
     </message>
 </context>
 <context>
@@ -4102,10 +4429,6 @@ Lease %2, dezimal %3</translation>
         <translation>Exportiert: %1, in der Datei aber: %2. Sie wurde abgeschnitten oder bearbeitet.</translation>
     </message>
     <message>
-        <source>The keys of the file are not in order. If a key stands twice, its first line counts.</source>
-        <translation>Die Schlüssel der Datei sind nicht sortiert. Kommt ein Schlüssel doppelt vor, gilt seine erste Zeile.</translation>
-    </message>
-    <message>
         <source>Permanent now, but expiring after the copy: %1.</source>
         <translation>Jetzt dauerhaft, nach der Kopie aber ablaufend: %1.</translation>
     </message>
@@ -4176,6 +4499,18 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>It can be resumed only until this tab is closed.</source>
         <translation>Fortsetzen ist nur möglich, bis dieser Tab geschlossen wird.</translation>
+    </message>
+    <message>
+        <source>The key %1 stands twice in the file, in lines %2 and %3. Remove one of them.</source>
+        <translation>Der Schlüssel %1 steht zweimal in der Datei, in den Zeilen %2 und %3. Entfernen Sie eine davon.</translation>
+    </message>
+    <message>
+        <source>Expiring now, but permanent after the copy: %1.</source>
+        <translation>Jetzt mit Ablauf, nach dem Kopieren dauerhaft: %1.</translation>
+    </message>
+    <message>
+        <source>The v2 API does not list names that begin with “_”. Such keys are left out, unless you enter them under Hidden paths.</source>
+        <translation>Die v2-API listet keine Namen auf, die mit „_“ beginnen. Solche Schlüssel werden ausgelassen, wenn Sie sie nicht unter „Versteckte Pfade“ eintragen.</translation>
     </message>
 </context>
 <context>
@@ -4335,6 +4670,14 @@ Lease %2, dezimal %3</translation>
         <source>%1 (%2)</source>
         <comment>what happened, the technical words for it</comment>
         <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Kubernetes could not carry the connection to the pod.</source>
+        <translation>Kubernetes konnte die Verbindung nicht zum Pod weiterleiten.</translation>
+    </message>
+    <message>
+        <source>If this happens again, check the pod and its node.</source>
+        <translation>Wenn das wieder geschieht, prüfen Sie den Pod und seinen Node.</translation>
     </message>
 </context>
 <context>
@@ -4570,6 +4913,22 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>Line %1: %2</source>
         <translation>Zeile %1: %2</translation>
+    </message>
+    <message>
+        <source>This heading comes too late. The order is: compares, success requests, failure requests.</source>
+        <translation>Diese Überschrift kommt zu spät. Die Reihenfolge ist: compares, success requests, failure requests.</translation>
+    </message>
+    <message>
+        <source>It is not clear whether this runs on success or on failure. Remove the empty line above it, or write the heading “failure requests:” there.</source>
+        <translation>Es ist unklar, ob dies bei Erfolg oder bei Misserfolg ausgeführt wird. Entfernen Sie die Leerzeile darüber, oder schreiben Sie dort die Überschrift „failure requests:“.</translation>
+    </message>
+    <message>
+        <source>A word begins with a curly quote or a long dash. Type &quot; or -- instead. If the sign is part of a key or value, put straight quotes around that.</source>
+        <translation>Ein Wort beginnt mit einem typografischen Anführungszeichen oder einem Gedankenstrich. Geben Sie stattdessen &quot; oder -- ein. Gehört das Zeichen zu einem Schlüssel oder Wert, setzen Sie diesen in gerade Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>This is a command for a shell. Keep only the lines that etcdctl txn reads.</source>
+        <translation>Das ist ein Befehl für eine Shell. Behalten Sie nur die Zeilen, die etcdctl txn liest.</translation>
     </message>
 </context>
 <context>
@@ -5375,6 +5734,10 @@ Nicht verfügbar: %2</translation>
         <source>A member raises NOSPACE when its database reaches the quota, and CORRUPT when its data differs from that of the others. An alarm stays until somebody disarms it.</source>
         <translation>Ein Member löst NOSPACE aus, wenn seine Datenbank die Quota erreicht, und CORRUPT, wenn seine Daten von denen der anderen abweichen. Ein Alarm bleibt, bis ihn jemand aufhebt.</translation>
     </message>
+    <message>
+        <source>not told</source>
+        <translation>nicht gemeldet</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::Application</name>
@@ -6170,18 +6533,6 @@ Nicht verfügbar: %2</translation>
         <translation>Eine Metrik-Adresse sieht aus wie http://10.0.0.3:2381, ohne Benutzer und ohne Query.</translation>
     </message>
     <message>
-        <source>%1 of %2 voters were asked, and have the same data at revision %3.</source>
-        <translation>%1 von %2 Votern wurden abgefragt und haben bei Revision %3 dieselben Daten.</translation>
-    </message>
-    <message>
-        <source>The hashes cannot be compared, because the members have compacted to different revisions. Try again in a moment.</source>
-        <translation>Die Hashes sind nicht vergleichbar, da die Member bis zu verschiedenen Revisionen kompaktiert haben. Versuchen Sie es gleich erneut.</translation>
-    </message>
-    <message>
-        <source>%1: keys (HashKV) %2, whole database now (Hash) %3</source>
-        <translation>%1: Schlüssel (HashKV) %2, ganze Datenbank jetzt (Hash) %3</translation>
-    </message>
-    <message>
         <source>The hashes of whole databases can differ in a healthy cluster.</source>
         <translation>Die Hashes ganzer Datenbanken können auch in einem gesunden Cluster abweichen.</translation>
     </message>
@@ -6240,6 +6591,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This store is no cluster.</source>
         <translation>Dieser Speicher ist kein Cluster.</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
     </message>
 </context>
 <context>
@@ -7135,6 +7490,14 @@ Nicht verfügbar: %2</translation>
         <source>Another bulk operation is running.</source>
         <translation>Ein anderer Massenvorgang läuft.</translation>
     </message>
+    <message>
+        <source>How many keys have a lease is not known. The leases are kept.</source>
+        <translation>Wie viele Schlüssel eine Lease haben, ist nicht bekannt. Die Leases bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>You can undo this in Changes until this tab is closed.</source>
+        <translation>Sie können das in „Änderungen“ rückgängig machen, bis dieser Tab geschlossen wird.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DiffView</name>
@@ -7222,10 +7585,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 gleich</translation>
     </message>
     <message>
-        <source>%1 with another value</source>
-        <translation>%1 mit anderem Wert</translation>
-    </message>
-    <message>
         <source>%1 only left</source>
         <translation>%1 nur links</translation>
     </message>
@@ -7250,16 +7609,20 @@ Nicht verfügbar: %2</translation>
         <translation>Keine Seite hat einen Schlüssel mit ihrem Präfix.</translation>
     </message>
     <message>
-        <source>Both sides have the same names and values. Leases are not compared.</source>
-        <translation>Beide Seiten haben dieselben Namen und Werte. Leases werden nicht verglichen.</translation>
-    </message>
-    <message>
         <source>Select the keys to copy first.</source>
         <translation>Wählen Sie zuerst die zu kopierenden Schlüssel.</translation>
     </message>
     <message>
         <source>The past cannot be changed.</source>
         <translation>Die Vergangenheit lässt sich nicht ändern.</translation>
+    </message>
+    <message>
+        <source>%1 with another value or TTL</source>
+        <translation>%1 mit anderem Wert oder anderer TTL</translation>
+    </message>
+    <message>
+        <source>Both sides have the same names and values, and the same keys expire.</source>
+        <translation>Beide Seiten haben dieselben Namen und Werte, und dieselben Schlüssel laufen ab.</translation>
     </message>
 </context>
 <context>
@@ -7342,6 +7705,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A downgrade to %1 was not validated</source>
         <translation>Ein Downgrade auf %1 wurde nicht validiert</translation>
+    </message>
+    <message>
+        <source>A downgrade is enabled</source>
+        <translation>Ein Downgrade ist aktiviert</translation>
+    </message>
+    <message>
+        <source>The members that answer here do not tell its target. Replace the members that still run the newer version, one at a time. The downgrade ends by itself after the last one.</source>
+        <translation>Die Member, die hier antworten, nennen sein Ziel nicht. Ersetzen Sie nacheinander die Member, die noch die neuere Version ausführen. Nach dem letzten endet das Downgrade von selbst.</translation>
+    </message>
+    <message>
+        <source>No downgrade is enabled</source>
+        <translation>Kein Downgrade ist aktiviert</translation>
+    </message>
+    <message>
+        <source>The cluster still works at an older version. It moves up by itself some seconds after all members run the newer one.</source>
+        <translation>Der Cluster arbeitet noch mit einer älteren Version. Er wechselt von selbst, einige Sekunden nachdem alle Member die neuere ausführen.</translation>
     </message>
 </context>
 <context>
@@ -9002,10 +9381,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Command copied. Set ETCDCTL_PASSWORD before you run it</source>
-        <translation>Befehl kopiert. Setzen Sie vor dem Ausführen ETCDCTL_PASSWORD</translation>
-    </message>
-    <message>
         <source>Command copied, with the lease of the key</source>
         <translation>Befehl kopiert, mit der Lease des Schlüssels</translation>
     </message>
@@ -9360,16 +9735,28 @@ Nicht verfügbar: %2</translation>
         <translation>Zurückholen schreibt eine neue Version.</translation>
     </message>
     <message>
-        <source>It comes back without its lease.</source>
-        <translation>Er kommt ohne seine Lease zurück.</translation>
-    </message>
-    <message>
         <source>Restoring creates the key again.</source>
         <translation>Zurückholen legt den Schlüssel neu an.</translation>
     </message>
     <message>
         <source>This value is no text. Copy it from the Hex view.</source>
         <translation>Dieser Wert ist kein Text. Kopieren Sie ihn aus der Hex-Ansicht.</translation>
+    </message>
+    <message>
+        <source>lease %1</source>
+        <translation>Lease %1</translation>
+    </message>
+    <message>
+        <source>Only the value is restored: the lease of that time is not known.</source>
+        <translation>Nur der Wert wird zurückgeholt: Die damalige Lease ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>Restoring removes the lease: the key had none then.</source>
+        <translation>Zurückholen entfernt die Lease: Der Schlüssel hatte damals keine.</translation>
+    </message>
+    <message>
+        <source>Restoring puts the key on its lease of that time, %1.</source>
+        <translation>Zurückholen bindet den Schlüssel an seine damalige Lease, %1.</translation>
     </message>
 </context>
 <context>
@@ -9773,6 +10160,10 @@ Nicht verfügbar: %2</translation>
         <source>on lease %1</source>
         <translation>an Lease %1</translation>
     </message>
+    <message>
+        <source>lease not known</source>
+        <translation>Lease nicht bekannt</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyTreeView</name>
@@ -9841,6 +10232,29 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keys</source>
         <translation>Schlüssel</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KubernetesQuestion</name>
+    <message>
+        <source>Kubernetes Objects</source>
+        <translation>Kubernetes-Objekte</translation>
+    </message>
+    <message>
+        <source>Write Anyway</source>
+        <translation>Trotzdem schreiben</translation>
+    </message>
+    <message>
+        <source>Bypass the Kubernetes API server in %1?</source>
+        <translation>Den Kubernetes-API-Server in %1 umgehen?</translation>
+    </message>
+    <message>
+        <source>Click, or press Space. Enter does not confirm.</source>
+        <translation>Klicken Sie, oder drücken Sie die Leertaste. Die Eingabetaste bestätigt nicht.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -10324,6 +10738,10 @@ Nicht verfügbar: %2</translation>
         <source>Only the v3 API has leases.</source>
         <translation>Nur die v3-API hat Leases.</translation>
     </message>
+    <message>
+        <source>The cluster does not tell this user which keys have a lease. Only the leases of locks, and of keys that were written while you watched, are shown. %1</source>
+        <translation>Der Cluster sagt diesem Benutzer nicht, welche Schlüssel eine Lease haben. Zu sehen sind nur die Leases von Sperren und von Schlüsseln, die seit dem Öffnen geschrieben wurden. %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LinkPrompt</name>
@@ -10576,6 +10994,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Load Everything</source>
         <translation>Alles laden</translation>
+    </message>
+    <message>
+        <source>%1 so far at %2</source>
+        <translation>bisher %1 bei %2</translation>
     </message>
 </context>
 <context>
@@ -10962,6 +11384,14 @@ Nicht verfügbar: %2</translation>
         <source>This store has no locks.</source>
         <translation>Dieser Speicher hat keine Sperren.</translation>
     </message>
+    <message>
+        <source>Expired</source>
+        <translation>Abgelaufen</translation>
+    </message>
+    <message>
+        <source>The cluster does not tell this user which keys have a lease. Only up to 2,000 keys whose names look like those of locks were read, so there may be more locks.</source>
+        <translation>Der Cluster sagt diesem Benutzer nicht, welche Schlüssel eine Lease haben. Gelesen wurden nur bis zu 2.000 Schlüssel, deren Namen nach Sperren aussehen. Es kann also weitere Sperren geben.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LogFilterModel</name>
@@ -11314,10 +11744,6 @@ Nicht verfügbar: %2</translation>
         <translation>Öffnen Sie zuerst die Seite „Downgrade“.</translation>
     </message>
     <message>
-        <source>No member has answered in the Cluster workspace yet.</source>
-        <translation>Im Arbeitsbereich „Cluster“ hat noch kein Member geantwortet.</translation>
-    </message>
-    <message>
         <source>A snapshot is being saved.</source>
         <translation>Ein Snapshot wird gerade gespeichert.</translation>
     </message>
@@ -11445,10 +11871,6 @@ Nicht verfügbar: %2</translation>
         <translation>Downgrade von %1 auf %2 aktivieren?</translation>
     </message>
     <message>
-        <source>Cancel the downgrade of %1 to %2?</source>
-        <translation>Downgrade von %1 auf %2 abbrechen?</translation>
-    </message>
-    <message>
         <source>Enable Downgrade</source>
         <translation>Downgrade aktivieren</translation>
     </message>
@@ -11475,6 +11897,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The downgrade is cancelled</source>
         <translation>Das Downgrade ist abgebrochen</translation>
+    </message>
+    <message>
+        <source>No member has told its version.</source>
+        <translation>Kein Member hat seine Version genannt.</translation>
+    </message>
+    <message>
+        <source>Cancel the downgrade of %1?</source>
+        <translation>Das Downgrade von %1 abbrechen?</translation>
     </message>
 </context>
 <context>
@@ -12240,6 +12670,31 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 · − left, + right</source>
         <translation>%1 · − links, + rechts</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <comment>a lease, a value</comment>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>TTL %1</source>
+        <translation>TTL %1</translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation>keine TTL</translation>
+    </message>
+    <message>
+        <source>lease has ended</source>
+        <translation>Lease beendet</translation>
+    </message>
+    <message>
+        <source>other TTL</source>
+        <translation>andere TTL</translation>
+    </message>
+    <message>
+        <source>other value and TTL</source>
+        <translation>anderer Wert, andere TTL</translation>
     </message>
 </context>
 <context>
@@ -13189,6 +13644,10 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <source>Another bulk operation is running.</source>
         <translation>Ein anderer Massenvorgang läuft.</translation>
     </message>
+    <message>
+        <source>Keys with a lease keep it.</source>
+        <translation>Schlüssel mit Lease behalten sie.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplayBar</name>
@@ -13310,6 +13769,27 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <source>Now</source>
         <translation>Jetzt</translation>
     </message>
+    <message>
+        <source>~ loses its lease</source>
+        <translation>~ verliert seine Lease</translation>
+    </message>
+    <message>
+        <source>~ gets its former lease</source>
+        <translation>~ erhält seine frühere Lease</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <comment>a lease, a value</comment>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>lease …%1</source>
+        <translation>Lease …%1</translation>
+    </message>
+    <message>
+        <source>no lease</source>
+        <translation>keine Lease</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestorePanel</name>
@@ -13391,6 +13871,14 @@ Es wird gelöscht, wenn Sie den Tab schließen.
     <message>
         <source>Staged: %1. Left out, because a change is staged already: %2.</source>
         <translation>Vorgemerkt: %1. Ausgelassen, da schon eine Änderung vorgemerkt ist: %2.</translation>
+    </message>
+    <message>
+        <source>%1 · restoring removes its lease</source>
+        <translation>%1 · das Zurückholen entfernt seine Lease</translation>
+    </message>
+    <message>
+        <source>%1 · restoring puts it on lease %2</source>
+        <translation>%1 · das Zurückholen bindet ihn an die Lease %2</translation>
     </message>
 </context>
 <context>
@@ -14092,6 +14580,18 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <source>A snapshot needs no login.</source>
         <translation>Ein Snapshot braucht keine Anmeldung.</translation>
     </message>
+    <message>
+        <source>The cluster refuses writes because of the alarm %1.</source>
+        <translation>Der Cluster lehnt Schreibvorgänge wegen des Alarms %1 ab.</translation>
+    </message>
+    <message>
+        <source>Show the Way Out</source>
+        <translation>Ausweg anzeigen</translation>
+    </message>
+    <message>
+        <source>A leap of this size can come from a backup that was restored with --bump-revision.</source>
+        <translation>Ein so großer Sprung kann von einem Backup kommen, das mit --bump-revision wiederhergestellt wurde.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SettingsDialog</name>
@@ -14598,6 +15098,10 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
     <message>
         <source>Cluster</source>
         <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>A learner in this list may have been a voter. etcd 3.5 before 3.5.20 does not record a promotion in its database, and the file does not tell which 3.5 wrote it.</source>
+        <translation>Ein Learner in dieser Liste kann ein Voter gewesen sein. etcd 3.5 vor 3.5.20 vermerkt das Hochstufen nicht in seiner Datenbank, und die Datei sagt nicht, welches 3.5 sie geschrieben hat.</translation>
     </message>
 </context>
 <context>
@@ -16420,6 +16924,24 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::UndoNote</name>
+    <message>
+        <source>The former values cannot be kept on disk (%1). You can go on, but undo is lost when this tab is closed.</source>
+        <translation>Die früheren Werte können nicht auf der Festplatte gesichert werden (%1). Sie können fortfahren, aber nach dem Schließen dieses Tabs nichts mehr rückgängig machen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>To make room for this change, “What I changed” forgets its oldest %Ln change(s).</source>
+        <translation>
+            <numerusform>Um Platz für diese Änderung zu schaffen, vergisst „Meine Änderungen“ die %Ln älteste Änderung.</numerusform>
+            <numerusform>Um Platz für diese Änderung zu schaffen, vergisst „Meine Änderungen“ die %Ln ältesten Änderungen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the deleted keys take more than %1, “What I changed” forgets its oldest changes.</source>
+        <translation>Belegen die gelöschten Schlüssel mehr als %1, vergisst „Meine Änderungen“ die ältesten Änderungen.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::Undoer</name>
     <message>
         <source>There is no write to undo.</source>
@@ -16475,6 +16997,14 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Keys of locks are not brought back: nobody would release them.</source>
         <translation>Schlüssel von Sperren werden nicht zurückgeholt: Niemand würde sie freigeben.</translation>
+    </message>
+    <message>
+        <source>The keys are being read, to find out what was written.</source>
+        <translation>Die Schlüssel werden gelesen, um festzustellen, was geschrieben wurde.</translation>
+    </message>
+    <message>
+        <source>The lease that this change gave its keys is not known. Keys that exist keep the lease they have.</source>
+        <translation>Es ist unbekannt, welche Lease diese Änderung ihren Schlüsseln gab. Vorhandene Schlüssel behalten ihre Lease.</translation>
     </message>
 </context>
 <context>
@@ -16860,6 +17390,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>The server has to read all %1 revisions since then. That can hold up other clients&apos; writes for seconds. History of a key does not.</source>
         <translation>Der Server muss alle %1 Revisionen seither lesen. Das kann Schreibvorgänge anderer Clients sekundenlang aufhalten. Der Verlauf eines Schlüssels tut das nicht.</translation>
     </message>
+    <message>
+        <source>You may read only some of these keys. Each readable range gets its own watch.</source>
+        <translation>Sie dürfen nur einige dieser Schlüssel lesen. Jeder lesbare Bereich bekommt einen eigenen Watch.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::WatchWorkspace</name>
@@ -17003,6 +17537,45 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::WorkOffer</name>
+    <message>
+        <source>Work from another connection is kept for a cluster with this id.</source>
+        <translation>Für einen Cluster mit dieser ID ist Arbeit aus einer anderen Verbindung gesichert.</translation>
+    </message>
+    <message>
+        <source>Work from “%1” is kept for a cluster with this id.</source>
+        <translation>Für einen Cluster mit dieser ID ist Arbeit aus „%1“ gesichert.</translation>
+    </message>
+    <message>
+        <source>Unsaved edits: %1, staged changes: %2, entries in “What I changed”: %3. Take it over if this is the same cluster. That writes nothing.</source>
+        <translation>Ungespeicherte Änderungen: %1, vorgemerkte Änderungen: %2, Einträge in „Meine Änderungen“: %3. Übernehmen Sie sie, wenn dies derselbe Cluster ist. Dabei wird nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>“What I changed” has no room for both, and would forget its oldest changes.</source>
+        <translation>„Meine Änderungen“ hat nicht Platz für beides und würde die ältesten Änderungen vergessen.</translation>
+    </message>
+    <message>
+        <source>Take It Over</source>
+        <translation>Übernehmen</translation>
+    </message>
+    <message>
+        <source>It Is Another Cluster</source>
+        <translation>Das ist ein anderer Cluster</translation>
+    </message>
+    <message>
+        <source>That work is open in another tab or window now.</source>
+        <translation>Diese Arbeit ist jetzt in einem anderen Tab oder Fenster geöffnet.</translation>
+    </message>
+    <message>
+        <source>A part of the work was taken over. The rest stays on disk, because this tab has other edits of the same keys, or no room for the former values.</source>
+        <translation>Ein Teil der Arbeit wurde übernommen. Der Rest bleibt auf der Festplatte, weil dieser Tab andere Bearbeitungen derselben Schlüssel oder keinen Platz für die früheren Werte hat.</translation>
+    </message>
+    <message>
+        <source>The work was taken over. Nothing was written to the cluster.</source>
+        <translation>Die Arbeit wurde übernommen. In den Cluster wurde nichts geschrieben.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::WorkShelf</name>
     <message>
         <source>Unsaved Edits</source>
@@ -17057,6 +17630,22 @@ Diese Sitzung sichert Änderungen nicht auf der Festplatte. Stellen Sie sie wied
     <message>
         <source>Your choice could not be saved to disk. It lasts until this tab is closed.</source>
         <translation>Ihre Wahl ließ sich nicht auf der Festplatte speichern. Sie gilt, bis dieser Tab geschlossen wird.</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time. Its keys were read: there is nothing to undo.</source>
+        <translation>Beim letzten Mal wurde eine Änderung unterbrochen. Ihre Schlüssel wurden gelesen: Es gibt nichts rückgängig zu machen.</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time. For some keys it is not known whether they were written. Their former values are in “What I changed”.</source>
+        <translation>Beim letzten Mal wurde eine Änderung unterbrochen. Bei einigen Schlüsseln ist unbekannt, ob sie geschrieben wurden. Ihre früheren Werte stehen in „Meine Änderungen“.</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time. Its keys were read, and what it wrote can be undone in “What I changed”.</source>
+        <translation>Beim letzten Mal wurde eine Änderung unterbrochen. Ihre Schlüssel wurden gelesen. Was sie geschrieben hat, können Sie in „Meine Änderungen“ rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>The former values of a change could not be kept on disk. The change went on, and may only be undoable until this tab is closed.</source>
+        <translation>Die früheren Werte einer Änderung konnten nicht auf der Festplatte gesichert werden. Die Änderung lief weiter und lässt sich vielleicht nur rückgängig machen, bis dieser Tab geschlossen wird.</translation>
     </message>
 </context>
 <context>

@@ -48,6 +48,13 @@
             <numerusform>No answer came. Outcome not known: %Ln changes. Their keys are read as soon as the cluster answers. Applying again is safe.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln older change(s) forgotten to make room</source>
+        <translation>
+            <numerusform>%Ln older change forgotten to make room</numerusform>
+            <numerusform>%Ln older changes forgotten to make room</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>KeyText</name>
@@ -721,6 +728,16 @@
         <translation>
             <numerusform>%1 · %Ln revision ago · read-only</numerusform>
             <numerusform>%1 · %Ln revisions ago · read-only</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UndoNote</name>
+    <message numerus="yes">
+        <source>To make room for this change, “What I changed” forgets its oldest %Ln change(s).</source>
+        <translation>
+            <numerusform>To make room for this change, “What I changed” forgets its oldest %Ln change.</numerusform>
+            <numerusform>To make room for this change, “What I changed” forgets its oldest %Ln changes.</numerusform>
         </translation>
     </message>
 </context>

@@ -97,6 +97,131 @@
     </message>
 </context>
 <context>
+    <name>AlertText</name>
+    <message>
+        <source>%1: %2</source>
+        <comment>a finding in a word, what it means</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Endpoint lost</source>
+        <translation>端点失联</translation>
+    </message>
+    <message>
+        <source>another member answers</source>
+        <translation>另一个成员有应答</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>无 Leader</translation>
+    </message>
+    <message>
+        <source>nobody can sign in</source>
+        <translation>无法登录</translation>
+    </message>
+    <message>
+        <source>No quorum</source>
+        <translation>无法定人数</translation>
+    </message>
+    <message>
+        <source>writes are refused</source>
+        <translation>写入被拒绝</translation>
+    </message>
+    <message>
+        <source>Corrupt</source>
+        <translation>已损坏</translation>
+    </message>
+    <message>
+        <source>Full</source>
+        <translation>已满</translation>
+    </message>
+    <message>
+        <source>Data differs</source>
+        <translation>数据不一致</translation>
+    </message>
+    <message>
+        <source>%1 down</source>
+        <comment>a number of members</comment>
+        <translation>%1 个宕机</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>未启动</translation>
+    </message>
+    <message>
+        <source>the quorum is at risk</source>
+        <translation>法定人数有风险</translation>
+    </message>
+    <message>
+        <source>Two voters</source>
+        <translation>两个投票成员</translation>
+    </message>
+    <message>
+        <source>Almost full</source>
+        <translation>将满</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>证书</translation>
+    </message>
+    <message>
+        <source>expires soon</source>
+        <translation>即将过期</translation>
+    </message>
+    <message>
+        <source>has expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>Slow disk</source>
+        <translation>磁盘缓慢</translation>
+    </message>
+    <message>
+        <source>Slow peers</source>
+        <translation>成员间通信缓慢</translation>
+    </message>
+    <message>
+        <source>Calls fail</source>
+        <translation>调用失败</translation>
+    </message>
+    <message>
+        <source>Unstable</source>
+        <translation>不稳定</translation>
+    </message>
+    <message>
+        <source>the leader keeps changing</source>
+        <translation>Leader 频繁更换</translation>
+    </message>
+    <message>
+        <source>Lagging</source>
+        <translation>落后</translation>
+    </message>
+    <message>
+        <source>Same address</source>
+        <translation>地址重复</translation>
+    </message>
+    <message>
+        <source>Older version</source>
+        <translation>较旧版本</translation>
+    </message>
+    <message>
+        <source>Downgrading</source>
+        <translation>降级中</translation>
+    </message>
+    <message>
+        <source>Mixed versions</source>
+        <translation>版本不一</translation>
+    </message>
+    <message>
+        <source>Fragmented</source>
+        <translation>碎片化</translation>
+    </message>
+    <message>
+        <source>Member error</source>
+        <translation>成员错误</translation>
+    </message>
+</context>
+<context>
     <name>BulkText</name>
     <message>
         <source>%1 skipped (changed since the preview)</source>
@@ -478,6 +603,32 @@
     <message>
         <source>Stopped. %1</source>
         <translation>已停止。%1</translation>
+    </message>
+    <message>
+        <source>Broke a lock: deleted %1</source>
+        <translation>强制释放了锁：删除了 %1</translation>
+    </message>
+    <message>
+        <source>interrupted; reading what was written</source>
+        <translation>已中断；正在读取已写入的内容</translation>
+    </message>
+    <message>
+        <source>the number of keys is not certain</source>
+        <translation>键的数量不确定</translation>
+    </message>
+    <message>
+        <source>lease not known</source>
+        <translation>租约未知</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln older change(s) forgotten to make room</source>
+        <translation>
+            <numerusform>为腾出空间已丢弃 %Ln 条较早的修改</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>edited, %1</source>
+        <translation>已编辑，%1</translation>
     </message>
 </context>
 <context>
@@ -1116,6 +1267,18 @@ Try &apos;%1 --help&apos;.
         <source>Cannot be saved: %1</source>
         <translation>无法保存：%1</translation>
     </message>
+    <message>
+        <source>“%1” is not a whole number</source>
+        <translation>“%1”不是整数</translation>
+    </message>
+    <message>
+        <source>“%1” is neither true nor false</source>
+        <translation>“%1”既不是 true 也不是 false</translation>
+    </message>
+    <message>
+        <source>%1 does not fit the narrow float that is stored here; type fewer digits, or float64(%1) to change its type</source>
+        <translation>%1 超出了此处所存浮点类型的精度或范围；请减少位数，或输入 float64(%1) 以更改类型</translation>
+    </message>
 </context>
 <context>
     <name>DiffRows</name>
@@ -1163,6 +1326,70 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Only the first %1 lines of the difference are shown.</source>
         <translation>只显示差异的前 %1 行。</translation>
+    </message>
+</context>
+<context>
+    <name>EffectText</name>
+    <message>
+        <source>%1 (encrypted with %2)</source>
+        <translation>%1（使用 %2 加密）</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a key, and the object in it</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>The new value is not an object as the API server stores it. If the API server cannot read it, listing this kind of object fails until the key is mended or deleted.</source>
+        <translation>新值不是 API 服务器所存储的对象格式。如果 API 服务器无法读取它，在修复或删除该键之前，列出此类对象都会失败。</translation>
+    </message>
+    <message>
+        <source>This value can be decrypted only under the name that it was stored with, and only with the same encryption key. Otherwise listing this kind of object fails until the key is deleted.</source>
+        <translation>此值只能在存储时的键名下、用相同的加密密钥解密。否则，在删除该键之前，列出此类对象都会失败。</translation>
+    </message>
+    <message>
+        <source>The name inside the object differs from the key. The API server goes by the name inside, and takes this for the original. Deleting the key later, also with Undo, announces the original as deleted, and controllers remove what belongs to it.</source>
+        <translation>对象内的名称与键不一致。API 服务器以对象内的名称为准，会把它当作原对象。之后删除该键（包括撤销）时，原对象会被通告为已删除，控制器会移除属于它的内容。</translation>
+    </message>
+    <message>
+        <source>The name inside cannot be checked. Under another name than its own, the API server takes this for the original, and deleting it later, also with Undo, announces the original as deleted. Without the same encryption key, listing this kind of object fails.</source>
+        <translation>无法检查对象内的名称。若键名不是它自己的名称，API 服务器会把它当作原对象，之后删除它（包括撤销）时，原对象会被通告为已删除。没有相同的加密密钥时，列出此类对象会失败。</translation>
+    </message>
+    <message>
+        <source>The name inside the object differs from the key. The API server announces the original as deleted, and controllers remove what belongs to it.</source>
+        <translation>对象内的名称与键不一致。API 服务器会将原对象通告为已删除，控制器会移除属于它的内容。</translation>
+    </message>
+    <message>
+        <source>The API server announces the object as deleted, without waiting for finalizers. Controllers remove what belongs to it, and Undo does not bring that back.</source>
+        <translation>API 服务器会将该对象通告为已删除，且不等待 finalizer。控制器会移除属于它的内容，撤销无法找回这些内容。</translation>
+    </message>
+    <message>
+        <source>etcd deletes the object when its time is up, without waiting for finalizers, unless the API server writes it again before.</source>
+        <translation>到期后 etcd 会删除该对象，且不等待 finalizer，除非 API 服务器在此之前重新写入它。</translation>
+    </message>
+    <message>
+        <source>The API server serves the change without validating it, and controllers act on it. If it cannot read a field, listing this kind of object fails.</source>
+        <translation>API 服务器会不经校验地提供此更改，控制器会据此行动。如果某个字段无法读取，列出此类对象会失败。</translation>
+    </message>
+    <message>
+        <source>The API server serves the object without validating it, and controllers act on it.</source>
+        <translation>API 服务器会不经校验地提供该对象，控制器会据此行动。</translation>
+    </message>
+    <message>
+        <source>The object no longer expires. It stays until somebody deletes it.</source>
+        <translation>该对象不再过期，会一直保留到有人删除它。</translation>
+    </message>
+    <message>
+        <source>Not all keys were examined, so there may be more. Your answer holds for them too.</source>
+        <translation>并非所有键都已检查，可能还有更多。您的回答对它们同样有效。</translation>
+    </message>
+    <message>
+        <source>An API server sees only the keys below its prefix, usually /registry/. There, kubectl is the safe way.</source>
+        <translation>API 服务器只能看到其前缀（通常是 /registry/）下的键。对这些键，使用 kubectl 才是安全的做法。</translation>
     </message>
 </context>
 <context>
@@ -1257,10 +1484,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>This revision has been compacted.</source>
         <translation>此修订版本已被压缩。</translation>
-    </message>
-    <message>
-        <source>The cluster is out of space and accepts no writes.</source>
-        <translation>集群空间不足，不接受写入。</translation>
     </message>
     <message>
         <source>The cluster has no leader or is not ready.</source>
@@ -1425,10 +1648,6 @@ Try &apos;%1 --help&apos;.
         <translation>重新加载即可看到最新的修订版本。</translation>
     </message>
     <message>
-        <source>Compact and defragment, then disarm the NOSPACE alarm.</source>
-        <translation>请先压缩历史并做碎片整理，再解除 NOSPACE 告警。</translation>
-    </message>
-    <message>
         <source>Wait for an election, or check that a majority of the members is running.</source>
         <translation>请等待选举完成，或确认过半成员正在运行。</translation>
     </message>
@@ -1480,6 +1699,26 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The cluster refuses: %1</source>
         <translation>集群拒绝了请求：%1</translation>
+    </message>
+    <message>
+        <source>The alarm NOSPACE is raised: the cluster is full, and only reads and deletes.</source>
+        <translation>已触发 NOSPACE 告警：集群已满，只能读取和删除。</translation>
+    </message>
+    <message>
+        <source>“End NOSPACE…” in the Cluster workspace makes room and disarms the alarm.</source>
+        <translation>“集群”工作区中的“处理 NOSPACE…”可腾出空间并解除告警。</translation>
+    </message>
+    <message>
+        <source>You cancelled the write to Kubernetes objects.</source>
+        <translation>您已取消对 Kubernetes 对象的写入。</translation>
+    </message>
+    <message>
+        <source>The alarm CORRUPT is raised: the cluster refuses all writes.</source>
+        <translation>已触发 CORRUPT 告警：集群拒绝所有写入。</translation>
+    </message>
+    <message>
+        <source>Replace the member that the Cluster workspace names, then disarm the alarm.</source>
+        <translation>请替换“集群”工作区指出的成员，然后解除告警。</translation>
     </message>
 </context>
 <context>
@@ -1575,10 +1814,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The members run different versions.</source>
         <translation>各成员运行的版本不同。</translation>
-    </message>
-    <message>
-        <source>They are %1. Finish the upgrade, one member at a time.</source>
-        <translation>分别是 %1。请逐个成员完成升级。</translation>
     </message>
     <message>
         <source>Only one member votes.</source>
@@ -1800,6 +2035,54 @@ Try &apos;%1 --help&apos;.
         <source>It says “%1”. Look at its log.</source>
         <translation>内容为“%1”。请查看其日志。</translation>
     </message>
+    <message>
+        <source>Show Downgrade</source>
+        <translation>显示降级</translation>
+    </message>
+    <message>
+        <source>Nobody can sign in, because the cluster has no leader.</source>
+        <translation>集群没有 Leader，因此任何人都无法登录。</translation>
+    </message>
+    <message>
+        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, copy the file member/snap/db of a survivor: it opens here as a snapshot, and a new cluster can be restored from it.</source>
+        <translation>有成员应答，但 etcd 需要法定人数才能验证密码。请启动缺失的成员。在此之前，仍处于登录状态的标签页可以读取键并保存快照。如果这些成员已丢失，请复制幸存成员的 member/snap/db 文件：它可以在此作为快照打开，也可用于恢复出新集群。</translation>
+    </message>
+    <message>
+        <source>Only two members vote, and both are needed. Three voters survive one failure.</source>
+        <translation>只有两个成员参与投票，且缺一不可。三个投票成员可以承受一个故障。</translation>
+    </message>
+    <message>
+        <source>The cluster works at an older version than its members run.</source>
+        <translation>集群的工作版本低于其成员运行的版本。</translation>
+    </message>
+    <message>
+        <source>That is so while a downgrade is enabled, and for some seconds after it was cancelled or after an upgrade.</source>
+        <translation>启用降级期间会如此，取消降级或完成升级后的几秒内也会如此。</translation>
+    </message>
+    <message>
+        <source>A downgrade to %1 is enabled.</source>
+        <translation>已启用到 %1 的降级。</translation>
+    </message>
+    <message>
+        <source>Once their storage has that version, replace the members with etcd %1, one at a time. Or cancel the downgrade.</source>
+        <translation>待成员的存储达到该版本后，逐个将其替换为 etcd %1。也可以取消降级。</translation>
+    </message>
+    <message>
+        <source>They are %1. Finish the upgrade or the downgrade, one member at a time.</source>
+        <translation>这些版本是 %1。请逐个成员完成升级或降级。</translation>
+    </message>
+    <message>
+        <source>The alarm NOSPACE is raised.</source>
+        <translation>已触发 NOSPACE 告警。</translation>
+    </message>
+    <message>
+        <source>The alarm CORRUPT is raised.</source>
+        <translation>已触发 CORRUPT 告警。</translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes. A user with the role root can see which member has to be replaced.</source>
+        <translation>集群拒绝写入。具有 root 角色的用户可以看到需要替换哪个成员。</translation>
+    </message>
 </context>
 <context>
     <name>Format</name>
@@ -1934,6 +2217,29 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Kubernetes Fields</source>
         <translation>Kubernetes 字段</translation>
+    </message>
+</context>
+<context>
+    <name>HashText</name>
+    <message>
+        <source>Nothing was compared, because only one voter could be asked.</source>
+        <translation>只能询问到一个投票成员，因此未做任何比较。</translation>
+    </message>
+    <message>
+        <source>The hashes cannot be compared, because the members have compacted to different revisions. Try again in a moment.</source>
+        <translation>各成员压缩到的修订版本不同，无法比较哈希。请稍后重试。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters were asked, and have the same data at revision %3.</source>
+        <translation>已查询 %2 个投票成员中的 %1 个，它们在修订版本 %3 的数据一致。</translation>
+    </message>
+    <message>
+        <source>%1: keys (HashKV) %2, whole database now (Hash) %3</source>
+        <translation>%1：键（HashKV）%2，当前整个数据库（Hash）%3</translation>
+    </message>
+    <message>
+        <source>%1: not reached, so its data is not known</source>
+        <translation>%1：无法访问，因此其数据未知</translation>
     </message>
 </context>
 <context>
@@ -2146,6 +2452,10 @@ Lease %2, in decimal %3</source>
         <source>%1 %2</source>
         <comment>two sentences</comment>
         <translation>%1%2</translation>
+    </message>
+    <message>
+        <source>ended, not known when</source>
+        <translation>已结束，时间未知</translation>
     </message>
 </context>
 <context>
@@ -2851,6 +3161,18 @@ Lease %2, in decimal %3</source>
         <source>Hash at revision %1</source>
         <translation>修订版本 %1 的哈希</translation>
     </message>
+    <message>
+        <source>The learner %1 is too full, and a learner cannot be defragmented. Promote it or remove it first.</source>
+        <translation>Learner %1 太满，而 Learner 无法进行碎片整理。请先将其提升或移除。</translation>
+    </message>
+    <message>
+        <source>Not running: %1. To protect its quorum, the cluster may refuse this change. Start what is missing first, or remove it if it is gone for good.</source>
+        <translation>未运行：%1。为保护法定人数，集群可能拒绝此变更。请先启动缺失的成员；如果它已永久丢失，请先将其移除。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
 </context>
 <context>
     <name>Menus</name>
@@ -3045,6 +3367,10 @@ Lease %2, in decimal %3</source>
     <message>
         <source>Delivery</source>
         <translation>送达情况</translation>
+    </message>
+    <message>
+        <source>alarm %1</source>
+        <translation>%1 告警</translation>
     </message>
 </context>
 <context>
@@ -4072,10 +4398,6 @@ Lease %2, in decimal %3</source>
         <translation>文件导出时有 %1，现在却有 %2。它被截断或编辑过。</translation>
     </message>
     <message>
-        <source>The keys of the file are not in order. If a key stands twice, its first line counts.</source>
-        <translation>文件中的键未按顺序排列。同一个键出现两次时，以第一次为准。</translation>
-    </message>
-    <message>
         <source>Permanent now, but expiring after the copy: %1.</source>
         <translation>目前永久有效，复制后会过期：%1。</translation>
     </message>
@@ -4146,6 +4468,18 @@ Lease %2, in decimal %3</source>
     <message>
         <source>It can be resumed only until this tab is closed.</source>
         <translation>只有在本标签页关闭之前才能继续。</translation>
+    </message>
+    <message>
+        <source>The key %1 stands twice in the file, in lines %2 and %3. Remove one of them.</source>
+        <translation>键 %1 在文件中出现了两次，分别在第 %2 行和第 %3 行。请删除其中一行。</translation>
+    </message>
+    <message>
+        <source>Expiring now, but permanent after the copy: %1.</source>
+        <translation>现在会过期，复制后将永久保留：%1。</translation>
+    </message>
+    <message>
+        <source>The v2 API does not list names that begin with “_”. Such keys are left out, unless you enter them under Hidden paths.</source>
+        <translation>v2 API 不会列出以“_”开头的名称。除非在“隐藏路径”中输入，否则这些键会被略过。</translation>
     </message>
 </context>
 <context>
@@ -4305,6 +4639,14 @@ Lease %2, in decimal %3</source>
         <source>%1 (%2)</source>
         <comment>what happened, the technical words for it</comment>
         <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Kubernetes could not carry the connection to the pod.</source>
+        <translation>Kubernetes 未能把连接转发到 Pod。</translation>
+    </message>
+    <message>
+        <source>If this happens again, check the pod and its node.</source>
+        <translation>如果再次发生，请检查 Pod 及其所在节点。</translation>
     </message>
 </context>
 <context>
@@ -4540,6 +4882,22 @@ Lease %2, in decimal %3</source>
     <message>
         <source>Line %1: %2</source>
         <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>This heading comes too late. The order is: compares, success requests, failure requests.</source>
+        <translation>这个标题出现得太晚。顺序应为：compares、success requests、failure requests。</translation>
+    </message>
+    <message>
+        <source>It is not clear whether this runs on success or on failure. Remove the empty line above it, or write the heading “failure requests:” there.</source>
+        <translation>无法确定这一行是在成功还是失败时执行。请删除它上方的空行，或在那里写上标题“failure requests:”。</translation>
+    </message>
+    <message>
+        <source>A word begins with a curly quote or a long dash. Type &quot; or -- instead. If the sign is part of a key or value, put straight quotes around that.</source>
+        <translation>有一个词以弯引号或长破折号开头。请改为输入 &quot; 或 --。如果该符号是键或值的一部分，请用直引号把它们括起来。</translation>
+    </message>
+    <message>
+        <source>This is a command for a shell. Keep only the lines that etcdctl txn reads.</source>
+        <translation>这是一条 shell 命令。请只保留 etcdctl txn 读取的那些行。</translation>
     </message>
 </context>
 <context>
@@ -5342,6 +5700,10 @@ Not available: %2</source>
         <source>A member raises NOSPACE when its database reaches the quota, and CORRUPT when its data differs from that of the others. An alarm stays until somebody disarms it.</source>
         <translation>成员的数据库达到配额时会触发 NOSPACE，数据与其他成员不一致时会触发 CORRUPT。告警会一直保留，直到有人解除。</translation>
     </message>
+    <message>
+        <source>not told</source>
+        <translation>未告知</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::Application</name>
@@ -6126,18 +6488,6 @@ Not available: %2</source>
         <translation>指标地址形如 http://10.0.0.3:2381，不含用户和查询参数。</translation>
     </message>
     <message>
-        <source>%1 of %2 voters were asked, and have the same data at revision %3.</source>
-        <translation>已查询 %2 个投票成员中的 %1 个，它们在修订版本 %3 的数据一致。</translation>
-    </message>
-    <message>
-        <source>The hashes cannot be compared, because the members have compacted to different revisions. Try again in a moment.</source>
-        <translation>各成员压缩到的修订版本不同，无法比较哈希。请稍后重试。</translation>
-    </message>
-    <message>
-        <source>%1: keys (HashKV) %2, whole database now (Hash) %3</source>
-        <translation>%1：键（HashKV）%2，当前整个数据库（Hash）%3</translation>
-    </message>
-    <message>
         <source>The hashes of whole databases can differ in a healthy cluster.</source>
         <translation>即使集群健康，整个数据库的哈希也可能不同。</translation>
     </message>
@@ -6196,6 +6546,10 @@ Not available: %2</source>
     <message>
         <source>This store is no cluster.</source>
         <translation>此存储不是集群。</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
     </message>
 </context>
 <context>
@@ -7085,6 +7439,14 @@ Not available: %2</source>
         <source>Another bulk operation is running.</source>
         <translation>另一个批量操作正在进行。</translation>
     </message>
+    <message>
+        <source>How many keys have a lease is not known. The leases are kept.</source>
+        <translation>带租约的键的数量未知。租约会保留。</translation>
+    </message>
+    <message>
+        <source>You can undo this in Changes until this tab is closed.</source>
+        <translation>关闭本标签页之前，可以在“变更”中撤销。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DiffView</name>
@@ -7172,10 +7534,6 @@ Not available: %2</source>
         <translation>相同 %1</translation>
     </message>
     <message>
-        <source>%1 with another value</source>
-        <translation>值不同 %1</translation>
-    </message>
-    <message>
         <source>%1 only left</source>
         <translation>仅左侧 %1</translation>
     </message>
@@ -7200,16 +7558,20 @@ Not available: %2</source>
         <translation>两侧都没有带各自前缀的键。</translation>
     </message>
     <message>
-        <source>Both sides have the same names and values. Leases are not compared.</source>
-        <translation>两侧的键名和值都相同。未比较租约。</translation>
-    </message>
-    <message>
         <source>Select the keys to copy first.</source>
         <translation>请先选择要复制的键。</translation>
     </message>
     <message>
         <source>The past cannot be changed.</source>
         <translation>历史状态无法修改。</translation>
+    </message>
+    <message>
+        <source>%1 with another value or TTL</source>
+        <translation>值或 TTL 不同 %1</translation>
+    </message>
+    <message>
+        <source>Both sides have the same names and values, and the same keys expire.</source>
+        <translation>两侧的名称和值相同，会过期的键也相同。</translation>
     </message>
 </context>
 <context>
@@ -7292,6 +7654,22 @@ Not available: %2</source>
     <message>
         <source>A downgrade to %1 was not validated</source>
         <translation>降级到 %1 未通过校验</translation>
+    </message>
+    <message>
+        <source>A downgrade is enabled</source>
+        <translation>已启用降级</translation>
+    </message>
+    <message>
+        <source>The members that answer here do not tell its target. Replace the members that still run the newer version, one at a time. The downgrade ends by itself after the last one.</source>
+        <translation>在此应答的成员未告知降级目标。请逐个替换仍运行较新版本的成员。替换完最后一个后，降级会自动结束。</translation>
+    </message>
+    <message>
+        <source>No downgrade is enabled</source>
+        <translation>未启用降级</translation>
+    </message>
+    <message>
+        <source>The cluster still works at an older version. It moves up by itself some seconds after all members run the newer one.</source>
+        <translation>集群仍以较旧的版本工作。所有成员都运行较新版本几秒后，它会自动升上去。</translation>
     </message>
 </context>
 <context>
@@ -8946,10 +9324,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Command copied. Set ETCDCTL_PASSWORD before you run it</source>
-        <translation>已复制命令。运行前请设置 ETCDCTL_PASSWORD</translation>
-    </message>
-    <message>
         <source>Command copied, with the lease of the key</source>
         <translation>已复制命令，含该键的租约</translation>
     </message>
@@ -9299,16 +9673,28 @@ Not available: %2</source>
         <translation>恢复会写入一个新版本。</translation>
     </message>
     <message>
-        <source>It comes back without its lease.</source>
-        <translation>恢复后不带原租约。</translation>
-    </message>
-    <message>
         <source>Restoring creates the key again.</source>
         <translation>恢复会重新创建此键。</translation>
     </message>
     <message>
         <source>This value is no text. Copy it from the Hex view.</source>
         <translation>此值不是文本。请从“十六进制”视图复制。</translation>
+    </message>
+    <message>
+        <source>lease %1</source>
+        <translation>租约 %1</translation>
+    </message>
+    <message>
+        <source>Only the value is restored: the lease of that time is not known.</source>
+        <translation>只恢复值：当时的租约未知。</translation>
+    </message>
+    <message>
+        <source>Restoring removes the lease: the key had none then.</source>
+        <translation>恢复会解除租约：该键当时没有租约。</translation>
+    </message>
+    <message>
+        <source>Restoring puts the key on its lease of that time, %1.</source>
+        <translation>恢复会将该键绑定到当时的租约 %1。</translation>
     </message>
 </context>
 <context>
@@ -9711,6 +10097,10 @@ Not available: %2</source>
         <source>on lease %1</source>
         <translation>绑定租约 %1</translation>
     </message>
+    <message>
+        <source>lease not known</source>
+        <translation>租约未知</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyTreeView</name>
@@ -9779,6 +10169,29 @@ Not available: %2</source>
     <message>
         <source>Keys</source>
         <translation>键</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KubernetesQuestion</name>
+    <message>
+        <source>Kubernetes Objects</source>
+        <translation>Kubernetes 对象</translation>
+    </message>
+    <message>
+        <source>Write Anyway</source>
+        <translation>仍然写入</translation>
+    </message>
+    <message>
+        <source>Bypass the Kubernetes API server in %1?</source>
+        <translation>要在 %1 中绕过 Kubernetes API 服务器吗？</translation>
+    </message>
+    <message>
+        <source>Click, or press Space. Enter does not confirm.</source>
+        <translation>请点击或按空格键。回车键不会确认。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
     </message>
 </context>
 <context>
@@ -10261,6 +10674,10 @@ Not available: %2</source>
         <source>Only the v3 API has leases.</source>
         <translation>只有 v3 API 才有租约。</translation>
     </message>
+    <message>
+        <source>The cluster does not tell this user which keys have a lease. Only the leases of locks, and of keys that were written while you watched, are shown. %1</source>
+        <translation>集群不向此用户透露哪些键带有租约。只显示锁的租约，以及打开之后写入的键的租约。%1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LinkPrompt</name>
@@ -10511,6 +10928,10 @@ Not available: %2</source>
     <message>
         <source>Load Everything</source>
         <translation>全部加载</translation>
+    </message>
+    <message>
+        <source>%1 so far at %2</source>
+        <translation>目前已加载 %1（%2）</translation>
     </message>
 </context>
 <context>
@@ -10897,6 +11318,14 @@ Not available: %2</source>
         <source>This store has no locks.</source>
         <translation>此存储没有锁。</translation>
     </message>
+    <message>
+        <source>Expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>The cluster does not tell this user which keys have a lease. Only up to 2,000 keys whose names look like those of locks were read, so there may be more locks.</source>
+        <translation>集群不向此用户透露哪些键带有租约。最多只读取了 2,000 个名称像锁的键，因此可能还有其他锁。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LogFilterModel</name>
@@ -11249,10 +11678,6 @@ Not available: %2</source>
         <translation>请先打开“降级”页面。</translation>
     </message>
     <message>
-        <source>No member has answered in the Cluster workspace yet.</source>
-        <translation>“集群”工作区中还没有成员响应。</translation>
-    </message>
-    <message>
         <source>A snapshot is being saved.</source>
         <translation>正在保存快照。</translation>
     </message>
@@ -11379,10 +11804,6 @@ Not available: %2</source>
         <translation>为 %1 启用降级到 %2？</translation>
     </message>
     <message>
-        <source>Cancel the downgrade of %1 to %2?</source>
-        <translation>为 %1 取消降级到 %2？</translation>
-    </message>
-    <message>
         <source>Enable Downgrade</source>
         <translation>启用降级</translation>
     </message>
@@ -11409,6 +11830,14 @@ Not available: %2</source>
     <message>
         <source>The downgrade is cancelled</source>
         <translation>已取消降级</translation>
+    </message>
+    <message>
+        <source>No member has told its version.</source>
+        <translation>没有成员告知其版本。</translation>
+    </message>
+    <message>
+        <source>Cancel the downgrade of %1?</source>
+        <translation>取消 %1 的降级？</translation>
     </message>
 </context>
 <context>
@@ -12173,6 +12602,31 @@ Not available: %2</source>
     <message>
         <source>%1 · − left, + right</source>
         <translation>%1 · − 左侧，+ 右侧</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <comment>a lease, a value</comment>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>TTL %1</source>
+        <translation>TTL %1</translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation>无 TTL</translation>
+    </message>
+    <message>
+        <source>lease has ended</source>
+        <translation>租约已结束</translation>
+    </message>
+    <message>
+        <source>other TTL</source>
+        <translation>TTL 不同</translation>
+    </message>
+    <message>
+        <source>other value and TTL</source>
+        <translation>值和 TTL 都不同</translation>
     </message>
 </context>
 <context>
@@ -13117,6 +13571,10 @@ Change, delete and watch whatever you like.
         <source>Another bulk operation is running.</source>
         <translation>另一个批量操作正在进行。</translation>
     </message>
+    <message>
+        <source>Keys with a lease keep it.</source>
+        <translation>带租约的键仍绑定原租约。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplayBar</name>
@@ -13237,6 +13695,27 @@ Change, delete and watch whatever you like.
         <source>Now</source>
         <translation>当前</translation>
     </message>
+    <message>
+        <source>~ loses its lease</source>
+        <translation>~ 将解除租约</translation>
+    </message>
+    <message>
+        <source>~ gets its former lease</source>
+        <translation>~ 将绑定原来的租约</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <comment>a lease, a value</comment>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>lease …%1</source>
+        <translation>租约 …%1</translation>
+    </message>
+    <message>
+        <source>no lease</source>
+        <translation>无租约</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestorePanel</name>
@@ -13317,6 +13796,14 @@ Change, delete and watch whatever you like.
     <message>
         <source>Staged: %1. Left out, because a change is staged already: %2.</source>
         <translation>已暂存：%1。另有 %2已有暂存的变更，已排除。</translation>
+    </message>
+    <message>
+        <source>%1 · restoring removes its lease</source>
+        <translation>%1 · 恢复会解除其租约</translation>
+    </message>
+    <message>
+        <source>%1 · restoring puts it on lease %2</source>
+        <translation>%1 · 恢复会将其绑定到租约 %2</translation>
     </message>
 </context>
 <context>
@@ -14017,6 +14504,18 @@ Change, delete and watch whatever you like.
         <source>A snapshot needs no login.</source>
         <translation>快照无需登录。</translation>
     </message>
+    <message>
+        <source>The cluster refuses writes because of the alarm %1.</source>
+        <translation>集群因 %1 告警而拒绝写入。</translation>
+    </message>
+    <message>
+        <source>Show the Way Out</source>
+        <translation>显示解决办法</translation>
+    </message>
+    <message>
+        <source>A leap of this size can come from a backup that was restored with --bump-revision.</source>
+        <translation>如此大的跳跃可能来自使用 --bump-revision 恢复的备份。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SettingsDialog</name>
@@ -14523,6 +15022,10 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>Cluster</source>
         <translation>集群</translation>
+    </message>
+    <message>
+        <source>A learner in this list may have been a voter. etcd 3.5 before 3.5.20 does not record a promotion in its database, and the file does not tell which 3.5 wrote it.</source>
+        <translation>此列表中的 Learner 可能已是投票成员。3.5.20 之前的 etcd 3.5 不会在数据库中记录提升，而文件也未说明它由哪个 3.5 版本写入。</translation>
     </message>
 </context>
 <context>
@@ -16335,6 +16838,23 @@ The certificate claims, without proof: %3</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::UndoNote</name>
+    <message>
+        <source>The former values cannot be kept on disk (%1). You can go on, but undo is lost when this tab is closed.</source>
+        <translation>无法将旧值保留到磁盘（%1）。可以继续，但关闭本标签页后将无法撤销。</translation>
+    </message>
+    <message numerus="yes">
+        <source>To make room for this change, “What I changed” forgets its oldest %Ln change(s).</source>
+        <translation>
+            <numerusform>为给这次修改腾出空间，“我的修改”将丢弃最早的 %Ln 条修改。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the deleted keys take more than %1, “What I changed” forgets its oldest changes.</source>
+        <translation>如果被删除的键超过 %1，“我的修改”将丢弃最早的修改。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::Undoer</name>
     <message>
         <source>There is no write to undo.</source>
@@ -16389,6 +16909,14 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Keys of locks are not brought back: nobody would release them.</source>
         <translation>锁的键不会恢复，否则将无人释放。</translation>
+    </message>
+    <message>
+        <source>The keys are being read, to find out what was written.</source>
+        <translation>正在读取这些键，以确定写入了哪些内容。</translation>
+    </message>
+    <message>
+        <source>The lease that this change gave its keys is not known. Keys that exist keep the lease they have.</source>
+        <translation>这次修改为键设置的租约未知。现有的键保留其当前租约。</translation>
     </message>
 </context>
 <context>
@@ -16774,6 +17302,10 @@ The certificate claims, without proof: %3</source>
         <source>The server has to read all %1 revisions since then. That can hold up other clients&apos; writes for seconds. History of a key does not.</source>
         <translation>服务器必须读取此后的全部 %1 个修订版本，这可能使其他客户端的写入停顿数秒。查看键的“历史”则不会。</translation>
     </message>
+    <message>
+        <source>You may read only some of these keys. Each readable range gets its own watch.</source>
+        <translation>您只能读取其中一部分键。每个可读范围各有一个监听。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::WatchWorkspace</name>
@@ -16915,6 +17447,45 @@ The certificate claims, without proof: %3</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::WorkOffer</name>
+    <message>
+        <source>Work from another connection is kept for a cluster with this id.</source>
+        <translation>具有此 ID 的集群保留有来自另一个连接的工作。</translation>
+    </message>
+    <message>
+        <source>Work from “%1” is kept for a cluster with this id.</source>
+        <translation>具有此 ID 的集群保留有来自“%1”的工作。</translation>
+    </message>
+    <message>
+        <source>Unsaved edits: %1, staged changes: %2, entries in “What I changed”: %3. Take it over if this is the same cluster. That writes nothing.</source>
+        <translation>未保存的编辑：%1，暂存的变更：%2，“我的修改”中的条目：%3。如果是同一个集群，请接管。这不会写入任何内容。</translation>
+    </message>
+    <message>
+        <source>“What I changed” has no room for both, and would forget its oldest changes.</source>
+        <translation>“我的修改”无法同时容纳两者，将丢弃最早的修改。</translation>
+    </message>
+    <message>
+        <source>Take It Over</source>
+        <translation>接管</translation>
+    </message>
+    <message>
+        <source>It Is Another Cluster</source>
+        <translation>这是另一个集群</translation>
+    </message>
+    <message>
+        <source>That work is open in another tab or window now.</source>
+        <translation>这些工作现已在另一个标签页或窗口中打开。</translation>
+    </message>
+    <message>
+        <source>A part of the work was taken over. The rest stays on disk, because this tab has other edits of the same keys, or no room for the former values.</source>
+        <translation>已接管部分工作。其余部分保留在磁盘上，因为此标签页对相同的键有其他编辑，或没有空间保存旧值。</translation>
+    </message>
+    <message>
+        <source>The work was taken over. Nothing was written to the cluster.</source>
+        <translation>已接管这些工作。未向集群写入任何内容。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::WorkShelf</name>
     <message>
         <source>Unsaved Edits</source>
@@ -16967,6 +17538,22 @@ This session does not keep edits on disk. Restore the edits to save them to the 
     <message>
         <source>Your choice could not be saved to disk. It lasts until this tab is closed.</source>
         <translation>你的选择无法保存到磁盘，仅在此标签页关闭前有效。</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time. Its keys were read: there is nothing to undo.</source>
+        <translation>上次有一项修改被中断。已读取相关的键：没有需要撤销的内容。</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time. For some keys it is not known whether they were written. Their former values are in “What I changed”.</source>
+        <translation>上次有一项修改被中断。部分键是否已写入无法确定。它们的旧值在“我的修改”中。</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time. Its keys were read, and what it wrote can be undone in “What I changed”.</source>
+        <translation>上次有一项修改被中断。已读取相关的键，已写入的内容可以在“我的修改”中撤销。</translation>
+    </message>
+    <message>
+        <source>The former values of a change could not be kept on disk. The change went on, and may only be undoable until this tab is closed.</source>
+        <translation>未能将某项修改的旧值保留到磁盘。修改已继续进行，可能只能在关闭本标签页之前撤销。</translation>
     </message>
 </context>
 <context>
