@@ -43,6 +43,7 @@ void SessionRights::askAnew()
 {
     m_refused = {};
     m_rightsAreNew = false;
+    m_inquiry.cancel(); // it may be about another user
     ask();
 }
 

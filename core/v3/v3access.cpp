@@ -239,6 +239,25 @@ Call<void> setPassword(Channel &channel, const AccountChange &change)
                          });
 }
 
+/// The roles stay while authentication is off. Then everybody may list the users, and otherwise only root.
+/// etcd 3.4 forgets that check when it raises NOSPACE, so a key outside of the user's rights is read too.
+Call<void> proveAuthenticationOff(Channel &channel, const KeyRanges &readable)
+{
+    const auto listUsers = [&channel] {
+        return withoutValue(askAuth<etcdserverpb::AuthUserListResponse>(channel, methods::userList,
+                                                                        etcdserverpb::AuthUserListRequest()));
+    };
+    const auto readDenied = [&channel, denied = KeyRanges(KeyRange::from(successorOf({}))).minus(readable)] {
+        if (denied.isEmpty())
+            return answered<void>({});
+        etcdserverpb::RangeRequest request;
+        request.set_key(denied.front().begin.toStdString());
+        request.set_count_only(true);
+        return withoutValue(askAuth<etcdserverpb::RangeResponse>(channel, methods::range, request));
+    };
+    return inSequence(&channel, {listUsers, readDenied});
+}
+
 } // namespace
 
 Call<AccessRights> V3Access::rightsOf(const QByteArray &user)
@@ -254,16 +273,12 @@ Call<AccessRights> V3Access::rightsOf(const QByteArray &user)
         if ((isFirst && channel.hasToken()) ||
             (own ? own->everything : own.error().kind != ErrorKind::NotFound))
             return answered(own);
-        // The roles stay while authentication is off. Then everybody may list the users, and otherwise only
-        // root.
-        return askAuth<etcdserverpb::AuthUserListResponse>(channel, methods::userList,
-                                                           etcdserverpb::AuthUserListRequest())
-            .transform(
-                [own](const Result<etcdserverpb::AuthUserListResponse> &listed) -> Result<AccessRights> {
-                    return listed ? Result<AccessRights>(
-                                        AccessRights{.readable = {}, .writable = {}, .everything = true})
-                                  : own;
-                });
+        return proveAuthenticationOff(channel, own ? own->readable : KeyRanges())
+            .transform([own](const Result<void> &proved) -> Result<AccessRights> {
+                return proved ? Result<AccessRights>(
+                                    AccessRights{.readable = {}, .writable = {}, .everything = true})
+                              : own;
+            });
     };
     return chained<AccessRights>(readOwn(channel, accounts, user), &channel, unlessOff);
 }

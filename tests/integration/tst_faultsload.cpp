@@ -95,7 +95,8 @@ void TestFaultsLoad::stoppedServer()
     startUntilFirstRows();
     m_server.freeze();
     QTRY_VERIFY_WITH_TIMEOUT(m_recorded->feed().lastError().has_value(), 12'000);
-    QCOMPARE(m_recorded->feed().state(), State::Loading);
+    if (!m_direct.store().features().streams) // a whole stream may have left the server by then
+        QCOMPARE(m_recorded->feed().state(), State::Loading);
     m_server.thaw();
     m_relay->setBytesPerSecond(0);
     VERIFY_NOTHING_LOST(*m_recorded, *m_writer, m_server);

@@ -56,6 +56,7 @@ private slots:
     void modelsHoldTheirContract();
 
 private:
+    void confirmBreaking();
     void open(Environment::Kind kind = Environment::Kind::Unspecified, bool readOnly = false);
     template<class T> [[nodiscard]] T *part(const char *name) const
     {
@@ -407,6 +408,13 @@ void TestLocksWorkspace::givingUpSaysSo()
              qPrintable(message->text()));
 }
 
+/// The key is read for the journal before it is deleted.
+void TestLocksWorkspace::confirmBreaking()
+{
+    part<QPushButton>("breakConfirm")->click();
+    static_cast<ScriptedKeyStore &>(m_session->firstLink()->keys().store()).reads.back().finish(ReadResult());
+}
+
 void TestLocksWorkspace::breakingNamesHolderAndCluster()
 {
     m_locks->set("job", {"1", "2"});
@@ -429,8 +437,8 @@ void TestLocksWorkspace::breakingNamesHolderAndCluster()
     queue->setCurrentIndex(queue->model()->index(1, 0));
     action("locks.break")->trigger();
     QVERIFY(part<QLabel>("breakTitle")->text().contains(QStringLiteral("Remove 2 from the queue")));
-    part<QPushButton>("breakConfirm")->click();
-    QCOMPARE(m_locks->removed, QByteArrayList{"/_locks/job/0002"});
+    confirmBreaking();
+    QTRY_COMPARE(m_locks->removed, QByteArrayList{"/_locks/job/0002"});
     QVERIFY(!isShown("breakSheet"));
 }
 
@@ -441,13 +449,13 @@ void TestLocksWorkspace::breakingSomethingRenewedBreaksNothing()
     open();
     QTRY_VERIFY(choose("job"));
     action("locks.break")->trigger();
-    part<QPushButton>("breakConfirm")->click();
+    confirmBreaking();
     const auto *message = part<MessageBar>("locksMessage");
     QTRY_VERIFY(message->isVisible());
     QVERIFY2(message->text().contains(QStringLiteral("Nothing was deleted")), qPrintable(message->text()));
     m_locks->removeFailure = Error{.kind = ErrorKind::Network, .fate = RequestFate::MaybeSent};
     action("locks.break")->trigger();
-    part<QPushButton>("breakConfirm")->click();
+    confirmBreaking();
     QTRY_VERIFY(message->text().contains(QStringLiteral("may have been deleted")));
 }
 

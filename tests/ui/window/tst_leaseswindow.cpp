@@ -177,8 +177,10 @@ private slots:
         ETCDSCOPE_SOON(w->says("keyNotice", "does not exist"));
         QVERIFY(w->trigger("view.locks") && w->trigger("locks.filter"));
         m_server.etcdctl({"put", "/ghost", "v"});
-        ETCDSCOPE_SOON(w->view->findChild<KeysWorkspace *>()->current().current());
+        ETCDSCOPE_SOON(w->view->session().firstLink()->keys().index().find("/ghost"));
         QCOMPARE(w->window.focusWidget(), w->part("locksFilter"));
+        QVERIFY(w->trigger("view.keys"));
+        ETCDSCOPE_SOON(w->view->findChild<KeysWorkspace *>()->current().current());
     }
 
     void tabReachesTheButtonsOfASheet()

@@ -244,7 +244,7 @@ void tst_KeyIndex::leasesAndVersionsAreExact()
 {
     KeyIndex index;
     constexpr qint64 most = std::numeric_limits<qint64>::max();
-    constexpr qint64 least = std::numeric_limits<qint64>::min();
+    constexpr qint64 least = -most; // the number below it is KeyLease::unknown()
     Batch().put("a", most, most, most).put("b", 1, 0, least).put("c", 1, 1, 0).apply(index);
     const KeyIndex::Row a = index.row(*index.find("a"));
     QCOMPARE(a.modRevision, most);
