@@ -71,7 +71,8 @@ void HistoryCheck::checkNewest(const QByteArray &readable, Extent extent)
 {
     KeyIndex::NewestChange known = m_index.newestChange();
     const Position applied = m_watches.appliedTo(known.key);
-    if (known.modRevision == 0 || !applied.isValid())
+    // The key is empty if a comparison has removed it.
+    if (known.modRevision == 0 || known.key.isEmpty() || !applied.isValid())
         known = {.key = readable};
     ReadOptions options{.needsQuorum = true};
     // Watches that stand do not need the history that a pinned read needs.

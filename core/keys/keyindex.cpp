@@ -569,6 +569,9 @@ bool KeyIndex::sweepUnseen(qint64 revision, int limit)
             gone.append(cursor.key(), {},
                         {.kind = record.isDirectory ? Entry::Kind::Directory : Entry::Kind::Value,
                          .modRevision = revision});
+            // No store can confirm this change any more. One without versions has no history to ask.
+            if (d->newest.version > 0 && cursor.key() == d->newest.key)
+                d->newest.key.clear();
             // The key may only have left the loaded ranges, and come back in a listing without leases.
             if (record.lease != 0 && d->leasesLeftOutUpTo > 0)
                 d->leasesOfUnlisted[cursor.key()] = {record.lease, record.modRevision};

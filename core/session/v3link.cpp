@@ -4,6 +4,8 @@
 #include "core/rpc/clusterchannel.h"
 #include "core/v3/v3services.h"
 
+#include <algorithm>
+
 namespace etcdscope {
 
 V3Link::V3Link(std::shared_ptr<ClusterChannel> channel, const Scope &scope, QObject *parent)
@@ -18,10 +20,40 @@ V3Link::V3Link(std::shared_ptr<ClusterChannel> channel, const Scope &scope, QObj
     connect(&pulse(), &StorePulse::changed, this, [this] {
         if (pulse().status())
             m_channel->authenticator().noteCluster(pulse().status()->clusterId);
+        if (pulse().error())
+            m_wasInterrupted = true;
+        else if (pulse().status())
+            compareWithLog(MemberStatus(*pulse().status()));
     });
+    const LiveFeed &feed = keys().feed();
+    connect(&feed, &LiveFeed::stateChanged, this, [this] { m_wasInterrupted = true; });
+    connect(&feed, &LiveFeed::historyReplaced, this, [this] { m_mark.reset(); });
+    connect(&feed, &LiveFeed::gapBridged, &pulse(), &StorePulse::beat);
 }
 
 V3Link::~V3Link() = default;
+
+/// To the feed, a backup that was restored with --bump-revision looks like a compaction. But each revision
+/// takes a raft entry, so within one history the revision cannot grow by more than the raft index does.
+void V3Link::compareWithLog(const MemberStatus &status)
+{
+    LiveFeed &feed = keys().feed();
+    if (status.appliedIndex <= 0 || status.leaderId == 0 || feed.state() == LiveFeed::State::Idle ||
+        feed.state() == LiveFeed::State::Failed)
+        return;
+    const qint64 revisions = m_mark ? status.position.value - m_mark->status.position.value : 0;
+    // A member that lags proves nothing, because it has no newer revision.
+    if (m_wasInterrupted && revisions > 0 && revisions > status.raftIndex - m_mark->leastIndex) {
+        m_mark.reset();
+        feed.replaceHistory();
+    }
+    // A member reads its revision before its applied index, and may apply entries in between.
+    constexpr qint64 margin = 10'000;
+    const bool isSameMember = m_mark && m_mark->status.memberId == status.memberId;
+    m_mark = LogMark{status, isSameMember ? std::min(m_mark->status.appliedIndex, status.appliedIndex)
+                                          : status.appliedIndex - margin};
+    m_wasInterrupted = feed.state() != LiveFeed::State::Live;
+}
 
 QUrl V3Link::endpoint() const
 {

@@ -28,7 +28,18 @@ protected:
     bool addEndpoint(const QUrl &endpoint) override;
 
 private:
+    /// A revision that the cluster has had.
+    struct LogMark
+    {
+        MemberStatus status;
+        qint64 leastIndex = 0; ///< the raft entries up to here had been applied at that revision
+    };
+
+    void compareWithLog(const MemberStatus &status);
+
     const std::shared_ptr<ClusterChannel> m_channel;
+    std::optional<LogMark> m_mark;
+    bool m_wasInterrupted = false; // since m_mark was taken
 };
 
 } // namespace etcdscope

@@ -104,7 +104,9 @@ private slots:
             QVERIFY(!w->says("clusterVerdict", "All is well") && w->click("findingStep"));
         }
 
-        QVERIFY(w->trigger("maintenance.cancelDowngrade") && w->confirm("downgrading"));
+        QVERIFY(w->trigger("maintenance.cancelDowngrade"));
+        QVERIFY(!w->part<QAbstractButton>("downgradingConfirm")->text().contains(u"Cancel"));
+        QVERIFY(w->confirm("downgrading"));
         ETCDSCOPE_SOON(w->says("downgradeTitle", "is possible") ||
                        w->says("downgradeTitle", "not validated"));
         QVERIFY(w->says("downgradeTitle", "is possible"));
@@ -145,6 +147,58 @@ private slots:
         QVERIFY(server.restart());
         server.etcdctl({"put", "/b", "1"});
         ETCDSCOPE_SOON(feed.state() == LiveFeed::State::Live && feed.position().value == 7);
+        QCOMPARE(replaced.size(), 1);
+        w.reset();
+    }
+
+    void aRestoreInTheSameTermIsNoticedAtOnce()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        server.etcdctl({"put", "/a", "1"});
+        QVERIFY(server.saveBackup());
+        server.etcdctl({"put", "/after", "1"});
+        TcpRelay wire(server.port());
+        open(settingsAt(wire.port()));
+        const LiveFeed &feed = link().keys().feed();
+        const auto isLiveAt = [&feed](qint64 revision) {
+            return feed.state() == LiveFeed::State::Live && feed.position().value == revision;
+        };
+        const QSignalSpy replaced(&feed, &LiveFeed::historyReplaced);
+        const auto pulsesTell = [this](qint64 revision) {
+            const QSignalSpy beats(&link().pulse(), &StorePulse::changed);
+            ETCDSCOPE_SOON(beats.size() >= 2 && link().pulse().status() &&
+                           link().pulse().status()->position.value == revision);
+        };
+
+        // A compaction is no restore, also if the newest known key went in the gap.
+        ETCDSCOPE_SOON(isLiveAt(3));
+        pulsesTell(3);
+        wire.setListening(false);
+        wire.dropConnections();
+        server.etcdctl({"del", "/after"});
+        server.etcdctl({"put", "/gone", "1"});
+        server.etcdctl({"del", "/gone"});
+        server.etcdctl({"compact", "6"});
+        wire.setListening(true);
+        ETCDSCOPE_SOON(isLiveAt(6) && w->says("session.messages", "was compacted"));
+        wire.dropConnections();
+        server.etcdctl({"put", "/after", "2"});
+        ETCDSCOPE_SOON(isLiveAt(7));
+        pulsesTell(7);
+        QCOMPARE(replaced.size(), 0);
+
+        if (state().newestVersion() < QVersionNumber(3, 5, 10)) {
+            w.reset();
+            QSKIP("--bump-revision needs etcd 3.5.10");
+        }
+        QVERIFY(server.restoreBackup({u"--bump-revision=1000000"_s, u"--mark-compacted"_s}));
+        ETCDSCOPE_SOON(isLiveAt(1'000'002) && w->says("session.messages", "restored from a backup"));
+        server.kill();
+        QVERIFY(server.restart());
+        server.etcdctl({"put", "/b", "1"});
+        ETCDSCOPE_SOON(isLiveAt(1'000'003));
+        pulsesTell(1'000'003);
         QCOMPARE(replaced.size(), 1);
         w.reset();
     }

@@ -323,8 +323,8 @@ void MaintenanceTools::askToDowngrade(DowngradeAction action)
     auto *const sheet = new EffectSheet(m_target, QStringLiteral("downgrading"), Sheet::Kind::Question);
     sheet->setWords(enables
                         ? tr("Enable the downgrade of %1 to %2?").arg(m_target.text(), QLatin1String(version))
-                        : tr("Cancel the downgrade of %1?").arg(m_target.text()),
-                    enables ? tr("Enable Downgrade") : tr("Cancel Downgrade"), enables);
+                        : tr("Disable the downgrade of %1?").arg(m_target.text()),
+                    enables ? tr("Enable Downgrade") : tr("Disable Downgrade"), enables);
     sheet->showEffect([enables, warning = m_downgrade->warning()]() -> EffectSheet::Effect {
         if (!enables)
             return {tr("Members that run the older version already have to be upgraded again.")};
