@@ -35,8 +35,8 @@ void MemberState::forgetMetrics()
 void MemberState::forgetActivity()
 {
     using enum Figure;
-    for (const Figure figure :
-         {Behind, Calls, FailedShare, Streams, Committed, Applied, Pending, FailedProposals, Sent, Received})
+    for (const Figure figure : {RoundTrip, Behind, Calls, FailedShare, Streams, LogSync, Commit,
+                                PeerRoundTrip, Committed, Applied, Pending, FailedProposals, Sent, Received})
         now[figure] = qQNaN();
 }
 

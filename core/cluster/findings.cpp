@@ -5,10 +5,28 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <cmath>
 
 namespace etcdscope {
 
 namespace {
+
+/// Among the few values of a minute, a single slow one is the 99th percentile already. The histogram counts
+/// only at its bounds, so the one nearest to `limit` is taken.
+bool isRarelyAbove(const MemberState &one, Histogram Metrics::*which, double limit)
+{
+    constexpr double several = 3;
+    if (one.metrics.empty() || (one.metrics.back().second.*which).empty())
+        return false;
+    const Histogram &now = one.metrics.back().second.*which;
+    const double bound = std::ranges::min_element(now, {}, [limit](const auto &bucket) {
+                             return std::abs(bucket.first - limit);
+                         })->first;
+    const auto slowOf = [bound](const Histogram &counts) {
+        return counts.contains(bound) ? counts.rbegin()->second - counts.at(bound) : 0;
+    };
+    return slowOf(now) - slowOf(one.metrics.front().second.*which) < several;
+}
 
 class Examination final
 {
@@ -143,9 +161,12 @@ private:
         };
         above(NearQuota, now[Figure::DatabaseSize] / now[Figure::Quota], alertLimits::quotaShare,
               alertLimits::quotaShare);
-        above(SlowLog, now[Figure::LogSync], alertLimits::logSync, alertLimits::criticalLogSync);
-        above(SlowCommit, now[Figure::Commit], alertLimits::commit);
-        above(SlowPeers, now[Figure::PeerRoundTrip], alertLimits::peerRoundTrip);
+        if (!isRarelyAbove(one, &Metrics::logSync, alertLimits::logSync))
+            above(SlowLog, now[Figure::LogSync], alertLimits::logSync, alertLimits::criticalLogSync);
+        if (!isRarelyAbove(one, &Metrics::commit, alertLimits::commit))
+            above(SlowCommit, now[Figure::Commit], alertLimits::commit);
+        if (!isRarelyAbove(one, &Metrics::peerRoundTrip, alertLimits::peerRoundTrip))
+            above(SlowPeers, now[Figure::PeerRoundTrip], alertLimits::peerRoundTrip);
         above(Behind, now[Figure::Behind], mostBehind);
         // Some versions count it as a failed call when they refuse this program their status.
         if (one.answers() && !one.metrics.empty() &&

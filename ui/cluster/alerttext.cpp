@@ -8,12 +8,12 @@
 
 namespace etcdscope {
 
-Alert AlertText::of(const ClusterState &state, const QDateTime &now)
+Alert AlertText::of(const ClusterState &state, const QDateTime &now, bool servesKeys)
 {
     using enum ClusterFinding::Severity;
     const std::vector<ClusterFinding> findings = findingsOf(state, now);
     if (findings.empty() || findings[0].severity == Note ||
-        findings[0].kind == ClusterFinding::Kind::NothingAnswers)
+        (servesKeys && findings[0].kind == ClusterFinding::Kind::NothingAnswers))
         return {};
     const ClusterFinding &worst = findings[0];
     const auto [word, meaning] = words(worst, state);
@@ -34,6 +34,8 @@ std::pair<QString, QString> AlertText::words(const ClusterFinding &finding, cons
     const QString member = finding.memberId == 0 ? QString() : MemberText::name(state, finding.memberId);
     const auto down = std::ranges::count(state.members, MemberState::Reach::Down, &MemberState::reach);
     switch (finding.kind) {
+    case NothingAnswers:
+        return {tr("No answer"), tr("no member can be reached")};
     case EndpointLost:
         return {tr("Endpoint lost"), tr("another member answers")};
     case NoSignIn:

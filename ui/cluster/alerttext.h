@@ -16,8 +16,9 @@ struct AlertText
     Q_DECLARE_TR_FUNCTIONS(AlertText)
 
 public:
-    /// Empty if there are only notes. Also empty if nothing answers: the state of the session says that.
-    [[nodiscard]] static Alert of(const ClusterState &state, const QDateTime &now);
+    /// Empty if there are only notes. `servesKeys`: the session gets answers, even if no member tells its
+    /// status.
+    [[nodiscard]] static Alert of(const ClusterState &state, const QDateTime &now, bool servesKeys);
 
 private:
     /// The word, and what it means in a few more.

@@ -222,8 +222,13 @@ void ClusterWorkspace::followSession()
 
 void ClusterWorkspace::refresh()
 {
-    if (m_session.state() == Session::State::Open)
-        setAlert(AlertText::of(state(), QDateTime::currentDateTimeUtc()));
+    if (m_session.state() == Session::State::Open) {
+        Link &link = *m_session.firstLink();
+        const LiveFeed &feed = link.keys().feed();
+        const bool servesKeys = feed.isPolling() || (feed.state() == LiveFeed::State::Live &&
+                                                     link.silence() <= StorePulse::longestSilence);
+        setAlert(AlertText::of(state(), QDateTime::currentDateTimeUtc(), servesKeys));
+    }
     if (!isVisible())
         return updateActions();
     board().refresh();

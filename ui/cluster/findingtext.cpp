@@ -10,6 +10,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <cmath>
 
 namespace etcdscope {
 
@@ -72,7 +73,7 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
             tr("A member answers, but etcd needs a quorum to check a password. Start the missing members. "
                "Until then, a tab that is still signed in can read keys and save a snapshot. If the members "
                "are lost, copy the file member/snap/db of a survivor: it opens here as a snapshot, and a new "
-               "cluster can be restored from it.")};
+               "cluster can be restored from it with --skip-hash-check.")};
     case NoQuorum:
         return {tr("The cluster has no quorum."),
                 tr("%1 Nothing can be written, and keys that are read may be stale. Start the missing "
@@ -171,6 +172,21 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
                      finding.kind == Unused      ? Step::Defragment
                      : finding.kind == NearQuota ? Step::ShowSpace
                                                  : Step::Recover};
+    // An alarm stops the whole cluster, so the fullest member decides what ends it.
+    double inUse = qQNaN();
+    double quota = qQNaN();
+    for (const MemberState &one : state.members) {
+        if (finding.kind == NoSpace || one.member.id == finding.memberId) {
+            inUse = std::fmax(inUse, one.now[Figure::DatabaseInUse]);
+            quota = std::fmin(quota, one.now[Figure::Quota]);
+        }
+    }
+    const bool isMostlyFree = inUse < quota * alertLimits::inUseShare;
+    const QString little =
+        tr("Only %1 of the quota of %2 is in use, so nothing has to be compacted or deleted.")
+            .arg(MemberText::figure(Figure::DatabaseInUse, inUse), MemberText::figure(Figure::Quota, quota));
+    const QString ifKeysFill = tr("If that frees too little, the current keys take the space: delete some, "
+                                  "or raise --quota-backend-bytes.");
     if (finding.kind == Unused) {
         text.headline = tr("%1 holds %2 that it does not use.")
                             .arg(name, MemberText::figure(Figure::DatabaseSize, finding.figure));
@@ -178,13 +194,25 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
     } else if (finding.kind == NearQuota) {
         text.headline = tr("The database of %1 fills %2 of its quota.")
                             .arg(name, MemberText::figure(Figure::FailedShare, finding.figure));
-        text.advice = tr("At the quota, etcd refuses new data. Compact, which discards all older revisions, "
-                         "then defragment.");
+        text.advice =
+            isMostlyFree
+                ? tr("At the quota, etcd refuses new data. Defragment this member.") + u' ' + little
+                : tr("At the quota, etcd refuses new data. Compact, which discards all older revisions, "
+                     "then defragment.") +
+                      u' ' + ifKeysFill;
+        if (isMostlyFree)
+            text.step = Step::Defragment;
     } else {
         text.headline = finding.memberId == 0 ? tr("The alarm NOSPACE is raised.")
                                               : tr("%1 has raised the alarm NOSPACE.").arg(name);
-        text.advice = tr("The cluster only reads and deletes. Compact, which discards all older revisions, "
-                         "then defragment and disarm the alarm.");
+        text.advice =
+            isMostlyFree
+                ? tr("The cluster only reads and deletes. Defragment the members and disarm the alarm.") +
+                      u' ' + little + u' ' +
+                      tr("“End NOSPACE…” does both, but also discards all older revisions.")
+                : tr("The cluster only reads and deletes. Compact, which discards all older revisions, "
+                     "then defragment and disarm the alarm.") +
+                      u' ' + ifKeysFill;
         for (const quint64 learner : MaintenancePlan::fullLearners(state))
             text.advice += u' ' + MemberText::fullLearner(state, learner);
     }

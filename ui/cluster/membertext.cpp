@@ -261,7 +261,7 @@ ListCell MemberText::cell(const ClusterState &state, const MemberState &one, int
         break;
     case LogSync:
         cell = gauge(Figure::LogSync, one.now, alertLimits::logSync);
-        if (!cell.share && one.metrics.size() > 1)
+        if (!cell.share && one.isKnownToRun() && one.metrics.size() > 1)
             cell.text = tr("no writes");
     }
     if (!one.answers())

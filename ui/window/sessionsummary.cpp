@@ -325,6 +325,11 @@ SessionSummary SessionSummary::of(const Session &session)
     summary.user = session.settings().login.user;
     if (session.firstLink() && session.firstLink()->rights().rights()) // also the name in a certificate
         summary.user = QString::fromUtf8(session.user());
+    if (Link *const link = session.firstLink()) {
+        const std::optional<Error> &error = link->keys().feed().lastError();
+        if (error && error->kind == ErrorKind::Unauthenticated)
+            summary.user.clear();
+    }
     describeEdits(summary, session);
     if (Link *const link = session.firstLink(); link && link->pulse().roundTrip())
         summary.roundTrip = roundTripText(*link->pulse().roundTrip());

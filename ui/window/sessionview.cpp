@@ -513,6 +513,8 @@ void SessionView::updateNow()
     m_summary = SessionSummary::of(*m_session);
     if (m_alerting)
         m_summary.alert = m_alerting->alert();
+    if (m_summary.alert.blocksSession) // nobody can sign in
+        m_summary.user.clear();
     m_status->showSummary(m_summary);
     if (m_summary.ages && !m_ageing.isActive())
         m_ageing.start();

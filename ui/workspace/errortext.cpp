@@ -215,6 +215,9 @@ QString errorRemedy(const Error &error)
         return redirectRemedy();
     if (isForeignAnswer(error))
         return ErrorText::foreignRemedy(error);
+    if (error.kind == ErrorKind::Timeout && !error.serverMessage.isEmpty()) // so the network works
+        return ErrorText::tr("The member was reached, but could not finish. Check that a majority of the "
+                             "members is running and not overloaded.");
     const QString ofTls = error.kind == ErrorKind::Tls ? tlsRemedy(error.tlsCause) : QString();
     return ofTls.isEmpty() ? ErrorText::remedy(error.kind) : ofTls;
 }

@@ -83,7 +83,7 @@ private slots:
         QTest::addColumn<QByteArray>("alarm");
         QTest::addColumn<QString>("word");
         QTest::addColumn<QByteArray>("wayOut");
-        QTest::newRow("NOSPACE") << "NOSPACE"_ba << u"Full"_s << "Compact"_ba;
+        QTest::newRow("NOSPACE") << "NOSPACE"_ba << u"Full"_s << "nothing has to be compacted or deleted"_ba;
         QTest::newRow("CORRUPT") << "CORRUPT"_ba << u"Corrupt"_s << "Remove this member"_ba;
     }
     void anAlarmShowsInATabBehind()
@@ -144,6 +144,37 @@ private slots:
         ETCDSCOPE_SOON(tabWord() != u"Full");
     }
 
+    void aClusterFullOfKeysNeedsDeletions()
+    {
+        EtcdServer server({.arguments = {u"--quota-backend-bytes=1000000"_s}});
+        QVERIFY(server.start());
+        bool fits = true;
+        for (int i = 0; i < 100 && fits; ++i)
+            server.etcdctl({"put", '/' + QByteArray::number(i)}, QByteArray(100'000, 'x'), &fits);
+        open(settingsAt(server.port()));
+        ETCDSCOPE_SOON(tabWord() == u"Full" && state().members[0].now[Figure::Quota] > 0);
+        QVERIFY(w->click("status.alert"));
+        ETCDSCOPE_SOON(w->says("findings", "delete some, or raise --quota-backend-bytes"));
+        QVERIFY(!w->says("findings", "nothing has to be compacted"));
+    }
+
+    void aDeadClusterShowsInATabBehind()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        open(settingsAt(server.port()));
+        QVERIFY(w->window.addSession(sessionOn(deafAddress())) && !w->view->isVisible());
+        server.kill();
+        ETCDSCOPE_SOON(tabWord() == u"No answer");
+        QCOMPARE(w->view->summary().alert.severity, Alert::Severity::Critical);
+        QVERIFY(w->click("window.tabAlert") && w->says("status.alert", "No answer"));
+        QVERIFY(w->part("session.rail.cluster")->toolTip().contains(u"No answer"));
+        ETCDSCOPE_SOON(w->says("findings", "No member answers"));
+
+        QVERIFY(w->trigger("view.keys") && server.restart());
+        ETCDSCOPE_SOON(tabWord().isEmpty());
+    }
+
     void outOfReachIsNotDown()
     {
         EtcdCluster cluster;
@@ -175,8 +206,10 @@ private slots:
         cluster.killMember(2);
         ETCDSCOPE_SOON(tabWord() == u"1 down");
 
-        QVERIFY(w->click("status.alert") && w->select("clusterMembers", "m3") &&
-                w->trigger("cluster.showMember"));
+        QVERIFY(w->click("status.alert") && w->select("clusterMembers", "m3"));
+        QVERIFY(!w->row("clusterMembers", "m3").contains(" ms") &&
+                !w->row("clusterMembers", "m3").contains("no writes"));
+        QVERIFY(w->trigger("cluster.showMember"));
         QVERIFY(w->select("memberFigures", "Database file"));
         QCOMPARE(w->row("memberFigures", "behind") + w->row("memberFigures", "per second"), QByteArray());
 
@@ -214,9 +247,13 @@ private slots:
         w->view = w->window.addSession(std::make_unique<Session>(settings));
         ETCDSCOPE_SOON(w->says("status.alert", "No leader: nobody can sign in"));
         QVERIFY(w->says("session.messages", "Start the missing members") &&
-                w->says("session.messages", "member/snap/db"));
+                w->says("session.messages", "member/snap/db") &&
+                w->says("session.messages", "--skip-hash-check"));
+        QCOMPARE(w->view->summary().user, QString());
         ETCDSCOPE_SOON(state().listError && link().keys().feed().lastError());
-        QVERIFY(!w->says("session.stack", "check the network"));
+        ETCDSCOPE_SOON(w->says("session.stack", "could not be loaded yet"));
+        QVERIFY2(!w->says("session.stack", "check the network"),
+                 qPrintable(link().keys().feed().lastError()->toString()));
         QVERIFY(w->click("status.alert") && w->says("findings", "Nobody can sign in"));
         QVERIFY(!w->says("findings", "No member answers"));
 
@@ -224,6 +261,7 @@ private slots:
         cluster.at(1).thaw();
         ETCDSCOPE_SOON(w->view->summary().level == SessionSummary::Level::Live &&
                        !w->part("session.messages"));
+        QCOMPARE(w->view->summary().user, u"root"_s);
     }
 };
 

@@ -192,8 +192,10 @@ private slots:
         QCOMPARE(now[Figure::Streams], 3.0);
         QCOMPARE(now[Figure::LogSync], 0.15);
         QCOMPARE(now[Figure::Commit], 8.0);
+        QCOMPARE(kinds(), Kinds{FailedCalls}); // one slow commit is no slow disk
+        last().takeMetrics(page(5), 10'000);
         QCOMPARE(kinds(), (Kinds{FailedCalls, SlowCommit}));
-        last().takeMetrics(page(1), 10'000); // it has restarted
+        last().takeMetrics(page(1), 15'000); // it has restarted
         QVERIFY(qIsNaN(now[Figure::Calls]));
         QVERIFY(!parseMetrics("<html> {\n} {\n{} \n \n"));
     }
