@@ -31,6 +31,16 @@ QString writeFile(const QString &path, const QByteArray &json)
     return written ? QString() : QStringLiteral("%1: %2").arg(path, written.error().detail);
 }
 
+/// As Session::name() will have it.
+QString titleOf(const RememberedTab &tab)
+{
+    if (!tab.name.isEmpty())
+        return tab.name;
+    const auto url = EndpointSet::parseOne(tab.endpoints.value(0));
+    const QString address = url ? QString::fromUtf8(EndpointSet::hostAndPort(*url)) : tab.endpoints.value(0);
+    return tab.tunnel.isSet() ? QStringLiteral("%1 (%2)").arg(address, tab.tunnel.farEnd()) : address;
+}
+
 } // namespace
 
 SessionRestore::SessionRestore(MainWindow &window, const QString &path)
@@ -133,7 +143,7 @@ void SessionRestore::restoreCrashed(QList<RememberedTab> &tabs)
 
 void SessionRestore::addPage(const RememberedTab &tab)
 {
-    RestoredPage *page = m_window.addRestored(tab.name, tab.environment);
+    RestoredPage *page = m_window.addRestored(titleOf(tab), tab.environment);
     m_pages.insert(page, tab);
     connect(page, &QObject::destroyed, this, [this, page] {
         m_pages.remove(page);

@@ -27,6 +27,7 @@
 #include <QPushButton>
 #include <QSettings>
 #include <QSignalSpy>
+#include <QTabBar>
 #include <QTabWidget>
 
 using namespace etcdscope;
@@ -95,6 +96,7 @@ private slots:
     void filesOfOthersAreNotRead();
     void nothingConnectsBeforeItIsShown();
     void tabsAreThereAgain();
+    void aTabWithoutANameShowsItsAddress();
     void whoDoesNotWantItGetsTheStartPage();
     void aDamagedFileIsSetAside();
     void treeKeyAndDraftComeBack();
@@ -440,6 +442,23 @@ void TestSessionRestore::whatWasLockedByHandStaysLocked()
     QTRY_COMPARE(run.window->sessions().size(), 1);
     QVERIFY(run.window->sessions().first()->session().isReadOnly());
     QVERIFY(!run.window->sessions().first()->session().settings().readOnly);
+}
+
+void TestSessionRestore::aTabWithoutANameShowsItsAddress()
+{
+    const QTemporaryDir folder;
+    const QString address = deafAddress();
+    RememberedTab tab = tabOn(address);
+    tab.name.clear();
+    QFile file(folder.filePath(QStringLiteral("tabs.json")));
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    file.write(RememberedTabs{{tab, tab}, 0}.toJson());
+    file.close();
+    Run run(folder);
+    QVERIFY(run.restore->start());
+    const auto *const bar = run.window->findChild<QTabBar *>(QStringLiteral("window.tabBar"));
+    QCOMPARE(bar->tabText(1), address);
+    QCOMPARE(bar->accessibleTabName(1), address);
 }
 
 void TestSessionRestore::linksAskFirst()
