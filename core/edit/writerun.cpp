@@ -276,7 +276,8 @@ void WriteRun::refused(Flight *flight, const Error &error)
     } else if (error.mayPass()) {
         m_again.push_back(std::move(batch));
         waitAndRetry(error);
-    } else if (error.concernsAll()) {
+    } else if (error.concernsAll() ||
+               (m_persistence == Persistence::AllOrNothing && error.kind != ErrorKind::TooLarge)) {
         m_again.push_back(std::move(batch));
         fail(error);
     } else if (batch.items.size() > 1) {

@@ -237,6 +237,10 @@ void ValuePreviews::finished(const std::optional<Error> &error)
         m_runs.clear();
         return;
     }
+    if (error && m_atOnce > 1 && m_runs.front().directory.isEmpty()) { // denied keys may lie between the rows
+        m_atOnce /= 2;
+        return readNext();
+    }
     std::vector<QByteArray> &keys = m_runs.front().keys;
     auto next = keys.begin() + qsizetype(m_atOnce);
     if (m_came == qsizetype(m_atOnce) && m_lastKey >= keys.front() && m_runs.front().directory.isEmpty())

@@ -154,9 +154,9 @@ void LeasesWorkspace::updateRows()
         groups[Alive].title = tr("In the snapshot");
     }
     for (const KnownLease *lease : leases)
-        groups[lease->hasEnded()             ? Ended
-               : lease->clock.isRunningOut() ? RunningOut
-                                             : Alive]
+        groups[lease->hasEnded()                                    ? Ended
+               : lease->clock.isRunningOut() && !lease->isAbandoned ? RunningOut
+                                                                    : Alive]
             .rows.push_back(QByteArray::number(lease->id));
     list().setGroups(std::move(groups));
 }

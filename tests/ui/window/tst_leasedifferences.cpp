@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/leaseboard.h"
+#include "core/keys/valuepreviews.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/leases/leasesworkspace.h"
@@ -89,12 +90,37 @@ private slots:
         const LeaseBoard &board = *w->view->session().firstLink()->leaseBoard();
         ETCDSCOPE_SOON(board.find(first) && board.find(first)->firstKey == "/server");
         const qint64 second = leaseWithKeys(*server, 600, {"/server"});
-        ETCDSCOPE_SOON(board.find(second));
-        QCOMPARE(board.find(first)->firstKey, "");
+        ETCDSCOPE_SOON(board.find(second) && board.find(first)->firstKey.isEmpty());
         ctl("lease revoke " + QByteArray::number(first, 16));
         QVERIFY(w->trigger("view.leases"));
         ETCDSCOPE_SOON(!board.find(first));
         QVERIFY(w->select("leasesList", "/server") && w->row("leasesList", "ended").isEmpty());
+    }
+
+    void aRenamingInOneStepThatIsRefusedWritesNothing()
+    {
+        leaseWithKeys(*server, 600, {"/t/leased", "/secret"}); // so the lease is closed to this user
+        ctl("put /t/permanent 1");
+        signInAsLimitedUser();
+        const auto preview =
+            keys().bulk().preview(BulkScope({BulkPart::directory("/t/", '/')}), BulkKind::Rename);
+        preview->start();
+        ETCDSCOPE_SOON(preview->state() == BulkPreview::State::Ready);
+        const BulkRun *const run = keys().bulk().copy(preview->plan(), BulkMapping::renamed("/t/", "/a/"),
+                                                      BulkKind::Rename, {}, true);
+        ETCDSCOPE_SOON(run->isResting());
+        QVERIFY(run->count(KeyOutcome::Done) != 1); // not every version checks the lease in a transaction
+    }
+
+    void valuesAreReadAcrossAGapInTheRights()
+    {
+        for (const char *words : {"put /a/1 one", "put /b denied", "put /t/1 two"})
+            ctl(words);
+        signInAsLimitedUser();
+        const KeyIndex &index = keys().index();
+        ValuePreviews previews(keys().store(), index);
+        previews.read({{*index.findDirectory("/a/"), 0, 0}, {*index.findDirectory("/t/"), 0, 0}});
+        ETCDSCOPE_SOON(previews.find("/a/1") && previews.find("/t/1"));
     }
 
     void anotherUserGetsNoNamesOfTheOneBefore()
@@ -114,6 +140,16 @@ private slots:
     }
 
 private:
+    void signInAsLimitedUser()
+    {
+        EtcdAccounts accounts(*server);
+        QVERIFY(accounts.addRole("a", "/a/") &&
+                accounts.run({"role", "grant-permission", "a", "--prefix", "readwrite", "/t/"}) &&
+                accounts.add("alice", "pw", "a") && accounts.enable());
+        settings.login = {u"alice"_s, u"pw"_s};
+        open();
+        ETCDSCOPE_SOON(keys().feed().isComplete());
+    }
     void travelTo(qint64 revision)
     {
         Workspace::lead(w->view->workspace("keys"),

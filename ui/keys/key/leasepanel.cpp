@@ -134,9 +134,9 @@ void LeasePanel::tick()
     QStringList sentences;
     if (known->keyCount > 1)
         sentences += tr("Its lease holds %Ln other key(s).", nullptr, int(known->keyCount - 1));
-    else if (known->keysAreHidden)
+    if (known->keysAreHidden)
         sentences += tr("Its lease also holds keys that this user may not read.");
-    else if (known->countedAt.isValid())
+    else if (known->keyCount <= 1 && known->countedAt.isValid())
         sentences += tr("It has a lease of its own.");
     if (m_board.isHeld(lease()))
         sentences += tr("This window keeps it alive.");
