@@ -52,7 +52,12 @@ public:
     }
 
     Api api() const override { return m_store.api(); }
-    StoreFeatures features() const override { return m_store.features(); }
+    StoreFeatures features() const override
+    {
+        StoreFeatures features = m_store.features();
+        features.streams = false; // a stream is not counted
+        return features;
+    }
     int pageLimit() const override { return m_store.pageLimit(); }
     Call<ReadResult> get(const QByteArray &key, const ReadOptions &options) override
     {

@@ -211,9 +211,13 @@ private slots:
             {.limit = 3, .sort = ModRevision, .descending = true},
             {.range = many, .limit = 150, .minModRevision = 10, .maxModRevision = 12},
             {.minCreateRevision = newest - 5}};
-        for (size_t i = 0; i < queries.size(); ++i)
-            QVERIFY2(listOf(keys(), queries[i]) == listOf(m_live->store(), queries[i]),
-                     QByteArray::number(i).constData());
+        for (size_t i = 0; i < queries.size(); ++i) {
+            Listed listed = listOf(keys(), queries[i]);
+            if (queries[i].keysOnly && !m_live->store().features().leasesWithoutValues)
+                std::ranges::for_each(listed.entries,
+                                      [](Entry &entry) { entry.lease = KeyLease::unknown(); });
+            QVERIFY2(listed == listOf(m_live->store(), queries[i]), QByteArray::number(i).constData());
+        }
 
         const auto inner = std::make_shared<Transaction>(
             Transaction{{{.key = "/a", .target = Condition::Target::Value, .value = "last"}},

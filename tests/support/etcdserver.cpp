@@ -293,7 +293,7 @@ QByteArray EtcdServer::etcdctl(const QByteArrayList &arguments, const QByteArray
         argv.push_back(argument.data());
     argv.push_back(nullptr);
 
-    qputenv("ETCDCTL_API", "3");
+    qunsetenv("ETCDCTL_API"); // 3 is the default, and etcdctl 3.6 warns of the variable
     QProcess process;
     // QProcess would encode its arguments as text; keys are bytes.
     process.setChildProcessModifier([&argv] { ::execv(argv[0], argv.data()); });

@@ -24,9 +24,8 @@ class OtherClient final
 public:
     /// Runs etcdctl. `arguments` have blanks between them.
     OtherClient(const EtcdServer &server, const QByteArray &arguments)
-        : OtherClient(QStringLiteral("env"), QString::fromUtf8("ETCDCTL_API=3 etcdctl --endpoints=" +
-                                                               server.endpoint() + ' ' + arguments)
-                                                 .split(u' '))
+        : OtherClient(QStringLiteral("etcdctl"),
+                      QString::fromUtf8("--endpoints=" + server.endpoint() + ' ' + arguments).split(u' '))
     {
     }
     OtherClient(const QString &program, const QStringList &arguments)

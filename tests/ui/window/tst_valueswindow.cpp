@@ -162,7 +162,7 @@ private slots:
         other.etcdctl({"put", "/k", "{\"a\":1,\"b\":3}"});
         open();
         w->view = w->window.addSession(std::make_unique<Session>(settingsAt(other.port())));
-        ETCDSCOPE_SOON(w->view->workspace("keys"));
+        ETCDSCOPE_SOON(w->view->workspace("keys") && keys().feed().isComplete());
         QVERIFY(goTo("/k") && w->trigger("keys.compare"));
         ETCDSCOPE_SOON(textOf("compareLeftRows").contains("\"b\": 3") &&
                        textOf("compareRightRows").contains("\"b\": 2") &&
