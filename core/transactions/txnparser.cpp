@@ -211,24 +211,34 @@ Step TxnLine::step()
 enum TxnList { Compares, Success, Failure };
 
 /// Takes a heading off the start of `line`, and returns its list. A comment is a heading only if it has
-/// nothing else, so "# on failure:" is one and "# failure is rare" is not.
+/// nothing else but decoration, so "# on failure:" is one and "# failure is rare" is not.
 std::optional<TxnList> takeHeading(QByteArray &line)
 {
     static const QRegularExpression heading(
-        QStringLiteral(
-            R"(^(?:#+\s*)?(?:(?:on|if)\s+)?(?:(compares?|comparisons?|conditions?|if)|(success|then))"
-            R"(|failure|else|otherwise)(?:\s+(?:requests?|operations?|ops))?\s*(?:\([a-z, ]*\))?\s*(?::|$))"),
-        QRegularExpression::CaseInsensitiveOption);
+        QStringLiteral(R"(^(?:#[^\p{L}\p{N}]*(?:\d[.)]\s*)?)?)"
+                       R"((?:(?:on|if)\s+)?(?:(compares?|comparisons?|conditions?|if)|(success|then))"
+                       R"(|failure|else|otherwise)(?:\s+(?:requests?|operations?|ops))?\s*(?:\([a-z,\s]*\))?)"
+                       R"((?:[\s*_\]]*:\s*|[^\p{L}\p{N}?]*$))"),
+        QRegularExpression::CaseInsensitiveOption | QRegularExpression::UseUnicodePropertiesOption);
     constexpr qsizetype longestHeading = 200;
-    const QRegularExpressionMatch match = heading.match(QString::fromLatin1(line.left(longestHeading)));
+    const QRegularExpressionMatch match = heading.match(QString::fromUtf8(line.left(longestHeading)));
     if (!match.hasMatch())
         return std::nullopt;
-    line = line.startsWith('#') ? QByteArray("#") : line.sliced(match.capturedLength()).trimmed();
+    line = line.startsWith('#') ? QByteArray("#") : line.sliced(match.captured().toUtf8().size()).trimmed();
     return match.hasCaptured(1) ? Compares : match.hasCaptured(2) ? Success : Failure;
 }
 
+/// Whether a comment may stand for a list that was left empty, like "# nothing to do".
+bool mayStandForList(const QByteArray &comment)
+{
+    static const QRegularExpression words(
+        QStringLiteral(R"(\b(no|none|nothing|noop|empty|skip|succe\w+|fail\w*|else|otherwise)\b)"),
+        QRegularExpression::CaseInsensitiveOption);
+    return words.match(QString::fromUtf8(comment)).hasMatch();
+}
+
 /// Follows which list a line belongs to. An empty line begins the next list, as for etcdctl. A heading
-/// overrules that, and where the two disagree nothing is guessed.
+/// overrules that, and where the two disagree nothing is guessed. A block of only comments is no list.
 class TxnPlace
 {
 public:
@@ -238,27 +248,45 @@ public:
 
     void passEmptyLine()
     {
-        if (m_heading == Success)
+        const Block block = std::exchange(m_block, Block::Empty);
+        if (m_heading == Success || (block == Block::Placeholder && m_list == Success))
             m_followsGap = true;
+        else if (block == Block::Comments || block == Block::Placeholder)
+            m_followsComments = true;
         else if (m_heading != Failure)
             ++m_list;
+    }
+    void passComment(const QByteArray &comment)
+    {
+        if (m_block != Block::List)
+            m_block = std::max(m_block, mayStandForList(comment) ? Block::Placeholder : Block::Comments);
     }
     /// False if it is too late for this heading.
     [[nodiscard]] bool passHeading(TxnList heading)
     {
         m_list = m_heading = heading;
+        m_block = Block::List;
         m_followsGap = false;
         m_doubtfulLine = 0;
         return std::exchange(m_begun, heading) < heading;
     }
-    void passStatement(int line)
+    void passStatement(int line, const QByteArray &text)
     {
+        // The comments stood where the comparisons would be.
+        if (m_followsComments && m_begun < Compares && m_list == Compares &&
+            QByteArrayList{"put", "get", "del", "txn"}.contains(text.left(3)))
+            m_list = Success;
+        m_block = Block::List;
         m_begun = m_list;
         if (m_followsGap && m_doubtfulLine == 0)
             m_doubtfulLine = line;
     }
 
 private:
+    enum class Block { Empty, Comments, Placeholder, List };
+
+    Block m_block = Block::Empty; // the lines since the last empty one
+    bool m_followsComments = false;
     int m_list = Compares;
     int m_heading = -1; // the last one
     int m_begun = -1;   // the last list with a heading or a statement
@@ -281,9 +309,11 @@ Transaction readLists(const QList<QByteArray> &lines, ParsedTxn &parsed, int dep
             place.passEmptyLine();
         else if (const auto heading = takeHeading(line); heading && !place.passHeading(*heading))
             parsed.problem = Problem::Heading;
+        if (line.startsWith('#'))
+            place.passComment(line);
         if (line.isEmpty() || line.startsWith('#') || parsed.problem != Problem::None)
             continue;
-        place.passStatement(parsed.line);
+        place.passStatement(parsed.line, line);
         std::vector<Step> &steps = place.list() == Success ? transaction.success : transaction.failure;
         if (place.list() > Failure || line == "}" || depth > deepestNesting)
             parsed.problem = Problem::Structure;

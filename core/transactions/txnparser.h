@@ -32,6 +32,7 @@ struct ParsedTxn
 ///
 /// Lines that begin with `#` are comments. The prompts of `etcdctl txn --interactive`, such as "failure
 /// requests (get, put, del):", are headings, also as comments: what follows belongs to the list they name.
+/// Other comments between empty lines are no list.
 ///
 /// Two more things go beyond etcdctl. `mod("a", "b") < "7"` compares all keys of a range. A nested
 /// transaction stands between the lines `txn {` and `}`.

@@ -124,6 +124,13 @@ private slots:
         row("headings out of order", "failure requests:\ndel a\nsuccess requests:\nput a 1",
             refusal(Heading, 3));
         row("a heading after its list", "\n\ndel a\nfailure requests:\ndel b", refusal(Heading, 4));
+        row("a block of comments", "ver(a) = 1\n\n# set it\n\nput a 1", u"version(a) = 1|put a 1|"_s);
+        row("a title", "# my script\n\nver(a) = 1\n\nput a 1", u"version(a) = 1|put a 1|"_s);
+        row("a comment for the comparisons", "# no conditions\n\nput a 1", u"|put a 1|"_s);
+        row("a comment for a list", "ver(a) = 1\n\n# nothing to do\n\ndel a", refusal(NoHeading, 5));
+        row("a decorated heading", "\n# --- failure requests ---\ndel a", u"||del a"_s);
+        row("no-break spaces", "\n#\u00a0failure\u00a0requests (get,\u00a0put):\ndel a", u"||del a"_s);
+        row("no-break spaces before an operation", "\nfailure\u00a0requests:\u00a0del a", u"||del a"_s);
         row("del --range", "\ndel --range a c", u"|del a c|"_s);
         row("a long dash", "\ndel a —prefix", refusal(Typography, 2));
         row("curly quotes in straight ones", "\nput a \"“b”\"", u"|put a “b”|"_s);
