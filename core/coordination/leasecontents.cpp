@@ -78,6 +78,7 @@ Call<qint64> revokeAsSeen(LeaseBoard &board, KeySpace &keys, const LeaseContents
     std::vector<Write> removals;
     std::ranges::transform(seen.entries, std::back_inserter(removals), &Write::remove);
     CheckedWrites checked = CheckedWrites::of(std::move(removals));
+    checked.isRevocation = true;
     checked.isPart = seen.entries.size() < seen.keys.size();
     auto reading = afterCheck<LeaseContents>(
         checkWrites(keys.store(), {}, std::move(checked)), &board, [&board, &keys, id = seen.id] {

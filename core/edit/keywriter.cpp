@@ -72,8 +72,8 @@ quint64 KeyWriter::begin(const RunTag &tag, std::vector<Write> writes)
     if (m_leases && timeToLive.kind == TimeToLive::Kind::Seconds) {
         // The time of the lease would run while the guard asks.
         m_runs.back().granting =
-            afterCheck<LeaseState>(checkWrites(m_store, tag, CheckedWrites::of(writes)), this,
-                                   [this, timeToLive] { return m_leases->grant(timeToLive.seconds); })
+            afterCheck<LeaseState>(checkWrites(m_store, tag, CheckedWrites::of(writes).in(m_journal, tag)),
+                                   this, [this, timeToLive] { return m_leases->grant(timeToLive.seconds); })
                 .then(this, [this, tag, id, key, writes](const Result<LeaseState> &lease) {
                     if (lease)
                         commit(tag, writes, lease->id);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/writebatch.h"
 
+#include "core/kubernetes/storedobject.h"
+
 #include <algorithm>
 
 namespace etcdscope {
@@ -104,15 +106,29 @@ bool isOvertaken(const Write &write, const Entry *now)
            (write.wanted == Wanted::Gone || (now->version > 0 && isNextVersion(write, *now)));
 }
 
+/// A Kubernetes API server announces such a deletion under the name inside the value. After the put of the
+/// object with that name, it would take the object off the lists.
+bool mustComeFirst(const Write &write)
+{
+    if (write.wanted != Wanted::Gone || !write.expected)
+        return false;
+    const std::optional<StoredObject> object = storedObject(write.expected->value);
+    return object && (object->contradicts(write.key) || !object->provider.isEmpty());
+}
+
 /// Adds what a group of writes compares and changes.
 void addTo(Transaction &transaction, const std::vector<Write> &group, bool mayCompareValues)
 {
     for (const Write &write : group)
         addConditions(transaction.conditions, write, mayCompareValues);
-    // A new name comes before the old one goes: the log calls a transaction by its first step.
+    const auto isPut = [](const Write &write) { return write.wanted == Wanted::Value; };
+    const bool hasPuts = std::ranges::any_of(group, isPut);
+    // As a rule, a new name comes before the old one goes: the log calls a transaction by its first step.
     for (auto write = group.rbegin(); write != group.rend(); ++write) {
         if (write->wanted == Wanted::Gone)
-            transaction.success.push_back(RemoveStep{.range = KeyRange::single(write->key)});
+            transaction.success.insert(hasPuts && mustComeFirst(*write) ? transaction.success.begin()
+                                                                        : transaction.success.end(),
+                                       RemoveStep{.range = KeyRange::single(write->key)});
         else if (!write->onlyCompares())
             transaction.success.push_back(PutStep{.key = write->key,
                                                   .value = write->value,

@@ -111,7 +111,8 @@ void WriteRun::checkAndKeep()
     const auto pending = [this](quint32 group) {
         return outcomeOf(group) == Outcome::Pending ? m_writes->at(group) : std::vector<Write>();
     };
-    m_keeping = checkWrites(m_store, m_tag, {m_writes->size(), pending, m_writes->hasValues()});
+    m_keeping = checkWrites(
+        m_store, m_tag, CheckedWrites{m_writes->size(), pending, m_writes->hasValues()}.in(m_journal, m_tag));
     if (!m_keeping.isActive())
         return keep();
     m_keeping.then(this, [this, keep](const Result<void> &checked) {

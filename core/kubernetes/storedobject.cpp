@@ -105,4 +105,24 @@ QByteArray usualResourceFolder(const QByteArray &key)
     return {};
 }
 
+bool isBuiltInResourceFolder(const QByteArray &folder)
+{
+    static const QByteArrayList names =
+        QByteArray(
+            "certificatesigningrequests clusterrolebindings clusterroles configmaps controllerrevisions "
+            "controllers cronjobs csidrivers csinodes csistoragecapacities daemonsets deployments "
+            "deviceclasses endpointslices events flowschemas horizontalpodautoscalers ingress "
+            "ingressclasses ipaddresses jobs leases limitranges masterleases minions "
+            "mutatingwebhookconfigurations namespaces networkpolicies persistentvolumeclaims "
+            "persistentvolumes poddisruptionbudgets pods podtemplates priorityclasses "
+            "prioritylevelconfigurations ranges replicasets resourceclaims resourceclaimtemplates "
+            "resourcequotas resourceslices rolebindings roles runtimeclasses secrets serviceaccounts "
+            "servicecidrs services statefulsets storageclasses validatingadmissionpolicies "
+            "validatingadmissionpolicybindings validatingwebhookconfigurations volumeattachments "
+            "volumeattributesclasses")
+            .split(' ');
+    const QByteArray name = folder.split('/').value(2);
+    return names.contains(name) || name.endsWith(".k8s.io");
+}
+
 } // namespace etcdscope

@@ -35,4 +35,7 @@ struct StoredObject
 /// usual prefixes of an API server. This only says where to look for objects. It proves nothing.
 [[nodiscard]] QByteArray usualResourceFolder(const QByteArray &key);
 
+/// Whether a usualResourceFolder() is named after a resource or an API group of Kubernetes itself.
+[[nodiscard]] bool isBuiltInResourceFolder(const QByteArray &folder);
+
 } // namespace etcdscope

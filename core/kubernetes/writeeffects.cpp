@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/kubernetes/writeeffects.h"
 
+#include <algorithm>
+
 namespace etcdscope {
 
 bool WriteEffects::addPut(const QByteArray &key, const QByteArray &before, const QByteArray &after,
@@ -37,9 +39,34 @@ void WriteEffects::addExpiry(const QByteArray &key, const StoredObject &object, 
 
 void WriteEffects::addDeletion(const QByteArray &key, const QByteArray &value)
 {
+    using enum ApiServerEffect;
     if (const std::optional<StoredObject> object = storedObject(value); object && !object->isDamaged)
-        add(object->contradicts(key) ? ApiServerEffect::MisnamedGone : ApiServerEffect::Deleted, key,
-            *object);
+        add(object->contradicts(key)     ? MisnamedGone
+            : object->provider.isEmpty() ? Deleted
+                                         : EncryptedGone,
+            key, *object);
+}
+
+void WriteEffects::addUndo(const QByteArray &key, const QByteArray &before,
+                           const std::optional<QByteArray> &after, bool isRenaming)
+{
+    const std::optional<StoredObject> object = storedObject(after.value_or(before));
+    if (!object || object->isDamaged)
+        return;
+    const bool mayBeReadableCopy = !object->provider.isEmpty() && !object->isBoundToKey();
+    if (after && object->contradicts(key))
+        add(ApiServerEffect::Misnamed, key, *object);
+    else if (!after && !isRenaming && (object->contradicts(key) || mayBeReadableCopy))
+        addDeletion(key, before);
+}
+
+int WriteEffects::harm() const
+{
+    constexpr int kinds = int(ApiServerEffect::NoLongerExpires) + 1;
+    int worst = 0;
+    for (const auto &[effect, finding] : m_findings)
+        worst = std::max(worst, (finding.isInUsualPlace ? 2 * kinds : kinds) - int(effect));
+    return worst;
 }
 
 void WriteEffects::addStrangers(const QByteArray &key, qint64 count)
@@ -51,8 +78,11 @@ void WriteEffects::add(ApiServerEffect effect, const QByteArray &key, const Stor
                        qint64 count)
 {
     Finding &finding = m_findings[effect];
-    if (finding.count == 0)
-        finding = {.key = key, .object = object};
+    if (!finding.isInUsualPlace) {
+        const bool isUsual = !usualResourceFolder(key).isEmpty();
+        if (finding.count == 0 || isUsual)
+            finding = {.key = key, .object = object, .count = finding.count, .isInUsualPlace = isUsual};
+    }
     finding.count += count;
 }
 

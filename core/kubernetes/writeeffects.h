@@ -14,6 +14,7 @@ enum class ApiServerEffect {
     Misnamed,       ///< the object names itself otherwise than its key does
     Encrypted,      ///< the name inside cannot be checked
     MisnamedGone,   ///< deleting it announces the object that it names as deleted
+    EncryptedGone,  ///< the same, if it is a copy that can be decrypted
     Deleted,        ///< without finalizers and without a grace period
     Expires,        ///< it gets a lease or a time to live
     Changed,        ///< without validation
@@ -28,12 +29,14 @@ public:
     /// How a write changes the lease or the time to live of its key.
     enum class Expiry { Same, Set, Removed };
 
-    /// All keys with one effect. `key` and `object` are those of the first.
+    /// All keys with one effect. `key` and `object` are those of the first, or of the first in a
+    /// usualResourceFolder().
     struct Finding
     {
         QByteArray key;
         StoredObject object;
         qint64 count = 0;
+        bool isInUsualPlace = false; ///< otherwise it is not known whether an API server sees the keys
     };
 
     /// Notes that `key` gets the value `after`. `before` is empty if the key is new. Returns whether one of
@@ -43,13 +46,21 @@ public:
     void addExpiry(const QByteArray &key, const QByteArray &value, Expiry expiry);
     /// Deleting a damaged object has no effect here: it is the way to mend a cluster.
     void addDeletion(const QByteArray &key, const QByteArray &value);
+    /// Notes a write of an undo; `after` is empty if it deletes the key. What puts an object back under its
+    /// own name has no effect here. Deleting a copy has, unless it is half of a renaming.
+    void addUndo(const QByteArray &key, const QByteArray &before, const std::optional<QByteArray> &after,
+                 bool isRenaming);
     /// Notes `count` keys that get other values in a folder of stored objects. `key` is the first.
     void addStrangers(const QByteArray &key, qint64 count);
 
     [[nodiscard]] const std::map<ApiServerEffect, Finding> &findings() const { return m_findings; }
     [[nodiscard]] bool isEmpty() const { return m_findings.empty(); }
+    /// Orders effects by their worst finding; 0 = none. Any finding in a usual place is worse than all
+    /// others.
+    [[nodiscard]] int harm() const;
 
-    bool isPartial = false; ///< not all keys were looked at, so the counts may be too low
+    bool revokesLease = false; ///< the keys are deleted by revoking their lease
+    bool isPartial = false;    ///< not all keys were looked at, so the counts may be too low
 
 private:
     void add(ApiServerEffect effect, const QByteArray &key, const StoredObject &object, qint64 count = 1);

@@ -2,6 +2,7 @@
 #include "ui/changes/undoer.h"
 
 #include "core/base/background.h"
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/stageapply.h"
 #include "core/edit/stage/staging.h"
@@ -67,7 +68,8 @@ void Undoer::undo(quint64 id)
     const Write write = oppositeOf(m_keys.journal().find(id)->at(0));
     m_writing = writer.outcomeOf(writer.startUndo(write, id));
     m_writing.then(this, [this, id, write](const Result<WriteOutcome> &outcome) {
-        if (outcome->kind == WriteOutcome::Kind::Done)
+        if (outcome->kind == WriteOutcome::Kind::Done ||
+            (outcome->error && WriteGuard::isDeclined(*outcome->error)))
             return;
         const bool isUnknown = outcome->kind == WriteOutcome::Kind::Unknown;
         m_keys.stage().add({sharedChange({write, id, isUnknown})});

@@ -58,6 +58,10 @@ public:
             return tr(
                 "The name inside the object differs from the key. The API server announces the original "
                 "as deleted, and controllers remove what belongs to it.");
+        case ApiServerEffect::EncryptedGone:
+            return tr("If the API server can decrypt the value, it announces the object inside as deleted, "
+                      "without waiting for finalizers, and controllers remove what belongs to it. If it "
+                      "cannot, deleting the key is the way to make listing work again.");
         case ApiServerEffect::Deleted:
             return tr("The API server announces the object as deleted, without waiting for finalizers. "
                       "Controllers remove what belongs to it, and Undo does not bring that back.");
@@ -79,11 +83,26 @@ public:
     static QString all(const WriteEffects &effects)
     {
         QStringList paragraphs;
-        for (const auto &[effect, finding] : effects.findings())
-            paragraphs += keys(finding) + u'\n' + consequence(effect);
+        bool hasEvents = false;
+        for (const auto &[effect, finding] : effects.findings()) {
+            QStringList lines{keys(finding)};
+            if (!finding.isInUsualPlace)
+                lines += tr("This is not where an API server usually keeps its objects. The following holds "
+                            "only if one uses this prefix.");
+            lines += consequence(effect);
+            if (effect == ApiServerEffect::MisnamedGone ||
+                (effect == ApiServerEffect::EncryptedGone && !finding.object.isBoundToKey()))
+                lines += tr("If deleting a copy takes the original off the lists, write the same bytes to "
+                            "the original's key again. Then it is listed again.");
+            paragraphs += lines.join(u'\n');
+            hasEvents |= finding.object.kind == "Event" || finding.key.contains("/events/");
+        }
+        if (effects.revokesLease && hasEvents)
+            paragraphs += tr("The API server reuses the lease of Events for a while. Until it takes another, "
+                             "new Events may fail.");
         if (effects.isPartial)
-            paragraphs +=
-                tr("Not all keys were examined, so there may be more. Your answer holds for them too.");
+            paragraphs += tr("Not all keys were examined, so there may be more. Your answer holds for them "
+                             "too, but a copy or an import asks again if it finds worse.");
         paragraphs +=
             tr("An API server sees only the keys below its prefix, usually /registry/. There, kubectl "
                "is the safe way.");

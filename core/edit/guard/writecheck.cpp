@@ -11,6 +11,7 @@
 #include <QPointer>
 
 #include <algorithm>
+#include <set>
 
 namespace etcdscope {
 
@@ -38,6 +39,29 @@ Error unsent(Error error)
 {
     error.fate = RequestFate::NotSent;
     return error;
+}
+
+/// Returns "/registry/" for "/registry/pods/".
+QByteArray prefixOf(const QByteArray &resourceFolder)
+{
+    return resourceFolder.left(resourceFolder.indexOf('/', 1) + 1);
+}
+
+WriteExaminer examinerFor(const CheckedWrites &writes)
+{
+    WriteExaminer examiner;
+    if (writes.isPart || !writes.hasValues)
+        examiner.setPartial();
+    if (writes.isRevocation)
+        examiner.setRevocation();
+    return examiner;
+}
+
+void examineGroup(WriteExaminer &examiner, const CheckedWrites &writes, quint32 group)
+{
+    const bool isUndo = writes.isUndo && writes.isUndo(group);
+    for (const Write &write : writes.at(group))
+        examiner.add(write, isUndo);
 }
 
 /// Chooses the groups whose values are read. An API server keeps its objects in folders of their own, so one
@@ -92,9 +116,8 @@ public:
         , m_store(store)
         , m_run(run)
         , m_writes(std::move(writes))
+        , m_examiner(examinerFor(m_writes))
     {
-        if (m_writes.isPart || !m_writes.hasValues)
-            m_examiner.setPartial();
     }
 
     [[nodiscard]] Call<void> start()
@@ -113,10 +136,9 @@ private:
     {
         if (m_next == m_writes.groups)
             return false;
-        const std::vector<Write> group = m_writes.at(m_next);
         if (m_writes.hasValues)
-            std::ranges::for_each(group, [this](const Write &write) { m_examiner.add(write); });
-        else if (!group.empty())
+            examineGroup(m_examiner, m_writes, m_next);
+        else if (const std::vector<Write> group = m_writes.at(m_next); !group.empty())
             m_samples.add(m_next, group.front().key);
         ++m_next;
         return true;
@@ -184,11 +206,13 @@ private:
 
 } // namespace
 
-void WriteExaminer::add(const Write &write)
+void WriteExaminer::add(const Write &write, bool isUndo)
 {
     if (write.quiet || write.isDirectory()) // a quiet write only renews what was asked about when it was set
         return;
     const QByteArray before = write.expected ? write.expected->value : QByteArray();
+    if (isUndo)
+        return m_effects.addUndo(write.key, before, write.valueAfter(), !write.partner.isEmpty());
     if (write.wanted == Write::Wanted::Gone)
         return m_effects.addDeletion(write.key, before);
     if (write.wanted == Write::Wanted::Unchanged)
@@ -208,24 +232,35 @@ Call<void> WriteExaminer::finish(KeyStore &store, quint64 run) const
     if (!guard)
         return answered<void>({});
     std::vector<ReadStep> steps;
+    std::set<QByteArray> prefixes;
     for (const auto &[folder, strangers] : m_strangers) {
         if (store.features().transactions && steps.size() < maxSampledFolders)
             steps.push_back({.range = KeyRange::prefix(folder), .limit = neighboursRead});
+        if (store.features().transactions && isBuiltInResourceFolder(folder))
+            prefixes.insert(prefixOf(folder));
     }
-    return chained<void>(
-        readSteps(store, std::move(steps)), guard,
-        [guard, run, known = *this](const Result<std::vector<Entry>> &neighbours) {
-            if (!neighbours)
-                return answered<void>(unsent(neighbours.error()));
-            WriteExaminer all = known;
-            for (const Entry &entry : *neighbours) {
-                if (!storedObject(entry.value))
-                    continue;
-                if (const auto strangers = all.m_strangers.extract(usualResourceFolder(entry.key)))
-                    all.m_effects.addStrangers(strangers.mapped().key, strangers.mapped().count);
-            }
-            return guard->confirm(all.m_effects, run);
-        });
+    for (const QByteArray &prefix : prefixes) {
+        steps.push_back({.range = KeyRange::prefix(prefix), .limit = neighboursRead});
+        steps.push_back(
+            {.range = KeyRange::prefix(prefix + "namespaces/"), .limit = 1}); // every cluster has some
+    }
+    return chained<void>(readSteps(store, std::move(steps)), guard,
+                         [guard, run, known = *this](const Result<std::vector<Entry>> &neighbours) {
+                             if (!neighbours)
+                                 return answered<void>(unsent(neighbours.error()));
+                             WriteExaminer all = known;
+                             std::set<QByteArray> owned; // folders and prefixes
+                             for (const Entry &entry : *neighbours) {
+                                 if (storedObject(entry.value))
+                                     owned.insert({usualResourceFolder(entry.key), prefixOf(entry.key)});
+                             }
+                             for (const auto &[folder, strangers] : all.m_strangers) {
+                                 if (owned.contains(folder) ||
+                                     (owned.contains(prefixOf(folder)) && isBuiltInResourceFolder(folder)))
+                                     all.m_effects.addStrangers(strangers.key, strangers.count);
+                             }
+                             return guard->confirm(all.m_effects, run);
+                         });
 }
 
 CheckedWrites CheckedWrites::of(std::vector<Write> writes)
@@ -234,18 +269,34 @@ CheckedWrites CheckedWrites::of(std::vector<Write> writes)
     return {.groups = groups, .at = [all = std::move(writes)](quint32 i) { return std::vector{all[i]}; }};
 }
 
+CheckedWrites CheckedWrites::in(const Journal &journal, const RunTag &run) &&
+{
+    if (isUndoOf(journal, run.undoes))
+        isUndo = [](quint32) { return true; };
+    return std::move(*this);
+}
+
+bool isUndoOf(const Journal &journal, quint64 undone)
+{
+    bool isUndo = false;
+    while (undone != 0) {
+        isUndo = !isUndo;
+        const JournalRun *const run = journal.find(undone);
+        undone = run && run->tag.undoes < undone ? run->tag.undoes : 0;
+    }
+    return isUndo;
+}
+
 Call<void> checkWrites(KeyStore &store, const RunTag &run, CheckedWrites writes)
 {
     WriteGuard *const guard = WriteGuard::of(store);
-    if (!guard || run.kind == RunTag::Kind::Undo || guard->isAllowed(run.id))
+    if (!guard || guard->isAllowed(run.id))
         return {};
     if (writes.groups > maxCheckedAtOnce || !writes.hasValues)
         return (new WriteCheck(store, *guard, run.id, std::move(writes)))->start();
-    WriteExaminer examiner;
+    WriteExaminer examiner = examinerFor(writes);
     for (quint32 group = 0; group < writes.groups; ++group)
-        std::ranges::for_each(writes.at(group), [&examiner](const Write &write) { examiner.add(write); });
-    if (writes.isPart)
-        examiner.setPartial();
+        examineGroup(examiner, writes, group);
     return examiner.hasFindings() ? examiner.finish(store, run.id) : Call<void>();
 }
 

@@ -11,6 +11,7 @@
 
 namespace etcdscope {
 
+class Journal;
 class KeyStore;
 struct RunTag;
 
@@ -18,14 +19,16 @@ struct RunTag;
 class WriteExaminer final
 {
 public:
-    void add(const Write &write);
+    void add(const Write &write, bool isUndo = false);
     [[nodiscard]] bool hasEffects() const { return !m_effects.isEmpty(); }
     /// Whether finish() has something to read, or has effects to report.
     [[nodiscard]] bool hasFindings() const { return hasEffects() || !m_strangers.empty(); }
     void setPartial() { m_effects.isPartial = true; }
+    void setRevocation() { m_effects.revokesLease = true; }
 
     /// Reads a few keys of each usualResourceFolder() that gets other values, to see whether it holds stored
-    /// objects. Then it asks the guard of the store, if there is something to ask.
+    /// objects. For a built-in resource, it is enough that the prefix does. Then it asks the guard of the
+    /// store, if there is something to ask.
     [[nodiscard]] Call<void> finish(KeyStore &store, quint64 run) const;
 
 private:
@@ -39,15 +42,23 @@ struct CheckedWrites
     quint32 groups = 0;
     /// As Writes::at(), but a group that needs no check is empty. Only called while the check is active.
     std::function<std::vector<Write>(quint32)> at;
-    bool hasValues = true; ///< as Writes::hasValues()
-    bool isPart = false;   ///< further writes of the run may follow
+    bool hasValues = true;     ///< as Writes::hasValues()
+    bool isPart = false;       ///< further writes of the run may follow
+    bool isRevocation = false; ///< the keys are deleted by revoking their lease
+    /// Whether a group is judged as by WriteEffects::addUndo(); null = none is.
+    std::function<bool(quint32)> isUndo = {};
 
     /// Each write is a group.
     [[nodiscard]] static CheckedWrites of(std::vector<Write> writes);
+    /// Sets `isUndo` for writes that all belong to `run`.
+    [[nodiscard]] CheckedWrites in(const Journal &journal, const RunTag &run) &&;
 };
 
+/// Whether taking back the run `undone` is an undo. It is not for 0, and not for a redo: the undo of an undo.
+[[nodiscard]] bool isUndoOf(const Journal &journal, quint64 undone);
+
 /// Lets the WriteGuard of the store judge writes before they are sent. The call succeeds if they may be sent.
-/// It is not active if that is clear at once: the store has no guard, the run is an undo or was confirmed, or
+/// It is not active if that is clear at once: the store has no guard, the guard allows the run, or
 /// a few writes touch nothing of Kubernetes.
 ///
 /// Writes without values are judged by samples, which are read: the first key of some hundred folders, and of

@@ -23,13 +23,14 @@ WriteGuard *WriteGuard::of(const KeyStore &store)
 
 Call<void> WriteGuard::confirm(const WriteEffects &effects, quint64 run)
 {
-    if (effects.isEmpty())
+    const int harm = effects.harm();
+    if (harm <= m_confirmedHarm.value(run))
         return answered<void>({});
-    return chained<void>(m_question(effects), this, [this, run](const Result<bool> &isConfirmed) {
+    return chained<void>(m_question(effects), this, [this, run, harm](const Result<bool> &isConfirmed) {
         if (!isConfirmed || !*isConfirmed)
             return answered<void>(Error::local(declinedDetail));
         if (run != 0)
-            allow(run);
+            m_confirmedHarm.insert(run, harm);
         return answered<void>({});
     });
 }

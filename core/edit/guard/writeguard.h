@@ -4,6 +4,7 @@
 #include "core/base/call.h"
 #include "core/kubernetes/writeeffects.h"
 
+#include <QHash>
 #include <QObject>
 #include <QSet>
 
@@ -31,9 +32,10 @@ public:
     [[nodiscard]] static WriteGuard *of(const KeyStore &store);
 
     /// Succeeds if there are no effects, or if the user confirms them. Otherwise the error is isDeclined().
-    /// `run` is a RunTag::id, or 0 for a write that has none.
+    /// `run` is a RunTag::id, or 0 for a write that has none. A run is asked about again only for a greater
+    /// WriteEffects::harm().
     [[nodiscard]] Call<void> confirm(const WriteEffects &effects, quint64 run = 0);
-    /// Asks nothing more about this run, as if the user had confirmed it.
+    /// Asks nothing more about this run.
     void allow(quint64 run) { m_allowed.insert(run); }
     [[nodiscard]] bool isAllowed(quint64 run) const { return m_allowed.contains(run); }
 
@@ -43,6 +45,7 @@ public:
 private:
     const Question m_question;
     QSet<quint64> m_allowed;
+    QHash<quint64, int> m_confirmedHarm; // by run
 };
 
 } // namespace etcdscope

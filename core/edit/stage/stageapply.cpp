@@ -95,11 +95,11 @@ QList<StagedChanges> partsOf(const StagedChanges &changes, const StoreFeatures &
 }
 
 /// A stage can mix undo with other changes, so this is finer than the check of a WriteRun.
-CheckedWrites allButUndo(const StagedChanges &changes)
+CheckedWrites checkedWritesOf(const StagedChanges &changes, const Journal &journal)
 {
-    return {.groups = quint32(changes.size()), .at = [changes](quint32 i) {
-                return changes[i]->undoes == 0 ? std::vector{changes[i]->write} : std::vector<Write>();
-            }};
+    return {.groups = quint32(changes.size()),
+            .at = [changes](quint32 i) { return std::vector{changes[i]->write}; },
+            .isUndo = [changes, &journal](quint32 i) { return isUndoOf(journal, changes[i]->undoes); }};
 }
 
 } // namespace
@@ -189,7 +189,8 @@ void StageApply::grantLeases()
                     [this, seconds](const LeaseState &lease) { m_newLeases[seconds] = lease.id; });
             });
     }
-    auto check = checkWrites(m_keys.store(), {m_runId}, allButUndo(m_keys.stage().changes()));
+    auto check =
+        checkWrites(m_keys.store(), {m_runId}, checkedWritesOf(m_keys.stage().changes(), m_keys.journal()));
     m_granting = afterCheck<void>(std::move(check), this, [this, grants] {
         if (WriteGuard *const guard = WriteGuard::of(m_keys.store()))
             guard->allow(m_runId);

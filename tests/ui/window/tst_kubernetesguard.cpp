@@ -9,6 +9,7 @@
 
 #include <QApplication>
 #include <QDateTime>
+#include <QProcess>
 #include <QTest>
 
 using namespace etcdscope;
@@ -51,7 +52,7 @@ private slots:
     }
     void cleanup() { end(); }
 
-    void aDuplicateIsAskedAboutAndUndoneWithoutQuestion()
+    void aDuplicateAndItsUndoAreAskedAbout()
     {
         open();
         QVERIFY(rename("keys.duplicate", web, web + '2'));
@@ -60,8 +61,72 @@ private slots:
         QVERIFY(!exists(web + '2') && keys().journal().runs().empty());
         QVERIFY(w->click("bulkRunAction") && asks("web2") && goOn());
         ETCDSCOPE_SOON(exists(web + '2') && w->says("status.offer", "Undo"));
-        QVERIFY(w->click("status.offer"));
+        QVERIFY(w->click("status.offer") && asks("announces the original") && asks("the same bytes"));
+        QVERIFY(exists(web + '2') && goOn());
         ETCDSCOPE_SOON(!exists(web + '2'));
+    }
+
+    void theUndoOfARenamingDeletesFirst()
+    {
+        open();
+        QVERIFY(rename("keys.rename", web, web + '2') && asks("web2") && goOn());
+        ETCDSCOPE_SOON(!exists(web) && w->says("status.offer", "Undo"));
+        const qint64 renamedAt = revision();
+        QVERIFY(w->click("status.offer"));
+        ETCDSCOPE_SOON(keys().stage().find(web));
+        keys().apply().start(StageApply::Manner::AtOnce);
+        ETCDSCOPE_SOON(exists(web));
+        QProcess watch;
+        watch.start(u"etcdctl"_s, {u"--endpoints"_s, server->url().toString(), u"watch"_s, u"--prefix"_s,
+                                   u"/registry/"_s, u"--rev"_s, QString::number(renamedAt + 1)});
+        QByteArray events;
+        while (!(events.contains("PUT") && events.contains("DELETE")) && watch.waitForReadyRead())
+            events += watch.readAll();
+        watch.kill();
+        watch.waitForFinished();
+        QVERIFY2(events.startsWith("DELETE") && events.contains("PUT"), events.constData());
+    }
+
+    void aRedoAsksLikeTheFirstWrite()
+    {
+        const QByteArray secret = "/registry/secrets/shop/db";
+        store(secret, "k8s:enc:aesgcm:v1:key2:\xff\x01");
+        open();
+        QVERIFY(rename("keys.duplicate", secret, secret + '2') && asks("decrypted only") && goOn());
+        ETCDSCOPE_SOON(exists(secret + '2') && w->says("status.offer", "Undo"));
+        QVERIFY(w->click("status.offer"));
+        ETCDSCOPE_SOON(!exists(secret + '2') && w->says("status.offer", "Redo"));
+        QVERIFY(w->click("status.offer") && asks("decrypted only") && decline());
+        ETCDSCOPE_SOON(keys().writer().writesUnderWay() == 0);
+        QVERIFY(!exists(secret + '2') && !keys().stage().find(secret + '2'));
+    }
+
+    void aBuiltInResourceNeedsNoNeighbours()
+    {
+        open();
+        keys().writer().start(Write::create("/registry/events/shop/note", "hello"));
+        QVERIFY(asks("note\nThe new value is not an object") && decline());
+    }
+
+    void theLeaseOfEventsIsReused()
+    {
+        const qint64 lease = leaseWithKeys(*server, 600, {"/mine"});
+        server->etcdctl({"put", "--lease", QByteArray::number(lease, 16), "/registry/events/shop/e"},
+                        testing::protobufObject("Event", "shop", "e"));
+        open({leasesWorkspace()});
+        QVERIFY(w->trigger("view.leases") && w->select("leasesList", "/mine") &&
+                w->trigger("leases.revoke") && w->confirm("revoke") && asks("new Events may fail") &&
+                decline());
+    }
+
+    void aCopyAsksAgainAboutWorseHarm()
+    {
+        openTransfer();
+        putMany();
+        put({{"/many/0/shop/a", testing::storedWidget("a")}, {"/many/z/shop/b", testing::storedWidget("c")}});
+        QVERIFY(preview("source", "/many/", "/new/") && startCopy() && asks("/new/0/shop/a") && goOn());
+        QVERIFY(asks("The name inside") && decline() && tells("copyMessage", "You cancelled"));
+        QVERIFY(!w->says("copyMessage", "has failed") && !exists("/new/z/shop/b"));
     }
 
     void enterNeverConfirms()
@@ -92,8 +157,9 @@ private slots:
         store("/k/secrets/shop/db", "k8s:enc:aesgcm:v1:key2:\xff\x01");
         open();
         QVERIFY(rename("keys.rename", "/k/secrets/shop/db", "/k/secrets/shop/other"));
-        QVERIFY(asks("other (encrypted with aesgcm)\nThis value can be decrypted only") &&
-                asks("db (encrypted with aesgcm)\nThe API server announces"));
+        QVERIFY(asks("other (encrypted with aesgcm)\nThis is not where") &&
+                asks("prefix.\nThis value can be decrypted only") &&
+                asks("prefix.\nIf the API server can decrypt"));
         QVERIFY(decline() && tells("bulkRunMessage", "You cancelled") && exists("/k/secrets/shop/db"));
     }
 
