@@ -95,7 +95,8 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features)
         parts += tr("no answer came");
     if (run.isIncomplete)
         parts += tr("the number of keys is not certain");
-    if (sum.hasUnknownLease)
+    const QString onlyEffect = run.size() == 1 ? effect(item(run, 0)) : QString();
+    if (sum.hasUnknownLease && !onlyEffect.contains(tr("lease not known")))
         parts += tr("lease not known");
     if (run.displaced > 0)
         parts += displaced(run);
@@ -106,7 +107,7 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features)
     if (run.missing > 0)
         parts += tr("%1 cannot be undone").arg(keysText(run.missing));
     if (run.size() == 1)
-        parts += effect(item(run, 0));
+        parts += onlyEffect;
     for (const auto &[count, words] : {std::pair{sum.created, tr("%1 created")},
                                        {sum.changed, tr("%1 changed")},
                                        {sum.deleted, tr("%1 deleted")},

@@ -116,7 +116,8 @@ private slots:
             QFile::copy(WorkKeeper::filesIn(stored, u"*.work"_s).value(0), shelf() + u'/' + name.fileName()));
         openKept();
         QVERIFY(w->trigger("view.changes") && w->select("journalList", "lease not known") &&
-                w->trigger("changes.undo") && apply());
+                w->row("journalList", "lease not known · edited").isEmpty() && w->trigger("changes.undo") &&
+                apply());
         QCOMPARE(entry("/keep/saved").value, "saved-before");
         QVERIFY(entry("/keep/saved").lease == lease && keys().drafts().contains("/keep/draft"));
     }
