@@ -4,6 +4,7 @@
 #include "core/session/profilesettings.h"
 #include "core/session/session.h"
 #include "ui/connections/connections.h"
+#include "ui/connections/profileform.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
 
@@ -64,9 +65,37 @@ void TabConnections::follow(SessionView *view)
     answer(view);
     const auto profile = m_connections.store().profile(view->session().settings().profile);
     view->setKept(profile.has_value());
-    if (!profile)
+    if (profile)
+        attach(view, *profile);
+}
+
+QUuid TabConnections::idOf(SessionView *view) const
+{
+    const auto openedWith = m_openedWith.constFind(view);
+    return openedWith == m_openedWith.cend() ? view->session().settings().profile : openedWith->id;
+}
+
+/// The session keeps its settings, whatever the user chooses in the form.
+void TabConnections::save(SessionView *view)
+{
+    const Profile inUse = profileOf(view->session().settings());
+    connect(m_connections.create(inUse, &m_window), &ProfileForm::saved, view,
+            [this, view, inUse](const Profile &saved) {
+                Profile openedWith = inUse;
+                openedWith.id = saved.id;
+                attach(view, openedWith);
+                view->setKept(true);
+                if (!opensTheSame(openedWith, saved))
+                    view->offerToOpenAgain();
+            });
+}
+
+void TabConnections::attach(SessionView *view, const Profile &openedWith)
+{
+    const bool isKnown = m_openedWith.contains(view);
+    m_openedWith.insert(view, openedWith);
+    if (isKnown)
         return;
-    m_openedWith.insert(view, *profile);
     connect(view, &QObject::destroyed, this, [this](const QObject *gone) { m_openedWith.remove(gone); });
     connect(view, &SessionView::openAgainRequested, this, [this, view] { openAnew(view, {}); });
 }
@@ -75,7 +104,7 @@ void TabConnections::answer(SessionView *view)
 {
     const auto settings = [view]() -> const SessionSettings & { return view->session().settings(); };
     connect(view, &SessionView::diagnosisRequested, this,
-            [this, settings] { m_connections.diagnose(settings().profile, settings(), &m_window); });
+            [this, view, settings] { m_connections.diagnose(idOf(view), settings(), &m_window); });
     connect(view, &SessionView::loginRequested, this, [this, view, settings] {
         m_connections.askPassword(settings(), &m_window,
                                   [view = QPointer<SessionView>(view)](const Login &login) {
@@ -91,9 +120,8 @@ void TabConnections::answer(SessionView *view)
                                 });
     });
     connect(view, &SessionView::editRequested, this,
-            [this, settings] { m_connections.edit(settings().profile, &m_window); });
-    connect(view, &SessionView::keepRequested, this,
-            [this, settings] { m_connections.create(profileOf(settings()), &m_window); });
+            [this, view] { m_connections.edit(idOf(view), &m_window); });
+    connect(view, &SessionView::keepRequested, this, [this, view] { save(view); });
 }
 
 /// Looked at when all of it is told: the store speaks first, and has no secrets.
@@ -110,7 +138,7 @@ void TabConnections::look()
     const auto changes = std::exchange(m_changes, {});
     const auto views = m_window.sessions();
     for (SessionView *view : views) {
-        const QUuid id = view->session().settings().profile;
+        const QUuid id = idOf(view);
         const auto change = changes.constFind(id);
         const auto openedWith = m_openedWith.constFind(view);
         const auto now = m_connections.store().profile(id);
@@ -132,10 +160,10 @@ void TabConnections::look()
 void TabConnections::openAnew(SessionView *view, const ProfileSecrets &typed)
 {
     const SessionSettings &settings = view->session().settings();
-    const auto now = m_connections.store().profile(settings.profile);
+    const auto now = m_connections.store().profile(idOf(view));
     if (!now)
         return;
-    m_connections.prepare(settings.profile, knownSecrets(settings, *now, typed), &m_window,
+    m_connections.prepare(now->id, knownSecrets(settings, *now, typed), &m_window,
                           [this, view = QPointer<SessionView>(view)](const SessionSettings &changed) {
                               if (view)
                                   emit replacementReady(view, changed);

@@ -44,6 +44,10 @@ private:
     };
 
     void answer(SessionView *view);
+    void attach(SessionView *view, const Profile &openedWith);
+    void save(SessionView *view);
+    /// The saved connection of the tab; null = it has none.
+    [[nodiscard]] QUuid idOf(SessionView *view) const;
     void note(const QUuid &id, const Change &change);
     void look();
     void openAnew(SessionView *view, const ProfileSecrets &typed);

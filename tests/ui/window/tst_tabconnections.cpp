@@ -63,6 +63,7 @@ private slots:
     void aChangedConnectionOpensTheTabThatFailed();
     void aPasswordDoesNotFollowAChangedAddress();
     void anOpenSessionOffersWhatChanged();
+    void aTabSavedAsProductionOffersToOpenAgain();
     void whoStoppedIsNotConnectedByAnotherProgram();
     void whatOnlyTheListShowsIsNoChange();
     void aKeyThatWasLockedMeanwhileIsAskedFor();
@@ -229,6 +230,28 @@ void TestTabConnections::anOpenSessionOffersWhatChanged()
     QVERIFY(click("session.openAgain"));
     QTRY_VERIFY_WITH_TIMEOUT(!before, 30'000);
     QTRY_VERIFY_WITH_TIMEOUT(isLive(view()), 30'000);
+    QVERIFY(view()->session().settings().environment.isProduction());
+    QCOMPARE(m_run->window->tabs().size(), 1);
+}
+
+void TestTabConnections::aTabSavedAsProductionOffersToOpenAgain()
+{
+    CommandLine line;
+    line.endpoints = *EndpointSet::parse({m_server.url().toString()});
+    run(line);
+    QTRY_VERIFY_WITH_TIMEOUT(isLive(view()), 30'000);
+    const QPointer<SessionView> before = view();
+    emit before->keepRequested();
+    auto *const environment = part<QComboBox>("form.environment");
+    QVERIFY(environment);
+    environment->setCurrentIndex(environment->findData(int(Environment::Kind::Production)));
+    emit environment->activated(environment->currentIndex());
+    QVERIFY(click("form.save"));
+    QTRY_VERIFY(part<QAbstractButton>("session.openAgain"));
+    QCOMPARE(view(), before.data());
+    QTRY_VERIFY(part<QAbstractButton>("session.openAgain")->isVisible());
+    QVERIFY(click("session.openAgain"));
+    QTRY_VERIFY_WITH_TIMEOUT(!before && isLive(view()), 30'000);
     QVERIFY(view()->session().settings().environment.isProduction());
     QCOMPARE(m_run->window->tabs().size(), 1);
 }
