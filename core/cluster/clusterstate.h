@@ -74,7 +74,7 @@ struct MemberState
     std::optional<MemberStatus> status; ///< the last one
     qint64 answeredAt = 0;
     std::optional<Error> error;                     ///< why it does not answer
-    Reading now;                                    ///< a member that is down keeps its sizes and times
+    Reading now;                                    ///< a member that is down keeps its sizes
     std::deque<Reading> history;                    ///< oldest first
     std::deque<std::pair<qint64, Metrics>> metrics; ///< the answers of the last minute
     QDateTime certificateEnd;
@@ -84,7 +84,7 @@ struct MemberState
     /// Adds an answer of /metrics, and works out the figures that come from it.
     void takeMetrics(Metrics answer, qint64 time);
     void forgetMetrics();
-    /// Forgets the figures that say what the member is doing: its rates, and how far it is behind.
+    /// Forgets the figures that say what the member is doing: its rates and times, and how far it is behind.
     void forgetActivity();
 };
 
