@@ -220,6 +220,14 @@
         <source>Member error</source>
         <translation>Member-Fehler</translation>
     </message>
+    <message>
+        <source>No answer</source>
+        <translation>Keine Antwort</translation>
+    </message>
+    <message>
+        <source>no member can be reached</source>
+        <translation>kein Member ist erreichbar</translation>
+    </message>
 </context>
 <context>
     <name>BulkText</name>
@@ -1391,12 +1399,28 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Das Objekt läuft nicht mehr ab. Es bleibt, bis jemand es löscht.</translation>
     </message>
     <message>
-        <source>Not all keys were examined, so there may be more. Your answer holds for them too.</source>
-        <translation>Nicht alle Schlüssel wurden untersucht, es kann also weitere geben. Ihre Antwort gilt auch für sie.</translation>
-    </message>
-    <message>
         <source>An API server sees only the keys below its prefix, usually /registry/. There, kubectl is the safe way.</source>
         <translation>Ein API-Server sieht nur die Schlüssel unter seinem Präfix, meist /registry/. Dort ist kubectl der sichere Weg.</translation>
+    </message>
+    <message>
+        <source>If the API server can decrypt the value, it announces the object inside as deleted, without waiting for finalizers, and controllers remove what belongs to it. If it cannot, deleting the key is the way to make listing work again.</source>
+        <translation>Kann der API-Server den Wert entschlüsseln, meldet er das Objekt darin als gelöscht, ohne auf Finalizer zu warten, und Controller entfernen, was dazugehört. Kann er es nicht, ist das Löschen des Schlüssels der Weg, das Auflisten wieder möglich zu machen.</translation>
+    </message>
+    <message>
+        <source>This is not where an API server usually keeps its objects. The following holds only if one uses this prefix.</source>
+        <translation>Hier legt ein API-Server seine Objekte üblicherweise nicht ab. Das Folgende gilt nur, wenn einer dieses Präfix verwendet.</translation>
+    </message>
+    <message>
+        <source>If deleting a copy takes the original off the lists, write the same bytes to the original&apos;s key again. Then it is listed again.</source>
+        <translation>Verschwindet das Original durch das Löschen einer Kopie aus den Listen, schreiben Sie dieselben Bytes erneut in den Schlüssel des Originals. Dann wird es wieder aufgelistet.</translation>
+    </message>
+    <message>
+        <source>The API server reuses the lease of Events for a while. Until it takes another, new Events may fail.</source>
+        <translation>Der API-Server verwendet die Lease von Events eine Zeit lang weiter. Bis er eine andere nimmt, können neue Events fehlschlagen.</translation>
+    </message>
+    <message>
+        <source>Not all keys were examined, so there may be more. Your answer holds for them too, but a copy or an import asks again if it finds worse.</source>
+        <translation>Nicht alle Schlüssel wurden geprüft, es können also mehr sein. Ihre Antwort gilt auch für sie; beim Kopieren und Importieren wird aber erneut gefragt, wenn sich Schlimmeres findet.</translation>
     </message>
 </context>
 <context>
@@ -1727,6 +1751,10 @@ Hilfe: &apos;%1 --help&apos;
         <source>Replace the member that the Cluster workspace names, then disarm the alarm.</source>
         <translation>Ersetzen Sie den Member, den der Arbeitsbereich Cluster nennt, und heben Sie dann den Alarm auf.</translation>
     </message>
+    <message>
+        <source>The member was reached, but could not finish. Check that a majority of the members is running and not overloaded.</source>
+        <translation>Der Member wurde erreicht, wurde aber nicht fertig. Prüfen Sie, ob die Mehrheit der Member läuft und nicht überlastet ist.</translation>
+    </message>
 </context>
 <context>
     <name>FindingText</name>
@@ -2051,10 +2079,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Niemand kann sich anmelden, weil der Cluster keinen Leader hat.</translation>
     </message>
     <message>
-        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, copy the file member/snap/db of a survivor: it opens here as a snapshot, and a new cluster can be restored from it.</source>
-        <translation>Ein Member antwortet, aber etcd braucht ein Quorum, um ein Passwort zu prüfen. Starten Sie die fehlenden Member. Bis dahin kann ein Tab, der noch angemeldet ist, Schlüssel lesen und einen Snapshot speichern. Sind die Member verloren, kopieren Sie die Datei member/snap/db eines verbliebenen: Sie lässt sich hier als Snapshot öffnen, und aus ihr lässt sich ein neuer Cluster wiederherstellen.</translation>
-    </message>
-    <message>
         <source>Only two members vote, and both are needed. Three voters survive one failure.</source>
         <translation>Nur zwei Member stimmen ab, und beide werden gebraucht. Drei Voter überstehen einen Ausfall.</translation>
     </message>
@@ -2089,6 +2113,30 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>The cluster refuses writes. A user with the role root can see which member has to be replaced.</source>
         <translation>Der Cluster lehnt Schreibvorgänge ab. Ein Benutzer mit der Rolle root sieht, welcher Member ersetzt werden muss.</translation>
+    </message>
+    <message>
+        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, copy the file member/snap/db of a survivor: it opens here as a snapshot, and a new cluster can be restored from it with --skip-hash-check.</source>
+        <translation>Ein Member antwortet, aber etcd braucht ein Quorum, um ein Passwort zu prüfen. Starten Sie die fehlenden Member. Bis dahin kann ein Tab, der noch angemeldet ist, Schlüssel lesen und einen Snapshot speichern. Sind die Member verloren, kopieren Sie die Datei member/snap/db eines verbliebenen: Sie lässt sich hier als Snapshot öffnen, und aus ihr lässt sich mit --skip-hash-check ein neuer Cluster wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Only %1 of the quota of %2 is in use, so nothing has to be compacted or deleted.</source>
+        <translation>Von der Quota von %2 sind nur %1 belegt, daher muss nichts kompaktiert oder gelöscht werden.</translation>
+    </message>
+    <message>
+        <source>If that frees too little, the current keys take the space: delete some, or raise --quota-backend-bytes.</source>
+        <translation>Wird dadurch zu wenig frei, belegen die aktuellen Schlüssel den Platz: Löschen Sie einige, oder erhöhen Sie --quota-backend-bytes.</translation>
+    </message>
+    <message>
+        <source>At the quota, etcd refuses new data. Defragment this member.</source>
+        <translation>Ist die Quota erreicht, lehnt etcd neue Daten ab. Defragmentieren Sie diesen Member.</translation>
+    </message>
+    <message>
+        <source>The cluster only reads and deletes. Defragment the members and disarm the alarm.</source>
+        <translation>Der Cluster erlaubt nur noch Lesen und Löschen. Defragmentieren Sie die Member und heben Sie den Alarm auf.</translation>
+    </message>
+    <message>
+        <source>“End NOSPACE…” does both, but also discards all older revisions.</source>
+        <translation>„NOSPACE beheben…“ erledigt beides, verwirft aber auch alle älteren Revisionen.</translation>
     </message>
 </context>
 <context>
@@ -11875,10 +11923,6 @@ Nicht verfügbar: %2</translation>
         <translation>Downgrade aktivieren</translation>
     </message>
     <message>
-        <source>Cancel Downgrade</source>
-        <translation>Downgrade abbrechen</translation>
-    </message>
-    <message>
         <source>Members that run the older version already have to be upgraded again.</source>
         <translation>Member, die schon mit der älteren Version laufen, brauchen wieder ein Upgrade.</translation>
     </message>
@@ -11903,8 +11947,12 @@ Nicht verfügbar: %2</translation>
         <translation>Kein Member hat seine Version genannt.</translation>
     </message>
     <message>
-        <source>Cancel the downgrade of %1?</source>
-        <translation>Das Downgrade von %1 abbrechen?</translation>
+        <source>Disable the downgrade of %1?</source>
+        <translation>Das Downgrade von %1 deaktivieren?</translation>
+    </message>
+    <message>
+        <source>Disable Downgrade</source>
+        <translation>Downgrade deaktivieren</translation>
     </message>
 </context>
 <context>

@@ -220,6 +220,14 @@
         <source>Member error</source>
         <translation>成员错误</translation>
     </message>
+    <message>
+        <source>No answer</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>no member can be reached</source>
+        <translation>无法连接任何成员</translation>
+    </message>
 </context>
 <context>
     <name>BulkText</name>
@@ -1384,12 +1392,28 @@ Try &apos;%1 --help&apos;.
         <translation>该对象不再过期，会一直保留到有人删除它。</translation>
     </message>
     <message>
-        <source>Not all keys were examined, so there may be more. Your answer holds for them too.</source>
-        <translation>并非所有键都已检查，可能还有更多。您的回答对它们同样有效。</translation>
-    </message>
-    <message>
         <source>An API server sees only the keys below its prefix, usually /registry/. There, kubectl is the safe way.</source>
         <translation>API 服务器只能看到其前缀（通常是 /registry/）下的键。对这些键，使用 kubectl 才是安全的做法。</translation>
+    </message>
+    <message>
+        <source>If the API server can decrypt the value, it announces the object inside as deleted, without waiting for finalizers, and controllers remove what belongs to it. If it cannot, deleting the key is the way to make listing work again.</source>
+        <translation>如果 API 服务器能解密该值，它会不等待 finalizer 就宣告其中的对象已删除，控制器随后会移除属于它的内容。如果不能解密，删除该键正是恢复列出功能的办法。</translation>
+    </message>
+    <message>
+        <source>This is not where an API server usually keeps its objects. The following holds only if one uses this prefix.</source>
+        <translation>API 服务器通常不在此处存放对象。仅当有 API 服务器使用此前缀时，以下内容才成立。</translation>
+    </message>
+    <message>
+        <source>If deleting a copy takes the original off the lists, write the same bytes to the original&apos;s key again. Then it is listed again.</source>
+        <translation>如果删除副本使原对象从列表中消失，请将相同的字节再次写入原对象的键，它便会重新列出。</translation>
+    </message>
+    <message>
+        <source>The API server reuses the lease of Events for a while. Until it takes another, new Events may fail.</source>
+        <translation>API 服务器会在一段时间内重复使用 Event 的租约。在它改用其他租约之前，新的 Event 可能会创建失败。</translation>
+    </message>
+    <message>
+        <source>Not all keys were examined, so there may be more. Your answer holds for them too, but a copy or an import asks again if it finds worse.</source>
+        <translation>并未检查所有键，因此可能还有更多。您的回答对它们同样有效，但复制或导入若发现更严重的情况会再次询问。</translation>
     </message>
 </context>
 <context>
@@ -1720,6 +1744,10 @@ Try &apos;%1 --help&apos;.
         <source>Replace the member that the Cluster workspace names, then disarm the alarm.</source>
         <translation>请替换“集群”工作区指出的成员，然后解除告警。</translation>
     </message>
+    <message>
+        <source>The member was reached, but could not finish. Check that a majority of the members is running and not overloaded.</source>
+        <translation>已连接到该成员，但它未能完成请求。请检查多数成员是否在运行且没有过载。</translation>
+    </message>
 </context>
 <context>
     <name>FindingText</name>
@@ -2044,10 +2072,6 @@ Try &apos;%1 --help&apos;.
         <translation>集群没有 Leader，因此任何人都无法登录。</translation>
     </message>
     <message>
-        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, copy the file member/snap/db of a survivor: it opens here as a snapshot, and a new cluster can be restored from it.</source>
-        <translation>有成员应答，但 etcd 需要法定人数才能验证密码。请启动缺失的成员。在此之前，仍处于登录状态的标签页可以读取键并保存快照。如果这些成员已丢失，请复制幸存成员的 member/snap/db 文件：它可以在此作为快照打开，也可用于恢复出新集群。</translation>
-    </message>
-    <message>
         <source>Only two members vote, and both are needed. Three voters survive one failure.</source>
         <translation>只有两个成员参与投票，且缺一不可。三个投票成员可以承受一个故障。</translation>
     </message>
@@ -2082,6 +2106,30 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The cluster refuses writes. A user with the role root can see which member has to be replaced.</source>
         <translation>集群拒绝写入。具有 root 角色的用户可以看到需要替换哪个成员。</translation>
+    </message>
+    <message>
+        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, copy the file member/snap/db of a survivor: it opens here as a snapshot, and a new cluster can be restored from it with --skip-hash-check.</source>
+        <translation>有成员应答，但 etcd 需要法定人数才能验证密码。请启动缺失的成员。在此之前，仍处于登录状态的标签页可以读取键并保存快照。如果这些成员已丢失，请复制幸存成员的 member/snap/db 文件：它可以在此作为快照打开，也可加上 --skip-hash-check 恢复出新集群。</translation>
+    </message>
+    <message>
+        <source>Only %1 of the quota of %2 is in use, so nothing has to be compacted or deleted.</source>
+        <translation>%2 的配额中仅使用了 %1，因此无需压缩或删除任何内容。</translation>
+    </message>
+    <message>
+        <source>If that frees too little, the current keys take the space: delete some, or raise --quota-backend-bytes.</source>
+        <translation>如果释放的空间太少，说明空间被现有的键占用：请删除一些键，或调高 --quota-backend-bytes。</translation>
+    </message>
+    <message>
+        <source>At the quota, etcd refuses new data. Defragment this member.</source>
+        <translation>达到配额后 etcd 会拒绝新数据。请对此成员做碎片整理。</translation>
+    </message>
+    <message>
+        <source>The cluster only reads and deletes. Defragment the members and disarm the alarm.</source>
+        <translation>集群只能读取和删除。请对各成员做碎片整理并解除告警。</translation>
+    </message>
+    <message>
+        <source>“End NOSPACE…” does both, but also discards all older revisions.</source>
+        <translation>“处理 NOSPACE…”会完成这两步，但也会丢弃所有更早的修订版本。</translation>
     </message>
 </context>
 <context>
@@ -11808,10 +11856,6 @@ Not available: %2</source>
         <translation>启用降级</translation>
     </message>
     <message>
-        <source>Cancel Downgrade</source>
-        <translation>取消降级</translation>
-    </message>
-    <message>
         <source>Members that run the older version already have to be upgraded again.</source>
         <translation>已在运行旧版本的成员必须重新升级。</translation>
     </message>
@@ -11836,8 +11880,12 @@ Not available: %2</source>
         <translation>没有成员告知其版本。</translation>
     </message>
     <message>
-        <source>Cancel the downgrade of %1?</source>
-        <translation>取消 %1 的降级？</translation>
+        <source>Disable the downgrade of %1?</source>
+        <translation>停用 %1 的降级？</translation>
+    </message>
+    <message>
+        <source>Disable Downgrade</source>
+        <translation>停用降级</translation>
     </message>
 </context>
 <context>

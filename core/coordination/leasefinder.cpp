@@ -90,10 +90,9 @@ void LeaseFinder::startSoon(int milliseconds)
 
 void LeaseFinder::start()
 {
-    const KeyIndex::NewestChange &newest = m_index.newestChange();
     // The listing had its leases after all: it came before the store knew the version of its server.
     if (m_store.features().leasesWithoutValues)
-        m_index.setLeasesKnown(newest.modRevision);
+        m_index.setLeasesKnown(m_index.newestChange().modRevision);
     if (std::exchange(m_hasNewKeys, false) && m_index.hasUnknownLeases())
         return m_start.start(quietTime);
     if (!m_index.hasUnknownLeases())
@@ -102,8 +101,13 @@ void LeaseFinder::start()
         return readLocks();
 
     // A member lists leases from its own memory. The read before makes sure that it is up to date.
+    QByteArray anyKey = successorOf({});
+    m_index.visit({}, [&anyKey](QByteArrayView key, const KeyIndex::Row &) {
+        anyKey = key.toByteArray();
+        return false;
+    });
     const Transaction read{.conditions = {},
-                           .success = {ReadStep{.range = KeyRange::single(newest.key), .keysOnly = true}},
+                           .success = {ReadStep{.range = KeyRange::single(anyKey), .keysOnly = true}},
                            .failure = {},
                            .isAutomatic = true};
     const auto readRevision = [this, read] {
