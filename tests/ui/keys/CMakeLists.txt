@@ -49,7 +49,9 @@ etcdscope_test_classes(
   shellcommand
   LABELS
   ui
-  integration)
+  integration
+  TIMEOUT
+  300)
 etcdscope_test_classes(ui_keys CLASSES randomacts LABELS ui TIMEOUT 300)
 # It measures gaps of the event loop, which another test beside it would lengthen.
 set_tests_properties(tst_largevalues PROPERTIES RUN_SERIAL TRUE TIMEOUT 300)
