@@ -196,7 +196,9 @@ void TestSessionFaults::proxyWithoutItsClusterIsNotLive()
     proxy.setStandardErrorFile(QProcess::nullDevice());
     proxy.start(findEtcd(), {QStringLiteral("grpc-proxy"), QStringLiteral("start"),
                              QStringLiteral("--endpoints=127.0.0.1:%1").arg(relay.port()),
-                             QStringLiteral("--listen-addr=") + address});
+                             QStringLiteral("--listen-addr=") + address,
+                             // The proxy of 3.6 ends after five seconds if it cannot reach itself there.
+                             QStringLiteral("--advertise-client-url=") + address});
     QVERIFY(proxy.waitForStarted());
     const auto end = qScopeGuard([&proxy] {
         proxy.kill();

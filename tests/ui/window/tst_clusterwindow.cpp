@@ -257,9 +257,10 @@ private slots:
     void aProxyIsNoCluster()
     {
         const QString address = u"127.0.0.1:%1"_s.arg(freeLoopbackPorts(1).at(0));
-        OtherClient proxy(u"etcd"_s, u"grpc-proxy start --listen-addr %1 --endpoints %2"_s
-                                         .arg(address, m_cluster.at(0).url().authority())
-                                         .split(u' '));
+        OtherClient proxy(u"etcd"_s,
+                          u"grpc-proxy start --listen-addr %1 --advertise-client-url %1 --endpoints %2"_s
+                              .arg(address, m_cluster.at(0).url().authority())
+                              .split(u' '));
         w = std::make_unique<DrivenWindow>(std::vector{keysWorkspace(), clusterWorkspace()},
                                            settingsOf(address.toLatin1()));
         QVERIFY(w->trigger("view.cluster"));

@@ -137,7 +137,7 @@ private slots:
         const auto startProxy = [&] {
             return std::make_unique<OtherClient>(
                 u"etcd"_s,
-                u"grpc-proxy start --data-dir=%1 --endpoints=127.0.0.1:%2 --listen-addr=127.0.0.1:%3"_s
+                u"grpc-proxy start --data-dir=%1 --endpoints=127.0.0.1:%2 --listen-addr=127.0.0.1:%3 --advertise-client-url=127.0.0.1:%3"_s
                     .arg(folder.path())
                     .arg(server->port())
                     .arg(port)
