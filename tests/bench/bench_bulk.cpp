@@ -51,6 +51,7 @@ struct Deletion
     void ended(const BulkRun &run)
     {
         const qint64 took = clock.nsecsElapsed() / 1'000;
+        const qint64 gap = heartbeat.longestGap(); // before the entries are copied to be counted
         report({{QStringLiteral("bench"), QStringLiteral("bulk_delete")},
                 {QStringLiteral("keys"), run.total()},
                 {QStringLiteral("deleted"), run.count(BulkRun::Outcome::Done)},
@@ -58,7 +59,7 @@ struct Deletion
                 {QStringLiteral("preview_ms"), double(previewTime) / 1'000},
                 {QStringLiteral("preview_longest_gap_ms"), double(previewGap) / 1'000},
                 {QStringLiteral("ms"), double(took) / 1'000},
-                {QStringLiteral("longest_gap_ms"), double(heartbeat.longestGap()) / 1'000}});
+                {QStringLiteral("longest_gap_ms"), double(gap) / 1'000}});
         QCoreApplication::exit(run.state() == BulkRun::State::Finished ? 0 : 1);
     }
 };
