@@ -9,6 +9,7 @@
 #include <QCryptographicHash>
 #include <QDataStream>
 #include <QFile>
+#include <QRandomGenerator>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -128,6 +129,28 @@ private slots:
         const auto records = log.read();
         QCOMPARE(records->size(), size_t(2));
         QVERIFY(records->back().run.at(0).before == former("/c"));
+    }
+
+    void aMutatedLogGivesOnlyRecordsThatWereWritten()
+    {
+        const QTemporaryDir folder;
+        WriteAheadFile log(folder.filePath(u"a.work"_s));
+        QVERIFY(log.append(intent(1, "/1")) && log.append(intent(2, "/2")));
+        const QByteArray whole = contentsOf(log.path());
+        QRandomGenerator random(1);
+        for (int round = 0; round < 2'000; ++round) {
+            QByteArray bytes = whole;
+            for (int left = random.bounded(1, 4); left > 0; --left)
+                bytes[random.bounded(bytes.size())] = char(random.bounded(256));
+            QFile file(log.path());
+            QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size());
+            file.close();
+            const auto records = log.read();
+            for (size_t i = 0; records && i < records->size(); ++i) {
+                const auto &[number, run] = (*records)[i];
+                QVERIFY(run.size() == 1 && run.at(0).before == former('/' + QByteArray::number(number)));
+            }
+        }
     }
 
     void aFullDiskDamagesNoRecord()

@@ -9,6 +9,7 @@
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRandomGenerator>
 #include <QTest>
 
 using namespace etcdscope;
@@ -108,6 +109,19 @@ private slots:
         for (const QByteArray &whole : {cborWidget("1"), storedWidget("a")}) {
             for (qsizetype size = 0; size < whole.size(); ++size)
                 QVERIFY(!storedObject(whole.left(size)));
+        }
+    }
+
+    void aMutatedObjectStaysOwnedAndNamesOnlyItsOwnBytes()
+    {
+        QRandomGenerator random(1);
+        for (int round = 0; round < 20'000; ++round) {
+            QByteArray pod = protobufObject("Pod", "shop", "web");
+            for (int left = random.bounded(1, 4); left > 0; --left)
+                pod[random.bounded(4, int(pod.size()))] = char(random.bounded(256));
+            const std::optional<StoredObject> object = storedObject(pod);
+            QVERIFY(object && pod.contains(object->kind) && pod.contains(object->nameSpace) &&
+                    pod.contains(object->name));
         }
     }
 
