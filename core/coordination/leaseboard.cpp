@@ -430,8 +430,13 @@ void LeaseBoard::take(KnownLease &lease, const LeaseState &state, bool hasKeys, 
         lease.keyCount = qint64(state.keys.size());
         lease.countedAt = state.position;
         lease.firstKey = lease.lockKey = lease.otherKey = {};
-        for (const QByteArray &key : state.keys)
+        for (const QByteArray &key : state.keys) {
             noteKey(lease, key);
+            // The index has to know it too, or it would not report that the key leaves this lease.
+            const auto row = m_index.hasUnknownLeases() ? m_index.find(key) : std::nullopt;
+            if (row && !m_index.row(*row).lease.isKnown())
+                m_index.setLease(key, lease.id, state.position.value);
+        }
     }
     announce(wasRunningOut != lease.clock.isRunningOut() || firstKey != lease.firstKey);
 }

@@ -229,7 +229,10 @@ private slots:
               Condition{"/many/", Condition::Target::Version, Condition::Relation::Less, 2, {}, "/many0"}}) {
             const Transaction reading{
                 {condition}, {ReadStep{many, false, 3, {20}}, NestedStep{inner}}, {ReadStep{many, true, 2}}};
-            const TransactionResult ours = **m_live->wait(keys().commit(reading));
+            TransactionResult ours = **m_live->wait(keys().commit(reading));
+            if (!ours.succeeded && !m_live->store().features().leasesWithoutValues)
+                std::ranges::for_each(ours.steps[0].entries,
+                                      [](Entry &entry) { entry.lease = KeyLease::unknown(); });
             const TransactionResult theirs = **m_live->wait(m_live->store().commit(reading));
             QVERIFY(ours.succeeded == theirs.succeeded && ours.position == theirs.position);
             QVERIFY(ours.steps[0].entries == theirs.steps[0].entries &&
