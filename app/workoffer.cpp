@@ -110,7 +110,7 @@ void WorkOffer::consider(const QString &path, const SavedWork &work)
     const WorkName name = WorkName::of(path);
     if (work.isEmpty() || !name.isFor(m_user, work.origin))
         return;
-    // Earlier versions had one file for all users of a connection.
+    // A file of an older format is shared by all users of its connection.
     if (work.isOfOlderFormat && name.connection == WorkName::of(m_ownPath).connection)
         takeOver(path);
     else
