@@ -98,7 +98,8 @@ void RowDetails::rest()
         for (int i = span.first; i < std::min(span.last + 1, m_index.rowCount(span.directory)); ++i) {
             const KeyLease one = lease({span.directory, i});
             hasUnknown |= !one.isKnown();
-            m_hasExpiring |= one.idIfKnown() != 0 || m_index.row(span.directory, i).expires != 0;
+            m_hasExpiring |=
+                (m_leases && one.idIfKnown() != 0) || m_index.row(span.directory, i).expires != 0;
             if (one.idIfKnown() != 0)
                 leases.insert(one.idIfKnown());
         }

@@ -57,7 +57,7 @@ public:
     {
         return m_leases ? m_leases->find(lease) : nullptr;
     }
-    /// Whether a key on screen had a lease or a time to live at the last rested().
+    /// Whether a key on screen had a time to live, or a lease that counts down, at the last rested().
     [[nodiscard]] bool hasExpiring() const { return m_hasExpiring; }
 
 signals:

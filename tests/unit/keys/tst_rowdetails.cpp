@@ -116,6 +116,16 @@ private slots:
         QCOMPARE(store->listings.size(), size_t(1));
     }
 
+    void nothingExpiresWhereLeasesHaveNoTimes()
+    {
+        RowDetails past(*store, nullptr, *index, [] { return std::vector<RowSpan>{{rootDirectory, 0, 2}}; });
+        QSignalSpy rested(&past, &RowDetails::rested);
+        past.setVisible(true);
+        past.look();
+        QVERIFY(rested.wait());
+        QVERIFY(!past.hasExpiring());
+    }
+
     void leasesAreAskedForOnceAndAgain()
     {
         QVERIFY(!details->hasExpiring());
