@@ -54,7 +54,7 @@ private slots:
         ctl("put /k 1");
         ctl("put /k 1 --lease=" + QByteArray::number(leaseWithKeys(*server, 600, {}), 16));
         open();
-        QVERIFY(goTo("/k") && w->trigger("keys.history") && tells("historyEffect", "removes the lease"));
+        QVERIFY(goTo("/k") && w->trigger("keys.history") && tells("historyLeaseEffect", "removes the lease"));
         QVERIFY(w->click("historyRestore") && tells("reviewNote", "TTL removed") && apply());
         QCOMPARE(field("/k", "Lease"), 0);
     }

@@ -57,6 +57,7 @@ KeyHistoryPage::KeyHistoryPage(OpenKey &key, WriteTarget &target, QWidget *paren
     , m_note(new NoteLine(Glyph::Information, QStringLiteral("historyNote"), this))
     , m_view(new ValueChangeView(QStringLiteral("history"), this))
     , m_other(new QComboBox(this))
+    , m_leaseEffect(new NoteLine(Glyph::Information, QStringLiteral("historyLeaseEffect"), this))
     , m_effect(new CutLabel(this))
     , m_copy(
           newButton(tr("Copy Value"), "historyCopy",
@@ -102,6 +103,7 @@ void KeyHistoryPage::buildLayout()
     m_facts->setObjectName(QStringLiteral("historyFacts"));
     m_effect->setObjectName(QStringLiteral("historyEffect"));
     m_note->setContentsMargins(16, 4, 12, 4);
+    m_leaseEffect->setContentsMargins(m_note->contentsMargins());
     m_other->setObjectName(QStringLiteral("historyOther"));
     m_other->setAccessibleName(tr("Compared with"));
     m_other->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
@@ -125,6 +127,7 @@ void KeyHistoryPage::buildLayout()
     layout->addWidget(m_slider);
     layout->addWidget(m_note);
     layout->addWidget(m_view, 1);
+    layout->addWidget(m_leaseEffect);
     layout->addWidget(row(FrameRow::Kind::Actions, {m_effect, m_copy, m_stage, m_restore}));
     orderTabsByLayout(*this);
     setFirstFocus(*this, m_slider);
@@ -326,14 +329,16 @@ void KeyHistoryPage::updateButtons()
     m_stage->setEnabled(isRead && objection.isEmpty());
     m_restore->setEnabled(m_stage->isEnabled() && m_target.refusal().isEmpty());
     m_restore->setToolTip(plainToolTip(m_target.refusal()));
-    m_effect->setText(
-        !m_stage->isEnabled()   ? objection
-        : !one->lease.isKnown() ? tr("Only the value is restored: the lease of that time is not known.")
-        : hasOtherLease() && one->lease == 0 ? tr("Restoring removes the lease: the key had none then.")
-        : hasOtherLease()
-            ? tr("Restoring puts the key on its lease of that time, %1.").arg(leaseText(one->lease.stored()))
-        : now ? tr("Restoring writes a new version.")
-              : tr("Restoring creates the key again."));
+    m_effect->setText(!m_stage->isEnabled() ? objection
+                      : now                 ? tr("Restoring writes a new version.")
+                                            : tr("Restoring creates the key again."));
+    m_leaseEffect->setText(!m_stage->isEnabled() ? QString()
+                           : !one->lease.isKnown()
+                               ? tr("Only the value is restored: the lease of that time is not known.")
+                           : !hasOtherLease() ? QString()
+                           : one->lease == 0  ? tr("Restoring removes the lease: the key had none then.")
+                                              : tr("Restoring puts the key on its lease of that time, %1.")
+                                                   .arg(leaseText(one->lease.stored())));
     const bool isText =
         isRead && QString::fromUtf8(*one->value).toUtf8() == one->value && !one->value->contains('\0');
     m_copy->setEnabled(isText);

@@ -76,6 +76,7 @@ private:
     NoteLine *m_note;
     ValueChangeView *m_view;
     QComboBox *m_other;
+    NoteLine *m_leaseEffect;
     QLabel *m_effect;
     QPushButton *m_copy;
     QPushButton *m_travel;
