@@ -33,6 +33,8 @@ etcdscope_room(
   keycount.h
   keycursor.cpp
   keycursor.h
+  keycuts.cpp
+  keycuts.h
   keyhits.cpp
   keyhits.h
   keyindex.cpp

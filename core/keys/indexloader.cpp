@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/indexloader.h"
 
+#include "core/keys/keycuts.h"
 #include "core/keys/keyindex.h"
 #include "core/keys/rowscout.h"
 
@@ -16,32 +17,15 @@ namespace {
 
 constexpr qint64 firstPage = 500;
 constexpr qint64 largePage = 100'000;
+constexpr qint64 manyInStep = largePage / 4;
 constexpr size_t inFlight = 4;
 constexpr size_t mostPages = 8;       // in flight, or waiting for their keys to be filed
 constexpr qsizetype stepKeys = 1'000; // some 0.2 ms of work
 constexpr qsizetype pendingBound =
     4 * 1024 * 1024; // bytes waiting in one page before its server is held back
 constexpr int sweepKeys = 2'000;
-constexpr int uncountedTime = 2'000; // milliseconds of a streamed load; a count costs a sixth of the listing
+constexpr int uncountedTime = 5'000; // milliseconds without a total; a count costs a sixth of the listing
 constexpr int streamDeadline = 600'000;
-
-/// Bytes of one kind are likely neighbours in names; the ends of the kinds are where to cut.
-uchar endOfClass(uchar byte)
-{
-    if (byte < '0')
-        return '0';
-    if (byte <= '9')
-        return '9' + 1;
-    if (byte < 'A')
-        return 'A';
-    if (byte <= 'Z')
-        return 'Z' + 1;
-    if (byte < 'a')
-        return 'a';
-    if (byte <= 'z')
-        return 'z' + 1;
-    return 0xff;
-}
 
 } // namespace
 
@@ -100,15 +84,19 @@ void IndexLoader::start(const KeyRanges &ranges, bool compare, Position notBefor
     if (compare)
         m_index.beginComparison();
     m_streams = m_store.features().streams;
+    const bool scouts = m_scout && !m_streams && m_index.rowCount(rootDirectory) == 0;
+    m_isLed = scouts && m_isLarge && ranges.size() == 1;
+    if (m_streams || m_isLed)
+        m_countLater.start(uncountedTime);
     if (m_streams) {
         addStreams();
     } else {
         for (const KeyRange &range : ranges)
             m_waiting.push_back({range, firstPage, false});
     }
-    pump();
-    if (m_scout && !m_streams && m_index.rowCount(rootDirectory) == 0)
+    if (scouts)
         m_scout->start(ranges);
+    pump();
     if (m_pages.empty()) // no key can be in the ranges
         QMetaObject::invokeMethod(this, &IndexLoader::takePending, Qt::QueuedConnection);
 }
@@ -126,7 +114,29 @@ void IndexLoader::addStreams()
         if (range.contains(successorOf(least)))
             m_waiting.push_back({range.startingAt(successorOf(least))});
     }
-    m_countLater.start(uncountedTime);
+}
+
+/// Without a key to go toward, the first page that waits is asked for after all.
+void IndexLoader::followScout()
+{
+    if (!m_isLed)
+        return;
+    m_isLed = !m_scout->lastWritten().isEmpty();
+    if (m_isLed) {
+        m_waiting.clear();
+        addStep(m_ranges.front());
+    } else {
+        m_countLater.stop();
+    }
+    pump();
+}
+
+void IndexLoader::addStep(const KeyRange &rest)
+{
+    if (const std::optional<KeyRange> step = stepToward(m_scout->lastWritten(), rest))
+        m_waiting.push_back({.range = *step, .limit = largePage, .isStep = true});
+    else
+        add(rest);
 }
 
 void IndexLoader::count()
@@ -143,7 +153,7 @@ void IndexLoader::count()
 
 void IndexLoader::resume()
 {
-    if (m_streams && m_total == 0)
+    if ((m_streams || m_isLed) && m_total == 0)
         m_countLater.start(uncountedTime);
     m_refused.reset();
     m_active = true;
@@ -170,10 +180,12 @@ void IndexLoader::open(const QByteArray &prefix)
         m_waiting, [&wanted](const Interval &interval) { return !wanted.within(interval.range).isEmpty(); });
 }
 
-void IndexLoader::useScout()
+void IndexLoader::useScout(bool isLarge)
 {
+    m_isLarge = isLarge;
     m_scout = std::make_unique<RowScout>(m_store, m_index);
     connect(m_scout.get(), &RowScout::found, this, &IndexLoader::announceRows);
+    connect(m_scout.get(), &RowScout::searched, this, &IndexLoader::followScout);
 }
 
 void IndexLoader::announceRows()
@@ -196,12 +208,22 @@ void IndexLoader::stopScout(Position listed)
 
 void IndexLoader::pump()
 {
+    if (m_isLed && m_scout->isSearching())
+        return;
     // Before the first page nothing is known: neither the position nor where to split.
     const size_t allowed = m_position.isValid() ? inFlight : 1;
     const auto underWay = [this] {
         return size_t(std::ranges::count_if(m_pages, [](const auto &page) { return !page->ended; }));
     };
-    while (m_active && underWay() < allowed && m_pages.size() < mostPages && !m_waiting.empty()) {
+    // A large store gets the next range when it begins to send the last. Two at once save a tenth of the
+    // time, but cost the server more and take all cores of a small one.
+    const auto isServerBusy = [this] {
+        return m_isLed && std::ranges::any_of(m_pages, [](const auto &page) {
+                   return !page->ended && page->received == 0 && page->listing->pending().isEmpty();
+               });
+    };
+    while (m_active && underWay() < allowed && !isServerBusy() && m_pages.size() < mostPages &&
+           !m_waiting.empty()) {
         const Interval interval = m_waiting.front();
         m_waiting.pop_front();
         if (!interval.range.isEmpty())
@@ -302,7 +324,7 @@ void IndexLoader::takePending()
     }
     if (left)
         (void)m_pacer.ready(); // asks for wake()
-    if (taken && m_streams)
+    if (taken && (m_streams || m_isLed))
         announceRows();
     else if (taken)
         emit progressed();
@@ -365,7 +387,8 @@ bool IndexLoader::isSameHistory(const Page &page)
     if (!isOther && !isContradicted && (!position.isValid() || position >= reached)) {
         if (cluster != 0)
             m_clusterId = cluster;
-        stopScout(position);
+        if (!page.interval.isStep || !page.listing->pending().isEmpty())
+            stopScout(position);
         return true;
     }
     m_otherHistory = true;
@@ -438,11 +461,11 @@ void IndexLoader::settle(Page &page)
         } else if (!page.probeUntil.isEmpty()) {
             // Names differ here. How many there are is not known, and need not be.
             add(KeyRange::span(rest.begin, page.probeBeyond));
-            split(page.probeBeyond, rest.startingAt(page.probeBeyond), page.probeCount);
+            split(rest.startingAt(page.probeBeyond), page.probeCount);
         } else {
             // The keys beyond the probed prefix begin here; those before it are the rest of its own subtree.
             plan(page.probeKey, KeyRange::span(rest.begin, page.probeBeyond), page.probeCount - total);
-            split(page.probeBeyond, rest.startingAt(page.probeBeyond), total);
+            split(rest.startingAt(page.probeBeyond), total);
         }
         return;
     }
@@ -459,6 +482,11 @@ void IndexLoader::settle(Page &page)
         m_position = page.listing->position();
     if (!page.interval.isCounted)
         m_total += page.interval.before + total;
+    if (page.interval.isStep) {
+        // If the names with 0 are many, so are probably those with the other digits.
+        const KeyRange rest = m_ranges.front().startingAt(page.interval.range.end);
+        total >= manyInStep ? split(rest, std::numeric_limits<qint64>::max()) : addStep(rest);
+    }
     if (!m_haveFirstRows && (m_loaded > 0 || (m_pages.empty() && m_waiting.empty()))) {
         m_haveFirstRows = true;
         const QPointer<IndexLoader> alive(this);
@@ -488,33 +516,12 @@ void IndexLoader::plan(const QByteArray &lastKey, const KeyRange &rest, qint64 c
     startProbe(lastKey, rest, count, 1, Probe::Next);
 }
 
-/// Cuts `rest`, which begins at `beyond`, where its keys are likely to differ: in the last byte of `beyond`.
-void IndexLoader::split(const QByteArray &beyond, const KeyRange &rest, qint64 count)
+void IndexLoader::split(const KeyRange &rest, qint64 count)
 {
-    const qint64 pageSize = std::min<qint64>(largePage, m_store.pageLimit());
-    if (count <= pageSize) {
-        add(rest);
-        return;
-    }
-    // One range per byte within the kind of byte the names go on with, then coarser ones per kind.
-    const QByteArray stem = beyond.first(beyond.size() - 1);
-    QByteArray begin = rest.begin;
-    const auto cutAt = [&](uchar byte) {
-        const QByteArray end = stem + char(byte);
-        if (end > begin && rest.contains(end)) {
-            add(KeyRange::span(begin, end));
-            begin = end;
-        }
-    };
-    uchar byte = uchar(beyond.back());
-    const uchar classEnd = endOfClass(byte);
-    while (byte < classEnd)
-        cutAt(++byte);
-    while (byte < 0xff) {
-        byte = endOfClass(byte);
-        cutAt(byte);
-    }
-    add(rest.startingAt(begin));
+    if (count <= std::min<qint64>(largePage, m_store.pageLimit()))
+        return add(rest);
+    for (const KeyRange &part : cutAtLastByte(rest))
+        add(part);
 }
 
 void IndexLoader::add(const KeyRange &range)
@@ -538,7 +545,7 @@ void IndexLoader::checkEnd()
 {
     if (!m_active || !m_pages.empty() || !m_waiting.empty())
         return;
-    if (m_streams) {
+    if (m_streams || m_isLed) {
         m_countLater.stop();
         m_count.cancel();
         m_total = m_loaded;

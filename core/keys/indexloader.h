@@ -24,6 +24,10 @@ class RowScout;
 /// after `/users/a17` it may go on with `/users/b`, `/users/c` and so on. The pieces always cover the whole
 /// range, so a bad cut costs time but never a key.
 ///
+/// Even the first page costs a count of all keys. In a large store the loader therefore waits until its
+/// RowScout knows a key, and steps toward that key in narrow ranges until it meets many keys, see
+/// stepToward().
+///
 /// A store without pages is asked for each range as a whole. So is a store with streams, which then
 /// need not count at all. Only a load that takes long asks for the total.
 class IndexLoader final : public KeyLoader
@@ -41,15 +45,16 @@ public:
     /// The keys of this directory are asked for before the others that wait.
     void open(const QByteArray &prefix) override;
     /// From now on, a RowScout looks for rows while an empty index waits for its first page. So the index may
-    /// have some keys that are newer than position().
-    void useScout();
+    /// have some keys that are newer than position(). `isLarge`: the store may have several 100,000 keys.
+    void useScout(bool isLarge);
     /// Says from which cluster the keys in the index are, if this loader has not read them.
     void setClusterId(quint64 clusterId) { m_clusterId = clusterId; }
     [[nodiscard]] bool isActive() const override { return m_active; }
     /// A store without history has one position for each range. This is that of the first range. The others
     /// were read later, so watches from here on miss no change.
     [[nodiscard]] Position position() const override { return m_position; }
-    /// Counts a range once its first page has come. With streams it is 0 until all ranges are counted.
+    /// Counts a range once its first page has come. With streams or steps it is 0 until all ranges are
+    /// counted.
     [[nodiscard]] qint64 total() const override { return m_total; }
     [[nodiscard]] quint64 clusterId() const override { return m_clusterId; }
     [[nodiscard]] bool isOtherHistory() const override { return m_otherHistory; }
@@ -63,6 +68,7 @@ private:
         KeyRange range;
         qint64 limit = 0;      ///< 0 = a stream
         bool isCounted = true; ///< m_total has the keys of this interval
+        bool isStep = false;   ///< what follows it is not planned yet
         qint64 before = 0;     ///< keys that an earlier page brought before it failed
     };
     struct Page;
@@ -73,6 +79,8 @@ private:
 
     void pump();
     void addStreams();
+    void followScout();
+    void addStep(const KeyRange &rest);
     void count();
     void announceRows();
     void stopScout(Position listed);
@@ -87,7 +95,7 @@ private:
     [[nodiscard]] static bool isInOrder(const Page &page, qsizetype until);
     void requeue(Page &page);
     void plan(const QByteArray &lastKey, const KeyRange &rest, qint64 count);
-    void split(const QByteArray &beyond, const KeyRange &rest, qint64 count);
+    void split(const KeyRange &rest, qint64 count);
     void add(const KeyRange &range);
     void fail(const Error &error);
     void checkEnd();
@@ -115,6 +123,8 @@ private:
     bool m_streams = false;
     bool m_haveFirstRows = false;
     bool m_otherHistory = false;
+    bool m_isLarge = false;
+    bool m_isLed = false; // by the scout, without a first page
 };
 
 } // namespace etcdscope

@@ -70,7 +70,7 @@ public:
     /// is borrowed. Call this before start(), and only for a store with history.
     void useCache(IndexCache &cache);
     /// See IndexLoader::useScout().
-    void useScout() { m_wholeLoader.useScout(); }
+    void useScout(bool isLarge = false) { m_wholeLoader.useScout(isLarge); }
 
     /// Loads `ranges`. Keys that the index holds already are compared, and keys outside of `ranges` are
     /// removed. Another mode than before empties the index first. Without any range the index becomes empty.

@@ -40,12 +40,15 @@ void RowScout::start(const KeyRanges &ranges)
 {
     stop();
     m_unknown = ranges;
-    if (!ranges.isEmpty())
+    m_lastWritten.clear();
+    m_isSearching = !ranges.isEmpty();
+    if (m_isSearching)
         after(scoutPatience, &RowScout::askPosition);
 }
 
 Position RowScout::stop()
 {
+    m_isSearching = false;
     m_pause.stop();
     m_asking.cancel();
     m_watch.reset();
@@ -60,7 +63,7 @@ void RowScout::askPosition()
     m_asking = m_store.get(begin.isEmpty() ? successorOf({}) : begin, {.isAutomatic = true});
     m_asking.then(this, [this](const Result<ReadResult> &result) {
         if (!result)
-            return;
+            return endSearch();
         m_position = result->position;
         after(0, &RowScout::watchLastWrites);
     });
@@ -86,7 +89,7 @@ void RowScout::takeLastWrite()
     while (last >= 0 && writes.at(last).modRevision > m_position.value)
         --last;
     if (last >= 0) {
-        const QByteArray key = writes.key(last).toByteArray();
+        const QByteArray &key = m_lastWritten = writes.key(last).toByteArray();
         m_waiting.push_back(KeyRange::single(key));
         // Most writes go to the largest directory, which would take as long to count as everything.
         if (const KeyPiece top = keyPiece(key, 0, m_index.separator()); top.isDirectory)
@@ -94,6 +97,13 @@ void RowScout::takeLastWrite()
     }
     addLetters();
     probe();
+    endSearch();
+}
+
+void RowScout::endSearch()
+{
+    m_isSearching = false;
+    emit searched();
 }
 
 /// No key is in two of these ranges. So together they cost the server at most one more count.

@@ -35,15 +35,22 @@ public:
     void start(const KeyRanges &ranges);
     /// Stops, and returns the position of the keys that were put into the index; invalid if there are none.
     Position stop();
+    /// True from start() until searched() or stop().
+    [[nodiscard]] bool isSearching() const { return m_isSearching; }
+    /// A key that was written shortly before start(); empty if none is known.
+    [[nodiscard]] const QByteArray &lastWritten() const { return m_lastWritten; }
 
 signals:
     /// More keys are in the index.
     void found();
+    /// The search for lastWritten() has ended, with or without a key.
+    void searched();
 
 private:
     void askPosition();
     void watchLastWrites();
     void takeLastWrite();
+    void endSearch();
     void addLetters();
     void probe();
     void takeProbe(Listing *listing, bool isGood);
@@ -53,6 +60,7 @@ private:
     KeyIndex &m_index;
     KeyRanges m_unknown; // what is still to be cut by letters
     Position m_position;
+    QByteArray m_lastWritten;
     Call<ReadResult> m_asking;
     std::unique_ptr<ChangeStream> m_watch;
     std::deque<KeyRange> m_waiting;
@@ -60,6 +68,7 @@ private:
     QTimer m_pause;
     void (RowScout::*m_step)() = nullptr; // after m_pause
     bool m_hasFound = false;
+    bool m_isSearching = false;
 };
 
 } // namespace etcdscope

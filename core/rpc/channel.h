@@ -157,6 +157,9 @@ public:
     /// The version that the server named when the channel was opened; empty = it did not.
     [[nodiscard]] const QByteArray &probedVersion() const { return m_probedVersion; }
     void setProbedVersion(const QByteArray &version) { m_probedVersion = version; }
+    /// The size of the server's database at that time, in bytes; 0 = not known.
+    [[nodiscard]] qint64 probedSize() const { return m_probedSize; }
+    void setProbedSize(qint64 bytes) { m_probedSize = bytes; }
 
 protected:
     /// Returns the wire bytes of the one answer.
@@ -167,6 +170,7 @@ protected:
 
 private:
     QByteArray m_probedVersion;
+    qint64 m_probedSize = 0;
 };
 
 } // namespace etcdscope

@@ -99,8 +99,10 @@ private:
                                                                m_options);
         m_status.then(this,
                       [channel, next = std::move(next)](const Result<etcdserverpb::StatusResponse> &status) {
-                          if (status)
+                          if (status) {
                               channel->setProbedVersion(QByteArray::fromStdString(status->version()));
+                              channel->setProbedSize(status->dbsizeinuse());
+                          }
                           next(status ? std::nullopt : std::optional(status.error()));
                       });
     }

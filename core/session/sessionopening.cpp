@@ -93,7 +93,7 @@ void Session::v3Found(const QUrl &endpoint)
     m_settings.endpoints.use(endpoint);
     addLink(m_v3->makeLink(m_settings, scopeOf(Api::V3)));
     LiveFeed &feed = m_links.back()->keys().feed();
-    feed.useScout();
+    feed.useScout(m_v3->isLarge());
     if (m_cache)
         feed.useCache(*m_cache);
     if (m_v2 && m_v2->isFound())

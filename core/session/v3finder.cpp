@@ -63,6 +63,12 @@ void V3Finder::stop()
     m_inquiry.cancel();
 }
 
+bool V3Finder::isLarge() const
+{
+    constexpr qint64 largeDatabase = 64 << 20;
+    return m_channel->probedSize() >= largeDatabase;
+}
+
 std::unique_ptr<Link> V3Finder::makeLink(const SessionSettings &settings, const Link::Scope &scope) const
 {
     ClusterChannel::Connect connectTo;

@@ -38,6 +38,8 @@ public:
     void look(const SessionSettings &settings);
     void stop();
 
+    /// Whether the database of the cluster that was found has room for several 100,000 keys.
+    [[nodiscard]] bool isLarge() const;
     /// Makes a link to the cluster that was found. Precondition: found() was emitted.
     [[nodiscard]] std::unique_ptr<Link> makeLink(const SessionSettings &settings,
                                                  const Link::Scope &scope) const;

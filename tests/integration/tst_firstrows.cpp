@@ -141,6 +141,41 @@ private slots:
         QCOMPARE(firstRows.size(), 1);
     }
 
+    void aLargeStoreIsNotCountedBeforeItIsListed_data()
+    {
+        QTest::addColumn<QByteArray>("writtenLast");
+        QTest::addColumn<int>("maxWalks"); // of the server through all keys;
+        QTest::newRow("among the many") << QByteArray("/large/svc019/last") << 1;
+        QTest::newRow("before them") << QByteArray("/apps/last") << 2;
+        QTest::newRow("after them") << QByteArray("\xff\xff") << 2;
+        QTest::newRow("no last write") << QByteArray() << 2;
+    }
+
+    void aLargeStoreIsNotCountedBeforeItIsListed()
+    {
+        QFETCH(QByteArray, writtenLast);
+        QFETCH(int, maxWalks);
+        if (writtenLast.startsWith("/large/"))
+            QVERIFY(fill(20, 3'000));
+        QVERIFY(m_real.put(
+            {{"/gone/1", ""}, {"/gone/2", ""}, {"/gone/3", ""}, {"/gone/4", ""}, {"/gone/5", ""}}));
+        for (const char *key : {"/gone/1", "/gone/2", "/gone/3", "/gone/4", "/gone/5"})
+            m_server.etcdctl({"del", key});
+        QVERIFY(writtenLast.isEmpty() || m_real.put({{writtenLast, "v"}}));
+        SlowCountStore store(m_real.store(), false);
+        KeyIndex index;
+        LiveFeed feed(store, index);
+        feed.useScout(true);
+        const QSignalSpy firstRows(&feed, &LiveFeed::firstRows);
+        feed.start(KeyRange::all());
+        QTRY_COMPARE_WITH_TIMEOUT(feed.state(), LiveFeed::State::Live, 60'000);
+        QCOMPARE(textOf(index), textOf(m_server));
+        QCOMPARE(feed.loader().total(), index.keyCount());
+        QCOMPARE(firstRows.size(), 1);
+        QVERIFY2(store.counted <= maxWalks * index.keyCount() + 100,
+                 QByteArray::number(store.counted).constData());
+    }
+
     void aLargeDirectoryIsNotCountedForEachPage()
     {
         constexpr int directories = 90;

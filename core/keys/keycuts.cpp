@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/keys/keycuts.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype maxStepBytes = 16; // each step takes a round trip
+
+/// Bytes of one kind are likely neighbours in names; the ends of the kinds are where to cut.
+uchar endOfClass(uchar byte)
+{
+    if (byte < '0')
+        return '0';
+    if (byte <= '9')
+        return '9' + 1;
+    if (byte < 'A')
+        return 'A';
+    if (byte <= 'Z')
+        return 'Z' + 1;
+    if (byte < 'a')
+        return 'a';
+    if (byte <= 'z')
+        return 'z' + 1;
+    return 0xff;
+}
+
+} // namespace
+
+std::vector<KeyRange> cutAtLastByte(const KeyRange &range)
+{
+    // One range per byte within the kind of byte the names go on with, then coarser ones per kind.
+    std::vector<KeyRange> parts;
+    const QByteArray stem = range.begin.chopped(1);
+    QByteArray begin = range.begin;
+    const auto cutAt = [&](uchar byte) {
+        const QByteArray end = stem + char(byte);
+        if (end > begin && range.contains(end)) {
+            parts.push_back(KeyRange::span(begin, end));
+            begin = end;
+        }
+    };
+    auto byte = uchar(range.begin.back());
+    const uchar classEnd = endOfClass(byte);
+    while (byte < classEnd)
+        cutAt(++byte);
+    while (byte < 0xff) {
+        byte = endOfClass(byte);
+        cutAt(byte);
+    }
+    parts.push_back(range.startingAt(begin));
+    return parts;
+}
+
+std::optional<KeyRange> stepToward(const QByteArray &key, const KeyRange &range)
+{
+    for (qsizetype depth = 0; depth < std::min(key.size(), maxStepBytes); ++depth) {
+        const QByteArray end = key.first(depth) + '1';
+        if (end <= key && end > range.begin && range.contains(end))
+            return KeyRange::span(range.begin, end);
+    }
+    return std::nullopt;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/keyrange.h"
+
+#include <optional>
+#include <vector>
+
+/// Guesses where to cut a range whose keys are not known. The parts always cover the range, so a bad guess
+/// costs time but never a key.
+namespace etcdscope {
+
+/// Cuts `range` where its keys are likely to differ: in the last byte of its begin, which must not be empty.
+/// For example, the range from `/users/b` on is cut at `/users/c`, `/users/d` and so on.
+[[nodiscard]] std::vector<KeyRange> cutAtLastByte(const KeyRange &range);
+
+/// Returns the next part at the begin of `range` that lies before `key`, and that is likely to be empty or to
+/// hold the names numbered with 0. For `/a/27` these parts end at `/1`, `/a/1` and `/a/21`. Empty when there
+/// is no such part within the first bytes of `key`.
+[[nodiscard]] std::optional<KeyRange> stepToward(const QByteArray &key, const KeyRange &range);
+
+} // namespace etcdscope
