@@ -89,14 +89,14 @@ struct Options
         QStringLiteral("FOLDER")};
     QCommandLineOption measureFolder{
         QStringLiteral("measure-folder"),
-        CommandLineText::tr("With --measure: scrolls and selects in this directory while it writes and "
+        CommandLineText::tr("With --measure: scrolls and selects in this folder while it writes and "
                             "deletes test keys there."),
         QStringLiteral("PREFIX")};
     QCommandLineOption expand{QStringLiteral("expand"),
-                              CommandLineText::tr("Opens the directory with this prefix. Can be repeated."),
+                              CommandLineText::tr("Opens the folder with this prefix. Can be repeated."),
                               QStringLiteral("PREFIX")};
     QCommandLineOption load{QStringLiteral("load"),
-                            CommandLineText::tr("Which keys to load: everything, or on-demand (directories "
+                            CommandLineText::tr("Which keys to load: everything, or on-demand (folders "
                                                 "when opened, for slow networks and very large clusters)."),
                             QStringLiteral("MODE"), QStringLiteral("everything")};
     QCommandLineOption expandChildren{QStringLiteral("expand-children"), {}, QStringLiteral("PREFIX")};

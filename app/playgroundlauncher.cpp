@@ -107,7 +107,7 @@ QString PlaygroundLauncher::welcomeText()
               "  /services   the shop's programs, one JSON document per instance\n"
               "  /live       changes every second\n"
               "  /sessions   keys with a lease, deleted when it expires\n"
-              "  /metrics    a directory with 5,000 keys\n"
+              "  /metrics    a folder with 5,000 keys\n"
               "  /binary     values that are not text\n"
               "  /registry   an object as Kubernetes stores it\n"
               "  /odd        unusual keys (some others do not start with a slash)\n");

@@ -717,16 +717,16 @@
         <translation>Mit --measure: speichert Schlüsselnamen in diesem Ordner und misst auch das Schließen.</translation>
     </message>
     <message>
-        <source>With --measure: scrolls and selects in this directory while it writes and deletes test keys there.</source>
-        <translation>Mit --measure: scrollt und wählt in diesem Verzeichnis aus, während dort Testschlüssel geschrieben und gelöscht werden.</translation>
+        <source>With --measure: scrolls and selects in this folder while it writes and deletes test keys there.</source>
+        <translation>Mit --measure: scrollt und wählt in diesem Ordner aus, während dort Testschlüssel geschrieben und gelöscht werden.</translation>
     </message>
     <message>
-        <source>Opens the directory with this prefix. Can be repeated.</source>
-        <translation>Öffnet das Verzeichnis mit diesem Präfix. Mehrfach möglich.</translation>
+        <source>Opens the folder with this prefix. Can be repeated.</source>
+        <translation>Öffnet den Ordner mit diesem Präfix. Mehrfach möglich.</translation>
     </message>
     <message>
-        <source>Which keys to load: everything, or on-demand (directories when opened, for slow networks and very large clusters).</source>
-        <translation>Welche Schlüssel geladen werden: everything oder on-demand (Verzeichnisse beim Öffnen, für langsame Netze und sehr große Cluster).</translation>
+        <source>Which keys to load: everything, or on-demand (folders when opened, for slow networks and very large clusters).</source>
+        <translation>Welche Schlüssel geladen werden: everything oder on-demand (Ordner beim Öffnen, für langsame Netze und sehr große Cluster).</translation>
     </message>
     <message>
         <source>Workspace to show: keys, watch, leases, locks, changes, cluster, access, transfer or log.</source>
@@ -6769,8 +6769,8 @@ Nicht verfügbar: %2</translation>
         <translation>Geben Sie zum Fortfahren die Anzahl der Schlüssel ein (%1):</translation>
     </message>
     <message>
-        <source>To continue, type the directory name or the number of keys (%1):</source>
-        <translation>Geben Sie zum Fortfahren den Verzeichnisnamen oder die Anzahl der Schlüssel ein (%1):</translation>
+        <source>To continue, type the folder name or the number of keys (%1):</source>
+        <translation>Geben Sie zum Fortfahren den Ordnernamen oder die Anzahl der Schlüssel ein (%1):</translation>
     </message>
     <message>
         <source>To continue, type the cluster name (%1):</source>
@@ -8113,8 +8113,8 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::ExactRow</name>
     <message>
-        <source>Open the directory</source>
-        <translation>Verzeichnis öffnen:</translation>
+        <source>Open the folder</source>
+        <translation>Ordner öffnen:</translation>
     </message>
     <message>
         <source>Open the exact key</source>
@@ -9249,8 +9249,8 @@ Nicht verfügbar: %2</translation>
         <translation>L&amp;aden stoppen</translation>
     </message>
     <message>
-        <source>Load Directories When O&amp;pened</source>
-        <translation>&amp;Verzeichnisse beim Öffnen laden</translation>
+        <source>Load Folders When O&amp;pened</source>
+        <translation>&amp;Ordner beim Öffnen laden</translation>
     </message>
     <message>
         <source>Show Hidden &amp;Keys</source>
@@ -9313,8 +9313,8 @@ Nicht verfügbar: %2</translation>
         <translation>Kein Schlüssel ist ausgewählt.</translation>
     </message>
     <message>
-        <source>This is a directory, not a key.</source>
-        <translation>Das ist ein Verzeichnis, kein Schlüssel.</translation>
+        <source>This is a folder, not a key.</source>
+        <translation>Das ist ein Ordner, kein Schlüssel.</translation>
     </message>
     <message>
         <source>This key was deleted.</source>
@@ -9333,8 +9333,8 @@ Nicht verfügbar: %2</translation>
         <translation>Der Schlüssel enthält ein NUL-Byte. Befehle können es nicht enthalten.</translation>
     </message>
     <message>
-        <source>Select a directory first.</source>
-        <translation>Wählen Sie zuerst ein Verzeichnis.</translation>
+        <source>Select a folder first.</source>
+        <translation>Wählen Sie zuerst einen Ordner.</translation>
     </message>
     <message>
         <source>The v2 API keeps no old values.</source>
@@ -10161,12 +10161,12 @@ Nicht verfügbar: %2</translation>
         <translation>%1 · %2</translation>
     </message>
     <message>
-        <source>directory with 1 key</source>
-        <translation>Verzeichnis mit 1 Schlüssel</translation>
+        <source>folder with 1 key</source>
+        <translation>Ordner mit 1 Schlüssel</translation>
     </message>
     <message>
-        <source>directory with %1 keys</source>
-        <translation>Verzeichnis mit %1 Schlüsseln</translation>
+        <source>folder with %1 keys</source>
+        <translation>Ordner mit %1 Schlüsseln</translation>
     </message>
     <message>
         <source>contains an unsaved edit</source>
@@ -10239,12 +10239,12 @@ Nicht verfügbar: %2</translation>
         <translation>Alle Schlüssel</translation>
     </message>
     <message>
-        <source>Directories when opened</source>
-        <translation>Verzeichnisse beim Öffnen</translation>
+        <source>Folders when opened</source>
+        <translation>Ordner beim Öffnen</translation>
     </message>
     <message>
-        <source>For slow networks and very large clusters, load directories when opened.</source>
-        <translation>Bei langsamen Netzen und sehr großen Clustern Verzeichnisse erst beim Öffnen laden.</translation>
+        <source>For slow networks and very large clusters, load folders when opened.</source>
+        <translation>Bei langsamen Netzen und sehr großen Clustern Ordner erst beim Öffnen laden.</translation>
     </message>
     <message>
         <source>&amp;Prefixes:</source>
@@ -10271,8 +10271,8 @@ Nicht verfügbar: %2</translation>
         <translation>Eines je Zeile. Nur Schlüssel darunter werden gezeigt. Leer lassen für alle Schlüssel. Andere Bytes als \xNN schreiben.</translation>
     </message>
     <message>
-        <source>Separates directories in keys.</source>
-        <translation>Trennt Verzeichnisse in Schlüsseln.</translation>
+        <source>Separates folders in keys.</source>
+        <translation>Trennt Ordner in Schlüsseln.</translation>
     </message>
 </context>
 <context>
@@ -10965,8 +10965,8 @@ Nicht verfügbar: %2</translation>
         <translation>Diese Namen wurden beim letzten Schließen der Verbindung gesichert. Was sich seither geändert hat, wird gerade gelesen.</translation>
     </message>
     <message>
-        <source>%1 keys loaded at %2, directories load when opened</source>
-        <translation>%1 Schlüssel bei %2 geladen, Verzeichnisse laden beim Öffnen</translation>
+        <source>%1 keys loaded at %2, folders load when opened</source>
+        <translation>%1 Schlüssel bei %2 geladen, Ordner laden beim Öffnen</translation>
     </message>
     <message>
         <source>%1 of %2 keys loaded at %3</source>
@@ -11012,10 +11012,10 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time(s). Try “Load Directories When Opened” in the Key menu.</source>
+        <source>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time(s). Try “Load Folders When Opened” in the Key menu.</source>
         <translation>
-            <numerusform>Der Cluster kompaktiert seinen Verlauf schneller, als sich alle Schlüssel laden lassen. Das Laden begann %n-mal neu. Versuchen Sie „Verzeichnisse beim Öffnen laden“ im Menü „Schlüssel“.</numerusform>
-            <numerusform>Der Cluster kompaktiert seinen Verlauf schneller, als sich alle Schlüssel laden lassen. Das Laden begann %n-mal neu. Versuchen Sie „Verzeichnisse beim Öffnen laden“ im Menü „Schlüssel“.</numerusform>
+            <numerusform>Der Cluster kompaktiert seinen Verlauf schneller, als sich alle Schlüssel laden lassen. Das Laden begann %n-mal neu. Versuchen Sie „Ordner beim Öffnen laden“ im Menü „Schlüssel“.</numerusform>
+            <numerusform>Der Cluster kompaktiert seinen Verlauf schneller, als sich alle Schlüssel laden lassen. Das Laden begann %n-mal neu. Versuchen Sie „Ordner beim Öffnen laden“ im Menü „Schlüssel“.</numerusform>
         </translation>
     </message>
     <message>
@@ -13152,7 +13152,7 @@ Change, delete and watch whatever you like.
   /services   the shop&apos;s programs, one JSON document per instance
   /live       changes every second
   /sessions   keys with a lease, deleted when it expires
-  /metrics    a directory with 5,000 keys
+  /metrics    a folder with 5,000 keys
   /binary     values that are not text
   /registry   an object as Kubernetes stores it
   /odd        unusual keys (some others do not start with a slash)
@@ -13167,7 +13167,7 @@ Es wird gelöscht, wenn Sie den Tab schließen.
   /services   die Programme des Ladens, je Instanz ein JSON-Dokument
   /live       ändert sich jede Sekunde
   /sessions   Schlüssel mit Lease, die mit ihr ablaufen
-  /metrics    ein Verzeichnis mit 5.000 Schlüsseln
+  /metrics    ein Ordner mit 5.000 Schlüsseln
   /binary     Werte, die kein Text sind
   /registry   ein Objekt, wie Kubernetes es speichert
   /odd        ungewöhnliche Schlüssel (weitere beginnen ohne Schrägstrich)
@@ -13558,16 +13558,16 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>&amp;Neuer Name:</translation>
     </message>
     <message>
-        <source>Move to &amp;directory:</source>
-        <translation>In &amp;Verzeichnis verschieben:</translation>
+        <source>Move to fol&amp;der:</source>
+        <translation>In Ordner &amp;verschieben:</translation>
     </message>
     <message>
         <source>New name</source>
         <translation>Neuer Name</translation>
     </message>
     <message>
-        <source>Move to directory</source>
-        <translation>In Verzeichnis verschieben</translation>
+        <source>Move to folder</source>
+        <translation>In Ordner verschieben</translation>
     </message>
     <message>
         <source>The new name “%1” is kept.</source>
@@ -13586,8 +13586,8 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Der Name ist unverändert.</translation>
     </message>
     <message>
-        <source>They are already in this directory.</source>
-        <translation>Sie sind bereits in diesem Verzeichnis.</translation>
+        <source>They are already in this folder.</source>
+        <translation>Sie sind bereits in diesem Ordner.</translation>
     </message>
     <message>
         <source>The new names could not be checked. %1</source>
@@ -14070,8 +14070,8 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Nichts kopiert: Das Limit liegt bei %1 Zeilen</translation>
     </message>
     <message>
-        <source>Nothing was copied: only directories are selected</source>
-        <translation>Nichts kopiert: Es sind nur Verzeichnisse ausgewählt</translation>
+        <source>Nothing was copied: only folders are selected</source>
+        <translation>Nichts kopiert: Es sind nur Ordner ausgewählt</translation>
     </message>
 </context>
 <context>
@@ -14573,12 +14573,12 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Der Verlauf von Revision %1 bis %2 wurde kompaktiert, während diese Sitzung getrennt war. Die Schlüssel wurden neu geladen, die Änderungen dazwischen lassen sich aber nicht anzeigen.</translation>
     </message>
     <message>
-        <source>Loading all %1 keys needs more than %2 of memory, and keeps the server busy. You can load only the directories that you open.</source>
-        <translation>Alle %1 Schlüssel zu laden braucht mehr als %2 Arbeitsspeicher und belastet den Server. Sie können auch nur die Verzeichnisse laden, die Sie öffnen.</translation>
+        <source>Loading all %1 keys needs more than %2 of memory, and keeps the server busy. You can load only the folders that you open.</source>
+        <translation>Alle %1 Schlüssel zu laden braucht mehr als %2 Arbeitsspeicher und belastet den Server. Sie können auch nur die Ordner laden, die Sie öffnen.</translation>
     </message>
     <message>
-        <source>Load Directories When Opened</source>
-        <translation>Verzeichnisse beim Öffnen laden</translation>
+        <source>Load Folders When Opened</source>
+        <translation>Ordner beim Öffnen laden</translation>
     </message>
     <message>
         <source>This endpoint now has different data, for example because the cluster was restored from a backup. The keys were reloaded. Compare your unsaved edits before you save them.</source>
@@ -14787,8 +14787,8 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Sprache, Skalierung und Schrift ändern sich beim nächsten Start von Etcdscope.</translation>
     </message>
     <message>
-        <source>Separates directories in keys. A saved connection has its own separator.</source>
-        <translation>Trennt Verzeichnisse in Schlüsseln. Eine gespeicherte Verbindung hat ihr eigenes Trennzeichen.</translation>
+        <source>Separates folders in keys. A saved connection has its own separator.</source>
+        <translation>Trennt Ordner in Schlüsseln. Eine gespeicherte Verbindung hat ihr eigenes Trennzeichen.</translation>
     </message>
     <message>
         <source>The separator must be one byte, such as / or :</source>

@@ -549,10 +549,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time(s). Try “Load Directories When Opened” in the Key menu.</source>
+        <source>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time(s). Try “Load Folders When Opened” in the Key menu.</source>
         <translation>
-            <numerusform>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time. Try “Load Directories When Opened” in the Key menu.</numerusform>
-            <numerusform>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n times. Try “Load Directories When Opened” in the Key menu.</numerusform>
+            <numerusform>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time. Try “Load Folders When Opened” in the Key menu.</numerusform>
+            <numerusform>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n times. Try “Load Folders When Opened” in the Key menu.</numerusform>
         </translation>
     </message>
 </context>

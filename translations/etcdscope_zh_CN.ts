@@ -710,16 +710,16 @@
         <translation>配合 --measure：将键名保存在此文件夹，并测量关闭过程。</translation>
     </message>
     <message>
-        <source>With --measure: scrolls and selects in this directory while it writes and deletes test keys there.</source>
-        <translation>配合 --measure：在此目录中写入和删除测试键，同时滚动和选择。</translation>
+        <source>With --measure: scrolls and selects in this folder while it writes and deletes test keys there.</source>
+        <translation>配合 --measure：在此文件夹中写入和删除测试键，同时滚动和选择。</translation>
     </message>
     <message>
-        <source>Opens the directory with this prefix. Can be repeated.</source>
-        <translation>打开此前缀的目录。可重复指定。</translation>
+        <source>Opens the folder with this prefix. Can be repeated.</source>
+        <translation>打开此前缀的文件夹。可重复指定。</translation>
     </message>
     <message>
-        <source>Which keys to load: everything, or on-demand (directories when opened, for slow networks and very large clusters).</source>
-        <translation>加载哪些键：everything 或 on-demand（打开目录时才加载，适合慢速网络和超大集群）。</translation>
+        <source>Which keys to load: everything, or on-demand (folders when opened, for slow networks and very large clusters).</source>
+        <translation>加载哪些键：everything 或 on-demand（打开文件夹时才加载，适合慢速网络和超大集群）。</translation>
     </message>
     <message>
         <source>Workspace to show: keys, watch, leases, locks, changes, cluster, access, transfer or log.</source>
@@ -6724,8 +6724,8 @@ Not available: %2</source>
         <translation>要继续，请输入键的数量（%1）：</translation>
     </message>
     <message>
-        <source>To continue, type the directory name or the number of keys (%1):</source>
-        <translation>要继续，请输入目录名称或键的数量（%1）：</translation>
+        <source>To continue, type the folder name or the number of keys (%1):</source>
+        <translation>要继续，请输入文件夹名称或键的数量（%1）：</translation>
     </message>
     <message>
         <source>To continue, type the cluster name (%1):</source>
@@ -8060,8 +8060,8 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ExactRow</name>
     <message>
-        <source>Open the directory</source>
-        <translation>打开目录</translation>
+        <source>Open the folder</source>
+        <translation>打开文件夹</translation>
     </message>
     <message>
         <source>Open the exact key</source>
@@ -9194,8 +9194,8 @@ Not available: %2</source>
         <translation>停止加载(&amp;T)</translation>
     </message>
     <message>
-        <source>Load Directories When O&amp;pened</source>
-        <translation>打开目录时加载(&amp;P)</translation>
+        <source>Load Folders When O&amp;pened</source>
+        <translation>打开文件夹时加载(&amp;P)</translation>
     </message>
     <message>
         <source>Show Hidden &amp;Keys</source>
@@ -9258,8 +9258,8 @@ Not available: %2</source>
         <translation>未选择键。</translation>
     </message>
     <message>
-        <source>This is a directory, not a key.</source>
-        <translation>这是目录，不是键。</translation>
+        <source>This is a folder, not a key.</source>
+        <translation>这是文件夹，不是键。</translation>
     </message>
     <message>
         <source>This key was deleted.</source>
@@ -9278,8 +9278,8 @@ Not available: %2</source>
         <translation>此键含有 NUL 字节，命令中不能包含它。</translation>
     </message>
     <message>
-        <source>Select a directory first.</source>
-        <translation>请先选择目录。</translation>
+        <source>Select a folder first.</source>
+        <translation>请先选择文件夹。</translation>
     </message>
     <message>
         <source>The v2 API keeps no old values.</source>
@@ -10098,12 +10098,12 @@ Not available: %2</source>
         <translation>%1 · %2</translation>
     </message>
     <message>
-        <source>directory with 1 key</source>
-        <translation>含 1 个键的目录</translation>
+        <source>folder with 1 key</source>
+        <translation>含 1 个键的文件夹</translation>
     </message>
     <message>
-        <source>directory with %1 keys</source>
-        <translation>含 %1 个键的目录</translation>
+        <source>folder with %1 keys</source>
+        <translation>含 %1 个键的文件夹</translation>
     </message>
     <message>
         <source>contains an unsaved edit</source>
@@ -10176,12 +10176,12 @@ Not available: %2</source>
         <translation>所有键</translation>
     </message>
     <message>
-        <source>Directories when opened</source>
-        <translation>打开目录时加载</translation>
+        <source>Folders when opened</source>
+        <translation>打开文件夹时加载</translation>
     </message>
     <message>
-        <source>For slow networks and very large clusters, load directories when opened.</source>
-        <translation>网络较慢或集群很大时，建议在打开目录时才加载。</translation>
+        <source>For slow networks and very large clusters, load folders when opened.</source>
+        <translation>网络较慢或集群很大时，建议在打开文件夹时才加载。</translation>
     </message>
     <message>
         <source>&amp;Prefixes:</source>
@@ -10208,8 +10208,8 @@ Not available: %2</source>
         <translation>每行一个。只显示这些前缀下的键，留空则显示所有键。其他字节写作 \xNN。</translation>
     </message>
     <message>
-        <source>Separates directories in keys.</source>
-        <translation>用于分隔键中的目录。</translation>
+        <source>Separates folders in keys.</source>
+        <translation>用于分隔键中的文件夹。</translation>
     </message>
 </context>
 <context>
@@ -10901,8 +10901,8 @@ Not available: %2</source>
         <translation>这些键名是上次关闭此连接时保留的。正在读取此后的变更。</translation>
     </message>
     <message>
-        <source>%1 keys loaded at %2, directories load when opened</source>
-        <translation>已加载 %1 个键，%2，目录在打开时加载</translation>
+        <source>%1 keys loaded at %2, folders load when opened</source>
+        <translation>已加载 %1 个键，%2，文件夹在打开时加载</translation>
     </message>
     <message>
         <source>%1 of %2 keys loaded at %3</source>
@@ -10947,9 +10947,9 @@ Not available: %2</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time(s). Try “Load Directories When Opened” in the Key menu.</source>
+        <source>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time(s). Try “Load Folders When Opened” in the Key menu.</source>
         <translation>
-            <numerusform>集群压缩历史的速度快于加载全部键的速度。加载已重新开始 %n 次。请尝试“键”菜单中的“打开目录时加载”。</numerusform>
+            <numerusform>集群压缩历史的速度快于加载全部键的速度。加载已重新开始 %n 次。请尝试“键”菜单中的“打开文件夹时加载”。</numerusform>
         </translation>
     </message>
     <message>
@@ -13084,7 +13084,7 @@ Change, delete and watch whatever you like.
   /services   the shop&apos;s programs, one JSON document per instance
   /live       changes every second
   /sessions   keys with a lease, deleted when it expires
-  /metrics    a directory with 5,000 keys
+  /metrics    a folder with 5,000 keys
   /binary     values that are not text
   /registry   an object as Kubernetes stores it
   /odd        unusual keys (some others do not start with a slash)
@@ -13098,7 +13098,7 @@ Change, delete and watch whatever you like.
   /services   茶铺的各个程序，每个实例一份 JSON 文档
   /live       每秒都在变化
   /sessions   带租约的键，租约到期即被删除
-  /metrics    含 5,000 个键的目录
+  /metrics    含 5,000 个键的文件夹
   /binary     非文本的值
   /registry   按 Kubernetes 的方式存储的对象
   /odd        不寻常的键（另有一些不以斜杠开头）
@@ -13486,16 +13486,16 @@ Change, delete and watch whatever you like.
         <translation>新名称(&amp;N)：</translation>
     </message>
     <message>
-        <source>Move to &amp;directory:</source>
-        <translation>移动到目录(&amp;D)：</translation>
+        <source>Move to fol&amp;der:</source>
+        <translation>移动到文件夹(&amp;D)：</translation>
     </message>
     <message>
         <source>New name</source>
         <translation>新名称</translation>
     </message>
     <message>
-        <source>Move to directory</source>
-        <translation>移动到目录</translation>
+        <source>Move to folder</source>
+        <translation>移动到文件夹</translation>
     </message>
     <message>
         <source>The new name “%1” is kept.</source>
@@ -13514,8 +13514,8 @@ Change, delete and watch whatever you like.
         <translation>与现有名称相同。</translation>
     </message>
     <message>
-        <source>They are already in this directory.</source>
-        <translation>它们已在此目录中。</translation>
+        <source>They are already in this folder.</source>
+        <translation>它们已在此文件夹中。</translation>
     </message>
     <message>
         <source>The new names could not be checked. %1</source>
@@ -13994,8 +13994,8 @@ Change, delete and watch whatever you like.
         <translation>未复制：上限为 %1 行</translation>
     </message>
     <message>
-        <source>Nothing was copied: only directories are selected</source>
-        <translation>未复制：选中的都是目录</translation>
+        <source>Nothing was copied: only folders are selected</source>
+        <translation>未复制：选中的都是文件夹</translation>
     </message>
 </context>
 <context>
@@ -14497,12 +14497,12 @@ Change, delete and watch whatever you like.
         <translation>本会话断开期间，修订版本 %1 到 %2 的历史已被压缩。已重新加载键，但无法显示其间的变更。</translation>
     </message>
     <message>
-        <source>Loading all %1 keys needs more than %2 of memory, and keeps the server busy. You can load only the directories that you open.</source>
-        <translation>加载全部 %1 个键需要超过 %2 内存，还会加重服务器负担。可以只加载你打开的目录。</translation>
+        <source>Loading all %1 keys needs more than %2 of memory, and keeps the server busy. You can load only the folders that you open.</source>
+        <translation>加载全部 %1 个键需要超过 %2 内存，还会加重服务器负担。可以只加载你打开的文件夹。</translation>
     </message>
     <message>
-        <source>Load Directories When Opened</source>
-        <translation>打开目录时加载</translation>
+        <source>Load Folders When Opened</source>
+        <translation>打开文件夹时加载</translation>
     </message>
     <message>
         <source>This endpoint now has different data, for example because the cluster was restored from a backup. The keys were reloaded. Compare your unsaved edits before you save them.</source>
@@ -14711,8 +14711,8 @@ Change, delete and watch whatever you like.
         <translation>语言、缩放和字体在下次启动 Etcdscope 时生效。</translation>
     </message>
     <message>
-        <source>Separates directories in keys. A saved connection has its own separator.</source>
-        <translation>用于分隔键中的目录。已保存的连接使用各自的分隔符。</translation>
+        <source>Separates folders in keys. A saved connection has its own separator.</source>
+        <translation>用于分隔键中的文件夹。已保存的连接使用各自的分隔符。</translation>
     </message>
     <message>
         <source>The separator must be one byte, such as / or :</source>

@@ -252,7 +252,7 @@ class Window:
                 said = name.get_description()
                 level = int(re.search(r"level (\d+)$", said)[1])
                 above[level - 1:] = [name.get_name()]
-                below = re.match(r"directory with ([\d,]+) key", said)
+                below = re.match(r"folder with ([\d,]+) key", said)
                 box = name.get_extents(Atspi.CoordType.SCREEN)
                 states = name.get_state_set()
                 found.append(Row("".join(above), bool(below), states.contains(Atspi.StateType.EXPANDED),

@@ -28,8 +28,8 @@ KeysGroup::KeysGroup(QWidget *parent)
     m_separator->setMaxLength(4); // \xNN
     m_separator->setMaximumWidth(m_separator->fontMetrics().averageCharWidth() * 10);
     m_loadMode->addItem(tr("All keys"), int(LoadMode::Everything));
-    m_loadMode->addItem(tr("Directories when opened"), int(LoadMode::OnDemand));
-    m_loadNote->explain(tr("For slow networks and very large clusters, load directories when opened."));
+    m_loadMode->addItem(tr("Folders when opened"), int(LoadMode::OnDemand));
+    m_loadNote->explain(tr("For slow networks and very large clusters, load folders when opened."));
 
     auto *layout = new FormLayout(this);
     layout->addRow(tr("&Prefixes:"), m_prefixes);
@@ -95,7 +95,7 @@ void KeysGroup::check()
     if (const QString wrong = problem(); !wrong.isEmpty())
         m_separatorNote->complain(wrong);
     else
-        m_separatorNote->explain(tr("Separates directories in keys."));
+        m_separatorNote->explain(tr("Separates folders in keys."));
 }
 
 void KeysGroup::edited()

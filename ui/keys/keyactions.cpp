@@ -92,7 +92,7 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     stopReading =
         add(lists, "keys.stopReading", tr("S&top Loading"), Effect::Local, {QKeySequence(Qt::Key_Escape)});
     setReading(false);
-    readOnDemand = add(workspace, "keys.readOnDemand", tr("Load Directories When O&pened"), Effect::Reads);
+    readOnDemand = add(workspace, "keys.readOnDemand", tr("Load Folders When O&pened"), Effect::Reads);
     readOnDemand->setCheckable(true);
     showHidden = add(workspace, "keys.showHidden", tr("Show Hidden &Keys"), Effect::Reads);
     showHidden->setCheckable(true);
@@ -166,7 +166,7 @@ void KeyActions::updateAvailability()
 {
     const KeyTarget &target = m_target;
     const QString nothing = target.kind == KeyTarget::Kind::None ? tr("No key is selected.") : QString();
-    const QString notKey = target.isDirectory() ? tr("This is a directory, not a key.") : nothing;
+    const QString notKey = target.isDirectory() ? tr("This is a folder, not a key.") : nothing;
     const QString gone = target.isGoing ? tr("This key was deleted.") : QString();
     const bool hasNul = target.bytes.contains('\0');
     const QString notThis = m_hasSeveral       ? QString() // the others can be copied
@@ -179,7 +179,7 @@ void KeyActions::updateAvailability()
                               : !nothing.isEmpty()  ? nothing
                               : hasNul ? tr("The key has a NUL byte. Commands cannot contain it.")
                                        : notKey;
-    const QString forDirectory = target.isDirectory() ? QString() : tr("Select a directory first.");
+    const QString forDirectory = target.isDirectory() ? QString() : tr("Select a folder first.");
     for (QAction *const action : {copyKey, copyKeyOnly, favourite, table})
         ActionRegistry::setUnavailable(action, nothing);
     for (QAction *const action : {compare, copyValue, copyJson, copyYaml, copyCurl, copyGo, copyPython,

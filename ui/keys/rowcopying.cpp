@@ -57,7 +57,7 @@ QByteArrayList RowCopying::keysToCopy(bool alsoDirectories)
             keys += row.bytes;
     }
     if (keys.isEmpty())
-        emit refused(tr("Nothing was copied: only directories are selected"));
+        emit refused(tr("Nothing was copied: only folders are selected"));
     return keys;
 }
 

@@ -247,8 +247,7 @@ void SettingsDialog::check()
 
     const bool isOneByte = fromPrintable(m_separator->text()).size() == 1;
     if (isOneByte)
-        m_separatorNote->explain(
-            tr("Separates directories in keys. A saved connection has its own separator."));
+        m_separatorNote->explain(tr("Separates folders in keys. A saved connection has its own separator."));
     else
         m_separatorNote->complain(tr("The separator must be one byte, such as / or :"));
 

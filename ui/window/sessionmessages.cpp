@@ -248,9 +248,9 @@ void SessionView::proposeLoadingOnDemand(const LiveFeed &feed)
     m_messages->show(
         topic::size,
         {.text = tr("Loading all %1 keys needs more than %2 of memory, and keeps the server busy. "
-                    "You can load only the directories that you open.")
+                    "You can load only the folders that you open.")
                      .arg(formatNumber(keys), formatSize(keys * leastKeyBytes)),
-         .buttons = {{.text = tr("Load Directories When Opened"),
+         .buttons = {{.text = tr("Load Folders When Opened"),
                       .objectName = QStringLiteral("session.loadOnDemand"),
                       .clicked = [this] { m_session->setLoadMode(LoadMode::OnDemand); }}}});
 }

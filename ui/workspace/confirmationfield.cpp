@@ -46,7 +46,7 @@ void ConfirmationField::ask(qint64 keys, const QString &directory)
             m_ask->setText(
                 directory.isEmpty()
                     ? tr("To continue, type the number of keys (%1):").arg(number)
-                    : tr("To continue, type the directory name or the number of keys (%1):").arg(number));
+                    : tr("To continue, type the folder name or the number of keys (%1):").arg(number));
         }
         m_typed->setAccessibleName(m_ask->text());
     }

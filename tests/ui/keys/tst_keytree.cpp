@@ -890,7 +890,7 @@ void TestKeyTree::assistiveTechnologySeesATree()
     QVERIFY(!draft->state().expandable && !draft->state().selected);
     QCOMPARE(tree->indexOfChild(draft), 3 * KeyTreeModel::ColumnCount);
     QCOMPARE(tree->childAt(draft->rect().center().x(), draft->rect().center().y()), draft);
-    QCOMPARE(app->text(QAccessible::Description), QStringLiteral("directory with 6 keys, level 1"));
+    QCOMPARE(app->text(QAccessible::Description), QStringLiteral("folder with 6 keys, level 1"));
     QCOMPARE(table->cellAt(3, KeyTreeModel::VersionColumn)->text(QAccessible::Name), QStringLiteral("1"));
     QVERIFY(!table->cellAt(8, 0) && !table->cellAt(0, KeyTreeModel::ColumnCount));
 

@@ -108,8 +108,8 @@ void RenameSheet::present(const SelectedKeys &selection, BulkKind kind)
     m_isSetAside = false;
     m_selection = selection;
     m_kind = kind;
-    m_nameLabel->setText(selection.isOne() ? tr("&New name:") : tr("Move to &directory:"));
-    m_name->setAccessibleName(selection.isOne() ? tr("New name") : tr("Move to directory"));
+    m_nameLabel->setText(selection.isOne() ? tr("&New name:") : tr("Move to fol&der:"));
+    m_name->setAccessibleName(selection.isOne() ? tr("New name") : tr("Move to folder"));
     m_preview.reset();
     forgetTargets();
     m_name->setText(suggestion());
@@ -214,7 +214,7 @@ QByteArray RenameSheet::typedName(QString *problem) const
                                             });
     if (same)
         *problem =
-            m_selection.isOne() ? tr("This is already its name.") : tr("They are already in this directory.");
+            m_selection.isOne() ? tr("This is already its name.") : tr("They are already in this folder.");
     return name;
 }
 

@@ -336,8 +336,7 @@ QString KeyTreeDelegate::stateText(const QModelIndex &index)
     const bool isDirectory = index.data(KeyTreeModel::IsDirectoryRole).toBool();
     if (isDirectory) {
         const qint64 count = index.data(KeyTreeModel::CountRole).toLongLong();
-        parts +=
-            count == 1 ? tr("directory with 1 key") : tr("directory with %1 keys").arg(formatNumber(count));
+        parts += count == 1 ? tr("folder with 1 key") : tr("folder with %1 keys").arg(formatNumber(count));
     }
     if (index.data(KeyTreeModel::DraftRole).toBool())
         parts += isDirectory ? tr("contains an unsaved edit") : tr("has an unsaved edit");

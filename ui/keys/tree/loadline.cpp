@@ -187,7 +187,7 @@ void LoadLine::updateNow()
         if (feed.isComplete())
             text = tr("%1 at %2").arg(count, revision);
         else if (m_keys.index().unreadCount() > 0) // of which nobody has said how much they hold
-            text = tr("%1 keys loaded at %2, directories load when opened").arg(loaded, revision);
+            text = tr("%1 keys loaded at %2, folders load when opened").arg(loaded, revision);
         else
             text = tr("%1 of %2 keys loaded at %3").arg(loaded, total, revision);
         if (onDemand)
@@ -228,7 +228,7 @@ void LoadLine::updateNow()
                            "restarted %n time(s).",
                            nullptr, feed.startedOver())
                       : tr("The cluster compacts its history faster than all keys can be loaded. Loading "
-                           "restarted %n time(s). Try “Load Directories When Opened” in the Key menu.",
+                           "restarted %n time(s). Try “Load Folders When Opened” in the Key menu.",
                            nullptr, feed.startedOver());
     }
     if (const auto [from, to] = feed.lastGap(); from.isValid()) {
