@@ -59,8 +59,14 @@ function(etcdscope_header_set name)
   target_link_libraries(etcdscope_${name} PRIVATE etcdscope_options Qt6::Core ${SET_LIBRARIES})
   target_precompile_headers(etcdscope_${name} PRIVATE ${SET_HEADERS})
 endfunction()
-etcdscope_header_set(core_headers HEADERS ${CORE_HEADERS})
-etcdscope_header_set(widgets_headers HEADERS ${WIDGETS_HEADERS} LIBRARIES Qt6::Widgets)
+# Our own central headers instantiate many templates, which took half of the time of a batch. A change to one of them
+# rebuilds most of the program anyway. tests/layers reads the sources, so it still sees who includes what.
+etcdscope_header_set(core_headers HEADERS ${CORE_HEADERS} <deque> <set> <QFile> <QSet> <core/base/chained.h>
+                     <core/store/keystore.h>)
+etcdscope_header_set(widgets_headers HEADERS ${WIDGETS_HEADERS} <QCheckBox> <QComboBox> <QJsonObject>
+                     <core/session/session.h> LIBRARIES Qt6::Widgets)
+target_include_directories(etcdscope_widgets_headers SYSTEM
+                           PRIVATE $<TARGET_PROPERTY:Qt6::Network,INTERFACE_INCLUDE_DIRECTORIES>)
 etcdscope_header_set(core_tests_headers HEADERS ${CORE_HEADERS} <QSignalSpy> <QTest> LIBRARIES Qt6::Network
                      etcdscope_qttest)
 etcdscope_header_set(widgets_tests_headers HEADERS ${WIDGETS_HEADERS} <QSignalSpy> <QTest> LIBRARIES Qt6::Network
@@ -77,7 +83,8 @@ function(etcdscope_quick_build target)
     string(APPEND kind _tests)
   endif()
   if(ETCDSCOPE_LESS_OPTIMISED AND target MATCHES "${ETCDSCOPE_LESS_OPTIMISED}")
-    target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Og>)
+    # At this level GCC takes the copy of an empty std::optional for a use of its value.
+    target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Og;-Wno-maybe-uninitialized>")
   endif()
   target_precompile_headers(${target} REUSE_FROM etcdscope_${kind}_headers)
   # A header set fits only what is compiled with the same -fPIC. Qt asks for that flag on most systems. Elsewhere, for
