@@ -18,7 +18,12 @@ add_custom_command(
 add_library(etcdscope_proto STATIC ${PROTO_GENERATED})
 set_target_properties(etcdscope_proto PROPERTIES AUTOMOC OFF AUTORCC OFF)
 target_compile_features(etcdscope_proto PUBLIC cxx_std_20)
-target_compile_options(etcdscope_proto PRIVATE -w -O0 -g0) # a minute of compiling, and no time is spent in it
+target_compile_options(etcdscope_proto PRIVATE -w)
+if(ETCDSCOPE_HARDENED)
+  target_link_libraries(etcdscope_proto PRIVATE etcdscope_hardening)
+else()
+  target_compile_options(etcdscope_proto PRIVATE -O0 -g0) # a minute of compiling, and no time is spent in it
+endif()
 target_include_directories(etcdscope_proto SYSTEM PUBLIC "${PROTO_OUT}")
 target_link_libraries(etcdscope_proto PUBLIC protobuf::libprotobuf)
 

@@ -2,3 +2,19 @@
 add_test(NAME installed_files COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/installed" "${CMAKE_COMMAND}" "${CMAKE_BINARY_DIR}")
 add_test(NAME portable_sources COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/portable")
 set_tests_properties(installed_files portable_sources PROPERTIES LABELS unit TIMEOUT 120)
+
+# packaging/make checks the program that is shipped. Here the same flags and the same check meet a small one.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT ETCDSCOPE_SANITIZE)
+  foreach(probe probe_hardened probe_unhardened)
+    add_executable(${probe} hardeningprobe.cpp)
+    set_target_properties(${probe} PROPERTIES AUTOMOC OFF AUTORCC OFF)
+  endforeach()
+  target_link_libraries(probe_hardened PRIVATE etcdscope_hardening)
+  target_compile_options(probe_hardened PRIVATE -O2 -g1)
+  target_compile_options(probe_unhardened PRIVATE -O0 -g1 -fno-stack-protector -fno-stack-clash-protection
+                                                  -U_FORTIFY_SOURCE)
+  target_link_options(probe_unhardened PRIVATE -no-pie LINKER:-z,lazy,-z,execstack)
+  add_test(NAME hardened_build COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/hardened" $<TARGET_FILE:probe_hardened>
+                                       $<TARGET_FILE:probe_unhardened>)
+  set_tests_properties(hardened_build PROPERTIES LABELS unit TIMEOUT 120)
+endif()
