@@ -1,4 +1,4 @@
-# The order of the rooms is in ARCHITECTURE.md; tests/layers holds them to it.
+# The order of the rooms is in docs/architecture.md; tests/layers holds them to it.
 foreach(room base values kubernetes preferences net rpc store v3 v2 snapshot keys edit transactions history watch tables
              transfer coordination cluster maintenance access tunnel profiles
              session diagnosis keychain playground models)

@@ -9,7 +9,7 @@
 
 namespace etcdscope {
 
-// An export is JSON Lines: a head, and then a line for each key. docs/export-format.md describes it.
+// An export is JSON Lines: a head, and then a line for each key. docs/file-formats.md describes it.
 
 struct ExportCounts
 {
