@@ -18,6 +18,10 @@ etcdscope_room(
   foreachcall.h
   heartbeat.cpp
   heartbeat.h
+  job.cpp
+  job.h
+  joblist.cpp
+  joblist.h
   onworker.h
   printable.cpp
   printable.h

@@ -79,7 +79,7 @@ void JournalRecovery::beginRun()
     if (found == runs.end())
         return;
     // A copy that is resumed adds to its run. A member that answers alone may not have the writes yet.
-    if (m_keys.isWritingMany() || (m_keys.store().readsLocally() && !m_keys.store().features().transactions))
+    if (m_keys.isBeingWritten() || (m_keys.store().readsLocally() && !m_keys.store().features().transactions))
         return m_pause.start(m_backoff.next());
     readSome();
 }

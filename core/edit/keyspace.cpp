@@ -45,12 +45,15 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
     , m_apply(std::make_unique<StageApply>(*this))
     , m_recovery(std::make_unique<JournalRecovery>(*this))
 {
+    useJobs(m_ownJobs);
     followQuietRefreshes(*this);
     connect(&m_feed, &LiveFeed::historyReplaced, &m_bulk, &BulkRunner::forgetHistory);
     connect(&m_bulk, &BulkRunner::currentChanged, this, [this] {
-        const BulkRun *const run = m_bulk.current();
+        BulkRun *const run = m_bulk.current();
+        if (run)
+            m_jobs->add(*run, this);
         if (run && run->kind() == BulkKind::Rename)
-            connect(run, &BulkRun::rested, this, [this, run] { moveDrafts(m_drafts, *run); });
+            connect(run, &Job::finished, this, [this, run] { moveDrafts(m_drafts, *run); });
     });
 }
 
@@ -66,6 +69,12 @@ WorkKeeper &KeySpace::keepWork(const QString &path)
     m_workPath = path;
     emit workKept();
     return *m_work;
+}
+
+void KeySpace::useJobs(JobList &jobs)
+{
+    m_jobs = &jobs;
+    jobs.add(*m_apply, this);
 }
 
 void KeySpace::useLeases(Leases *leases)

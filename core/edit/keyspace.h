@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/joblist.h"
 #include "core/edit/bulk/bulkrunner.h"
 #include "core/edit/draft.h"
 #include "core/edit/journal.h"
@@ -55,9 +56,12 @@ public:
     [[nodiscard]] WorkKeeper *workKeeper() const { return m_work.get(); } ///< null before keepWork()
     [[nodiscard]] const QString &workPath() const { return m_workPath; }  ///< empty = nothing is kept
 
-    /// Whether many keys are being written: by a bulk operation, or by a copy.
-    [[nodiscard]] bool isWritingMany() const { return m_isCopiedTo || m_bulk.isBusy(); }
-    void setIsCopiedTo(bool isCopiedTo) { m_isCopiedTo = isCopiedTo; }
+    /// Lists Apply and the bulk operations in `jobs`, which is borrowed. Without a session, a key space has a
+    /// list of its own.
+    void useJobs(JobList &jobs);
+    [[nodiscard]] JobList &jobs() const { return *m_jobs; }
+    /// Whether a job is writing to these keys.
+    [[nodiscard]] bool isBeingWritten() const { return m_jobs->isWriting(this); }
 
     /// The key that an OpenKey was given last. Other workspaces can propose it.
     [[nodiscard]] const QByteArray &lastOpened() const { return m_lastOpened; }
@@ -72,7 +76,8 @@ signals:
 private:
     QByteArray m_lastOpened;
     QString m_workPath;
-    bool m_isCopiedTo = false;
+    JobList m_ownJobs;
+    JobList *m_jobs = &m_ownJobs;
     std::unique_ptr<KeyStore> m_store;
     KeyIndex m_index;
     LiveFeed m_feed;

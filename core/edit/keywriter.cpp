@@ -105,7 +105,7 @@ void KeyWriter::commit(const RunTag &tag, std::vector<Write> writes, qint64 newL
         m_store, m_journal, std::make_unique<WriteList>(std::move(groups)),
         writes.size() == 1 ? WriteRun::Persistence::Once : WriteRun::Persistence::UntilDone, nullptr, tag);
     WriteRun *const run = work.get();
-    connect(run, &WriteRun::rested, this, [this, tag, run, key, newLease] {
+    connect(run, &Job::finished, this, [this, tag, run, key, newLease] {
         const WriteOutcome outcome = summaryOf(*run, key);
         // Revoking deletes keys. A single write is the only one that certainly has not used the lease.
         if (newLease != 0 && run->total() == 1 && outcome.written == 0 &&

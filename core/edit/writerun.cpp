@@ -4,8 +4,6 @@
 #include "core/edit/guard/writecheck.h"
 #include "core/edit/writebatch.h"
 
-#include <QPointer>
-
 #include <algorithm>
 #include <limits>
 #include <utility>
@@ -53,7 +51,7 @@ struct WriteRun::Flight
 
 WriteRun::WriteRun(KeyStore &store, Journal &journal, std::unique_ptr<const Writes> writes,
                    Persistence persistence, QObject *parent, const RunTag &tag)
-    : QObject(parent)
+    : Job(Type::Bulk, State::Ready, parent)
     , m_store(store)
     , m_journal(journal)
     , m_writes(std::move(writes))
@@ -68,7 +66,7 @@ WriteRun::WriteRun(KeyStore &store, Journal &journal, std::unique_ptr<const Writ
     connect(&m_progress, &QTimer::timeout, this, &WriteRun::progressed);
     m_retry.setSingleShot(true);
     connect(&m_retry, &QTimer::timeout, this, [this] {
-        if (m_state == State::Waiting)
+        if (state() == State::Waiting)
             setState(State::Running);
         pump();
     });
@@ -83,15 +81,9 @@ WriteRun::WriteRun(KeyStore &store, Journal &journal, std::unique_ptr<const Writ
 
 WriteRun::~WriteRun() = default;
 
-bool WriteRun::isResting() const
-{
-    return m_state == State::Ready || m_state == State::Stopped || m_state == State::Failed ||
-           m_state == State::Finished;
-}
-
 void WriteRun::start()
 {
-    if (m_state != State::Ready)
+    if (state() != State::Ready)
         return;
     setState(State::Running);
     checkAndKeep();
@@ -103,7 +95,7 @@ void WriteRun::start()
 void WriteRun::checkAndKeep()
 {
     const auto keep = [this] {
-        if (m_journal.log() && settled() != total()) {
+        if (m_journal.log() && progress() != total()) {
             m_keeping = m_journal.beginWrites(m_tag, std::make_shared<OpenWrites>(m_writes, m_outcomes));
             m_keeping.then(this, [this](const Result<void> &) { pump(); });
         }
@@ -140,21 +132,21 @@ void WriteRun::resume()
 
 bool WriteRun::canResume() const
 {
-    return (m_state == State::Stopped || m_state == State::Failed) && !m_isOfAnotherHistory &&
+    return (state() == State::Stopped || state() == State::Failed) && !m_isOfAnotherHistory &&
            m_persistence != Persistence::Once;
 }
 
 void WriteRun::forgetHistory()
 {
-    if (m_state == State::Finished || std::exchange(m_isOfAnotherHistory, true))
+    if (state() == State::Finished || std::exchange(m_isOfAnotherHistory, true))
         return;
-    cancel();
+    stop();
     emit stateChanged();
 }
 
-void WriteRun::cancel()
+void WriteRun::stop()
 {
-    if (m_state != State::Running && m_state != State::Waiting)
+    if (state() != State::Running && state() != State::Waiting)
         return;
     m_retry.stop();
     m_patience.start();
@@ -166,7 +158,7 @@ void WriteRun::cancel()
 
 void WriteRun::pump()
 {
-    if (m_state != State::Running && m_state != State::Stopping)
+    if (state() != State::Running && state() != State::Stopping)
         return;
     if (isStopping()) {
         if (m_flights.empty() && !runFirst() && !runLast())
@@ -180,7 +172,7 @@ void WriteRun::pump()
         if (!batch)
             break;
         launch(std::move(*batch));
-        if (m_state != State::Running)
+        if (state() != State::Running)
             return;
     }
     if (m_flights.empty() && !runLast())
@@ -431,7 +423,7 @@ void WriteRun::answeredAt(Position position)
 
 void WriteRun::waitAndRetry(const Error &error)
 {
-    if (isStopping() || m_state == State::Failed)
+    if (isStopping() || state() == State::Failed)
         return;
     m_error = error;
     if (m_retry.isActive())
@@ -446,7 +438,7 @@ void WriteRun::waitAndRetry(const Error &error)
 
 void WriteRun::fail(const Error &error)
 {
-    if (isResting())
+    if (!isActive())
         return;
     m_error = error;
     rest(State::Failed);
@@ -491,18 +483,7 @@ void WriteRun::rest(State state)
         journalUnknown();
     else if (count(Outcome::Unknown) == 0 && !isSettingOutcomes())
         m_journal.endWrites(m_tag.id);
-    const QPointer<WriteRun> alive(this);
     setState(state);
-    if (alive)
-        emit rested();
-}
-
-void WriteRun::setState(State state)
-{
-    if (state == m_state)
-        return;
-    m_state = state;
-    emit stateChanged();
 }
 
 } // namespace etcdscope

@@ -2,12 +2,12 @@
 #pragma once
 
 #include "core/base/backoff.h"
+#include "core/base/job.h"
 #include "core/edit/journal.h"
 #include "core/edit/write.h"
 #include "core/edit/writeoutcome.h"
 #include "core/store/keystore.h"
 
-#include <QObject>
 #include <QTimer>
 
 #include <array>
@@ -29,24 +29,14 @@ struct WriteBatch;
 /// run adds to the journal what it has written. Where the journal is kept on disk, nothing is sent before the
 /// former values are there.
 ///
-/// KeyWriter and BulkRunner own the runs. No panel does, so closing a panel cancels nothing.
-class WriteRun : public QObject
+/// With AllOrNothing, the run is also Stopped when a key was not as expected. It is Finished when every group
+/// has its outcome. KeyWriter, BulkRunner and larger jobs own the runs; only a BulkRun is in the JobList.
+class WriteRun : public Job
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(WriteRun)
 
 public:
-    enum class State {
-        Ready,
-        Running,
-        Waiting,  ///< the cluster does not answer; the run will try again
-        Stopping, ///< cancelled; the run waits at most a second for open transactions
-        Stopped,  ///< cancelled, or with AllOrNothing a key was not as expected; see canResume()
-        Failed,   ///< error() says why; see canResume()
-        Finished, ///< every group has its outcome
-    };
-    Q_ENUM(State)
-
     /// What the run does when a write fails.
     enum class Persistence {
         /// It reports the failure and does not send the write again, because a person can decide what to do.
@@ -83,11 +73,10 @@ public:
     /// longer. If the user declines its question, the run fails; resume() asks again.
     void start();
     /// Sends nothing more. The run comes to rest when all open transactions have ended, or after a second.
-    void cancel();
-    /// Continues with the groups that are left. Does nothing if canResume() is false.
-    void resume();
+    void stop() final;
+    void resume() final;
     /// True in the states Stopped and Failed, except with Persistence::Once or after forgetHistory().
-    [[nodiscard]] bool canResume() const;
+    [[nodiscard]] bool canResume() const final;
     /// Adds the groups with an unknown outcome to the journal. Call it once, for a run that will not be
     /// resumed.
     void journalUnknown();
@@ -98,15 +87,13 @@ public:
 
     /// Unique among all runs with the same journal.
     [[nodiscard]] quint64 id() const { return m_tag.id; }
-    [[nodiscard]] State state() const { return m_state; }
-    [[nodiscard]] bool isResting() const;
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
     /// The number of groups. All counts below are groups, not writes.
-    [[nodiscard]] qint64 total() const { return qint64(m_outcomes.size()); }
+    [[nodiscard]] qint64 total() const final { return qint64(m_outcomes.size()); }
     [[nodiscard]] qint64 count(Outcome outcome) const { return m_counts[size_t(outcome)]; }
     [[nodiscard]] Outcome outcomeOf(quint32 group) const { return Outcome(m_outcomes[group]); }
     /// Groups whose outcome is known.
-    [[nodiscard]] qint64 settled() const
+    [[nodiscard]] qint64 progress() const final
     {
         return total() - count(Outcome::Pending) - count(Outcome::Unknown);
     }
@@ -117,11 +104,8 @@ public:
     [[nodiscard]] Position position() const { return m_position; }
 
 signals:
-    /// At most about 20 times a second.
+    /// Outcomes have changed, perhaps after finished(). At most about 20 times a second.
     void progressed();
-    void stateChanged();
-    /// Each time the run reaches Stopped, Failed or Finished. The receiver may call deleteLater() on the run.
-    void rested();
 
 protected:
     // A subclass can do a part of the work in another way. Example: BulkDelete deletes whole ranges first.
@@ -156,7 +140,7 @@ protected:
     void waitAndRetry(const Error &error);
     void fail(const Error &error);
     void answeredAt(Position position);
-    [[nodiscard]] bool isStopping() const { return m_state == State::Stopping; }
+    [[nodiscard]] bool isStopping() const { return state() == State::Stopping; }
 
     KeyStore &m_store;
 
@@ -180,7 +164,6 @@ private:
     void done(quint32 group, const std::vector<Write> &writes, Position position, bool byReading);
     void abandonFlights();
     void rest(State state);
-    void setState(State state);
 
     Journal &m_journal;
     const std::shared_ptr<const Writes> m_writes;
@@ -191,7 +174,6 @@ private:
     std::vector<Exception> m_exceptions;
     qint64 m_settledByReading = 0;
     Position m_position;
-    State m_state = State::Ready;
     std::optional<Error> m_error;
     std::deque<Span> m_work;
     std::list<WriteBatch> m_again; // to be sent again, or to be read if their answers were lost

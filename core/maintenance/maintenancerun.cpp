@@ -14,7 +14,8 @@ using StepState = MaintenanceStep::State;
 
 MaintenanceRun::MaintenanceRun(MaintenancePlan plan, const ClusterState &cluster, Maintenance &maintenance,
                                Leases &leases)
-    : m_plan(std::move(plan))
+    : Job(Type::Maintenance, State::Running)
+    , m_plan(std::move(plan))
     , m_cluster(cluster)
     , m_maintenance(maintenance)
     , m_leases(leases)
@@ -32,10 +33,8 @@ void MaintenanceRun::stop()
     if (!isActive())
         return;
     StepState &now = step().state;
-    if (m_state == State::Running && now == StepState::Working) {
-        m_state = State::Stopping;
-        return emit changed();
-    }
+    if (state() == State::Running && now == StepState::Working)
+        return setState(State::Stopping);
     if (now == StepState::Working) {
         now = StepState::Failed;
         step().error = Error{.fate = RequestFate::MaybeSent};
@@ -48,8 +47,8 @@ void MaintenanceRun::stop()
 void MaintenanceRun::begin()
 {
     if (m_next == m_plan.steps.size())
-        return end(State::Done);
-    if (m_state == State::Stopping)
+        return end(State::Finished);
+    if (state() == State::Stopping)
         return end(State::Stopped);
     switch (step().kind) {
     case StepKind::Compact:
@@ -84,7 +83,7 @@ void MaintenanceRun::work(Call<void> call)
         else
             conclude(StepState::Done);
     });
-    emit changed();
+    emit stateChanged();
 }
 
 void MaintenanceRun::conclude(StepState outcome, const std::optional<Error> &error)
@@ -103,9 +102,7 @@ void MaintenanceRun::end(State state)
     m_call.cancel();
     m_askAgain.stop();
     m_awaited = 0;
-    m_state = state;
-    emit changed();
-    emit finished();
+    setState(state);
 }
 
 // --- defragmentation ---
@@ -121,7 +118,7 @@ void MaintenanceRun::awaitHealth(StepState phase)
     step().startedAt = steadyNow();
     m_neededIndex = 0;
     askVoters();
-    emit changed();
+    emit stateChanged();
 }
 
 void MaintenanceRun::askVoters()

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/job.h"
 #include "core/maintenance/maintenanceplan.h"
 #include "core/store/leases.h"
 
-#include <QObject>
 #include <QTimer>
 #include <QUrl>
 
@@ -15,33 +15,26 @@ namespace etcdscope {
 
 /// Carries out a plan step by step, and ends at the first step that fails. No step has a deadline. Destroying
 /// the run sends nothing more, but a member finishes what it has begun.
-class MaintenanceRun final : public QObject
+class MaintenanceRun final : public Job
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(MaintenanceRun)
 
 public:
-    enum class State { Running, Stopping, Stopped, Failed, Done };
-
-    /// Starts from the event loop. The services and `cluster` are borrowed, and somebody keeps `cluster` up
-    /// to date. The run works with the voters that can be reached now.
+    /// Starts from the event loop. The services and `cluster` are borrowed while the run is active, and
+    /// somebody keeps `cluster` up to date. The run works with the voters that can be reached now.
     MaintenanceRun(MaintenancePlan plan, const ClusterState &cluster, Maintenance &maintenance,
                    Leases &leases);
 
     /// Ends the run after the request that is under way. A second call ends it at once, and the outcome of
     /// that request stays unknown.
-    void stop();
+    void stop() override;
 
     [[nodiscard]] const MaintenancePlan &plan() const { return m_plan; }
-    [[nodiscard]] State state() const { return m_state; }
-    [[nodiscard]] bool isActive() const { return m_state == State::Running || m_state == State::Stopping; }
+    [[nodiscard]] qint64 progress() const override { return qint64(m_next); }
+    [[nodiscard]] qint64 total() const override { return qint64(m_plan.steps.size()); }
     /// The voter that has to become healthy, or to finish the compaction; else 0.
     [[nodiscard]] quint64 awaitedMember() const { return m_awaited; }
-
-signals:
-    void changed();
-    /// Emitted once, after the last changed().
-    void finished();
 
 private:
     struct Voter
@@ -70,7 +63,6 @@ private:
     Maintenance &m_maintenance;
     Leases &m_leases;
     std::vector<Voter> m_voters;
-    State m_state = State::Running;
     size_t m_next = 0;
     quint64 m_awaited = 0;
     qint64 m_neededIndex = 0; // of the raft log; a healthy voter has applied it

@@ -61,14 +61,15 @@ struct SnapshotSave::File
 };
 
 SnapshotSave::SnapshotSave(std::unique_ptr<SnapshotStream> stream, const QString &path)
-    : m_stream(std::move(stream))
+    : Job(Type::Snapshot, State::Running)
+    , m_stream(std::move(stream))
     , m_file(std::make_shared<File>())
     , m_path(path)
 {
     connect(m_stream.get(), &SnapshotStream::received, this, &SnapshotSave::pump);
     connect(m_stream.get(), &SnapshotStream::finished, this, [this](const std::optional<Error> &error) {
         m_hasAll = true;
-        error ? end(State::NotReceived, *error) : pump();
+        error ? fail(Failure::NotReceived, *error) : pump();
     });
 }
 
@@ -77,10 +78,10 @@ SnapshotSave::~SnapshotSave()
     dropFile();
 }
 
-void SnapshotSave::cancel()
+void SnapshotSave::stop()
 {
-    if (m_state < State::Naming)
-        end(State::Cancelled);
+    if (isActive() && !m_isNaming)
+        end(State::Stopped);
 }
 
 void SnapshotSave::pump()
@@ -89,7 +90,7 @@ void SnapshotSave::pump()
     m_total = m_stream->databaseSize() + SnapshotStream::checksumSize;
     m_received = m_taken + pending.size();
     if (m_received > m_total)
-        return end(State::Damaged);
+        return fail(Failure::Damaged);
     m_stream->setPaused(m_isWorking && pending.size() >= largestPiece);
     if (m_isWorking || (!m_hasAll && pending.size() < leastPiece))
         return;
@@ -101,16 +102,16 @@ void SnapshotSave::pump()
         m_file->piece.swap(pending);
         pending.resize(0); // keeps the memory
         onWorker([path = m_path, databaseBytes](File &file) { return file.writePiece(path, databaseBytes); });
-    } else if (m_state == State::Receiving) {
+    } else if (!m_isChecked) {
         if (!m_file->fitsChecksum())
-            return end(State::Damaged);
-        m_state = State::Flushing;
+            return fail(Failure::Damaged);
+        m_isChecked = true;
         onWorker([](File &file) { return file.writer->synchronize(); });
-    } else if (m_state == State::Flushing) {
-        m_state = State::Naming;
+    } else if (!m_isNaming) {
+        m_isNaming = true;
         onWorker([](File &file) { return file.writer->commit(); });
     } else {
-        end(State::Saved);
+        end(State::Finished);
     }
 }
 
@@ -124,19 +125,24 @@ void SnapshotSave::onWorker(const std::function<Result<void>(File &)> &work)
             if (!isActive())
                 return;
             done ? pump()
-                 : end(meansFullDisk(done.error()) ? State::DiskFull : State::NotWritten, done.error());
+                 : fail(meansFullDisk(done.error()) ? Failure::DiskFull : Failure::NotWritten, done.error());
         });
 }
 
-void SnapshotSave::end(State state, const Error &error)
+void SnapshotSave::fail(Failure failure, const Error &error)
 {
-    m_state = state;
+    m_failure = failure;
     m_error = error;
+    end(State::Failed);
+}
+
+void SnapshotSave::end(State state)
+{
     m_stream->disconnect(this);
     m_stream->setParent(this);
     m_stream.release()->deleteLater(); // it may be the sender
     dropFile();
-    emit finished();
+    setState(state);
 }
 
 /// Removing a large file takes a while.

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/job.h"
 #include "core/base/result.h"
 #include "core/store/snapshotstream.h"
-
-#include <QObject>
 
 #include <functional>
 #include <memory>
@@ -14,18 +13,13 @@ namespace etcdscope {
 /// Writes a snapshot to a file that only its owner can read. A worker hashes and writes, and the memory does
 /// not grow with the snapshot. The file gets its name when it is whole, checked and on the disk. Until then a
 /// former file of that name stays. Destroying the object cancels.
-class SnapshotSave final : public QObject
+class SnapshotSave final : public Job
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(SnapshotSave)
 
 public:
-    enum class State {
-        Receiving,
-        Flushing, ///< the checksum fits; waits for the disk
-        Naming,   ///< too late to cancel
-        Saved,
-        Cancelled,
+    enum class Failure {
         NotReceived, ///< see error()
         Damaged,     ///< the checksum is missing or does not fit
         NotWritten,  ///< see Error::detail
@@ -35,36 +29,37 @@ public:
     SnapshotSave(std::unique_ptr<SnapshotStream> stream, const QString &path);
     ~SnapshotSave() override;
 
-    void cancel();
+    /// Stops at once and writes no file. Does nothing if the file is already getting its name.
+    void stop() override;
 
-    [[nodiscard]] State state() const { return m_state; }
-    [[nodiscard]] bool isActive() const { return m_state < State::Saved; }
+    /// The checksum fits, and only the disk is waited for.
+    [[nodiscard]] bool isChecked() const { return m_isChecked; }
+    [[nodiscard]] Failure failure() const { return m_failure; }
     [[nodiscard]] const Error &error() const { return m_error; }
     [[nodiscard]] const QString &path() const { return m_path; }
-    [[nodiscard]] qint64 received() const { return m_received; } ///< bytes
-    [[nodiscard]] qint64 total() const { return m_total; }       ///< bytes; 0 = not known yet
-
-signals:
-    /// Emitted once.
-    void finished();
+    [[nodiscard]] qint64 progress() const override { return m_received; } ///< bytes
+    [[nodiscard]] qint64 total() const override { return m_total; }       ///< bytes; 0 = not known yet
 
 private:
     struct File;
 
     void pump();
     void onWorker(const std::function<Result<void>(File &)> &work);
-    void end(State state, const Error &error = {});
+    void fail(Failure failure, const Error &error = {});
+    void end(State state);
     void dropFile();
 
     std::unique_ptr<SnapshotStream> m_stream;
     std::shared_ptr<File> m_file; // the worker's while m_isWorking
     const QString m_path;
-    State m_state = State::Receiving;
+    Failure m_failure = Failure::NotReceived;
     Error m_error;
     qint64 m_received = 0;
     qint64 m_taken = 0; // by the worker
     qint64 m_total = 0;
     bool m_hasAll = false;
+    bool m_isChecked = false;
+    bool m_isNaming = false;
     bool m_isWorking = false;
 };
 

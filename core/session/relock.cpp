@@ -1,18 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/relock.h"
 
-#include "core/edit/stage/stageapply.h"
 #include "core/session/session.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace etcdscope {
-
-RelockHold::RelockHold(Session &session)
-    : QObject(&session)
-{
-}
 
 Relock::Relock(Session &session, QObject *parent)
     : QObject(parent)
@@ -88,18 +82,9 @@ qint64 Relock::idleFor() const
     return std::max(m_since.elapsed(), m_sinceWall.msecsTo(QDateTime::currentDateTimeUtc()));
 }
 
-bool Relock::isWorking() const
-{
-    const auto writesMany = [](Link *link) {
-        return link->keys().isWritingMany() || link->keys().apply().state() != StageApply::State::Idle;
-    };
-    return !m_writes.isEmpty() || std::ranges::any_of(m_session.links(), writesMany) ||
-           m_session.findChild<RelockHold *>(QString(), Qt::FindDirectChildrenOnly);
-}
-
 void Relock::look()
 {
-    if (isWorking()) {
+    if (!m_writes.isEmpty() || m_session.jobs().isWriting()) {
         restart();
         emit counted();
         return;

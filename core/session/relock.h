@@ -14,22 +14,11 @@ namespace etcdscope {
 
 class Session;
 
-/// Keeps a Relock from locking the session for as long as it lives. For work that writes in several steps,
-/// and that the session does not own. The session is its parent, so it ends with the session at the latest.
-class RelockHold final : public QObject
-{
-    Q_OBJECT
-    Q_DISABLE_COPY_MOVE(RelockHold)
-
-public:
-    explicit RelockHold(Session &session);
-};
-
 /// Makes a production session read-only again when the user has been idle for a while. Writes count as
 /// activity, but automatic renewals do not. The window reports other activity with touch().
 ///
-/// announced() comes first. A session is never locked while a write is under way, or work that writes: a bulk
-/// operation, Apply, a copy, or the owner of a RelockHold. The time that the computer sleeps counts as idle.
+/// announced() comes first. A session is never locked while a write is under way, or a job that writes.
+/// The time that the computer sleeps counts as idle.
 /// Afterwards, locks are still renewed, see Session::setReadOnly(); leases are not kept alive.
 class Relock final : public QObject
 {
@@ -68,7 +57,6 @@ private:
     void restart();
     void withdraw();
     void look();
-    [[nodiscard]] bool isWorking() const;
     [[nodiscard]] qint64 idleFor() const;
 
     Session &m_session;

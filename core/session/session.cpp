@@ -62,6 +62,7 @@ Session::Session(SessionSettings settings, Services services, QObject *parent)
 
 Session::~Session()
 {
+    m_jobs.clear(); // they use the links
     close();
     wipe(m_settings.login.password);
     wipe(m_settings.keyPassphrase);
@@ -302,6 +303,7 @@ void Session::setState(State state)
 void Session::addLink(std::unique_ptr<Link> link)
 {
     Link *const added = m_links.emplace_back(std::move(link)).get();
+    added->keys().useJobs(m_jobs);
     connect(&added->rights(), &SessionRights::changed, this, &Session::rightsChanged);
     connect(&added->pulse(), &StorePulse::changed, this, [this, added] { takePulse(*added); });
     connect(&added->pulse(), &StorePulse::fellSilent, this, &Session::statusChanged);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/backoff.h"
+#include "core/base/joblist.h"
 #include "core/net/operation.h"
 #include "core/session/link.h"
 #include "core/session/sessionnetwork.h"
@@ -112,6 +113,7 @@ public:
     /// a network of their own, pollNetwork().
     [[nodiscard]] NetworkAccess &network() { return m_network.calls(); }
     [[nodiscard]] NetworkAccess &pollNetwork() { return m_network.polls(); }
+    [[nodiscard]] JobList &jobs() { return m_jobs; }
 
 signals:
     void stateChanged();
@@ -167,6 +169,7 @@ private:
     std::unique_ptr<V3Finder> m_v3;
     std::unique_ptr<V2Finder> m_v2;      // created when it is needed
     std::unique_ptr<IndexCache> m_cache; // outlives the links, which leave their keys in it
+    JobList m_jobs;
     std::vector<std::unique_ptr<Link>> m_links;
     QTimer m_retry;
     QTimer m_renewal;

@@ -33,7 +33,8 @@ QString jobPath(const KeySpace &to)
 } // namespace
 
 CopyRun::CopyRun(CopyJob job, KeySpace &to)
-    : m_job(std::move(job))
+    : Job(Type::Copy, State::Ready)
+    , m_job(std::move(job))
     , m_to(to)
     , m_path(jobPath(to))
     , m_isLeftOver(m_job.run != 0)
@@ -44,11 +45,7 @@ CopyRun::CopyRun(CopyJob job, KeySpace &to)
     connect(&to.feed(), &LiveFeed::historyReplaced, this, &CopyRun::forgetHistory);
 }
 
-CopyRun::~CopyRun()
-{
-    if (isBusy())
-        m_to.setIsCopiedTo(false);
-}
+CopyRun::~CopyRun() = default;
 
 std::unique_ptr<CopyRun> CopyRun::leftOver(KeySpace &to)
 {
@@ -78,9 +75,9 @@ bool CopyRun::claimFile()
 void CopyRun::forgetHistory()
 {
     m_isOfAnotherHistory = true;
-    if (isBusy())
+    if (isActive())
         stop();
-    else if (m_state != State::Finished)
+    else if (state() != State::Finished)
         rest(State::Failed);
 }
 
@@ -114,40 +111,46 @@ qint64 CopyRun::unknown() const
     return m_writes ? m_writes->count(KeyOutcome::Unknown) : 0;
 }
 
-void CopyRun::resume(KeySpace *from)
+const QObject *CopyRun::source() const
 {
-    if (isBusy() || m_state == State::Finished || !canResume())
-        return;
+    return m_from;
+}
+
+void CopyRun::readFrom(KeySpace *from)
+{
     m_from = from;
     if (from)
         connect(&from->feed(), &LiveFeed::historyReplaced, this, &CopyRun::forgetHistory,
                 Qt::UniqueConnection);
-    m_state = State::Running;
-    m_to.setIsCopiedTo(true);
+}
+
+void CopyRun::resume()
+{
+    if (isActive() || state() == State::Finished || !canResume())
+        return;
+    setState(State::Running);
     m_hasRested = true;
     if (unknown() > 0)
         m_writes->resume();
     else
         m_writes ? repeatPart() : keepJob();
-    emit stateChanged();
 }
 
 void CopyRun::stop()
 {
-    if (m_state != State::Running)
+    if (state() != State::Running)
         return;
-    m_state = State::Stopping;
+    setState(State::Stopping);
     if (m_writes)
-        m_writes->cancel();
+        m_writes->stop();
     else if (!m_isKeeping)
-        return rest(State::Stopped);
-    emit stateChanged();
+        rest(State::Stopped);
 }
 
 /// Nothing else happens meanwhile, so that no note overtakes another, or the deletion of the file.
 void CopyRun::keepJob()
 {
-    if ((m_kept.isValid() && m_kept.elapsed() < keepingPause && m_state == State::Running) || !claimFile())
+    if ((m_kept.isValid() && m_kept.elapsed() < keepingPause && state() == State::Running) || !claimFile())
         return readNext();
     m_isKeeping = true;
     m_step = onWorker<void>(this, [path = m_path, bytes = m_job.toBytes()] {
@@ -163,7 +166,7 @@ void CopyRun::keepJob()
 
 void CopyRun::readNext()
 {
-    if (m_state == State::Stopping)
+    if (state() == State::Stopping)
         return rest(State::Stopped);
     if (!m_pairing) {
         m_pairing = std::make_unique<Pairing>(KeySource::open(m_job.source, m_from), m_to, m_job.mapping,
@@ -311,7 +314,7 @@ void CopyRun::write(const std::vector<KeyPair> &pairs)
     m_writes = std::make_unique<WriteRun>(m_to.store(), m_to.journal(),
                                           std::make_unique<WriteList>(std::move(groups)),
                                           WriteRun::Persistence::UntilDone, nullptr, RunTag{m_job.run});
-    connect(m_writes.get(), &WriteRun::rested, this, &CopyRun::takeOutcomes, Qt::QueuedConnection);
+    connect(m_writes.get(), &Job::finished, this, &CopyRun::takeOutcomes, Qt::QueuedConnection);
     m_hasRested = false;
     m_writes->start();
 }
@@ -329,8 +332,8 @@ void CopyRun::takeOutcomes()
 {
     if (m_hasRested && unknown() == 0 && m_writes->count(KeyOutcome::Refused) > 0)
         return repeatPart();
-    if (m_writes->state() != WriteRun::State::Finished) {
-        return m_writes->state() == WriteRun::State::Stopped
+    if (m_writes->state() != State::Finished) {
+        return m_writes->state() == State::Stopped
                    ? rest(State::Stopped)
                    : rest(State::Failed,
                           {TransferFailure::Cause::Destination, m_writes->error().value_or(Error())});
@@ -364,15 +367,13 @@ void CopyRun::rest(State state, TransferFailure failure)
     m_step.cancel();
     m_pairing.reset();
     m_failure = std::move(failure);
-    m_state = state;
     if (m_isOfAnotherHistory && state != State::Finished) {
         m_failure = {TransferFailure::Cause::OtherHistory};
-        m_state = State::Failed;
+        state = State::Failed;
     }
     if (!canResume())
         removeJob();
-    m_to.setIsCopiedTo(false);
-    emit stateChanged();
+    setState(state);
 }
 
 } // namespace etcdscope

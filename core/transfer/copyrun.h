@@ -6,7 +6,6 @@
 #include "core/transfer/pairing.h"
 
 #include <QElapsedTimer>
-#include <QObject>
 #include <QPointer>
 #include <QSet>
 
@@ -26,22 +25,13 @@ class FileClaim;
 /// So a copy goes on after the program was killed. Keys that were written after the last note of progress
 /// are then found to be the same. Those that the journal has lost are added to it again, with their values
 /// at the revision of the preview.
-class CopyRun final : public QObject
+class CopyRun final : public Job
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(CopyRun)
 
 public:
-    enum class State {
-        Stopped, ///< also before the first resume()
-        Running,
-        Stopping, ///< for at most a second
-        Failed,   ///< see failure() and canResume()
-        Finished,
-    };
-    Q_ENUM(State)
-
-    /// `to` is borrowed.
+    /// `to` is borrowed. resume() starts the copy.
     CopyRun(CopyJob job, KeySpace &to);
     ~CopyRun() override;
 
@@ -49,31 +39,34 @@ public:
     /// or program has it. Blocks for a few file operations.
     [[nodiscard]] static std::unique_ptr<CopyRun> leftOver(KeySpace &to);
 
-    /// Starts or goes on. `from` is the key space of the job's source, or null for a file. It may be closed
-    /// at any time.
-    void resume(KeySpace *from);
-    void stop();
+    /// `from` is the key space of the job's source, or null for a file. It may be closed at any time.
+    void readFrom(KeySpace *from);
+    void resume() override;
+    /// Takes at most a second.
+    void stop() override;
     /// False if the preview is out of date for good.
-    [[nodiscard]] bool canResume() const;
+    [[nodiscard]] bool canResume() const override;
     /// Deletes the job from the disk, and adds the unknown() keys to the journal. Precondition: the run is
-    /// not busy.
+    /// not active.
     void discard();
 
-    [[nodiscard]] State state() const { return m_state; }
-    [[nodiscard]] bool isBusy() const { return m_state == State::Running || m_state == State::Stopping; }
+    [[nodiscard]] qint64 progress() const override { return m_job.passed; }
+    [[nodiscard]] qint64 total() const override { return m_job.total; }
+    [[nodiscard]] const QObject *source() const override;
+    [[nodiscard]] bool needsSession() const override
+    {
+        return isActive() || (state() != State::Finished && !m_isOnDisk);
+    }
     [[nodiscard]] const TransferFailure &failure() const { return m_failure; }
     [[nodiscard]] const CopyJob &job() const { return m_job; }
     [[nodiscard]] bool isOnDisk() const { return m_isOnDisk; }
     [[nodiscard]] qint64 written() const; ///< certainly, so far
     /// False while an earlier run of the program may have written more than the job says.
-    [[nodiscard]] bool knowsAllWrites() const { return !m_mayFindOwnWrites || m_state == State::Finished; }
+    [[nodiscard]] bool knowsAllWrites() const { return !m_mayFindOwnWrites || state() == State::Finished; }
     /// Keys that were sent without an answer. resume() finds out what became of them.
     [[nodiscard]] qint64 unknown() const;
     /// The first key that the destination has refused in this session, with its error.
     [[nodiscard]] const std::optional<WriteRun::Exception> &firstRefusal() const { return m_refusal; }
-
-signals:
-    void stateChanged();
 
 private:
     struct NewLease
@@ -110,7 +103,6 @@ private:
     std::map<LeaseName, NewLease> m_leases;
     std::optional<WriteRun::Exception> m_refusal;
     TransferFailure m_failure;
-    State m_state = State::Stopped;
     QElapsedTimer m_kept;
     Call<void> m_step;
     QSet<QByteArray> m_journalled; // when m_pairing began

@@ -43,13 +43,14 @@ struct ExportRun::Writing
     Order order;
     std::optional<WholeFile::Writer> file;
     ExportCounts counts;
-    std::atomic<bool> isDecided = false; // by whoever comes first: cancel(), or giving the file its name
+    std::atomic<bool> isDecided = false; // by whoever comes first: stop(), or giving the file its name
 };
 
-ExportRun::ExportRun(std::unique_ptr<KeySource> source, Order order, QObject *parent)
-    : QObject(parent)
+ExportRun::ExportRun(std::unique_ptr<KeySource> source, Order order)
+    : Job(Type::Export, State::Running)
     , m_source(std::move(source))
     , m_writing(std::make_shared<Writing>())
+    , m_expectedKeys(order.expectedKeys)
 {
     m_writing->order = std::move(order);
     readNext();
@@ -62,9 +63,19 @@ ExportRun::~ExportRun()
         [last = std::move(m_writing)] {}); // deleting a large file takes long
 }
 
-bool ExportRun::cancel()
+void ExportRun::stop()
 {
-    return !m_writing->isDecided.exchange(true);
+    if (!isActive() || m_writing->isDecided.exchange(true))
+        return;
+    m_reading.cancel();
+    m_written.cancel();
+    setState(State::Stopped);
+}
+
+void ExportRun::fail(TransferFailure failure)
+{
+    m_failure = std::move(failure);
+    setState(State::Failed);
 }
 
 void ExportRun::readNext()
@@ -74,7 +85,7 @@ void ExportRun::readNext()
         if (part)
             write(*part);
         else
-            emit finished(m_source->failure());
+            fail(m_source->failure());
     });
 }
 
@@ -84,10 +95,10 @@ void ExportRun::write(const SharedPart &part)
         this, [writing = m_writing, facts = m_source->facts(), part] { return writing->write(facts, part); });
     m_written.then(this, [this, keys = part ? part->keys.size() : -1](const Result<ExportCounts> &counts) {
         if (!counts)
-            return emit finished(TransferFailure{TransferFailure::Cause::File, counts.error()});
+            return fail({TransferFailure::Cause::File, counts.error()});
         m_counts = *counts;
         if (keys < 0)
-            return emit finished(std::nullopt);
+            return setState(State::Finished);
         m_keysRead += keys;
         readNext();
     });

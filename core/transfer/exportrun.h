@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/job.h"
 #include "core/transfer/exportformat.h"
-
-#include <QObject>
 
 #include <functional>
 #include <memory>
-#include <optional>
 
 namespace etcdscope {
 
 /// Writes the keys of a source to a file with the rights 0600. The file gets its name only when it is whole,
 /// so a former file stays until then. Destroying the object cancels the export.
-class ExportRun final : public QObject
+class ExportRun final : public Job
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ExportRun)
@@ -26,32 +24,33 @@ public:
         std::shared_ptr<ExportFormat> format;
         /// Which keys are written; null = all. Runs on workers, one at a time.
         std::function<bool(QByteArrayView key, QByteArrayView value)> filter = {};
+        qint64 expectedKeys = 0; ///< for total()
     };
 
     /// Starts at once.
-    ExportRun(std::unique_ptr<KeySource> source, Order order, QObject *parent = nullptr);
+    ExportRun(std::unique_ptr<KeySource> source, Order order);
     ~ExportRun() override;
 
-    /// True = the file will not be written; destroy the object then. False = it is too late, and finished()
-    /// follows.
-    [[nodiscard]] bool cancel();
+    /// Stops at once and writes no file. Does nothing if the file is already getting its name.
+    void stop() override;
 
     [[nodiscard]] const ExportCounts &counts() const { return m_counts; } ///< of what was written so far
-    [[nodiscard]] qint64 keysRead() const { return m_keysRead; }
+    [[nodiscard]] qint64 progress() const override { return m_keysRead; }
+    [[nodiscard]] qint64 total() const override { return m_expectedKeys; }
     [[nodiscard]] const SourceFacts &facts() const { return m_source->facts(); }
-
-signals:
-    /// Emitted once, from the event loop.
-    void finished(const std::optional<etcdscope::TransferFailure> &failure);
+    [[nodiscard]] const TransferFailure &failure() const { return m_failure; }
 
 private:
     struct Writing;
 
     void readNext();
+    void fail(TransferFailure failure);
     void write(const SharedPart &part);
 
     const std::unique_ptr<KeySource> m_source;
     std::shared_ptr<Writing> m_writing; // the worker's, while a part is written
+    const qint64 m_expectedKeys;
+    TransferFailure m_failure;
     ExportCounts m_counts;
     qint64 m_keysRead = 0;
     Call<SharedPart> m_reading;

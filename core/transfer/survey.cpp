@@ -36,12 +36,14 @@ Write writeOfDifference(const KeyPair &pair, bool isForSource)
 } // namespace
 
 Survey::Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const Mapping &mapping,
-               Extent extent)
-    : m_choice(choice)
+               Extent extent, qint64 expectedKeys)
+    : Job(Type::Comparison, State::Running)
+    , m_choice(choice)
     , m_from(from)
     , m_to(&to)
     , m_mapping(mapping)
     , m_extent(extent)
+    , m_expectedKeys(expectedKeys)
 {
     if (from) // its session may show other keys when the copy is resumed
         m_choice.ranges = choice.ranges.within(from->feed().ranges());
@@ -132,7 +134,8 @@ void Survey::end(std::optional<TransferFailure> failure)
     if (failure && m_forwardRows >= 0 && failure->cause <= Destination) // the sides were exchanged
         failure->cause = failure->cause == Source ? Destination : Source;
     m_pairing.reset();
-    emit finished(failure);
+    m_failure = std::move(failure);
+    setState(m_failure ? State::Failed : State::Finished);
 }
 
 StagedChanges changesOfCopy(const QList<SharedPair> &rows, const CopyChoices &choices)

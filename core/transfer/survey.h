@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/job.h"
 #include "core/edit/stage/stagedchange.h"
 #include "core/transfer/pairing.h"
 
 #include <QList>
-#include <QObject>
 #include <QPointer>
 
 #include <memory>
@@ -17,7 +17,7 @@ using SharedPair = std::shared_ptr<const KeyPair>;
 
 /// Compares a source with a destination, and writes nothing: the preview of a copy, or the differences of
 /// two places. It counts all keys, and keeps those that differ up to a limit. Destroying it cancels its work.
-class Survey final : public QObject
+class Survey final : public Job
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(Survey)
@@ -32,15 +32,17 @@ public:
     };
 
     /// Starts at once. `from` is null for a file. Both key spaces may be closed at any time.
-    Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const Mapping &mapping, Extent extent);
+    /// `expectedKeys` is for total().
+    Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const Mapping &mapping, Extent extent,
+           qint64 expectedKeys = 0);
     ~Survey() override;
 
     [[nodiscard]] const PairCounts &counts() const { return m_counts; }
     [[nodiscard]] qint64 onlyInDestination() const { return m_onlyInDestination; }
-    [[nodiscard]] qint64 keysRead() const
-    {
-        return m_keysRead;
-    } ///< of the source, also outside of the mapping
+    /// Keys of the source that were read, also outside of the mapping.
+    [[nodiscard]] qint64 progress() const override { return m_keysRead; }
+    [[nodiscard]] qint64 total() const override { return m_expectedKeys; }
+    [[nodiscard]] const std::optional<TransferFailure> &failure() const { return m_failure; }
     /// Values from the v2 API with U+FFFD. The server sends that in place of bytes that are not UTF-8.
     [[nodiscard]] qint64 suspectValues() const { return m_suspectValues; }
     /// Keys that never expire in the destination, and that an overwriting copy would give a time to live.
@@ -63,10 +65,6 @@ public:
     [[nodiscard]] const Mapping &mapping() const { return m_mapping; }
     [[nodiscard]] Position startedAt() const { return m_startedAt; } ///< of the destination
 
-signals:
-    /// Emitted once, from the event loop.
-    void finished(const std::optional<etcdscope::TransferFailure> &failure);
-
 private:
     void follow(std::unique_ptr<Pairing> pairing);
     void take(std::vector<KeyPair> &pairs);
@@ -78,6 +76,8 @@ private:
     const QPointer<KeySpace> m_to;
     Mapping m_mapping;
     const Extent m_extent;
+    const qint64 m_expectedKeys;
+    std::optional<TransferFailure> m_failure;
     std::unique_ptr<Pairing> m_pairing;
     SourceFacts m_facts;
     Position m_startedAt;

@@ -42,13 +42,14 @@ struct Recorder::File
     bool exists = false;
 };
 
-Recorder::Recorder(const EventLog &log, qint64 from, const QString &path)
-    : m_log(log)
+Recorder::Recorder(std::shared_ptr<const EventLog> log, qint64 from, const QString &path)
+    : Job(Type::Recording, State::Running)
+    , m_log(std::move(log))
     , m_path(path)
     , m_file(std::make_shared<File>())
     , m_next(from)
 {
-    connect(&log, &EventLog::changed, this, &Recorder::write);
+    connect(m_log.get(), &EventLog::changed, this, &Recorder::write);
     write();
 }
 
@@ -60,21 +61,24 @@ Recorder::~Recorder()
 
 void Recorder::stop()
 {
-    m_end = std::min(m_end, m_log.end());
+    if (state() != State::Running)
+        return;
+    m_end = m_log->end();
+    setState(State::Stopping);
     write();
 }
 
 qint64 Recorder::enqueue(qsizetype bytes)
 {
     QList<WatchEvent> events;
-    if (m_next < std::min(m_end, m_log.first())) {
-        m_next = m_log.first();
+    if (m_next < std::min(m_end, m_log->first())) {
+        m_next = m_log->first();
         events.append({.kind = WatchEvent::Kind::Missed,
-                       .time = m_log.find(m_next)->time,
-                       .revision = m_log.find(m_next)->revision});
+                       .time = m_log->find(m_next)->time,
+                       .revision = m_log->find(m_next)->revision});
     }
-    for (; m_next < std::min(m_end, m_log.end()) && bytes > 0; ++m_next) {
-        const WatchEvent &event = *m_log.find(m_next);
+    for (; m_next < std::min(m_end, m_log->end()) && bytes > 0; ++m_next) {
+        const WatchEvent &event = *m_log->find(m_next);
         bytes -= event.bytes();
         if (!event.isReplayed)
             events.append(event);
@@ -95,10 +99,11 @@ void Recorder::write()
             m_written += problem.isEmpty() ? events : 0;
             if (!problem.isEmpty() || m_next >= m_end) {
                 m_end = 0;
-                return emit finished(problem);
+                m_problem = problem;
+                return setState(problem.isEmpty() ? State::Finished : State::Failed);
             }
             m_isWriting = false;
-            if (m_next < m_log.end())
+            if (m_next < m_log->end())
                 write();
         });
 }

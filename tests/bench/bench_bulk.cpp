@@ -45,7 +45,7 @@ struct Deletion
         heartbeat.start();
         clock.start();
         BulkRun *run = runner->remove(preview->plan());
-        QObject::connect(run, &BulkRun::rested, run, [this, run] { ended(*run); });
+        QObject::connect(run, &Job::finished, run, [this, run] { ended(*run); });
     }
 
     void ended(const BulkRun &run)

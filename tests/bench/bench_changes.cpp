@@ -55,7 +55,7 @@ const BulkRun *deleteAll(WorkspaceBench &bench)
 {
     KeySpace &keys = bench.link().keys();
     const BulkRun *const run = keys.bulk().remove(planOfAll(bench));
-    bench.waitFor([&] { return run->isResting() && keys.feed().position() >= run->position(); });
+    bench.waitFor([&] { return !run->isActive() && keys.feed().position() >= run->position(); });
     bench.live(500);
     return run;
 }

@@ -27,7 +27,7 @@ QJsonObject measureSnapshot(WorkspaceBench &bench, const QString &path)
     bench.begin();
     const SnapshotSave save(bench.link().maintenance()->snapshot(), path);
     const double time = bench.waitFor([&save] { return !save.isActive(); });
-    if (save.state() != SnapshotSave::State::Saved)
+    if (save.state() != Job::State::Finished)
         qFatal("no snapshot was saved");
     return {{u"ms"_s, time},
             {u"bytes"_s, save.total()},

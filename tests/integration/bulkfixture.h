@@ -39,7 +39,7 @@ public:
 
     [[nodiscard]] bool rests(const BulkRun &run, int milliseconds = 60'000)
     {
-        return QTest::qWaitFor([&] { return run.isResting(); }, milliseconds);
+        return QTest::qWaitFor([&] { return !run.isActive(); }, milliseconds);
     }
 
     /// All keys of a range, with values; empty too when it could not be read.

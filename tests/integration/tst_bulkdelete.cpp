@@ -203,7 +203,7 @@ void TestBulkDelete::cancelStopsWithinASecondAndResumeGoesOn()
     QTRY_VERIFY_WITH_TIMEOUT(run->count(Outcome::Done) > 500, 10'000);
     QElapsedTimer clock;
     clock.start();
-    run->cancel();
+    run->stop();
     QCOMPARE(run->state(), RunState::Stopping);
     QVERIFY(f.rests(*run, 2'000));
     QVERIFY(clock.elapsed() < 1'000);
@@ -232,7 +232,7 @@ void TestBulkDelete::aKilledServerLosesNothing()
     m_server.kill();
     QTRY_COMPARE_WITH_TIMEOUT(run->state(), RunState::Waiting, 5'000);
     QVERIFY(run->error());
-    QVERIFY(run->settled() < keys);
+    QVERIFY(run->progress() < keys);
     QVERIFY(m_server.restart());
     if (!f.rests(*run) || run->state() == RunState::Failed)
         run->resume(); // a slow start

@@ -259,7 +259,7 @@ private slots:
         const Entry old = *awaited(keys.store().get("/k/1000"))->entry;
         keys.stage().put({Write::save(old, "new"), Write::create("/k/new", "new")});
         const auto staging = connect(&keys.apply(), &StageApply::stateChanged, this, [&] {
-            if (keys.apply().state() == StageApply::State::Writing)
+            if (keys.apply().isSending())
                 keys.stage().put(
                     {Write::save(old, old.value), {.key = "/k/new", .wanted = Write::Wanted::Gone}});
         });
@@ -277,8 +277,7 @@ private:
     {
         std::optional<StageApply::Report> report;
         const QObject context;
-        connect(&keys.apply(), &StageApply::finished, &context,
-                [&](const StageApply::Report &said) { report = said; });
+        connect(&keys.apply(), &StageApply::finished, &context, [&] { report = keys.apply().report(); });
         keys.apply().start(StageApply::Manner::InParts);
         return waitFor([&] { return report.has_value(); }) &&
                report->kind == StageApply::Report::Kind::Applied;
@@ -325,9 +324,10 @@ private:
                          .mapping = survey.mapping(),
                          .choices = {.existing = CopyChoices::Existing::Overwrite},
                          .previewedAt = survey.startedAt(),
-                         .total = survey.keysRead()},
+                         .total = survey.progress()},
                         keys);
-            run.resume(&keys);
+            run.readFrom(&keys);
+            run.resume();
             QVERIFY(waitFor([&] { return run.state() == CopyRun::State::Finished; }));
         } else if (act == u"transaction") {
             QVERIFY(awaited(runByHand(keys.store(), keys.journal(),

@@ -280,7 +280,7 @@ void TestV2Writing::aDirectoryIsDeletedKeyByKey()
     QCOMPARE(preview->plan()->size() - preview->plan()->directories(), quint32(3));
     QCOMPARE(wait(written(*m_writer, Write::save(*read("/bulk/b"), "newer")))->kind, Kind::Done);
     const BulkRun *run = runner.remove(preview->plan());
-    QTRY_VERIFY_WITH_TIMEOUT(run->isResting(), writePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(!run->isActive(), writePatience);
     QCOMPARE(run->state(), BulkRun::State::Finished);
     QVERIFY(!read("/bulk/a"));
     QVERIFY(!read("/bulk/in/"));
@@ -301,7 +301,7 @@ void TestV2Writing::aDirectoryGoesInOneStep()
     QTRY_VERIFY_WITH_TIMEOUT(!finished.isEmpty(), writePatience);
     const qint64 before = read("/whole-2/c")->modRevision;
     const BulkRun *run = runner.remove(preview->plan(), true);
-    QTRY_VERIFY_WITH_TIMEOUT(run->isResting(), writePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(!run->isActive(), writePatience);
     QCOMPARE(run->count(BulkRun::Outcome::Done), run->total());
     QVERIFY(!read("/whole/"));
     QVERIFY(!read("/whole/kept/_hidden"));
@@ -324,7 +324,7 @@ void TestV2Writing::aDirectoryThatWasChosenInPartKeepsTheRest()
     QVERIFY(preview->plan()->isDirectory(0));
     QCOMPARE(preview->plan()->key(0), "/part/");
     const BulkRun *run = runner.remove(preview->plan(), true);
-    QTRY_VERIFY_WITH_TIMEOUT(run->isResting(), writePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(!run->isActive(), writePatience);
     QVERIFY(!read("/part/a"));
     QVERIFY(!read("/part/b/"));
     QVERIFY(read("/part/c"));

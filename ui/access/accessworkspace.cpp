@@ -3,7 +3,6 @@
 
 #include "core/base/chained.h"
 #include "core/base/printable.h"
-#include "core/session/relock.h"
 #include "core/session/session.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
@@ -316,13 +315,9 @@ void AccessWorkspace::present(AccountSheet *sheet)
         const AccountChanges changes = sheet->changes();
         sheets().message().dismiss();
         sheet->setSending(true);
-        ++m_running;
-        letFinish(sheet->realm().book.apply(changes, *seen), this,
-                  [this, changes, seen, open = QPointer(sheet),
-                   hold = new RelockHold(m_session)](const Result<AccountBook::Outcome> &outcome) {
+        letFinish(m_session.jobs().run(Job::Type::Accounts, sheet->realm().book.apply(changes, *seen)), this,
+                  [this, changes, seen, open = QPointer(sheet)](const Result<AccountBook::Outcome> &outcome) {
                       using enum AccountChange::Kind;
-                      --m_running;
-                      hold->deleteLater();
                       if (open) {
                           *seen = open->realm().accounts();
                           open->setSending(false);

@@ -32,8 +32,6 @@ public:
     AccessWorkspace(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
     ~AccessWorkspace() override;
 
-    [[nodiscard]] int runCount() const override { return m_running; }
-
 protected:
     [[nodiscard]] ListCell cell(const QByteArray &id, int column) const override;
     void updateRows() override;
@@ -58,7 +56,6 @@ private:
     Session &m_session;
     std::vector<std::unique_ptr<Realm>> m_realms;
     QHash<const Realm *, AccountPage *> m_pages; // made when they are needed
-    int m_running = 0;                           // lists of changes
     AccountActions m_actions;
     QAction *m_newUser = nullptr;
     QAction *m_newRole = nullptr;

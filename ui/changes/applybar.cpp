@@ -6,6 +6,7 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/jobbar.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/effectsheet.h"
@@ -37,21 +38,25 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAct
     QPushButton *const button = newActionButton(&apply, this);
     button->installEventFilter(this);
     setButtonRole(*button, ButtonRole::Main);
+    auto *const progress = new JobBar(QStringLiteral("applyProgress"), this);
+    progress->setFixedSize(120, 4);
+    progress->setJob(&keys.apply());
     parts().addWidget(m_text, 1);
+    parts().addWidget(progress);
     for (QPushButton *const one : {m_leaveOut, m_stop, button})
         parts().addWidget(one);
 
     m_soon.setSingleShot(true);
-    m_clock.setInterval(100);
     connect(&m_soon, &QTimer::timeout, this, &ApplyBar::follow);
-    connect(&m_clock, &QTimer::timeout, this, &ApplyBar::showProgress);
+    connect(progress, &JobBar::ticked, this, &ApplyBar::showProgress);
     connect(&keys.stage(), &Stage::changed, this, [this] { m_soon.start(2); });
     connect(&target, &WriteTarget::changed, this, &ApplyBar::follow);
     connect(&keys.apply(), &StageApply::stateChanged, this, &ApplyBar::follow);
-    connect(m_stop, &QPushButton::clicked, &keys.apply(), &StageApply::cancel);
+    connect(m_stop, &QPushButton::clicked, &keys.apply(), &Job::stop);
     connect(m_leaveOut, &QPushButton::clicked, this,
             [this] { m_keys.stage().dropIf(&StagedChange::isOvertaken); });
-    connect(&keys.apply(), &StageApply::finished, this, [this](const StageApply::Report &report) {
+    connect(&keys.apply(), &StageApply::finished, this, [this] {
+        const StageApply::Report &report = m_keys.apply().report();
         using enum MessageBar::Severity;
         m_sheets.message().showMessage(report.kind == StageApply::Report::Kind::Applied  ? Information
                                        : report.kind == StageApply::Report::Kind::Failed ? Error
@@ -81,7 +86,7 @@ QString ApplyBar::promise() const
 void ApplyBar::follow()
 {
     const Stage::Counts counts = m_keys.stage().counts();
-    const bool isBusy = m_keys.apply().state() != StageApply::State::Idle;
+    const bool isBusy = m_keys.jobs().isRunning(Job::Type::Apply, &m_keys);
     m_stop->setVisible(isBusy);
     m_leaveOut->setVisible(!isBusy && counts.conflicts > 1);
     ActionRegistry::setUnavailableIf(
@@ -91,11 +96,8 @@ void ApplyBar::follow()
          {counts.conflicts > 0, tr("Settle %Ln conflict(s) first.", nullptr, int(counts.conflicts))},
          {counts.endedLeases > 0,
           tr("The lease of %1 has ended. Choose a TTL first.").arg(keysText(counts.endedLeases))}});
-    if (isBusy) {
-        m_clock.start();
+    if (isBusy)
         return showProgress();
-    }
-    m_clock.stop();
     m_parts = m_keys.apply().parts();
     const bool asks = m_target.asksToType(std::max<qint64>(counts.deletions, 1));
     m_apply.setText(m_parts == 0  ? tr("&Apply")
@@ -110,8 +112,7 @@ void ApplyBar::follow()
 void ApplyBar::showProgress()
 {
     const StageApply &apply = m_keys.apply();
-    m_text->setText((apply.state() == StageApply::State::Checking ? tr("Checking the keys… %1 of %2")
-                                                                  : tr("Writing… %1 of %2"))
+    m_text->setText((!apply.isSending() ? tr("Checking the keys… %1 of %2") : tr("Writing… %1 of %2"))
                         .arg(formatNumber(apply.progress()), formatNumber(m_keys.stage().counts().changes)));
 }
 

@@ -49,7 +49,6 @@ private:
     QPushButton *m_stop;
     QDeadlineTimer m_unseen;
     QTimer m_soon;
-    QTimer m_clock;
     qsizetype m_parts = 0;
 };
 

@@ -187,7 +187,7 @@ void ChangesView::connectParts()
     connect(&m_journalChanged, &QTimer::timeout, this,
             [this] { isVisible() ? m_journal->refresh() : updateActions(); });
     connect(m_journal, &JournalPanel::refreshed, this, &ChangesView::fillReview);
-    connect(&m_keys.apply(), &StageApply::stateChanged, this, &ChangesView::updateActions);
+    connect(&m_keys.jobs(), &JobList::changed, this, &ChangesView::updateActions);
     connect(&m_keys.apply(), &StageApply::finished, m_stage, &StagePanel::selectFirstObstacle);
     connect(m_sheets, &SheetStack::sheetLeft, this, &ChangesView::focusFirst);
     connect(m_undoer, &Undoer::reviewRequested, this, [this](const QString &text) {
@@ -247,8 +247,7 @@ void ChangesView::fillReview()
 void ChangesView::updateActions()
 {
     const Stage &stage = m_keys.stage();
-    const std::pair busy{m_keys.apply().state() != StageApply::State::Idle,
-                         tr("The changes are being applied.")};
+    const std::pair busy{m_keys.apply().isActive(), tr("The changes are being applied.")};
     const std::pair unchosen{!stage.find(m_stage->list().current()), tr("No staged change is selected.")};
     ActionRegistry::setUnavailableIf(m_actions.drop, {busy, unchosen});
     ActionRegistry::setUnavailableIf(m_actions.open, {unchosen});
@@ -319,11 +318,6 @@ int ChangesView::unsavedCount() const
 {
     return (m_keys.drafts().isKept() ? 0 : int(m_keys.stage().counts().changes)) +
            (m_transaction && m_transaction->hasUnsaved());
-}
-
-bool ChangesView::isWriting() const
-{
-    return m_keys.apply().state() != StageApply::State::Idle || (m_transaction && m_transaction->isRunning());
 }
 
 bool ChangesView::showsTransaction() const

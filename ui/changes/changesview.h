@@ -43,11 +43,11 @@ public:
     [[nodiscard]] KeySpace &keys() const { return m_keys; }
     [[nodiscard]] Undoer &undoer() const { return *m_undoer; }
     [[nodiscard]] int unsavedCount() const;
-    [[nodiscard]] bool isWriting() const;
     [[nodiscard]] bool showsTransaction() const;
     void focusFirst();
     /// Shows the stage, with the change of this key if there is one.
     void showStage(const QByteArray &key = {});
+    void showTransaction();
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -60,7 +60,6 @@ private:
     void refresh();
     void fillReview();
     void updateActions();
-    void showTransaction();
     void discardAll();
     void askToForget();
 

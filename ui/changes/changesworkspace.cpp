@@ -121,9 +121,10 @@ void ChangesWorkspace::followKeys(ChangesView &view)
         m_quiet.start();
         emit offerRequested({}, nullptr); // the offer was about an older write
     });
-    connect(&keys.apply(), &StageApply::finished, this, [this, &keys](const StageApply::Report &report) {
+    connect(&keys.apply(), &StageApply::finished, this, [this, &keys] {
         if (!isVisible())
-            emit messageRequested(ChangeText::report(report, keys.stage(), keys.store().features()));
+            emit messageRequested(
+                ChangeText::report(keys.apply().report(), keys.stage(), keys.store().features()));
     });
 }
 
@@ -131,7 +132,7 @@ void ChangesWorkspace::offerUndo()
 {
     ChangesView &view = viewOf(m_written.api);
     KeySpace &keys = view.keys();
-    if (keys.isWritingMany() || view.isWriting())
+    if (keys.isBeingWritten())
         return;
     m_quiet.stop();
     if (!isVisible() && badge() == 0)
@@ -154,16 +155,15 @@ void ChangesWorkspace::undoLast()
     if (openView().showsTransaction())
         return;         // it is an editor
     if (m_lastStaged) { // one Ctrl+Z too many must not go on to write
-        if (m_lastStaged->keys().stage().canUndoLast() && !m_lastStaged->isWriting())
+        if (m_lastStaged->keys().stage().canUndoLast() && !m_lastStaged->keys().apply().isActive())
             return m_lastStaged->keys().stage().undoLast();
         return emit messageRequested(tr("To take back an earlier write, use “What I changed”."));
     }
     const ChangesView &view =
         **std::ranges::max_element(m_views, {}, [](const ChangesView *one) { return one->undoer().last(); });
     const quint64 id = view.undoer().last();
-    const QString why = view.keys().writer().writesUnderWay() > 0 || view.isWriting()
-                            ? tr("A key is still being written.")
-                            : view.undoer().objection(id);
+    const QString why = view.keys().writer().writesUnderWay() > 0 ? tr("A key is still being written.")
+                                                                  : view.undoer().objection(id);
     if (!why.isEmpty())
         emit messageRequested(why);
     else
@@ -173,7 +173,7 @@ void ChangesWorkspace::undoLast()
 void ChangesWorkspace::redoLast()
 {
     ChangesView &view = m_lastStaged ? *m_lastStaged : viewOf(m_written.api);
-    if (openView().showsTransaction() || view.isWriting())
+    if (openView().showsTransaction() || view.keys().apply().isActive())
         return;
     emit messageRequested({});
     if (view.keys().stage().canRedo() && m_lastStaged)
@@ -230,6 +230,12 @@ void ChangesWorkspace::showItem(const Destination &destination)
     openView().showStage(destination.item);
 }
 
+void ChangesWorkspace::showJob(const Job &job)
+{
+    turnTo(job.target() == &m_views.first()->keys() ? *m_views.first() : *m_views.last());
+    job.type() == Job::Type::Transaction ? openView().showTransaction() : openView().showStage();
+}
+
 bool ChangesWorkspace::actUnseen(const Destination &destination)
 {
     if (destination.undoes != 0)
@@ -251,11 +257,6 @@ int ChangesWorkspace::unsavedCount() const
     for (const ChangesView *const view : m_views)
         count += view->unsavedCount();
     return count;
-}
-
-int ChangesWorkspace::runCount() const
-{
-    return int(std::ranges::count_if(m_views, &ChangesView::isWriting));
 }
 
 WorkspaceSpec changesWorkspace()

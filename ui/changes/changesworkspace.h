@@ -34,10 +34,10 @@ public:
     [[nodiscard]] bool isInFront(const QWidget &part) const override;
     void bringToFront(const QWidget &part) override;
     void showItem(const Destination &destination) override;
+    void showJob(const Job &job) override;
     bool actUnseen(const Destination &destination) override;
     [[nodiscard]] qint64 badge() const override;
     [[nodiscard]] int unsavedCount() const override;
-    [[nodiscard]] int runCount() const override;
 
 private:
     void addViews();

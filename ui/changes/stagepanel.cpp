@@ -107,7 +107,7 @@ void StagePanel::selectFirstObstacle()
 
 void StagePanel::drop(const QByteArray &key)
 {
-    if (m_keys.apply().state() == StageApply::State::Writing)
+    if (m_keys.apply().isSending())
         return; // it would be written all the same
     const qsizetype row = placeOf(m_rows, key);
     if (const SharedChange next = m_rows.value(row + 1, m_rows.value(row - 1));

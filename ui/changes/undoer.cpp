@@ -4,7 +4,6 @@
 #include "core/base/background.h"
 #include "core/edit/guard/writeguard.h"
 #include "core/edit/keyspace.h"
-#include "core/edit/stage/stageapply.h"
 #include "core/edit/stage/staging.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
@@ -34,6 +33,8 @@ quint64 Undoer::last() const
 
 QString Undoer::objection(quint64 id) const
 {
+    if (m_keys.isBeingWritten())
+        return tr("Keys are still being written.");
     const JournalRun *const run = m_keys.journal().find(id);
     if (!run)
         return tr("There is no write to undo.");
@@ -41,8 +42,6 @@ QString Undoer::objection(quint64 id) const
         return tr("Keys of locks are not brought back: nobody would release them.");
     if (run->summary().hasUnfinished)
         return tr("The keys are being read, to find out what was written.");
-    if (m_keys.isWritingMany() || m_keys.apply().state() != StageApply::State::Idle)
-        return tr("Keys are still being written.");
     return run->size() == 0 ? tr("This cannot be undone: the former values are not known.") : QString();
 }
 

@@ -138,9 +138,9 @@ QIcon ClusterWorkspace::icon() const
     return glyphIcon(Glyph::Cluster);
 }
 
-int ClusterWorkspace::runCount() const
+void ClusterWorkspace::showJob(const Job &job)
 {
-    return m_tools->runCount();
+    showPage(m_tools->pageOf(job));
 }
 
 bool ClusterWorkspace::isV3() const

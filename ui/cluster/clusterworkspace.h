@@ -43,7 +43,7 @@ public:
     [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
     void showFindings() override;
-    [[nodiscard]] int runCount() const override;
+    void showJob(const Job &job) override;
     [[nodiscard]] QJsonObject saveState() const override;
     void restoreState(const QJsonObject &state) override;
     [[nodiscard]] const ClusterState &state() const { return m_monitor.state(); }

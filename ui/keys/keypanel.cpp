@@ -275,7 +275,7 @@ void KeyPanel::showDeleteKey(const QByteArray &key)
 void KeyPanel::showDelete(const SelectedKeys &selection)
 {
     if (!m_delete) {
-        m_delete = new DeleteSheet(m_keys.bulk(), m_target, this);
+        m_delete = new DeleteSheet(m_keys, m_target, this);
         m_stack->addWidget(m_delete);
         connect(m_delete, &DeleteSheet::staged, this, &KeyPanel::stage);
         connect(m_delete, &DeleteSheet::started, this, &KeyPanel::showRun);
@@ -293,7 +293,7 @@ void KeyPanel::showDelete(const SelectedKeys &selection)
 void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind)
 {
     if (!m_rename) {
-        m_rename = new RenameSheet(m_keys.bulk(), m_keys.store(), m_keys.index().separator(), m_target, this);
+        m_rename = new RenameSheet(m_keys, m_target, this);
         m_stack->addWidget(m_rename);
         connect(m_rename, &RenameSheet::started, this, [this](const QByteArray &newName) {
             showRun();
@@ -381,9 +381,9 @@ void KeyPanel::updateNote()
     }
     const QString text = tr("%1: %2", "a bulk operation, how far it is").arg(runTitle(*run), runText(*run));
     const auto severity = run->state() == BulkRun::State::Failed ? MessageBar::Severity::Error
-                          : run->isResting()                     ? MessageBar::Severity::Warning
+                          : !run->isActive()                     ? MessageBar::Severity::Warning
                                                                  : MessageBar::Severity::Information;
-    m_note->setClosable(run->isResting());
+    m_note->setClosable(!run->isActive());
     if (m_note->isVisibleTo(this) && m_note->text() == text && m_note->severity() == severity)
         return;
     m_note->showMessage(severity, text);

@@ -69,6 +69,7 @@ public:
     [[nodiscard]] bool showsSeveral() const;
     /// Whether a bulk operation is shown.
     [[nodiscard]] bool showsRun() const;
+    void showRun();
     /// The form, with `key` as the beginning of what is to be typed.
     void showNewKey(const QByteArray &key, NewKeyPage::Make make = NewKeyPage::Make::Key);
     /// Asks whether to delete this key.
@@ -111,7 +112,6 @@ private:
     [[nodiscard]] QString writeOffer(const QString &button) const;
     void leaveNewKey();
     void stage(const std::function<StagedChanges()> &changes);
-    void showRun();
     void watchRun();
     void updateNote();
 

@@ -342,10 +342,15 @@ bool KeySpaceView::isDirectory(const QByteArray &key) const
     return features().explicitDirectories && key.endsWith(m_keys.index().separator());
 }
 
+void KeySpaceView::showRun()
+{
+    m_panel->showRun();
+}
+
 void KeySpaceView::watchBulk()
 {
     if (const BulkRun *run = m_keys.bulk().current())
-        connect(run, &BulkRun::rested, this, [this, run] {
+        connect(run, &Job::finished, this, [this, run] {
             emit messageRequested(doneText(*run));
             m_targetUpdate.start();
         });

@@ -55,6 +55,8 @@ public:
     void goToKey(const QByteArray &key);
     /// Opens the key and shows its versions.
     void showHistory(const QByteArray &key);
+    /// Shows the bulk operation.
+    void showRun();
     [[nodiscard]] KeyBrowser &browser() const { return *m_browser; }
     [[nodiscard]] const OpenKey &current() const { return *m_openKey; }
     [[nodiscard]] KeyTreeView &tree() const;

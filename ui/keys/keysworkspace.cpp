@@ -117,10 +117,10 @@ int KeysWorkspace::unsavedCount() const
     return count;
 }
 
-int KeysWorkspace::runCount() const
+void KeysWorkspace::showJob(const Job &job)
 {
-    return int(
-        std::ranges::count_if(m_views, [](const KeySpaceView *one) { return one->keys().bulk().isBusy(); }));
+    openKeySpace(*static_cast<const KeySpace *>(job.target()));
+    openView().showRun();
 }
 
 QJsonObject KeysWorkspace::saveState() const

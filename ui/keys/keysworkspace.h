@@ -42,9 +42,9 @@ public:
     [[nodiscard]] bool isInFront(const QWidget &part) const override;
     void bringToFront(const QWidget &part) override;
     void showItem(const Destination &destination) override;
+    void showJob(const Job &job) override;
     [[nodiscard]] Finder *finder() const override;
     [[nodiscard]] int unsavedCount() const override;
-    [[nodiscard]] int runCount() const override;
     [[nodiscard]] QJsonObject saveState() const override;
     void restoreState(const QJsonObject &state) override;
     /// A state for restoreState(): the person stands on this key of the API that opened the session.

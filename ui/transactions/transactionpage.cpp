@@ -234,7 +234,7 @@ void TransactionPage::follow()
         problem = words.problem(transaction);
     if (problem.isEmpty() && transaction.mutates())
         problem = m_target.refusal();
-    if (isRunning())
+    if (m_running.isActive())
         problem = tr("Waiting for the cluster…");
     m_state->setText(problem.isEmpty() ? words.size(transaction) : problem);
     const TransactionFacts facts = factsOf(transaction);
@@ -272,7 +272,9 @@ void TransactionPage::run(Transaction transaction, bool keepsFormer)
         m_responses->setFocus(Qt::OtherFocusReason);
     m_outcome->dismiss();
     m_responses->setRows({});
-    m_running = runByHand(m_keys.store(), m_keys.journal(), transaction, keepsFormer);
+    m_running =
+        m_keys.jobs().run(Job::Type::Transaction,
+                          runByHand(m_keys.store(), m_keys.journal(), transaction, keepsFormer), &m_keys);
     m_running.then(this,
                    [this, transaction, text = m_editor->text()](const Result<TransactionResult> &result) {
                        m_settled = result ? text : m_settled;

@@ -26,8 +26,7 @@ class UndoNote;
 class WriteTarget;
 
 /// A transaction that the person puts together by hand: the editor, the same in words, and the responses. For
-/// a store without transactions it is a compare-and-swap or a compare-and-delete. Keep the page while
-/// isRunning().
+/// a store without transactions it is a compare-and-swap or a compare-and-delete.
 class TransactionPage final : public QWidget
 {
     Q_OBJECT
@@ -40,7 +39,6 @@ public:
 
     /// Whether the person has typed something that was neither run nor kept.
     [[nodiscard]] bool hasUnsaved() const;
-    [[nodiscard]] bool isRunning() const { return m_running.isActive(); }
 
 signals:
     void left();

@@ -60,8 +60,6 @@ CopyPage::CopyPage(OpenPlaces &places, Workspace &workspace)
     refresh();
 }
 
-CopyPage::~CopyPage() = default;
-
 /// The entries are in the order of the values of CopyChoices.
 void CopyPage::addChoices()
 {
@@ -142,7 +140,7 @@ void CopyPage::refresh()
         found ? status().setFacts(TransferText::counts(*found))
               : status().setSentence(m_run ? QString() : problem());
     if (m_run)
-        return m_list->showNothing(m_run->isBusy() ? tr("Copying…") : tr("The copy is not finished"), {});
+        return m_list->showNothing(m_run->isActive() ? tr("Copying…") : tr("The copy is not finished"), {});
     if (!found)
         return m_list->showNothing(isWorking() ? tr("Comparing…")
                                                : tr("Import a file, or copy keys into this cluster"),
@@ -207,7 +205,7 @@ CopyJob CopyPage::plannedJob() const
             .mapping = found.mapping(),
             .choices = choices(),
             .previewedAt = found.startedAt(),
-            .total = found.keysRead()};
+            .total = found.progress()};
 }
 
 void CopyPage::start()
@@ -215,15 +213,16 @@ void CopyPage::start()
     if (!survey()) // the source was closed while the question stood
         return message().showMessage(MessageBar::Severity::Error,
                                      TransferText::failure({TransferFailure::Cause::Closed}));
-    adopt(std::make_unique<CopyRun>(plannedJob(), *m_destination->keys()));
-    m_run->resume(m_source->keys());
+    adopt(*m_destination->keys(), std::make_unique<CopyRun>(plannedJob(), *m_destination->keys()));
+    m_run->readFrom(m_source->keys());
+    m_run->resume();
 }
 
-void CopyPage::adopt(std::unique_ptr<CopyRun> run)
+void CopyPage::adopt(KeySpace &to, std::unique_ptr<CopyRun> run)
 {
     forgetSurvey();
-    m_run = std::move(run);
-    connect(m_run.get(), &CopyRun::stateChanged, this, &CopyPage::followRun, Qt::QueuedConnection);
+    m_run = to.jobs().adopt(std::move(run), &to);
+    connect(m_run, &CopyRun::stateChanged, this, &CopyPage::followRun, Qt::QueuedConnection);
     setFormsLocked(true);
     refresh();
 }
@@ -233,7 +232,7 @@ void CopyPage::takeLeftOver(KeySpace &to, std::unique_ptr<CopyRun> run)
     if (m_run)
         return;
     showJob(run->job(), to);
-    adopt(std::move(run));
+    adopt(to, std::move(run));
     followRun();
 }
 
@@ -260,7 +259,7 @@ KeySpace *CopyPage::sourceOf(const CopyJob &job) const
 
 void CopyPage::resume()
 {
-    if (!m_run)
+    if (!m_run || m_run->isActive())
         return;
     const CopyJob &job = m_run->job();
     WriteTarget &target = *m_destination->place()->target;
@@ -272,14 +271,16 @@ void CopyPage::resume()
     }
     if (!m_source->problem().isEmpty() || m_source->keys() != sourceOf(job))
         showJob(job, *m_destination->keys());
-    m_run->resume(sourceOf(job));
+    m_run->readFrom(sourceOf(job));
+    m_run->resume();
 }
 
 void CopyPage::discard()
 {
-    if (!m_run || m_run->isBusy())
+    if (!m_run || m_run->isActive())
         return;
     m_run->discard();
+    m_run->deleteLater();
     message().setClosable(true);
     QString text = tr("The copy was given up. The keys that it has written stay.");
     if (m_run->unknown() > 0)
@@ -319,16 +320,17 @@ void CopyPage::followRun()
         return;
     const bool isFinished = m_run->state() == CopyRun::State::Finished;
     message().setClosable(isFinished);
-    if (m_run->isBusy()) {
+    if (m_run->isActive()) {
         message().dismiss();
         if (!isWorking())
-            beginWork();
+            beginWork(*m_run, tr("Copying: %1"));
     } else if (!isFinished) {
         endWork();
         setFormsLocked(true);
         sayUnfinished({});
     } else {
-        const std::unique_ptr<CopyRun> run = std::move(m_run);
+        CopyRun *const run = std::exchange(m_run, nullptr);
+        run->deleteLater();
         const bool isWhole = run->job().leftAlone + run->job().refused == 0;
         message().showMessage(isWhole ? MessageBar::Severity::Information : MessageBar::Severity::Warning,
                               TransferText::outcome(*run));
@@ -340,16 +342,6 @@ void CopyPage::followRun()
             startSurvey(Survey::Extent::Source, run->job().mapping.unchangedSince);
     }
     refresh();
-}
-
-void CopyPage::tick()
-{
-    m_run ? showProgress(tr("Copying: %1"), m_run->job().passed, m_run->job().total) : SurveyPage::tick();
-}
-
-void CopyPage::stop()
-{
-    m_run ? m_run->stop() : SurveyPage::stop();
 }
 
 } // namespace etcdscope

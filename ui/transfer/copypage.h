@@ -23,14 +23,13 @@ class CopyPage final : public SurveyPage
 
 public:
     CopyPage(OpenPlaces &places, Workspace &workspace);
-    ~CopyPage() override;
 
     /// Does nothing while a copy is unfinished.
     void present(const TransferRequest &request, const KeySpace &to);
     /// Offers to resume a copy that an earlier session has left.
     void takeLeftOver(KeySpace &to, std::unique_ptr<CopyRun> run);
     /// The copy that is not finished; null = none.
-    [[nodiscard]] const CopyRun *unfinished() const { return m_run.get(); }
+    [[nodiscard]] const CopyRun *unfinished() const { return m_run; }
 
 signals:
     /// The receiver takes the sheet and shows it. It is cancelled() when it has done its work.
@@ -47,14 +46,12 @@ private:
     void start();
     void showJob(const CopyJob &job, const KeySpace &to);
     void sayUnfinished(const QString &obstacle);
-    void adopt(std::unique_ptr<CopyRun> run);
+    void adopt(KeySpace &to, std::unique_ptr<CopyRun> run);
     void resume();
     void discard();
     void followRun();
     void addUndoButton(const CopyRun &run);
     [[nodiscard]] KeySpace *sourceOf(const CopyJob &job) const;
-    void tick() override;
-    void stop() override;
 
     QComboBox *m_existing;
     QComboBox *m_expiring;
@@ -64,7 +61,7 @@ private:
     QPushButton *m_preview;
     QPushButton *m_stage;
     QPushButton *m_copy;
-    std::unique_ptr<CopyRun> m_run;
+    CopyRun *m_run = nullptr;
 };
 
 } // namespace etcdscope

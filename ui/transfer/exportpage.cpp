@@ -141,6 +141,8 @@ void ExportPage::askForFile()
 
 void ExportPage::start(const QString &path)
 {
+    if (isWorking()) // a second file dialog was open
+        return;
     KeySpace &keys = *m_source->keys();
     const FormatRules rules = keys.preferences().rules();
     const SourceChoice choice = m_source->choice();
@@ -158,47 +160,35 @@ void ExportPage::start(const QString &path)
         };
     }
     m_path = path;
-    m_total =
+    order.expectedKeys =
         choice.ranges == KeyRanges(KeyRange::prefix(order.prefix)) ? estimatedKeys(keys, order.prefix) : 0;
-    m_run = std::make_unique<ExportRun>(KeySource::open(choice, &keys), std::move(order));
-    connect(m_run.get(), &ExportRun::finished, this, &ExportPage::finish);
+    ExportRun *const run =
+        keys.jobs().adopt(std::make_unique<ExportRun>(KeySource::open(choice, &keys), std::move(order)));
+    connect(run, &Job::finished, this, [this, run] { finish(*run); });
+    connect(run, &Job::finished, run, &QObject::deleteLater);
     message().dismiss();
-    beginWork();
+    beginWork(*run, tr("Exporting: %1"));
 }
 
-void ExportPage::tick()
+void ExportPage::finish(const ExportRun &run)
 {
-    showProgress(tr("Exporting: %1"), m_run->keysRead(), m_total);
-}
-
-void ExportPage::stop()
-{
-    if (!m_run->cancel())
-        return;
-    m_run.reset();
-    endWork();
-    message().showMessage(MessageBar::Severity::Information,
-                          tr("The export was stopped. No file was written."));
-}
-
-void ExportPage::finish(const std::optional<TransferFailure> &failure)
-{
-    const Position position = m_run->facts().position;
+    const Position position = run.facts().position;
     const QString path = QDir::toNativeSeparators(m_path);
-    const QString missing = TransferText::notFound(m_run->facts());
-    if (failure)
+    const QString missing = TransferText::notFound(run.facts());
+    if (run.state() == Job::State::Stopped)
+        message().showMessage(MessageBar::Severity::Information,
+                              tr("The export was stopped. No file was written."));
+    else if (run.state() == Job::State::Failed)
         message().showMessage(MessageBar::Severity::Error,
-                              tr("%1 was not written. %2").arg(path, TransferText::failure(*failure)));
+                              tr("%1 was not written. %2").arg(path, TransferText::failure(run.failure())));
     else
         message().showMessage(missing.isEmpty() ? MessageBar::Severity::Information
                                                 : MessageBar::Severity::Warning,
                               tr("Exported %1 at %2 to %3 (%4). %5")
-                                  .arg(keysText(m_run->counts().keys),
+                                  .arg(keysText(run.counts().keys),
                                        positionText(m_source->keys()->store().features(), position.value),
                                        path, formatSize(QFileInfo(m_path).size()), missing)
                                   .trimmed());
-    m_run->setParent(this); // it must not outlive the store
-    m_run.release()->deleteLater();
     endWork();
 }
 

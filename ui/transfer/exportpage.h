@@ -5,8 +5,6 @@
 #include "ui/transfer/transferpage.h"
 #include "ui/workspace/transferrequest.h"
 
-#include <memory>
-
 class QComboBox;
 class QLabel;
 
@@ -26,15 +24,12 @@ public:
 
     /// Does nothing while an export runs.
     void present(const TransferRequest &request);
-    [[nodiscard]] bool isBusy() const { return isWorking(); }
 
 private:
     void askForFile();
     void start(const QString &path);
-    void finish(const std::optional<TransferFailure> &failure);
+    void finish(const ExportRun &run);
     void refresh();
-    void tick() override;
-    void stop() override;
 
     PlaceForm *m_source;
     QComboBox *m_format;
@@ -42,9 +37,7 @@ private:
     QLabel *m_about;
     QPushButton *m_export;
     TransferRequest m_request; // for its search
-    std::unique_ptr<ExportRun> m_run;
     QString m_path;
-    qint64 m_total = 0;
 };
 
 } // namespace etcdscope

@@ -49,12 +49,12 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
     KeySpace *const from = m_source->keys();
     const SourceChoice choice = m_source->choice();
     m_isSurveyed = false;
-    m_total = from && choice.ranges == KeyRanges(KeyRange::prefix(m_source->prefix()))
-                  ? estimatedKeys(*from, m_source->prefix())
-                  : 0;
+    const qint64 expected = from && choice.ranges == KeyRanges(KeyRange::prefix(m_source->prefix()))
+                                ? estimatedKeys(*from, m_source->prefix())
+                                : 0;
     m_survey = std::make_unique<Survey>(choice, from, *m_destination->keys(),
                                         Mapping{m_source->prefix(), m_destination->prefix(), unchangedSince},
-                                        extent);
+                                        extent, expected);
     m_extent = extent;
     m_isOutdated = false;
     for (KeySpace *const keys : {from, m_destination->keys()}) {
@@ -64,7 +64,7 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
                 Qt::QueuedConnection);
     }
     connect(m_survey.get(), &Survey::finished, this, &SurveyPage::takeSurvey);
-    beginWork();
+    beginWork(*m_survey, tr("Comparing: %1"));
     refresh();
 }
 
@@ -83,8 +83,9 @@ void SurveyPage::showEvent(QShowEvent *)
         startSurvey(m_extent);
 }
 
-void SurveyPage::takeSurvey(const std::optional<TransferFailure> &failure)
+void SurveyPage::takeSurvey()
 {
+    const std::optional<TransferFailure> failure = m_survey->failure();
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
     m_isSurveyed = !failure;
     if (failure && message().isHidden()) // the outcome of a copy matters more
@@ -102,20 +103,15 @@ void SurveyPage::forgetSurvey()
     const bool wasUnderWay = m_survey && !m_isSurveyed && isWorking();
     m_isSurveyed = false;
     m_isOutdated = false;
-    m_survey.reset();
     if (wasUnderWay)
         endWork();
+    m_survey.reset();
     refresh();
-}
-
-void SurveyPage::tick()
-{
-    showProgress(tr("Comparing: %1"), m_survey->keysRead(), m_total);
 }
 
 void SurveyPage::stop()
 {
-    forgetSurvey();
+    m_survey ? forgetSurvey() : TransferPage::stop();
 }
 
 void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> &changes)

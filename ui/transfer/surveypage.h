@@ -37,7 +37,6 @@ protected:
     /// Makes the changes on a worker, stages them, and leads to them.
     void stage(const Place &place, const std::function<StagedChanges()> &changes);
 
-    void tick() override;
     void stop() override;
     void showEvent(QShowEvent *event) override;
 
@@ -48,10 +47,9 @@ protected:
 
 private:
     void noteWrite();
-    void takeSurvey(const std::optional<TransferFailure> &failure);
+    void takeSurvey();
 
     std::unique_ptr<Survey> m_survey;
-    qint64 m_total = 0;
     bool m_isSurveyed = false;
     bool m_isOutdated = false;
     Survey::Extent m_extent = Survey::Extent::Source;

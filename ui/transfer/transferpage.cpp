@@ -5,13 +5,13 @@
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/jobbar.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 
 #include <QApplication>
 #include <QKeyEvent>
-#include <QProgressBar>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -24,15 +24,12 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     , m_column(new QVBoxLayout(this))
     , m_buttons(new FrameRow(FrameRow::Kind::Actions, this))
     , m_status(new FactsLabel(this))
-    , m_progress(new QProgressBar(this))
+    , m_progress(new JobBar(name + QLatin1String("Progress"), this))
 {
     setObjectName(name);
     m_message->setObjectName(name + QLatin1String("Message"));
     m_status->setObjectName(name + QLatin1String("Status"));
-    m_progress->setAccessibleName(tr("Progress"));
-    m_progress->setTextVisible(false);
     m_progress->setFixedSize(120, 4);
-    m_progress->hide();
     auto *const forms = new QHBoxLayout(m_forms);
     forms->setContentsMargins(16, 10, 16, 8);
     forms->setSpacing(24);
@@ -46,8 +43,7 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     m_column->addWidget(m_message);
     m_column->addWidget(m_forms);
     m_column->addWidget(m_buttons);
-    m_ticks.setInterval(100);
-    connect(&m_ticks, &QTimer::timeout, this, &TransferPage::tick);
+    connect(m_progress, &JobBar::ticked, this, &TransferPage::showProgress);
     connect(m_stop, &QPushButton::clicked, this, &TransferPage::stop);
 }
 
@@ -78,28 +74,29 @@ void TransferPage::setObjection(QPushButton &button, const QString &objection)
     button.setToolTip(plainToolTip(objection));
 }
 
-void TransferPage::beginWork()
+void TransferPage::beginWork(Job &job, const QString &words)
 {
+    m_job = &job;
+    m_words = words;
     m_stop->show();
     if (isAncestorOf(QApplication::focusWidget()))
         m_stop->setFocus(Qt::OtherFocusReason);
-    m_progress->show();
+    m_progress->setJob(&job);
     setFormsLocked(true);
-    m_doneBefore = -1;
+    m_doneBefore = job.progress();
     m_worked.start();
-    m_ticks.start();
-    tick();
+    showProgress();
     emit stateChanged();
 }
 
 void TransferPage::endWork()
 {
-    m_ticks.stop();
+    m_job = nullptr;
     setFormsLocked(false);
     if (m_stop->hasFocus())
         setFocus(Qt::OtherFocusReason);
     m_stop->hide();
-    m_progress->hide();
+    m_progress->setJob(nullptr);
     m_status->setSentence({});
     emit stateChanged();
 }
@@ -109,16 +106,16 @@ void TransferPage::setFormsLocked(bool isLocked)
     m_forms->setEnabled(!isLocked);
 }
 
-void TransferPage::showProgress(const QString &words, qint64 done, qint64 total)
+void TransferPage::showProgress()
 {
-    constexpr int steps = 1'000;
-    if (m_doneBefore < 0 || done < m_doneBefore)
-        m_doneBefore = done;
+    const qint64 done = m_job->progress();
     m_status->setSentence(
-        words.arg(TransferText::progress(done, total, done - m_doneBefore, m_worked.elapsed())));
-    m_progress->setVisible(total > 0 && done <= total);
-    m_progress->setRange(0, steps);
-    m_progress->setValue(total > 0 ? int(steps * std::min(done, total) / total) : 0);
+        m_words.arg(TransferText::progress(done, m_job->total(), done - m_doneBefore, m_worked.elapsed())));
+}
+
+void TransferPage::stop()
+{
+    m_job->stop();
 }
 
 void TransferPage::keyPressEvent(QKeyEvent *event)

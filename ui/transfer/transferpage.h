@@ -2,11 +2,9 @@
 #pragma once
 
 #include <QElapsedTimer>
-#include <QTimer>
 #include <QWidget>
 
 class QHBoxLayout;
-class QProgressBar;
 class QPushButton;
 class QVBoxLayout;
 
@@ -14,6 +12,8 @@ namespace etcdscope {
 
 class FactsLabel;
 class FrameRow;
+class Job;
+class JobBar;
 class MessageBar;
 class PlaceForm;
 
@@ -43,30 +43,31 @@ protected:
     /// Enables a button, or disables it with this reason.
     static void setObjection(QPushButton &button, const QString &objection);
 
-    /// Locks the forms and offers Stop. tick() is called ten times a second, until endWork().
-    void beginWork();
+    /// Locks the forms, offers Stop and shows the progress, until endWork(). `words` have %1 for the numbers.
+    /// `job` is borrowed until then.
+    void beginWork(Job &job, const QString &words);
     void endWork();
-    [[nodiscard]] bool isWorking() const { return m_ticks.isActive(); }
+    [[nodiscard]] bool isWorking() const { return m_job != nullptr; }
     void setFormsLocked(bool isLocked);
-    /// `words` have %1 for the numbers. `total` 0 = unknown.
-    void showProgress(const QString &words, qint64 done, qint64 total);
 
-    virtual void tick() = 0;
     /// The user wants to stop the work.
-    virtual void stop() = 0;
+    virtual void stop();
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    void showProgress();
+
     MessageBar *m_message;
     QWidget *m_forms;
     QVBoxLayout *m_column;
     FrameRow *m_buttons;
     FactsLabel *m_status;
-    QProgressBar *m_progress;
+    JobBar *m_progress;
     QPushButton *m_stop;
-    QTimer m_ticks;
+    Job *m_job = nullptr;
+    QString m_words;
     QElapsedTimer m_worked;
-    qint64 m_doneBefore = -1; // when this work began; -1 = not known yet
+    qint64 m_doneBefore = 0; // when this work began
 };
 
 } // namespace etcdscope

@@ -69,7 +69,7 @@ QList<Fact> TransferText::counts(const Survey &survey)
                       {tr("%1 conflicting"), formatNumber(counts.of(Conflicting))}};
     if (counts.of(Unfit) > 0)
         facts += Fact{tr("%1 cannot be stored"), formatNumber(counts.of(Unfit))};
-    if (const qint64 outside = survey.keysRead() - counts.all(); outside > 0)
+    if (const qint64 outside = survey.progress() - counts.all(); outside > 0)
         facts += Fact{tr("%1 without this prefix"), formatNumber(outside)};
     if (!survey.hasAllRows())
         facts += Fact{tr("the first %1 are listed"), formatNumber(survey.rows().size())};
@@ -121,9 +121,9 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
     using enum KeyPair::Standing;
     const PairCounts &counts = survey.counts();
     QStringList sentences;
-    if (const qint64 announced = survey.sourceFacts().keys; announced >= 0 && announced != survey.keysRead())
+    if (const qint64 announced = survey.sourceFacts().keys; announced >= 0 && announced != survey.progress())
         sentences += tr("The file was exported with %1, but has %2. It was cut short or edited.")
-                         .arg(keysText(announced), formatNumber(survey.keysRead()));
+                         .arg(keysText(announced), formatNumber(survey.progress()));
     if (survey.choice().file.isEmpty() && survey.sourceFacts().api == Api::V2)
         sentences += hiddenKeys();
     if (const QString missing = notFound(survey.sourceFacts()); !missing.isEmpty())

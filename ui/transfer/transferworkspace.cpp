@@ -170,13 +170,13 @@ void TransferWorkspace::showItem(const Destination &destination)
 
 qint64 TransferWorkspace::badge() const
 {
-    return m_copy && m_copy->unfinished() && !m_copy->unfinished()->isBusy();
+    return m_copy && m_copy->unfinished() && !m_copy->unfinished()->isActive();
 }
 
-int TransferWorkspace::runCount() const
+void TransferWorkspace::showJob(const Job &job)
 {
-    const CopyRun *const copy = m_copy ? m_copy->unfinished() : nullptr;
-    return (m_export && m_export->isBusy()) + (copy && (copy->isBusy() || !copy->isOnDisk()));
+    turnTo(job.type() == Job::Type::Export ? Export : Copy);
+    focusFirst();
 }
 
 WorkspaceSpec transferWorkspace()

@@ -33,11 +33,11 @@ public:
     [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
     void showItem(const Destination &destination) override;
+    void showJob(const Job &job) override;
     /// Asks into which key space keys shall be copied.
     bool actUnseen(const Destination &destination) override;
     /// 1 while a copy waits to be resumed.
     [[nodiscard]] qint64 badge() const override;
-    [[nodiscard]] int runCount() const override;
 
 protected:
     void showEvent(QShowEvent *event) override;

@@ -37,6 +37,7 @@
 #include <algorithm>
 #include <functional>
 #include <optional>
+#include <utility>
 #include <vector>
 
 namespace etcdscope {
@@ -54,11 +55,11 @@ WatchWorkspace::WatchWorkspace(Session &session, ActionRegistry &registry, QWidg
           },
           this))
     , m_sheets(new SheetStack(QStringLiteral("watch"), this))
-    , m_events(new EventPanel(m_log, this))
+    , m_events(new EventPanel(*m_log, this))
     , m_problem(new NoteLine(Glyph::Warning, QStringLiteral("watchProblem"), this))
     , m_recording(new NoteLine(Glyph::Download, QStringLiteral("watchRecording"), this))
     , m_replayBar(new ReplayBar(session, m_sheets->message(), this))
-    , m_notifier(new Notifier(m_log, session.name(), *this))
+    , m_notifier(new Notifier(*m_log, session.name(), *this))
 {
     setObjectName(QStringLiteral("watchWorkspace"));
     addActions(registry);
@@ -207,7 +208,7 @@ void WatchWorkspace::askForFile(bool records)
 Watcher &WatchWorkspace::watch(Link &link, Watcher::Options options)
 {
     options.delivered = [&link] { return link.keys().feed().position(); };
-    auto owned = std::make_unique<Watcher>(link.keys().store(), m_log, ++m_lastId, options);
+    auto owned = std::make_unique<Watcher>(link.keys().store(), *m_log, ++m_lastId, options);
     Watcher &watcher = *owned;
     connect(&link.keys().feed(), &LiveFeed::historyReplaced, &watcher, &Watcher::restart);
     add(std::move(owned));
@@ -232,28 +233,27 @@ void WatchWorkspace::showItem(const Destination &destination)
 
 void WatchWorkspace::record(const QString &path)
 {
-    m_recorder = std::make_unique<Recorder>(m_log, m_events->firstShown(), path);
-    connect(
-        m_recorder.get(), &Recorder::finished, this,
-        [this, path](const QString &problem) {
-            const QString text =
-                tr("Recorded %Ln event(s) in %1.", nullptr, int(m_recorder->written())).arg(path);
-            m_recorder.reset();
-            m_sheets->message().showMessage(
-                problem.isEmpty() ? MessageBar::Severity::Information : MessageBar::Severity::Error,
-                problem.isEmpty() ? text : tr("The recording has stopped: %1. %2").arg(problem, text));
-            if (!isVisible())
-                emit messageRequested(m_sheets->message().text());
-            follow();
-        },
-        Qt::QueuedConnection);
+    delete m_recorder; // a second file dialog may have been open
+    m_recorder = m_session.jobs().adopt(std::make_unique<Recorder>(m_log, m_events->firstShown(), path));
+    connect(m_recorder, &Job::finished, this, [this, path] {
+        const QString problem = m_recorder->problem();
+        const QString text =
+            tr("Recorded %Ln event(s) in %1.", nullptr, int(m_recorder->progress())).arg(path);
+        std::exchange(m_recorder, nullptr)->deleteLater();
+        m_sheets->message().showMessage(
+            problem.isEmpty() ? MessageBar::Severity::Information : MessageBar::Severity::Error,
+            problem.isEmpty() ? text : tr("The recording has stopped: %1. %2").arg(problem, text));
+        if (!isVisible())
+            emit messageRequested(m_sheets->message().text());
+        follow();
+    });
     m_sheets->message().dismiss();
     follow();
 }
 
 void WatchWorkspace::replay(const QString &path, double speed)
 {
-    add(std::make_unique<Replay>(m_log, ++m_lastId, path, speed));
+    add(std::make_unique<Replay>(*m_log, ++m_lastId, path, speed));
 }
 
 void WatchWorkspace::add(std::unique_ptr<EventSource> source)
@@ -309,7 +309,7 @@ void WatchWorkspace::follow()
     });
     m_problem->setText(troubled == m_sources.end() ? QString() : SourceText::problem(*troubled->second));
     m_recording->setText(
-        m_recorder ? tr("Recording all watches in %1: %Ln event(s)", nullptr, int(m_recorder->written()))
+        m_recorder ? tr("Recording all watches in %1: %Ln event(s)", nullptr, int(m_recorder->progress()))
                          .arg(m_recorder->path())
                    : QString());
 

@@ -42,7 +42,6 @@ public:
 
     [[nodiscard]] QString title() const override { return tr("Watch"); }
     [[nodiscard]] QIcon icon() const override;
-    [[nodiscard]] int runCount() const override { return m_recorder ? 1 : 0; }
     void focusFirst() override;
     /// Watches the key or the folder from now on.
     void showItem(const Destination &destination) override;
@@ -52,7 +51,7 @@ public:
     void record(const QString &path);
     /// See Replay::setSpeed().
     void replay(const QString &path, double speed);
-    [[nodiscard]] const EventLog &log() const { return m_log; }
+    [[nodiscard]] const EventLog &log() const { return *m_log; }
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -72,9 +71,9 @@ private:
     [[nodiscard]] EventSource *current() const;
 
     Session &m_session;
-    EventLog m_log;
-    std::map<int, std::unique_ptr<EventSource>> m_sources; // by id
-    std::unique_ptr<Recorder> m_recorder;
+    const std::shared_ptr<EventLog> m_log = std::make_shared<EventLog>(); // shared with a recording
+    std::map<int, std::unique_ptr<EventSource>> m_sources;                // by id
+    Recorder *m_recorder = nullptr;
     int m_lastId = 0;
     WriteTarget *m_target;
     GroupedList *m_list;

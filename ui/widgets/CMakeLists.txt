@@ -57,6 +57,8 @@ etcdscope_room(
   hexpainting.cpp
   hexview.cpp
   hexview.h
+  jobbar.cpp
+  jobbar.h
   keyhint.cpp
   keyhint.h
   keylabel.cpp

@@ -15,6 +15,8 @@ etcdscope_room(
   connectingpage.h
   endpointlearning.cpp
   endpointlearning.h
+  joblabel.cpp
+  joblabel.h
   keyboardkeeper.cpp
   keyboardkeeper.h
   kubernetesquestion.cpp

@@ -4,6 +4,7 @@
 #include "core/session/session.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/closingclaims.h"
+#include "ui/window/joblabel.h"
 #include "ui/window/sessiontab.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/workspace.h"
@@ -13,9 +14,16 @@
 #include <QPointer>
 #include <QPushButton>
 
+#include <algorithm>
+
 namespace etcdscope {
 
 namespace {
+
+QString tabNameOf(SessionView &view)
+{
+    return tabText(view.session().name(), view.session().settings().environment);
+}
 
 struct UnsavedWords
 {
@@ -24,18 +32,33 @@ struct UnsavedWords
 public:
     static QString title(const ClosingLoss &loss)
     {
-        return loss.unsaved > 0  ? tr("Unsaved edits")
-               : loss.runs > 0   ? tr("Operations still running")
-               : loss.claims > 0 ? tr("Locks still held")
-                                 : tr("Leases still kept alive");
+        return loss.unsaved > 0       ? tr("Unsaved edits")
+               : !loss.jobs.isEmpty() ? tr("Operations still running")
+               : loss.claims > 0      ? tr("Locks still held")
+                                      : tr("Leases still kept alive");
+    }
+    /// The jobs of `view` that closing these views would end.
+    static QStringList jobs(SessionView &view, const QList<SessionView *> &closed)
+    {
+        QStringList lines;
+        for (const Job *job : view.session().jobs().all()) {
+            const auto *const source =
+                job->isActive() ? qobject_cast<const KeySpace *>(job->source()) : nullptr;
+            const auto from = std::ranges::find_if(
+                closed, [source](SessionView *one) { return source && one->session().linkOf(*source); });
+            if (closed.contains(&view) && job->needsSession())
+                lines += tr("%1 in %2", "what is done, where").arg(JobLabel::of(*job).name, tabNameOf(view));
+            else if (from != closed.end())
+                lines += tr("Copying keys from %1 to %2").arg(tabNameOf(**from), tabNameOf(view));
+        }
+        return lines;
     }
     static QString facts(const ClosingLoss &loss)
     {
         QStringList lines;
         if (loss.unsaved > 0)
             lines += tr("%n unsaved edit(s) in %1", nullptr, loss.unsaved).arg(loss.unsavedIn.join(tr(", ")));
-        if (loss.runs > 0)
-            lines += tr("%n operation(s) running in %1", nullptr, loss.runs).arg(loss.runsIn.join(tr(", ")));
+        lines += loss.jobs;
         if (loss.claims > 0)
             lines += tr("%n lock(s) or candidate(s) in %1", nullptr, loss.claims)
                          .arg(loss.claimsIn.join(tr(", ")));
@@ -49,7 +72,7 @@ public:
         QStringList sentences;
         if (loss.unsaved > 0)
             sentences += tr("These edits are not kept on this computer and will be lost.");
-        if (loss.runs > 0)
+        if (!loss.jobs.isEmpty())
             sentences += tr("An operation that is stopped now stays half done and cannot be continued.");
         if (loss.claims > 0)
             sentences += tr("Locks and candidates are released when you close. If that fails, they end with "
@@ -60,7 +83,7 @@ public:
     }
     static QString goOn(const ClosingLoss &loss)
     {
-        if (loss.runs > 0 || loss.leases > 0)
+        if (!loss.jobs.isEmpty() || loss.leases > 0)
             return loss.unsaved > 0 ? tr("&Discard and Close") : tr("&Close Anyway");
         if (loss.claims == 0)
             return tr("&Discard Edits");
@@ -68,9 +91,9 @@ public:
     }
     static QString stay(const ClosingLoss &loss)
     {
-        return loss.unsaved > 0 ? tr("&Keep Editing")
-               : loss.runs > 0  ? tr("&Keep Running")
-                                : tr("&Keep Open");
+        return loss.unsaved > 0       ? tr("&Keep Editing")
+               : !loss.jobs.isEmpty() ? tr("&Keep Running")
+                                      : tr("&Keep Open");
     }
 };
 
@@ -99,27 +122,24 @@ ClosingLoss ClosingLoss::of(const QList<SessionView *> &views)
     for (SessionView *view : views) {
         int unsaved = 0;
         int claims = 0;
-        int runs = 0;
         int leases = 0;
         const auto workspaces = view->workspaces();
         for (const Workspace *workspace : workspaces) {
             unsaved += workspace->unsavedCount();
             claims += workspace->claimCount();
-            runs += workspace->runCount();
             leases += workspace->heldLeaseCount();
         }
-        const Session &session = view->session();
-        const auto add = [name = tabText(session.name(), session.settings().environment)](
-                             int count, int &total, QStringList &names) {
+        const auto add = [name = tabNameOf(*view)](int count, int &total, QStringList &names) {
             total += count;
             if (count > 0)
                 names += name;
         };
         add(unsaved, loss.unsaved, loss.unsavedIn);
         add(claims, loss.claims, loss.claimsIn);
-        add(runs, loss.runs, loss.runsIn);
         add(leases, loss.leases, loss.leasesIn);
     }
+    for (SessionView *tab : views.isEmpty() ? views : views.first()->window()->findChildren<SessionView *>())
+        loss.jobs += UnsavedWords::jobs(*tab, views);
     return loss;
 }
 

@@ -19,14 +19,17 @@ struct ClosingLoss
     QStringList unsavedIn = {};
     int claims = 0; ///< number of claims on locks and elections
     QStringList claimsIn = {};
-    int runs = 0; ///< number of unfinished operations on many keys
-    QStringList runsIn = {};
-    int leases = 0; ///< number of leases that are kept alive
+    QStringList jobs = {}; ///< a line for each job that would be left undone
+    int leases = 0;        ///< number of leases that are kept alive
     QStringList leasesIn = {};
 
-    /// Asks all workspaces of these sessions.
+    /// Asks the workspaces and the job lists of these sessions, and other tabs for copies that read from
+    /// them.
     [[nodiscard]] static ClosingLoss of(const QList<SessionView *> &views);
-    [[nodiscard]] bool isNothing() const { return unsaved == 0 && claims == 0 && runs == 0 && leases == 0; }
+    [[nodiscard]] bool isNothing() const
+    {
+        return unsaved == 0 && claims == 0 && jobs.isEmpty() && leases == 0;
+    }
 };
 
 /// Asks the user whether these sessions may be closed although something would be lost. The default answer is

@@ -12,6 +12,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/window/connectingpage.h"
 #include "ui/window/endpointlearning.h"
+#include "ui/window/joblabel.h"
 #include "ui/window/kubernetesquestion.h"
 #include "ui/window/layoutmemory.h"
 #include "ui/window/messagestack.h"
@@ -105,6 +106,7 @@ SessionView::~SessionView()
     delete m_readOnly;
     delete m_learning;
     m_session->disconnect(this);
+    m_session->jobs().disconnect(this);
     for (Link *link : m_session->links()) {
         link->keys().feed().disconnect(this);
         link->keys().drafts().disconnect(this);
@@ -362,6 +364,13 @@ void SessionView::followSession()
     connect(m_session.get(), &Session::stateChanged, this, &SessionView::scheduleUpdate);
     connect(m_session.get(), &Session::statusChanged, this, &SessionView::scheduleUpdate);
     connect(m_session.get(), &Session::endpointChanged, this, &SessionView::scheduleUpdate);
+    connect(&m_session->jobs(), &JobList::changed, this, &SessionView::scheduleUpdate);
+    connect(m_status, &StatusLine::jobClicked, this, [this](const Job &job) {
+        if (Workspace *const shown = workspace(JobLabel::of(job).workspace)) {
+            reveal(shown);
+            shown->showJob(job);
+        }
+    });
     connect(m_session.get(), &Session::readOnlyChanged, this, &SessionView::updateNow);
     connect(m_session.get(), &Session::loginRefused, this, &SessionView::showRefusedLogin);
     connect(m_session.get(), &Session::refusingEndpointLeft, this, &SessionView::showRefusingMember);
@@ -515,6 +524,7 @@ void SessionView::updateNow()
         m_summary.alert = m_alerting->alert();
     if (m_summary.alert.blocksSession) // nobody can sign in
         m_summary.user.clear();
+    m_status->showJobs(m_session->jobs());
     m_status->showSummary(m_summary);
     if (m_summary.ages && !m_ageing.isActive())
         m_ageing.start();

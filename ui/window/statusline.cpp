@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/statusline.h"
 
+#include "core/base/joblist.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/jobbar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/alertbutton.h"
+#include "ui/window/joblabel.h"
 
 #include <QAction>
 #include <QBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -143,6 +147,40 @@ void StatusLine::showSummary(const SessionSummary &summary)
     setText(m_roundTrip, summary.roundTrip, tr("Round trip: %1").arg(summary.roundTrip));
     setText(m_user, summary.user, tr("Signed in as %1").arg(summary.user));
     makeRoom();
+}
+
+void StatusLine::showJobs(const JobList &jobs)
+{
+    std::erase_if(m_jobs, [](const auto &shown) { return !shown.first || !shown.first->isActive(); });
+    for (const Job *job : jobs.all()) {
+        if (job->isActive() &&
+            std::ranges::none_of(m_jobs, [job](const auto &shown) { return shown.first == job; }))
+            addJob(*job);
+    }
+}
+
+void StatusLine::addJob(const Job &job)
+{
+    auto *const part = new QWidget(this);
+    auto *const name = new QPushButton(JobLabel::of(job).name, part);
+    name->setObjectName(QStringLiteral("status.job"));
+    name->setFixedHeight(fontMetrics().height() + 2);
+    name->setFocusPolicy(Qt::TabFocus);
+    name->setAutoDefault(true); // Enter presses it while it has the focus
+    setButtonRole(*name, ButtonRole::Link);
+    connect(name, &QPushButton::clicked, &job, [this, &job] { emit jobClicked(job); });
+    auto *const bar = new JobBar(QStringLiteral("status.jobProgress"), part);
+    bar->setAccessibleName(name->text());
+    bar->setFixedSize(48, 4);
+    bar->setJob(&job);
+    auto *const row = new QHBoxLayout(part);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(4);
+    row->addWidget(name);
+    row->addWidget(bar);
+    static_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_note), part);
+    part->show();
+    m_jobs.emplace_back(&job, part);
 }
 
 /// The state changes with every revision. Only the beginning and the end of trouble are spoken.

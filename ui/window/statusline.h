@@ -4,8 +4,12 @@
 #include "ui/widgets/statusdot.h"
 #include "ui/window/sessionsummary.h"
 
+#include <QPointer>
 #include <QTimer>
 #include <QWidget>
+
+#include <memory>
+#include <vector>
 
 class QLabel;
 class QPushButton;
@@ -13,12 +17,14 @@ class QPushButton;
 namespace etcdscope {
 
 class AlertButton;
+class Job;
+class JobList;
 
 /// Returns the shape for a level, for the status line and the tab.
 [[nodiscard]] StatusDot::State dotOf(SessionSummary::Level level);
 
 /// The status line of a session: the worst finding, its state, endpoint, number of loaded keys and response
-/// time, and short notes.
+/// time, its running jobs, and short notes.
 class StatusLine final : public QWidget
 {
     Q_OBJECT
@@ -28,6 +34,8 @@ public:
     explicit StatusLine(QWidget *parent = nullptr);
 
     void showSummary(const SessionSummary &summary);
+    /// Shows each active job with its name and progress.
+    void showJobs(const JobList &jobs);
 
     /// Shows a note that disappears after some seconds.
     void showNote(const QString &text);
@@ -39,11 +47,13 @@ public:
 
 signals:
     void alertClicked();
+    void jobClicked(const etcdscope::Job &job);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void addJob(const Job &job);
     void makeRoom();
     void announceTrouble(const SessionSummary &summary);
 
@@ -56,6 +66,7 @@ private:
     QLabel *m_user;
     QLabel *m_note;
     QPushButton *m_offer;
+    std::vector<std::pair<QPointer<const Job>, std::unique_ptr<QWidget>>> m_jobs;
     QTimer m_noteTimer;
     bool m_hasTrouble = false;
 };

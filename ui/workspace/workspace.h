@@ -13,6 +13,7 @@
 namespace etcdscope {
 
 class Finder;
+class Job;
 struct TransferRequest;
 
 /// Something that another workspace of the same session can show.
@@ -62,6 +63,8 @@ public:
     virtual void showItem(const Destination &) {}
     /// Returns true if the workspace has taken the request and need not come to the front for it.
     virtual bool actUnseen(const Destination &) { return false; }
+    /// Turns to the page of a job that this workspace has started, and gives it the focus.
+    virtual void showJob(const Job &) { focusFirst(); }
     /// The number on the rail; 0 = none.
     [[nodiscard]] virtual qint64 badge() const { return 0; }
     /// Leads the user from the workspace that contains `part` to another one.
@@ -77,9 +80,6 @@ public:
 
     /// The number of keys with unsaved edits.
     [[nodiscard]] virtual int unsavedCount() const { return 0; }
-
-    /// The number of unfinished operations on many keys.
-    [[nodiscard]] virtual int runCount() const { return 0; }
 
     /// The number of claims on locks and elections, held or waiting. Others wait behind them until they are
     /// released or expire.

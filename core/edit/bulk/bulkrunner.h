@@ -32,7 +32,7 @@ public:
 
     /// The operation that was started last, or null.
     [[nodiscard]] BulkRun *current() const { return m_run.get(); }
-    [[nodiscard]] bool isBusy() const { return m_run && !m_run->isResting(); }
+    [[nodiscard]] bool isBusy() const { return m_run && m_run->isActive(); }
 
     /// These two start an operation. Precondition: isBusy() is false. For `wholeDirectories` see BulkDelete,
     /// for `skipped` and `allOrNothing` see BulkCopy.

@@ -64,7 +64,7 @@ private:
     {
         if (isStopping() || exceptions().empty())
             return false;
-        cancel();
+        stop();
         return true;
     }
 };
@@ -105,7 +105,8 @@ CheckedWrites checkedWritesOf(const StagedChanges &changes, const Journal &journ
 } // namespace
 
 StageApply::StageApply(KeySpace &keys)
-    : m_keys(keys)
+    : Job(Type::Apply, State::Ready)
+    , m_keys(keys)
     , m_check(keys)
 {
     connect(&m_check, &StageCheck::finished, this, &StageApply::checked);
@@ -113,11 +114,11 @@ StageApply::StageApply(KeySpace &keys)
         m_report.written += changes;
         m_report.settledByReading = true;
     });
-    connect(&keys.feed(), &LiveFeed::historyReplaced, this, &StageApply::cancel);
+    connect(&keys.feed(), &LiveFeed::historyReplaced, this, &StageApply::stop);
     connect(&keys.stage(), &Stage::edited, this, [this] {
         m_mayGoOn = false; // nothing is written that the person has not reviewed
-        if (m_state == State::Checking)
-            cancel();
+        if (!isSending())
+            stop();
     });
 }
 
@@ -130,13 +131,13 @@ qsizetype StageApply::parts() const
 
 qint64 StageApply::progress() const
 {
-    return m_run ? m_report.total * m_run->settled() / m_run->total()
+    return m_run ? m_report.total * m_run->progress() / m_run->total()
                  : std::min(m_check.keysRead(), m_report.total);
 }
 
 void StageApply::start(Manner manner)
 {
-    if (m_state != State::Idle)
+    if (isActive())
         return;
     m_manner = manner;
     m_report = {.total = m_keys.stage().counts().changes};
@@ -146,21 +147,21 @@ void StageApply::start(Manner manner)
     m_runId = m_keys.journal().newRun().id;
     m_check.setPaused(true);
     m_check.start(StageCheck::Depth::Existing);
-    setState(State::Checking);
+    setState(State::Running);
 }
 
-void StageApply::cancel()
+void StageApply::stop()
 {
     m_mayGoOn = false;
     if (m_run)
-        m_run->cancel();
-    else if (m_state != State::Idle)
+        m_run->stop();
+    else if (isActive())
         end(Report::Kind::Stopped);
 }
 
 void StageApply::checked(const std::optional<Error> &error)
 {
-    if (m_state != State::Checking)
+    if (!isActive() || isSending())
         return;
     const Stage::Counts &counts = m_keys.stage().counts();
     m_report.error = error;
@@ -226,9 +227,9 @@ void StageApply::write()
     m_run->keepGroupsApart();
     if (hasDirectories || m_keys.stage().counts().deletions > 0)
         m_run->keepOrder();
-    connect(m_run.get(), &WriteRun::rested, this, &StageApply::written, Qt::QueuedConnection);
+    connect(m_run.get(), &Job::finished, this, &StageApply::written, Qt::QueuedConnection);
     m_run->start();
-    setState(State::Writing);
+    setState(State::Running);
 }
 
 void StageApply::updateStage()
@@ -279,7 +280,7 @@ void StageApply::written()
     if (!m_mayGoOn)
         return end(Report::Kind::Stopped);
     m_check.start(StageCheck::Depth::All); // a comparison has failed: which one?
-    setState(State::Checking);
+    setState(State::Running);
 }
 
 void StageApply::end(Report::Kind kind)
@@ -291,14 +292,9 @@ void StageApply::end(Report::Kind kind)
         QThreadPool::globalInstance()->start([last = std::move(parts)] {});
     });
     m_report.kind = m_keys.stage().counts().unsure > 0 ? Report::Kind::Unknown : kind;
-    setState(State::Idle);
-    emit finished(m_report);
-}
-
-void StageApply::setState(State state)
-{
-    m_state = state;
-    emit stateChanged();
+    setState(m_report.kind == Report::Kind::Applied   ? State::Finished
+             : m_report.kind == Report::Kind::Stopped ? State::Stopped
+                                                      : State::Failed);
 }
 
 } // namespace etcdscope

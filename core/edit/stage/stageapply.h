@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/job.h"
 #include "core/edit/stage/stagecheck.h"
 
 #include <QList>
 #include <QMap>
-#include <QObject>
 
 #include <memory>
 #include <optional>
@@ -17,7 +17,7 @@ class WriteRun;
 /// Writes the staged changes. It checks all keys first. Then one transaction compares the revision of every
 /// key and writes all changes, or several transactions do if the person has agreed. What is not written stays
 /// staged.
-class StageApply final : public QObject
+class StageApply final : public Job
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(StageApply)
@@ -29,7 +29,6 @@ public:
         /// several are under way at once.
         InParts,
     };
-    enum class State { Idle, Checking, Writing };
     struct Report
     {
         enum class Kind {
@@ -57,17 +56,16 @@ public:
     [[nodiscard]] qsizetype parts() const;
     [[nodiscard]] StageCheck &check() { return m_check; }
 
-    /// Does nothing unless the state is Idle. Otherwise finished() follows once.
+    /// Does nothing while the job is active. Otherwise finished() follows once.
     void start(Manner manner);
     /// Sends nothing more. finished() follows within a second.
-    void cancel();
-    [[nodiscard]] State state() const { return m_state; }
-    /// Keys that were checked or written so far, about.
-    [[nodiscard]] qint64 progress() const;
-
-signals:
-    void stateChanged();
-    void finished(const etcdscope::StageApply::Report &report);
+    void stop() override;
+    /// True while the keys are written, false while they are checked.
+    [[nodiscard]] bool isSending() const { return bool(m_run); }
+    /// Changes that were checked or written so far, about.
+    [[nodiscard]] qint64 progress() const override;
+    [[nodiscard]] qint64 total() const override { return m_report.total; }
+    [[nodiscard]] const Report &report() const { return m_report; } ///< complete at finished()
 
 private:
     void checked(const std::optional<Error> &error);
@@ -76,11 +74,9 @@ private:
     void written();
     void updateStage();
     void end(Report::Kind kind);
-    void setState(State state);
 
     KeySpace &m_keys;
     StageCheck m_check;
-    State m_state = State::Idle;
     Manner m_manner = Manner::AtOnce;
     Report m_report;
     int m_attempts = 0;

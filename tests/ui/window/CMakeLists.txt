@@ -85,7 +85,7 @@ etcdscope_test_classes(
 etcdscope_test_classes(ui_window CLASSES frame LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES snapshotwindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow watchwindow transactionwindow stagewindow undowindow exportwindow copywindow LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_window CLASSES clusteralerts clusterupkeep keptwork kubernetesguard leasedifferences unlistedleases
+etcdscope_test_classes(ui_window CLASSES clusteralerts clusterupkeep jobswindow keptwork kubernetesguard leasedifferences unlistedleases
                        LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES copiedcommands copysources releaseflags stayingcurrent storedfiles
                        LABELS ui integration TIMEOUT 400)

@@ -130,7 +130,7 @@ private slots:
         addAlice();
         QVERIFY(w->trigger("access.exclude") && w->type("permissionKey", "/app/secret/"));
         QVERIFY(works("role revoke-permission reader --prefix /app/") && w->click("accountConfirm"));
-        QCOMPARE(ClosingLoss::of({w->view}).runs, 1);
+        QCOMPARE(ClosingLoss::of({w->view}).jobs.size(), 1);
         ETCDSCOPE_SOON(w->says("accessMessage", "somebody else") && ClosingLoss::of({w->view}).isNothing());
         QVERIFY(!m_server->etcdctl({"role", "get", "reader"}).contains("/app"));
     }

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/stage/stageapply.h"
 #include "core/snapshot/snapshotopening.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"
 #include "tests/unit/snapshot/boltfile.h"
-#include "ui/window/readonlyswitch.h"
 
 #include <QApplication>
 #include <QFile>
@@ -15,7 +13,7 @@
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
 
-/// Upkeep that meets something in its way: a learner, the idle lock, a downgrade, a restored backup.
+/// Upkeep that meets something in its way: a learner, a downgrade, a restored backup.
 class TestClusterUpkeep : public QObject, ClusterFixture
 {
     Q_OBJECT
@@ -41,46 +39,6 @@ private slots:
         ETCDSCOPE_SOON(state().quorum().running == 2);
         QVERIFY(w->confirm("plan"));
         ETCDSCOPE_SOON(w->says("runTitle", "a write succeeded"));
-    }
-
-    void theIdleLockWaitsForWork_data()
-    {
-        QTest::addColumn<QByteArray>("work");
-        for (const char *work : {"maintenance", "Apply", "copy"})
-            QTest::newRow(work) << QByteArray(work);
-    }
-    /// All begin by reading, so no write is under way while the wire is paused.
-    void theIdleLockWaitsForWork()
-    {
-        QFETCH(const QByteArray, work);
-        EtcdServer server;
-        QVERIFY(server.start());
-        TcpRelay wire(server.port());
-        SessionSettings settings = settingsAt(wire.port());
-        settings.environment.kind = Environment::Kind::Production;
-        open(settings);
-        if (work == "copy") {
-            link().keys().setIsCopiedTo(true); // as a CopyRun does
-        } else if (work == "maintenance") {
-            QVERIFY(w->trigger("view.cluster") && w->trigger("maintenance.defragment") &&
-                    w->type("planTyped", w->view->session().name().toUtf8()) && w->click("planConfirm"));
-        } else {
-            link().keys().stage().put({Write::create("/a", "1")});
-            link().keys().apply().start(StageApply::Manner::AtOnce);
-        }
-        wire.setPaused(true);
-        Relock &relock = w->view->readOnly().relock();
-        const QSignalSpy looks(&relock, &Relock::counted);
-        relock.setIdleTime(std::chrono::milliseconds(50));
-        ETCDSCOPE_SOON(looks.size() > 30 || w->view->session().isReadOnly());
-        QVERIFY(!w->view->session().isReadOnly());
-
-        wire.setPaused(false);
-        link().keys().setIsCopiedTo(false);
-        ETCDSCOPE_SOON(w->view->session().isReadOnly());
-        QCOMPARE(w->says("runTitle", "is done"), work == "maintenance");
-        QCOMPARE(server.etcdctl({"get", "/a"}) == "/a\n1\n", work == "Apply");
-        w.reset();
     }
 
     void aDowngradeHasTheTargetThatTheClusterReports()

@@ -222,7 +222,7 @@ private slots:
         QVERIFY(!preview.plan()->hasValues());
         const BulkRun *const run = keys().bulk().remove(preview.plan());
         QVERIFY(asks("(Service shop/web)") && asks("there may be more") && decline());
-        ETCDSCOPE_SOON(run->isResting());
+        ETCDSCOPE_SOON(!run->isActive());
         QCOMPARE(contentsOf(*server).size(), 1'001u);
     }
 
@@ -327,7 +327,7 @@ private slots:
     {
         open();
         QVERIFY(rename("keys.duplicate", web, web + '2') && asks("web2"));
-        keys().bulk().current()->cancel();
+        keys().bulk().current()->stop();
         ETCDSCOPE_SOON(!w->part("kubernetesQuestion") && !keys().bulk().isBusy());
         keys().bulk().current()->resume();
         QVERIFY(asks("web2"));

@@ -108,7 +108,7 @@ private slots:
         ETCDSCOPE_SOON(preview->state() == BulkPreview::State::Ready);
         const BulkRun *const run = keys().bulk().copy(preview->plan(), BulkMapping::renamed("/t/", "/a/"),
                                                       BulkKind::Rename, {}, true);
-        ETCDSCOPE_SOON(run->isResting());
+        ETCDSCOPE_SOON(!run->isActive());
         QVERIFY(run->count(KeyOutcome::Done) != 1); // not every version checks the lease in a transaction
     }
 

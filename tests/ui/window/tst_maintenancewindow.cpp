@@ -132,7 +132,7 @@ private slots:
         ETCDSCOPE_SOON(frozen);
         QVERIFY(!QTest::qWaitFor([this] { return w->row("maintenanceSteps", "Working").isEmpty(); }, 40'000));
         QCOMPARE(order.size(), 1);
-        QCOMPARE(ClosingLoss::of({w->view}).runs, 1);
+        QCOMPARE(ClosingLoss::of({w->view}).jobs.size(), 1);
         QVERIFY(w->click("runStop") && w->says("runTitle", "stops after"));
         frozen->thaw();
         ETCDSCOPE_SOON(w->says("runTitle", "was stopped"));

@@ -73,7 +73,7 @@ private slots:
         stageMany(100);
         // After the check and before the transaction leaves, so that its comparison has to catch it.
         connect(&keys().apply().check(), &StageCheck::finished, this, [this, isFirst = true]() mutable {
-            if (keys().apply().state() != StageApply::State::Idle && std::exchange(isFirst, false))
+            if (keys().apply().isActive() && std::exchange(isFirst, false))
                 server->etcdctl({"put", "/many/1042", "a\nb\ntheirs\n"});
         });
         QVERIFY(apply("/many/1042 has changed"));
@@ -113,13 +113,12 @@ private slots:
         stageMany(5);
         relay->loseAnswersTo("mine");
         relay->setListening(false);
-        QSignalSpy reports(&keys().apply(), &StageApply::finished);
         QVERIFY(w->trigger("view.changes") && w->trigger("changes.apply"));
         ETCDSCOPE_SOON(all().contains("mine"));
         ctl("put /many/1001 theirs");
         relay->setListening(true);
         ETCDSCOPE_SOON(w->says("changesMessage", "Written after all: 4"));
-        QCOMPARE(reports.first().first().value<StageApply::Report>().kind, StageApply::Report::Kind::Unknown);
+        QCOMPARE(keys().apply().report().kind, StageApply::Report::Kind::Unknown);
         QCOMPARE(keys().stage().counts().conflicts, 1);
     }
 
@@ -172,7 +171,7 @@ private slots:
         stageMany(2);
         QVERIFY(save("/many/1001", "saved") && w->trigger("view.changes") &&
                 w->select("journalList", "Saved") && w->trigger("changes.apply"));
-        QCOMPARE(keys().apply().state(), StageApply::State::Idle);
+        QVERIFY(!keys().apply().isActive());
         QVERIFY(goTo("/many/1000") && w->trigger("keys.rename") && w->type("renameName", "/taken") &&
                 w->click("renameStage"));
         ETCDSCOPE_SOON(keys().stage().find("/taken"));
@@ -196,7 +195,7 @@ private slots:
         ETCDSCOPE_SOON(w->part("changes.applyButton")->isEnabled());
         QVERIFY(w->trigger("view.keys") && w->trigger("view.changes"));
         QTest::mouseClick(w->part("changes.applyButton"), Qt::LeftButton); // it has only just appeared
-        QCOMPARE(keys().apply().state(), StageApply::State::Idle);
+        QVERIFY(!keys().apply().isActive());
         QVERIFY(apply());
         QCOMPARE(all(), "/a both");
     }

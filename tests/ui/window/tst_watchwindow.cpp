@@ -232,7 +232,7 @@ private slots:
         server->etcdctl({"txn"}, "\nput \"/\\xff\" \"\\xfe\\r\\n\"\nput /nul \"a\\x00b\"\nput /mark "
                                  "\"\\ufeffa\"\nput /many/1001 \"\"\ndel --prefix /many/102\n\n\n");
         ETCDSCOPE_SOON(watcher.count() == 164);
-        QCOMPARE(show().runCount(), 1);
+        QVERIFY(w->view->session().jobs().isRunning(Job::Type::Recording));
         QVERIFY(w->says("watch.recordButton", "Stop") && w->trigger("watch.record"));
         ETCDSCOPE_SOON(w->says("watchMessage", "Recorded 164"));
         QVERIFY(!(QFile::permissions(path) & QFile::ReadOther));

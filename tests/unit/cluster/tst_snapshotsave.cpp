@@ -40,8 +40,8 @@ private slots:
             const SnapshotSave save(std::unique_ptr<SnapshotStream>(stream), path);
             stream->pending() = sent;
             emit stream->finished(std::nullopt);
-            QTRY_COMPARE(save.state(),
-                         sent == whole ? SnapshotSave::State::Saved : SnapshotSave::State::Damaged);
+            QTRY_COMPARE(save.state(), sent == whole ? Job::State::Finished : Job::State::Failed);
+            QVERIFY(sent == whole || save.failure() == SnapshotSave::Failure::Damaged);
             QCOMPARE(QFile(path).size(), sent == whole ? 36 : 6);
         }
     }

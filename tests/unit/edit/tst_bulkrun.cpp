@@ -183,7 +183,7 @@ void TestBulkRun::whatIsNotLookedIntoIsNotCalledUntouched()
 {
     auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, planOf(3)));
     QVERIFY(sent(1));
-    run.cancel();
+    run.stop();
     answer(1, true, {removed(2)});
     QTRY_COMPARE(run.state(), State::Stopped);
     QCOMPARE(run.count(Outcome::Pending), 0);
@@ -255,8 +255,8 @@ void TestBulkRun::aKeyThatIsWrittenAllTheTimeEndsIt()
     auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, planOf(1)));
     size_t number = 1;
     for (qint64 newer = 70;
-         QTest::qWaitFor([&] { return m_store->transactions.size() >= number || run.isResting(); }) &&
-         !run.isResting() && number < 20;
+         QTest::qWaitFor([&] { return m_store->transactions.size() >= number || !run.isActive(); }) &&
+         run.isActive() && number < 20;
          ++newer, ++number) {
         QCOMPARE(m_store->transactions[number - 1].conditions[0].number, number == 1 ? 1 : newer - 1);
         answer(number, false, {{.entries = {entry("/d/000", newer)}}});
@@ -287,8 +287,8 @@ void TestBulkRun::oneRefusedKeyIsNamedAndTheRestGoesOn()
         begin(std::make_unique<BulkCopy>(*m_store, *m_journal, planOf(3), BulkMapping::renamed("/d/", "/n/"),
                                          false, std::vector<quint32>(), false));
     size_t looked = 0;
-    while (QTest::qWaitFor([&] { return m_store->transactions.size() > looked || run.isResting(); }, 5'000) &&
-           !run.isResting()) {
+    while (QTest::qWaitFor([&] { return m_store->transactions.size() > looked || !run.isActive(); }, 5'000) &&
+           run.isActive()) {
         const Transaction &batch = m_store->transactions[looked++];
         const bool hasIt = std::ranges::any_of(
             batch.conditions, [](const Condition &condition) { return condition.key == "/d/001"; });
@@ -380,7 +380,7 @@ void TestBulkRun::cancelDoesNotWaitForever()
     QVERIFY(sent(1)); // never answered
     QElapsedTimer clock;
     clock.start();
-    run.cancel();
+    run.stop();
     QTRY_COMPARE(run.state(), State::Stopped);
     QVERIFY(clock.elapsed() < 1'000);
     QCOMPARE(run.count(Outcome::Unknown), 2);

@@ -166,11 +166,11 @@ void TestRelock::renewalsAreNobody()
 void TestRelock::workHoldsTheLockOff_data()
 {
     QTest::addColumn<QByteArray>("work");
-    for (const char *work : {"a write without an answer", "a hold"})
+    for (const char *work : {"a write without an answer", "a job"})
         QTest::newRow(work) << QByteArray(work);
 }
 
-/// Transactions, leases and members are single writes. Maintenance and accounts take a hold.
+/// Changes of leases and members are single writes.
 void TestRelock::workHoldsTheLockOff()
 {
     QFETCH(const QByteArray, work);
@@ -179,8 +179,9 @@ void TestRelock::workHoldsTheLockOff()
     QTcpServer silent;
     QVERIFY(silent.listen(QHostAddress::LocalHost));
     std::unique_ptr<QObject> running;
-    if (work == "a hold") {
-        running = std::make_unique<RelockHold>(session);
+    const Promise<void> answer;
+    if (work == "a job") {
+        (void)session.jobs().run(Job::Type::Accounts, answer.call());
     } else {
         QSignalSpy started(&session.network(), &NetworkAccess::operationStarted);
         QNetworkRequest request(QUrl(QStringLiteral("http://127.0.0.1:%1/").arg(silent.serverPort())));
@@ -194,6 +195,7 @@ void TestRelock::workHoldsTheLockOff()
     QVERIFY(!session.isReadOnly());
 
     running.reset();
+    answer.finish({});
     QTRY_VERIFY(session.isReadOnly());
 }
 

@@ -2,7 +2,6 @@
 #include "ui/cluster/maintenance/maintenancetools.h"
 
 #include "core/base/chained.h"
-#include "core/session/relock.h"
 #include "core/session/session.h"
 #include "ui/cluster/maintenance/alarmspage.h"
 #include "ui/cluster/maintenance/downgradepage.h"
@@ -129,17 +128,17 @@ Maintenance &MaintenanceTools::maintenance() const
 
 bool MaintenanceTools::isRunning() const
 {
-    return m_run && m_run->run().isActive();
+    return m_session.jobs().isRunning(Job::Type::Maintenance);
 }
 
 bool MaintenanceTools::isSaving() const
 {
-    return m_snapshot && m_snapshot->save().isActive();
+    return m_session.jobs().isRunning(Job::Type::Snapshot);
 }
 
-int MaintenanceTools::runCount() const
+QWidget *MaintenanceTools::pageOf(const Job &job) const
 {
-    return int(isRunning()) + int(isSaving());
+    return job.type() == Job::Type::Snapshot ? static_cast<QWidget *>(m_snapshot) : m_run;
 }
 
 QWidget *MaintenanceTools::workPage() const
@@ -149,9 +148,9 @@ QWidget *MaintenanceTools::workPage() const
 
 QString MaintenanceTools::headline() const
 {
-    return runCount() == 0 && !m_isUnseen ? QString()
-           : workPage() == m_run          ? m_run->headline()
-                                          : m_snapshot->headline();
+    return !isRunning() && !isSaving() && !m_isUnseen ? QString()
+           : workPage() == m_run                      ? m_run->headline()
+                                                      : m_snapshot->headline();
 }
 
 void MaintenanceTools::askToRun(PlanSheet::Purpose purpose, quint64 member)
@@ -168,13 +167,14 @@ void MaintenanceTools::run(const PlanSheet &sheet)
 {
     for (const QUrl &address : sheet.strangers())
         m_monitor.trust(address);
-    if (m_run)
+    if (m_run) {
         m_run->deleteLater();
-    m_run = new RunPage(std::make_unique<MaintenanceRun>(sheet.plan(), m_state, maintenance(),
-                                                         *m_session.firstLink()->leases()),
-                        m_state, m_actions);
-    connect(&m_run->run(), &MaintenanceRun::finished, new RelockHold(m_session), &QObject::deleteLater);
-    connect(&m_run->run(), &MaintenanceRun::finished, this, [this] {
+        m_run->run().deleteLater();
+    }
+    MaintenanceRun *const job = m_session.jobs().adopt(std::make_unique<MaintenanceRun>(
+        sheet.plan(), m_state, maintenance(), *m_session.firstLink()->leases()));
+    m_run = new RunPage(*job, m_state, m_actions);
+    connect(job, &Job::finished, this, [this] {
         m_lastEnded = m_run;
         m_isUnseen = !m_run->isVisible();
         m_monitor.refresh();
@@ -205,10 +205,13 @@ void MaintenanceTools::saveSnapshot(const QString &path)
     if (!m_state.alarms.empty())
         source += u'\n' + tr("The alarms are in the snapshot too. Disarm them after a restore.");
     const QByteArray version = link.pulse().status().value_or(MemberStatus()).version;
-    if (m_snapshot)
+    if (m_snapshot) {
         m_snapshot->deleteLater();
+        m_snapshot->save().deleteLater();
+    }
     m_snapshot = new SnapshotPage(
-        std::make_unique<SnapshotSave>(maintenance().snapshot(), path), source.arg(m_target.text()),
+        *m_session.jobs().adopt(std::make_unique<SnapshotSave>(maintenance().snapshot(), path)),
+        source.arg(m_target.text()),
         MemberText::restoreCommands(m_state, QVersionNumber::fromString(QLatin1String(version)), path),
         m_actions);
     connect(m_snapshot, &SnapshotPage::copyRequested, this, &MaintenanceTools::copyRequested);

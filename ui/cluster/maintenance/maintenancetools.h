@@ -14,6 +14,7 @@ namespace etcdscope {
 class ActionRegistry;
 class AlarmsPage;
 class DowngradePage;
+class Job;
 class RunPage;
 class Session;
 class SheetStack;
@@ -34,7 +35,7 @@ public:
 
     /// `selected` is the member that the user has selected, or 0.
     void updateActions(quint64 selected);
-    [[nodiscard]] int runCount() const;
+    [[nodiscard]] QWidget *pageOf(const Job &job) const;
     /// The state of work that runs, or whose end the user has not seen; else empty.
     [[nodiscard]] QString headline() const;
 

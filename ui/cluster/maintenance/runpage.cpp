@@ -4,19 +4,18 @@
 #include "ui/cluster/maintenance/plantext.h"
 #include "ui/cluster/membertext.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/jobbar.h"
 #include "ui/workspace/errortext.h"
 
 #include <QPushButton>
-#include <QTimer>
 
 #include <optional>
 
 namespace etcdscope {
 
-RunPage::RunPage(std::unique_ptr<MaintenanceRun> run, const ClusterState &state,
-                 const ClusterActions &actions)
+RunPage::RunPage(MaintenanceRun &run, const ClusterState &state, const ClusterActions &actions)
     : ToolPage(QStringLiteral("run"), actions.showBoard)
-    , m_run(std::move(run))
+    , m_run(&run)
     , m_cluster(state)
     , m_steps(PlanText::newList(m_run->plan(), state, this))
 {
@@ -27,11 +26,10 @@ RunPage::RunPage(std::unique_ptr<MaintenanceRun> run, const ClusterState &state,
     m_stopWaiting = addButton(tr("Stop Waiting"), "runStopWaiting", [this] { m_run->stop(); });
     m_stop = addButton(tr("Stop After This Step"), "runStop", [this] { m_run->stop(); });
 
-    auto *const clock = new QTimer(this);
-    clock->start(500);
-    connect(clock, &QTimer::timeout, this, &RunPage::refresh);
-    connect(m_run.get(), &MaintenanceRun::changed, this, &RunPage::refresh);
-    connect(m_run.get(), &MaintenanceRun::finished, clock, &QTimer::stop);
+    JobBar *const progress = addProgress();
+    progress->setJob(&run);
+    connect(progress, &JobBar::ticked, this, &RunPage::refresh);
+    connect(&run, &Job::stateChanged, this, &RunPage::refresh);
     refresh();
 }
 
@@ -40,17 +38,19 @@ void RunPage::refresh()
     say(headline(), explanation());
     m_steps->refresh();
     m_stop->setVisible(m_run->isActive());
-    m_stop->setEnabled(m_run->state() == MaintenanceRun::State::Running);
-    m_stopWaiting->setVisible(m_run->state() == MaintenanceRun::State::Stopping);
+    m_stop->setEnabled(m_run->state() == Job::State::Running);
+    m_stopWaiting->setVisible(m_run->state() == Job::State::Stopping);
     m_defragment->setVisible(!m_run->isActive());
     m_space->setVisible(!m_run->isActive());
 }
 
 QString RunPage::headline() const
 {
-    using enum MaintenanceRun::State;
+    using enum Job::State;
     switch (m_run->state()) {
+    case Ready:
     case Running:
+    case Waiting:
         return tr("Maintenance is running");
     case Stopping:
         return tr("Maintenance stops after this step");
@@ -58,7 +58,7 @@ QString RunPage::headline() const
         return tr("Maintenance was stopped");
     case Failed:
         return tr("Maintenance did not finish");
-    case Done:
+    case Finished:
         break;
     }
     return m_run->plan().steps.back().kind == MaintenanceStep::Kind::TryWriting
@@ -88,7 +88,7 @@ QString RunPage::explanation() const
                       "--quota-backend-bytes.")
                 .arg(MemberText::name(m_cluster, step.memberId));
         const QString why =
-            m_run->state() == MaintenanceRun::State::Stopped ? QString() : changeFailureText(*step.error);
+            m_run->state() == Job::State::Stopped ? QString() : changeFailureText(*step.error);
         return (step.error->mayHaveHappened()
                     ? tr("“%1” got no answer. The member may have done it, or may still be at it. %2")
                     : tr("“%1” failed. %2"))
@@ -96,9 +96,8 @@ QString RunPage::explanation() const
     }
     if (gained)
         return tr("The members gave back %1.").arg(formatSize(*gained));
-    return m_run->state() == MaintenanceRun::State::Done
-               ? tr("Only a defragmentation makes the files smaller.")
-               : tr("No member was defragmented.");
+    return m_run->state() == Job::State::Finished ? tr("Only a defragmentation makes the files smaller.")
+                                                  : tr("No member was defragmented.");
 }
 
 } // namespace etcdscope

@@ -5,8 +5,6 @@
 #include "ui/cluster/clusteractions.h"
 #include "ui/cluster/maintenance/toolpage.h"
 
-#include <memory>
-
 class QPushButton;
 
 namespace etcdscope {
@@ -20,17 +18,17 @@ class RunPage final : public ToolPage
     Q_DISABLE_COPY_MOVE(RunPage)
 
 public:
-    /// `state` is borrowed.
-    RunPage(std::unique_ptr<MaintenanceRun> run, const ClusterState &state, const ClusterActions &actions);
+    /// All are borrowed.
+    RunPage(MaintenanceRun &run, const ClusterState &state, const ClusterActions &actions);
 
-    [[nodiscard]] const MaintenanceRun &run() const { return *m_run; }
+    [[nodiscard]] MaintenanceRun &run() const { return *m_run; }
     [[nodiscard]] QString headline() const;
 
 private:
     void refresh();
     [[nodiscard]] QString explanation() const;
 
-    const std::unique_ptr<MaintenanceRun> m_run;
+    MaintenanceRun *const m_run;
     const ClusterState &m_cluster;
     GroupedList *m_steps;
     QPushButton *m_stop;

@@ -7,10 +7,7 @@
 
 #include <QElapsedTimer>
 
-#include <memory>
-
 class QPlainTextEdit;
-class QProgressBar;
 class QPushButton;
 
 namespace etcdscope {
@@ -22,11 +19,11 @@ class SnapshotPage final : public ToolPage
     Q_DISABLE_COPY_MOVE(SnapshotPage)
 
 public:
-    /// `source` is a sentence that says where the snapshot comes from.
-    SnapshotPage(std::unique_ptr<SnapshotSave> save, const QString &source, const QString &restoring,
+    /// `save` is borrowed. `source` is a sentence that says where the snapshot comes from.
+    SnapshotPage(SnapshotSave &save, const QString &source, const QString &restoring,
                  const ClusterActions &actions);
 
-    [[nodiscard]] const SnapshotSave &save() const { return *m_save; }
+    [[nodiscard]] SnapshotSave &save() const { return *m_save; }
     [[nodiscard]] QString headline() const;
 
 signals:
@@ -37,10 +34,9 @@ private:
     void refresh();
     [[nodiscard]] QString explanation() const;
 
-    const std::unique_ptr<SnapshotSave> m_save;
+    SnapshotSave *const m_save;
     const QString m_source;
     QElapsedTimer m_clock;
-    QProgressBar *m_progress;
     QPlainTextEdit *m_command;
     QPushButton *m_again;
     QPushButton *m_cancel;

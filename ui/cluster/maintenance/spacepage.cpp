@@ -6,6 +6,7 @@
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/jobbar.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/errortext.h"
@@ -15,7 +16,6 @@
 #include <QAction>
 #include <QButtonGroup>
 #include <QLabel>
-#include <QProgressBar>
 #include <QPushButton>
 
 #include <utility>

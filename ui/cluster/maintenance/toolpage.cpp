@@ -4,6 +4,7 @@
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/jobbar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/itempage.h"
@@ -11,7 +12,6 @@
 #include <QAction>
 #include <QEvent>
 #include <QLabel>
-#include <QProgressBar>
 #include <QPushButton>
 #include <QToolButton>
 
@@ -54,12 +54,9 @@ void ToolPage::say(const QString &title, const QString &state)
     m_state->setText(state);
 }
 
-QProgressBar *ToolPage::addProgress()
+JobBar *ToolPage::addProgress()
 {
-    auto *const bar = new QProgressBar(this);
-    bar->setAccessibleName(tr("Progress"));
-    bar->setRange(0, 1'000);
-    bar->setTextVisible(false);
+    auto *const bar = new JobBar(QStringLiteral("toolProgress"), this);
     bar->setFixedHeight(8);
     m_top->addWidget(bar);
     return bar;

@@ -8,12 +8,12 @@
 
 class QAction;
 class QLabel;
-class QProgressBar;
 class QPushButton;
 
 namespace etcdscope {
 
 class FrameRow;
+class JobBar;
 
 /// The frame of a page that takes the place of the board: a title with the way back, some sentences, a body,
 /// and buttons.
@@ -30,7 +30,7 @@ protected:
     void say(const QString &title, const QString &state);
     [[nodiscard]] QVBoxLayout &body() const { return *m_body; }
     /// A bar from 0 to 1,000, below the sentences.
-    QProgressBar *addProgress();
+    JobBar *addProgress();
     QPushButton *addButton(const QString &text, const char *name, const std::function<void()> &act);
     QPushButton *addButton(QAction *action);
 

@@ -5,6 +5,7 @@
 #include "ui/keys/bulk/bulktext.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/jobbar.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtextview.h"
@@ -16,7 +17,6 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QProgressBar>
 #include <QPushButton>
 
 #include <utility>
@@ -32,7 +32,7 @@ BulkRunView::BulkRunView(BulkRunner &runner, WriteTarget &target, QWidget *paren
     , m_target(target)
     , m_title(makeSentences(QStringLiteral("bulkRunTitle"), this))
     , m_message(new MessageBar(this))
-    , m_progress(new QProgressBar(this))
+    , m_progress(new JobBar(QStringLiteral("bulkRunProgress"), this))
     , m_text(makeSentences(QStringLiteral("bulkRunText"), this))
     , m_exceptions(new RowTextView(this))
     , m_action(new QPushButton(this))
@@ -43,9 +43,8 @@ BulkRunView::BulkRunView(BulkRunner &runner, WriteTarget &target, QWidget *paren
     makeBold(m_title);
     m_message->setObjectName(QStringLiteral("bulkRunMessage"));
     m_message->setClosable(false);
-    m_progress->setObjectName(QStringLiteral("bulkRunProgress"));
     m_progress->setAccessibleName(tr("Keys done"));
-    m_progress->setRange(0, 1'000);
+    m_progress->setTextVisible(true);
     m_exceptions->setFrameShape(QFrame::StyledPanel);
     m_exceptions->setObjectName(QStringLiteral("bulkRunExceptions"));
     m_exceptions->setAccessibleName(tr("Skipped keys"));
@@ -98,11 +97,11 @@ void BulkRunView::takeRun()
     if (m_run)
         disconnect(m_run, nullptr, this, nullptr);
     m_run = m_runner.current();
+    m_progress->setJob(m_run);
     if (!m_run)
         return;
     connect(m_run, &BulkRun::progressed, this, &BulkRunView::update);
     connect(m_run, &BulkRun::stateChanged, this, &BulkRunView::update);
-    connect(m_run, &BulkRun::rested, this, &BulkRunView::update);
     update();
 }
 
@@ -111,9 +110,7 @@ void BulkRunView::update()
     if (!m_run)
         return;
     m_title->setText(tr("%1 in %2", "what is done, where").arg(runTitle(*m_run), m_target.text()));
-    const bool resting = m_run->isResting();
-    m_progress->setVisible(!resting);
-    m_progress->setValue(m_run->total() > 0 ? int(m_run->settled() * 1'000 / m_run->total()) : 1'000);
+    const bool resting = !m_run->isActive();
     const QString text = runText(*m_run);
     const bool allDone = m_run->state() == State::Finished && m_run->count(Outcome::Done) == m_run->total();
     const bool bar = (resting && !allDone) || m_run->state() == State::Waiting;
@@ -147,8 +144,8 @@ void BulkRunView::showExceptions()
 {
     const auto &exceptions = m_run->exceptions();
     const auto &created = m_run->createdNames();
-    m_exceptions->setVisible(m_run->isResting() && (!exceptions.empty() || !created.empty()));
-    if (!m_run->isResting())
+    m_exceptions->setVisible(!m_run->isActive() && (!exceptions.empty() || !created.empty()));
+    if (m_run->isActive())
         return;
     QList<TextRow> rows;
     qint64 named = 0;
@@ -188,10 +185,7 @@ void BulkRunView::act()
 {
     if (!m_run)
         return;
-    if (m_run->isResting())
-        m_run->resume();
-    else
-        m_run->cancel();
+    m_run->isActive() ? m_run->stop() : m_run->resume();
 }
 
 void BulkRunView::focusFirst()

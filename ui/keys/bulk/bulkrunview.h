@@ -7,11 +7,11 @@
 #include <QWidget>
 
 class QLabel;
-class QProgressBar;
 class QPushButton;
 
 namespace etcdscope {
 
+class JobBar;
 class MessageBar;
 class RowTextView;
 class WriteTarget;
@@ -48,7 +48,7 @@ private:
     QPointer<BulkRun> m_run;
     QLabel *m_title;
     MessageBar *m_message;
-    QProgressBar *m_progress;
+    JobBar *m_progress;
     QLabel *m_text;
     RowTextView *m_exceptions;
     QPushButton *m_action; // Stop or Go On

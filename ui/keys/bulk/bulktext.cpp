@@ -128,7 +128,7 @@ QString unreadText()
 QString runTitle(const BulkRun &run)
 {
     const QString keys = planText(run.plan());
-    const bool under = !run.isResting();
+    const bool under = run.isActive();
     switch (run.kind()) {
     case BulkKind::Delete:
         return under ? BulkText::tr("Deleting %1").arg(keys) : BulkText::tr("Delete %1").arg(keys);
@@ -143,11 +143,11 @@ QString runTitle(const BulkRun &run)
 QString runText(const BulkRun &run)
 {
     const QString progress =
-        BulkText::tr("%1 of %2").arg(formatNumber(run.settled()), formatNumber(run.total()));
+        BulkText::tr("%1 of %2").arg(formatNumber(run.progress()), formatNumber(run.total()));
     const QString rest = leftAlone(run);
     const QString sum = rest.isEmpty() ? doneText(run) : doneText(run) + QLatin1Char(' ') + rest;
     const QString why = run.error() ? errorText(*run.error()) : QString();
-    if (run.isOfAnotherHistory() && run.isResting())
+    if (run.isOfAnotherHistory() && !run.isActive())
         return BulkText::tr("Stopped because the cluster's data was replaced, for example by a backup. "
                             "Select the remaining keys again. Until then: %1")
             .arg(sum);

@@ -26,15 +26,16 @@
 
 namespace etcdscope {
 
-DeleteSheet::DeleteSheet(BulkRunner &runner, WriteTarget &target, QWidget *parent)
+DeleteSheet::DeleteSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     : Sheet(target, QStringLiteral("bulkDelete"), Kind::Question, parent)
-    , m_runner(runner)
+    , m_keys(keys)
+    , m_runner(keys.bulk())
     , m_message(new MessageBar(this))
     , m_boundary(makeSentences(QStringLiteral("bulkDeleteBoundary"), this))
     , m_progress(new QProgressBar(this))
     , m_sample(new RowTextView(this))
     , m_facts(makeSentences(QStringLiteral("bulkDeleteFacts"), this))
-    , m_undoNote(new UndoNote(runner.journal(), QStringLiteral("bulkDelete"), this))
+    , m_undoNote(new UndoNote(keys.journal(), QStringLiteral("bulkDelete"), this))
     , m_whole(new QCheckBox(tr("Delete each &directory in one step, with everything in it"), this))
     , m_confirmation(new ConfirmationField(target, QStringLiteral("bulkDelete"), this))
     , m_stage(addStageButton(QStringLiteral("bulkDelete")))
@@ -95,7 +96,7 @@ void DeleteSheet::read()
     m_whole->setChecked(false);
     m_confirmation->clear();
     if (const BulkRun *other = m_runner.current())
-        connect(other, &BulkRun::rested, m_preview.get(), [this] {
+        connect(other, &Job::finished, m_preview.get(), [this] {
             if (m_preview->state() == BulkPreview::State::Ready)
                 showPlan();
         });
@@ -241,7 +242,8 @@ QString DeleteSheet::objection() const
         return tr("The keys are still being checked.");
     if (m_preview->plan()->size() == 0)
         return tr("There are no keys.");
-    return m_runner.isBusy() ? tr("Another bulk operation is running.") : QString();
+    return m_keys.jobs().isRunning(Job::Type::Bulk, &m_keys) ? tr("Another bulk operation is running.")
+                                                             : QString();
 }
 
 void DeleteSheet::confirm()

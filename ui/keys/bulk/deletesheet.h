@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/bulk/bulkrunner.h"
+#include "core/edit/keyspace.h"
 #include "core/edit/stage/staging.h"
 #include "ui/keys/tree/selectedkeys.h"
 #include "ui/workspace/sheet.h"
@@ -28,7 +28,7 @@ class DeleteSheet final : public Sheet
 
 public:
     /// Both are borrowed and outlive this.
-    DeleteSheet(BulkRunner &runner, WriteTarget &target, QWidget *parent = nullptr);
+    DeleteSheet(KeySpace &keys, WriteTarget &target, QWidget *parent = nullptr);
 
     /// Reads the preview.
     void present(const SelectedKeys &selection);
@@ -58,6 +58,7 @@ private:
     [[nodiscard]] QString factsText() const;
     [[nodiscard]] bool isUnread() const;
 
+    KeySpace &m_keys;
     BulkRunner &m_runner;
     SelectedKeys m_selection;
     std::unique_ptr<BulkPreview> m_preview;

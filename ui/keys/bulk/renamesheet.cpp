@@ -31,12 +31,12 @@ namespace {
 constexpr int typingPause = 250; // milliseconds until names are looked up
 } // namespace
 
-RenameSheet::RenameSheet(BulkRunner &runner, KeyStore &store, char separator, WriteTarget &target,
-                         QWidget *parent)
+RenameSheet::RenameSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     : Sheet(target, QStringLiteral("rename"), Kind::Form, parent)
-    , m_runner(runner)
-    , m_store(store)
-    , m_separator(separator)
+    , m_keys(keys)
+    , m_runner(keys.bulk())
+    , m_store(keys.store())
+    , m_separator(keys.index().separator())
     , m_message(new MessageBar(this))
     , m_nameLabel(new QLabel(this))
     , m_name(new QLineEdit(this))
@@ -44,7 +44,7 @@ RenameSheet::RenameSheet(BulkRunner &runner, KeyStore &store, char separator, Wr
     , m_progress(new QProgressBar(this))
     , m_sample(new RowTextView(this))
     , m_facts(makeSentences(QStringLiteral("renameFacts"), this))
-    , m_undoNote(new UndoNote(runner.journal(), QStringLiteral("rename"), this))
+    , m_undoNote(new UndoNote(keys.journal(), QStringLiteral("rename"), this))
     , m_skip(new QCheckBox(this))
     , m_consent(new QCheckBox(this))
     , m_confirmation(new ConfirmationField(target, QStringLiteral("rename"), this))
@@ -150,7 +150,7 @@ void RenameSheet::read()
     });
     connect(m_preview.get(), &BulkPreview::finished, this, &RenameSheet::previewEnded);
     if (const BulkRun *other = m_runner.current())
-        connect(other, &BulkRun::rested, m_preview.get(), [this] {
+        connect(other, &Job::finished, m_preview.get(), [this] {
             if (isReady())
                 previewEnded();
         });
@@ -395,7 +395,8 @@ QString RenameSheet::objection() const
         return tr("Some new names already exist.");
     if (m_targets->steps() > 1 && !m_consent->isChecked())
         return tr("Confirm first that this may run in several steps.");
-    return m_runner.isBusy() ? tr("Another bulk operation is running.") : QString();
+    return m_keys.jobs().isRunning(Job::Type::Bulk, &m_keys) ? tr("Another bulk operation is running.")
+                                                             : QString();
 }
 
 void RenameSheet::confirm()

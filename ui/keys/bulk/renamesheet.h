@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/bulk/bulkrunner.h"
 #include "core/edit/bulk/bulktargets.h"
+#include "core/edit/keyspace.h"
 #include "core/edit/stage/staging.h"
 #include "ui/keys/tree/selectedkeys.h"
 #include "ui/workspace/sheet.h"
@@ -33,9 +33,8 @@ class RenameSheet final : public Sheet
     Q_DISABLE_COPY_MOVE(RenameSheet)
 
 public:
-    /// Runner, store and target are borrowed and outlive this.
-    RenameSheet(BulkRunner &runner, KeyStore &store, char separator, WriteTarget &target,
-                QWidget *parent = nullptr);
+    /// Both are borrowed and outlive this.
+    RenameSheet(KeySpace &keys, WriteTarget &target, QWidget *parent = nullptr);
 
     /// `kind` is Rename or Duplicate. Reads the preview; suggests a name.
     void present(const SelectedKeys &selection, BulkKind kind);
@@ -73,6 +72,7 @@ private:
     [[nodiscard]] bool isReady() const;
     [[nodiscard]] QString suggestion() const;
 
+    KeySpace &m_keys;
     BulkRunner &m_runner;
     KeyStore &m_store;
     const char m_separator;

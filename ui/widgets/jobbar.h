@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/job.h"
+
+#include <QPointer>
+#include <QProgressBar>
+#include <QTimer>
+
+namespace etcdscope {
+
+/// The progress bar of any job. It is visible while the job is active and knows its total.
+class JobBar final : public QProgressBar
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(JobBar)
+
+public:
+    JobBar(const QString &name, QWidget *parent);
+
+    /// `job` is borrowed and may be destroyed at any time; null = none.
+    void setJob(const Job *job);
+
+signals:
+    /// Ten times a second while the job is active, for texts that show its progress.
+    void ticked();
+
+private:
+    void refresh();
+
+    QPointer<const Job> m_job;
+    QTimer m_clock;
+};
+
+} // namespace etcdscope
