@@ -77,4 +77,3 @@ etcdscope_test_classes(
   300)
 etcdscope_test_classes(integration CLASSES v2writing watchrecord LABELS integration)
 etcdscope_test_classes(integration CLASSES killedwrites snapshotfile LABELS integration TIMEOUT 300)
-set_source_files_properties(tst_snapshotfile.cpp PROPERTIES COMPILE_DEFINITIONS ETCDSCOPE_SOURCE_FOLDER="${CMAKE_SOURCE_DIR}")

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/snapshot/snapshotopening.h"
 #include "tests/integration/storefixture.h"
+#include "tests/support/shareddata.h"
 
 #include <QDirIterator>
 #include <QFile>
@@ -363,8 +364,9 @@ private slots:
 
     void kubernetesObjectsComeOutAsTheyWentIn()
     {
-        const QString folder = qEnvironmentVariable(
-            "ETCDSCOPE_CONFORMANCE", QStringLiteral(ETCDSCOPE_SOURCE_FOLDER "/../shared/conformance"));
+        const QString folder = sharedPath(u"conformance"_s);
+        if (folder.isEmpty())
+            QSKIP(noSharedData);
         std::vector<std::pair<QByteArray, QByteArray>> objects;
         for (QDirIterator files(folder + u"/kubernetes"_s, QDir::Files, QDirIterator::Subdirectories);
              files.hasNext();) {
@@ -373,8 +375,7 @@ private slots:
             objects.emplace_back("/registry" + file.fileName().mid(folder.size()).toUtf8(), file.readAll());
             QVERIFY(m_live->put({objects.back()}));
         }
-        if (objects.empty())
-            QSKIP("the conformance data is not here");
+        QVERIFY(!objects.empty());
         QVERIFY(saveAndOpen());
         for (const auto &[key, value] : objects)
             QCOMPARE((*m_live->wait(keys().get(key)))->entry->value, value);

@@ -7,14 +7,18 @@
 
 namespace etcdscope {
 
+/// The reason with which a test skips itself when sharedPath() is empty. tests/verdict/allowed-skips has it
+/// too.
+inline constexpr char noSharedData[] = "needs the data sets in ETCDSCOPE_SHARED";
+
 /// Returns the path of a file or folder of the data sets that are not in this repository, such as
-/// "kubernetes/objects". They lie in $ETCDSCOPE_SHARED, or in the folder "shared" beside the project. The
-/// result is empty if the file is missing; a test then skips what needs it.
+/// "kubernetes/objects". They lie in the folder that $ETCDSCOPE_SHARED names. The result is empty if the
+/// variable is not set or the file is missing; a test then skips what needs it.
 inline QString sharedPath(const QString &name)
 {
-    const QString beside = QFileInfo(QStringLiteral(__FILE__)).path() + QStringLiteral("/../../../shared");
-    const QString path = QDir::cleanPath(qEnvironmentVariable("ETCDSCOPE_SHARED", beside) + u'/' + name);
-    return QFileInfo::exists(path) ? path : QString();
+    const QString folder = qEnvironmentVariable("ETCDSCOPE_SHARED");
+    const QString path = QDir::cleanPath(folder + u'/' + name);
+    return !folder.isEmpty() && QFileInfo::exists(path) ? path : QString();
 }
 
 } // namespace etcdscope

@@ -103,7 +103,7 @@ private slots:
     {
         const QString stored = sharedPath(u"stored/d69abc0/data/work"_s);
         if (stored.isEmpty())
-            QSKIP("the files of the releases are not here");
+            QSKIP(noSharedData);
         const qint64 lease = leaseWithKeys(*server, 600, {"/keep/saved"});
         for (const char *words : {"put --ignore-lease /keep/saved saved-after", "user add root:r",
                                   "user grant-role root root", "auth enable"})

@@ -90,7 +90,7 @@ private slots:
 
         const QString path = sharedPath(u"stored/%1/config/profiles.json"_s.arg(release));
         if (path.isEmpty())
-            QSKIP("the files that the builds wrote are missing");
+            QSKIP(noSharedData);
         const auto built = ProfileDocument::fromBytes(bytesOf(path), &unread);
         QVERIFY(built && unread.isEmpty() && built->entries.size() == 1);
         const Profile &kept = built->entries.first().profile;
@@ -117,7 +117,7 @@ private slots:
         QFETCH(const QString, release);
         QFETCH(const QString, layout);
         if (layout.isEmpty())
-            QSKIP("the files that the builds wrote are missing");
+            QSKIP(noSharedData);
         EtcdServer server;
         QVERIFY(server.start());
         server.etcdctl({"put", "/shop/eu/a", "1"});

@@ -114,7 +114,7 @@ private slots:
         QFETCH(const QString, version);
         const testing::ServerFiles files(version);
         if (!files.isAvailable())
-            QSKIP("needs the shared data sets, and xz");
+            QSKIP(noSharedData);
         QByteArray text = files.read(u"metrics.txt"_s);
         const std::optional<Metrics> metrics = parseMetrics(text);
         QVERIFY(metrics);

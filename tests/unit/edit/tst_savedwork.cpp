@@ -35,7 +35,7 @@ private slots:
         QFETCH(const bool, isFirstVersion);
         const QString folder = sharedPath(u"stored/%1/data/work"_s.arg(release));
         if (folder.isEmpty())
-            QSKIP("the files of the releases are not here");
+            QSKIP(noSharedData);
         const auto stored =
             SavedWork::fromBytes(contentsOf(WorkKeeper::filesIn(folder, u"*.work"_s).value(0)));
         QVERIFY(stored && stored->isOfOlderFormat);

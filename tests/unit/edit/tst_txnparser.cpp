@@ -152,7 +152,7 @@ private slots:
     {
         const QString folder = sharedPath(u"inputs/txn"_s);
         if (folder.isEmpty())
-            QSKIP("the shared inputs are missing");
+            QSKIP(noSharedData);
         for (const auto &[name, outcome] :
              {std::pair{"prompts-empty-success", u"value(a) = x||del a"_s},
               {"prompts-two-blank", u"value(a) = x|put a 1|"_s},

@@ -84,7 +84,7 @@ private slots:
     {
         const QDir folder(sharedPath(u"kubernetes/objects"_s));
         if (sharedPath(u"kubernetes/objects"_s).isEmpty())
-            QSKIP("the stored objects are missing");
+            QSKIP(noSharedData);
         const QStringList names = folder.entryList({u"*.bin"_s});
         QVERIFY(names.size() > 50);
         for (const QString &name : names) {

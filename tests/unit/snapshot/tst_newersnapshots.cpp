@@ -46,7 +46,7 @@ private slots:
         QFETCH(const QString, version);
         const testing::ServerFiles files(version);
         if (!files.isAvailable())
-            QSKIP("needs the shared data sets, and xz");
+            QSKIP(noSharedData);
         const QJsonObject listed = QJsonDocument::fromJson(files.read(u"keys.json"_s)).object();
         const QJsonArray keys = listed[u"kvs"].toArray();
         std::vector<Entry> expected;

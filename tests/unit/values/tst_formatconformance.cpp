@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/values/formatsupport.h"
 
@@ -16,13 +17,12 @@
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
 
-/// The decoders against data that others wrote. It lies in $ETCDSCOPE_CONFORMANCE, or beside the project.
+/// The decoders against data that others wrote.
 class TestFormatConformance : public QObject
 {
     Q_OBJECT
 
-    const QDir m_folder{qEnvironmentVariable(
-        "ETCDSCOPE_CONFORMANCE", QStringLiteral(ETCDSCOPE_SOURCE_FOLDER "/../shared/conformance"))};
+    const QDir m_folder{sharedPath(u"conformance"_s)};
 
     QByteArray read(const QString &name) const
     {
@@ -45,8 +45,8 @@ class TestFormatConformance : public QObject
 private slots:
     void initTestCase()
     {
-        if (!m_folder.exists())
-            QSKIP("the conformance data is not here");
+        if (sharedPath(u"conformance"_s).isEmpty())
+            QSKIP(noSharedData);
     }
 
     void cbor()
