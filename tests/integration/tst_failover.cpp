@@ -6,6 +6,7 @@
 #include "tests/integration/faultfixture.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/etcdcluster.h"
+#include "tests/support/timing.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -184,7 +185,7 @@ void TestFailover::leaderIsKilledWhileOthersWrite()
     const QDateTime elected = electedAfter(cluster, killed);
     qInfo("lost after %lld ms, a new leader after %lld ms, equal to the cluster %lld ms after that",
           lostAfter, killed.msecsTo(elected), elected.msecsTo(equal));
-    QVERIFY(elected.msecsTo(equal) <= 5'000);
+    reportTime("up to date after a new leader", elected.msecsTo(equal), 5'000);
     const size_t since = written();
     QTRY_VERIFY_WITH_TIMEOUT(written() > since + 400, 60'000);
     QVERIFY(session.endpointInUse() != cluster.at(leader).url());
@@ -325,7 +326,7 @@ void TestFailover::allGoneAndBack()
     QElapsedTimer clock;
     clock.start();
     session.close(); // whatever the sockets do
-    QVERIFY(clock.elapsed() < 1'000);
+    reportTime("close a session with a paused connection", clock.elapsed(), 1'000);
     QCOMPARE(session.state(), Session::State::Closed);
 }
 

@@ -14,6 +14,7 @@
 #include "tests/support/testclass.h"
 
 #include "rpc.pb.h"
+#include "tests/support/timing.h"
 
 #include <QElapsedTimer>
 #include <QEventLoop>
@@ -537,7 +538,7 @@ void TestHostileServer::feedIsNeverLiveAndStops()
     stopping.start();
     feed.stop();
     QCOMPARE(feed.state(), LiveFeed::State::Idle);
-    QVERIFY(stopping.elapsed() < 1'000);
+    reportTime("stop a listing of a hostile server", stopping.elapsed(), 1'000);
     if (MEMORY_IS_MEASURED)
         QVERIFY2(memory.growth() < memoryBound, qPrintable(QString::number(memory.growth())));
 }

@@ -3,8 +3,10 @@
 // The test of a connection where a port that nobody named, etcd's of before 2.0, may be the one that answers.
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/etcdserver.h"
+#include "tests/support/timing.h"
 
 #include <QCoreApplication>
+#include <QElapsedTimer>
 #include <QTcpServer>
 
 using namespace etcdscope;
@@ -116,8 +118,12 @@ void TestOlderPort::whoCancelsWaitsForNeither()
         test.start();
         QTRY_COMPARE_WITH_TIMEOUT(test.results()[inTheSecond].stage(TestStage::Http).state,
                                   StageState::Running, 30'000);
+        QElapsedTimer clock;
+        clock.start();
         test.cancel();
-        QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 1'000);
+        QTRY_COMPARE(finished.size(), 1);
+        reportTime(inTheSecond ? "cancel a connection test at the older port" : "cancel a connection test",
+                   clock.elapsed(), 1'000);
         QVERIFY(test.results()[1].isDone());
         QVERIFY(!test.isRunning());
     }

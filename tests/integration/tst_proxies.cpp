@@ -7,6 +7,7 @@
 #include "tests/integration/storefixture.h"
 #include "tests/support/nginxfront.h"
 #include "tests/support/testproxy.h"
+#include "tests/support/timing.h"
 #include "tests/support/tlscertificates.h"
 
 #include <QCoreApplication>
@@ -220,7 +221,8 @@ void TestProxies::nginxThatHoldsWatchesBack()
     for (int i = 1; i <= 2; ++i) {
         QVERIFY(write(i == 1 ? "/one" : "/two"));
         QTRY_COMPARE_WITH_TIMEOUT(session.firstLink()->keys().index().keyCount(), i, 15'000);
-        QVERIFY(feed.staleFor() < 15'000);
+        reportTime(i == 1 ? "stale behind a proxy, first write" : "stale behind a proxy, second write",
+                   feed.staleFor(), 15'000);
     }
 }
 

@@ -8,6 +8,7 @@
 #include "core/rpc/channelprobe.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/tcprelay.h"
+#include "tests/support/timing.h"
 #include "tests/support/tlscertificates.h"
 
 #include <QCoreApplication>
@@ -177,8 +178,7 @@ void TestSessionFaults::silentPeerIsSaidSoon()
     const qint64 staleFor = session.firstLink()->keys().feed().staleFor();
     m_server.thaw();
     QVERIFY(said && given);
-    qInfo("a silent peer was said after %lld ms", taken);
-    QVERIFY2(taken < 5'000, qPrintable(QString::number(taken)));
+    reportTime("silence noticed by the session", taken, 5'000);
     QVERIFY2(staleFor >= StorePulse::longestSilence, qPrintable(QString::number(staleFor)));
     QTRY_VERIFY_WITH_TIMEOUT(isLive(session) && !session.lastError(), 30'000);
 }

@@ -279,11 +279,13 @@ void TestV2Keys::recursiveAndSorted()
 
 void TestV2Keys::timeToLive()
 {
+    const QDateTime before = QDateTime::currentDateTimeUtc();
     const auto made = set("/t", {.value = "v", .timeToLive = 600});
     V2_VERIFY_OK(made);
     QCOMPARE(made->node.timeToLive, 600);
     QVERIFY(made->node.expiration.isValid());
-    QVERIFY(qAbs(QDateTime::currentDateTimeUtc().secsTo(made->node.expiration) - 600) < 60);
+    QVERIFY(made->node.expiration >= before.addSecs(599));
+    QVERIFY(made->node.expiration <= QDateTime::currentDateTimeUtc().addSecs(601));
     const auto longest = set("/t", {.value = "v", .timeToLive = 1'000'000'000});
     QCOMPARE(longest->node.timeToLive, 1'000'000'000);
 }

@@ -600,6 +600,7 @@ private slots:
     /// An event that is replayed has the time to live of when it was written.
     void aReplayTellsWhatIsLeft()
     {
+        const qint64 began = steadyNow();
         m_link.put("/left/before", "1");
         const Position since{m_link.rawIndex()};
         m_link.raw("PUT", "/left/key", "value=1&ttl=60");
@@ -613,8 +614,8 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(left() <= 57, 20'000);
         const auto watch = store().watch({.range = KeyRange::prefix("/left/"), .since = since});
         QTRY_COMPARE_WITH_TIMEOUT(watch->pending().size(), qsizetype(1), 20'000);
-        const qint64 told = watch->pending().at(0).expires - steadyNow();
-        QVERIFY2(told <= 58'000 && told > 30'000, QByteArray::number(told).constData());
+        const qint64 expires = watch->pending().at(0).expires;
+        QVERIFY(expires > began + 50'000 && expires <= steadyNow() + 58'000);
     }
 
     /// Each is a connection, and Qt has six to a host in one place.

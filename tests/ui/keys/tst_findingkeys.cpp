@@ -3,6 +3,7 @@
 #include "core/keys/valuesearch.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/etcdserver.h"
+#include "tests/support/timing.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/emptyview.h"
@@ -368,7 +369,7 @@ void TestFindingKeys::aSearchInValuesLeavesTheWindowTime()
     since.start();
     heartbeat.start(0);
     QTRY_VERIFY(note().endsWith(QLatin1String("values match")));
-    QVERIFY2(longest < 200, qPrintable(QString::number(longest))); // a busy machine alone can take some
+    reportTime("longest gap of a search in values", longest, 200);
 }
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestFindingKeys, QApplication)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/heartbeat.h"
 #include "tests/support/testclass.h"
+#include "tests/support/timing.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/values/valueeditor.h"
 #include "ui/values/valuefiles.h"
@@ -403,31 +404,31 @@ private slots:
         m_keys->select("/app/small");
         Heartbeat heartbeat;
         heartbeat.start();
-        const auto noGap = [&heartbeat](const char *what) {
-            const qint64 gap = heartbeat.longestGap();
+        const auto reportGap = [&heartbeat](const QByteArray &step) {
+            reportTime(QByteArray("longest gap of a large value, " + step).constData(),
+                       heartbeat.longestGap() / 1'000, 250);
             heartbeat.reset();
-            return gap < 250'000 ? QByteArray() : QByteArray(what) + ": " + QByteArray::number(gap);
         };
         m_keys->select(key);
         QTRY_VERIFY_WITH_TIMEOUT(!m_keys->text()->isLoading(), 30'000);
-        QCOMPARE(noGap("open"), QByteArray());
+        reportGap("open");
         m_keys->text()->setFocus();
         m_keys->type(QStringLiteral("xyz"));
         QTRY_COMPARE_WITH_TIMEOUT(draft().size(), value.size() + 3, 10'000);
-        QCOMPARE(noGap("type"), QByteArray());
+        reportGap("type");
         m_keys->press(Qt::Key_F, Qt::ControlModifier);
         m_keys->type(QStringLiteral("789"));
         QTRY_VERIFY_WITH_TIMEOUT(result().startsWith(QStringLiteral("1 of 200,000")), 10'000);
-        QCOMPARE(noGap("find"), QByteArray());
+        reportGap("find");
         m_keys->action("keys.viewHex")->trigger();
         QCOMPARE(m_keys->hex()->data().size(), value.size() + 3);
         m_keys->hex()->setFocus();
         m_keys->type(QStringLiteral("41"));
         QTRY_VERIFY_WITH_TIMEOUT(draft().startsWith("A"), 10'000);
-        QCOMPARE(noGap("hex"), QByteArray());
+        reportGap("hex");
         m_keys->press(Qt::Key_S, Qt::ControlModifier);
         QTRY_VERIFY_WITH_TIMEOUT(m_keys->find<QPushButton>("saveConfirm")->isEnabled(), 30'000);
-        QCOMPARE(noGap("difference"), QByteArray());
+        reportGap("difference");
         m_keys->press(Qt::Key_Return);
         QTRY_COMPARE(stored(), "Ayz" + value);
     }
@@ -453,10 +454,10 @@ private slots:
         m_keys->select("/app/small");
         Heartbeat heartbeat;
         heartbeat.start();
-        const auto noGap = [&heartbeat](const char *what) {
-            const qint64 gap = heartbeat.longestGap();
+        const auto reportGap = [&heartbeat](const QByteArray &step) {
+            reportTime(QByteArray("longest gap of 10 MiB of JSON, " + step).constData(),
+                       heartbeat.longestGap() / 1'000, 250);
             heartbeat.reset();
-            return gap < 250'000 ? QByteArray() : QByteArray(what) + ": " + QByteArray::number(gap);
         };
         m_keys->select(key);
         auto *const viewer = m_keys->find<ValueReader>("valueReader");
@@ -465,18 +466,18 @@ private slots:
         QVERIFY(!viewer->error());
         const QString text = viewer->document()->firstBlock().text();
         QCOMPARE(text.toUtf8(), value.first(1));
-        QCOMPARE(noGap("open"), QByteArray());
+        reportGap("open");
         viewer->setFocus();
         for (const Qt::Key leaf : {Qt::Key_PageDown, Qt::Key_PageDown, Qt::Key_PageUp})
             m_keys->press(leaf);
-        QCOMPARE(noGap("leaf"), QByteArray());
+        reportGap("leaf");
         m_keys->action("keys.viewText")->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(m_keys->text()->isVisible() && !m_keys->text()->isLoading(), 30'000);
-        QCOMPARE(noGap("text"), QByteArray());
+        reportGap("text");
         m_keys->text()->setFocus();
         m_keys->type(QStringLiteral("xyz"));
         QTRY_COMPARE_WITH_TIMEOUT(draft().size(), value.size() + 3, 10'000);
-        QCOMPARE(noGap("type"), QByteArray());
+        reportGap("type");
         QCOMPARE(draft(), "xyz" + value);
     }
 

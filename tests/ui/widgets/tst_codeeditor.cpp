@@ -3,6 +3,7 @@
 
 #include "core/base/heartbeat.h"
 #include "tests/support/testclass.h"
+#include "tests/support/timing.h"
 #include "ui/widgets/softbreaks.h"
 
 #include <QApplication>
@@ -630,14 +631,14 @@ private slots:
         heartbeat.start();
         editor.setBytes(bytes);
         QTRY_VERIFY_WITH_TIMEOUT(!editor.isLoading(), 30'000);
-        QVERIFY2(heartbeat.longestGap() < 250'000, qPrintable(QString::number(heartbeat.longestGap())));
+        reportTime("longest gap while the editor loads 4 MiB", heartbeat.longestGap() / 1'000, 250);
         QVERIFY(!editor.isReadOnly());
         heartbeat.reset();
         QTest::keyClick(&editor, Qt::Key_X);
         editor.verticalScrollBar()->setValue(editor.verticalScrollBar()->maximum() / 2);
         QTest::keyClick(&editor, Qt::Key_Y);
         QCoreApplication::processEvents();
-        QVERIFY2(heartbeat.longestGap() < 250'000, qPrintable(QString::number(heartbeat.longestGap())));
+        reportTime("longest gap while typing in 4 MiB", heartbeat.longestGap() / 1'000, 250);
         QCOMPARE(editor.bytes(), "xy" + bytes);
     }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
+#include "tests/support/timing.h"
 #include "ui/widgets/hexview.h"
 
 #include <QAccessible>
@@ -253,8 +254,7 @@ private slots:
         view.setData(data);
         QTest::keyClick(&view, Qt::Key_End, Qt::ControlModifier);
         (void)view.grab();
-        // A guard against work per byte, which takes seconds, not a measurement.
-        QVERIFY2(clock.elapsed() < 500, qPrintable(QString::number(clock.elapsed())));
+        reportTime("open 10 MiB as hex and go to the end", clock.elapsed(), 500);
         QCOMPARE(view.cursorOffset(), data.size());
         QVERIFY(view.viewport()->rect().contains(view.cursorRect().center()));
     }

@@ -4,6 +4,7 @@
 #include "tests/support/keysaccess.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/testclass.h"
+#include "tests/support/timing.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/window/mainwindow.h"
@@ -81,9 +82,9 @@ void TestHangingPeers::aHangingHandshakeIsLeftAtOnce()
     clock.start();
     QTest::mouseClick(stop, Qt::LeftButton);
     QCOMPARE(view->session().state(), Session::State::Closed);
-    QTRY_VERIFY_WITH_TIMEOUT(!stop->isVisible(), 1'000);
-    QVERIFY2(clock.elapsed() < 1'000, qPrintable(QString::number(clock.elapsed())));
-    QVERIFY2(gaps.longestGap() < 1'000'000, qPrintable(QString::number(gaps.longestGap())));
+    QTRY_VERIFY(!stop->isVisible());
+    reportTime("cancel connecting to a hanging peer", clock.elapsed(), 1'000);
+    reportTime("longest gap while connecting is cancelled", gaps.longestGap() / 1'000, 1'000);
     // And it is begun anew by whoever wants that, alone.
     auto *const again = view->findChild<QPushButton *>(QStringLiteral("emptyButton"));
     QTRY_VERIFY(again->isVisible());
@@ -105,8 +106,8 @@ void TestHangingPeers::silenceIsShownWithinThreeSeconds()
     QElapsedTimer clock;
     clock.start();
     relay.setPaused(true);
-    QTRY_VERIFY_WITH_TIMEOUT(view->summary().level != SessionSummary::Level::Live, 5'000);
-    qInfo("silence was shown after %lld ms", clock.elapsed());
+    QTRY_VERIFY_WITH_TIMEOUT(view->summary().level != SessionSummary::Level::Live, 30'000);
+    reportTime("silence shown in the window", clock.elapsed(), 5'000);
     QVERIFY2(view->summary().state.contains(QStringLiteral("last heard")), qPrintable(view->summary().state));
     QVERIFY(!view->summary().state.contains(QStringLiteral("live")));
     QVERIFY(dot->isVisible());

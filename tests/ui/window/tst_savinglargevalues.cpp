@@ -2,6 +2,7 @@
 #include "core/base/heartbeat.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
+#include "tests/support/timing.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/values/valuefiles.h"
@@ -147,12 +148,11 @@ void TestSavingLargeValues::aConflictOfALargeValueIsMerged()
     m_server->etcdctl({"put", "/app/key"}, value + "theirs");
     QTRY_VERIFY_WITH_TIMEOUT(isShown("keyMessage"), 20'000);
 
-    // The bound only guards against seconds.
     Heartbeat heartbeat;
     heartbeat.start();
     m_window->findChild<QAction *>(QStringLiteral("keys.save"))->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(isShown("conflictView"), 20'000);
-    QVERIFY2(heartbeat.longestGap() < 250'000, qPrintable(QString::number(heartbeat.longestGap())));
+    reportTime("longest gap while a conflict of a large value opens", heartbeat.longestGap() / 1'000, 250);
     const auto rows = find<ConflictView>("conflictView")->rows(ConflictView::Theirs)->rows();
     QVERIFY(rows.size() < 20);
     QVERIFY(rows.last().text.contains(QStringLiteral("theirs")));

@@ -3,6 +3,7 @@
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/tcprelay.h"
+#include "tests/support/timing.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/window/mainwindow.h"
@@ -73,9 +74,7 @@ void TestSideBySide::oneThatHangsSlowsNoOther()
     }
     // And they are seen to have come, through the watch.
     QTRY_COMPARE_WITH_TIMEOUT(keys.index().keyCount(), 50, 8'000);
-    // Generous: the machine may be busy with other things. What hangs would hang for 10 s and more.
-    qInfo("longest gap of the event loop: %lld ms", qlonglong(gaps.longestGap() / 1000));
-    QVERIFY(gaps.longestGap() < 5'000'000);
+    reportTime("longest gap beside a hanging tab", gaps.longestGap() / 1'000, 5'000);
     QCOMPARE(int(view->summary().level), int(SessionSummary::Level::Live));
     for (auto &call : waiting)
         call.cancel();

@@ -28,6 +28,8 @@ void TestHeartbeat::knowsNothingBeforeItStarts()
 
 void TestHeartbeat::measuresABlockedLoop()
 {
+    QElapsedTimer clock;
+    clock.start();
     Heartbeat heartbeat;
     heartbeat.start();
     bool blocked = false;
@@ -37,8 +39,9 @@ void TestHeartbeat::measuresABlockedLoop()
     });
     QTRY_VERIFY(blocked);
     QTRY_VERIFY(heartbeat.gapsAboveAim() >= 1);
-    QVERIFY(heartbeat.longestGap() >= 60'000);
-    QVERIFY(heartbeat.longestGap() < 5'000'000);
+    const qint64 gap = heartbeat.longestGap();
+    QVERIFY(gap >= 60'000);
+    QVERIFY(gap <= (clock.elapsed() + 2) * 1'000);
 }
 
 void TestHeartbeat::countsAGapThatIsStillOpen()
@@ -54,9 +57,12 @@ void TestHeartbeat::resetForgets()
     Heartbeat heartbeat;
     heartbeat.start();
     QThread::msleep(100);
-    QTRY_COMPARE(heartbeat.gapsAboveAim(), 1);
+    QTRY_VERIFY(heartbeat.gapsAboveAim() >= 1);
+    QElapsedTimer sinceReset;
+    sinceReset.start();
     heartbeat.reset();
-    QVERIFY(heartbeat.longestGap() < 100'000);
+    const qint64 gap = heartbeat.longestGap();
+    QVERIFY(gap <= (sinceReset.elapsed() + 2) * 1'000);
     QCOMPARE(heartbeat.gapsAboveAim(), 0);
 }
 

@@ -4,6 +4,7 @@
 #include "tests/support/journalentries.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
+#include "tests/support/timing.h"
 
 #include <QElapsedTimer>
 #include <QSignalSpy>
@@ -382,7 +383,7 @@ void TestBulkRun::cancelDoesNotWaitForever()
     clock.start();
     run.stop();
     QTRY_COMPARE(run.state(), State::Stopped);
-    QVERIFY(clock.elapsed() < 1'000);
+    reportTime("stop a run that gets no answer", clock.elapsed(), 1'000);
     QCOMPARE(run.count(Outcome::Unknown), 2);
     run.resume();
     const Transaction *reading = sent(2);

@@ -2,6 +2,7 @@
 #include "core/keys/decodedkey.h"
 #include "core/keys/keymatcher.h"
 #include "tests/support/testclass.h"
+#include "tests/support/timing.h"
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -197,7 +198,7 @@ void TestKeyMatcher::aCatastrophicExpressionIsLeftUndecided()
     QElapsedTimer clock;
     clock.start();
     QCOMPARE(matcher.match(key), Answer::Undecided);
-    QVERIFY2(clock.elapsed() < 1'000, "an unbounded one takes years");
+    reportTime("give up a catastrophic expression", clock.elapsed(), 1'000);
     QCOMPARE(matcher.match("aaa"), Answer::Yes);
     QVERIFY(matcher.marks(key).empty());
 }

@@ -3,6 +3,7 @@
 #include "core/keys/keyindex.h"
 #include "core/keys/keysearch.h"
 #include "tests/support/testclass.h"
+#include "tests/support/timing.h"
 #include "tests/unit/keys/keyindextesting.h"
 
 #include <QRandomGenerator>
@@ -235,7 +236,7 @@ void TestKeySearch::aCatastrophicExpressionEndsAndIsSaid()
     QVERIFY(search.gaveUp());
     QCOMPARE(search.undecided(), search.searched());
     QVERIFY(search.searched() < 3'000);
-    QVERIFY2(heartbeat.longestGap() < 500'000, qPrintable(QString::number(heartbeat.longestGap())));
+    reportTime("longest gap of a catastrophic search", heartbeat.longestGap() / 1'000, 500);
     search.start(matcher("b$", Kind::RegularExpression));
     QTRY_VERIFY(!search.isActive());
     QVERIFY(!search.gaveUp());

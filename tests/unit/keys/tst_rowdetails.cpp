@@ -128,6 +128,7 @@ private slots:
 
     void leasesAreAskedForOnceAndAgain()
     {
+        const qint64 began = steadyNow();
         QVERIFY(!details->hasExpiring());
         details->look();
         QTRY_COMPARE(leases->asked, std::vector<qint64>({70})); // two keys, one lease
@@ -136,8 +137,8 @@ private slots:
         QSignalSpy changed(details.get(), &RowDetails::leaseChanged);
         leases->questions.back().finish(LeaseState{.id = 70, .granted = 8, .left = 5});
         QCOMPARE(changed.size(), 1);
-        const qint64 left = details->leaseTime(70)->ends - steadyNow();
-        QVERIFY2(left > 3'000 && left <= 5'000, QByteArray::number(left).constData());
+        const qint64 ends = details->leaseTime(70)->ends;
+        QVERIFY(ends > began + 3'000 && ends <= steadyNow() + 5'000);
         QCOMPARE(details->leaseTime(70)->granted, 8'000);
         QTRY_COMPARE(leases->asked.size(), size_t(2)); // somebody may have renewed it
     }

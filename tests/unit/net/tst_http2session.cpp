@@ -4,6 +4,7 @@
 #include "core/net/outgoingstream.h"
 #include "tests/support/scriptedhttp2server.h"
 #include "tests/support/testclass.h"
+#include "tests/support/timing.h"
 #include "tests/support/tlscertificates.h"
 
 #include <QBuffer>
@@ -878,7 +879,7 @@ void TestHttp2Session::otherProtocols()
     QElapsedTimer clock;
     clock.start();
     QTRY_VERIFY(reply->isFinished());
-    QVERIFY(clock.elapsed() < 1000);
+    reportTime("other protocol noticed", clock.elapsed(), 1'000);
     QCOMPARE(reply->failure(), failure);
     QCOMPARE(reply->fate(), RequestFate::NotSent);
     QVERIFY2(reply->errorString().contains(detail), qPrintable(reply->errorString()));

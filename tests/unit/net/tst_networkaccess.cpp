@@ -494,6 +494,7 @@ void TestNetworkAccess::operationsAreTold()
     connect(&access, &NetworkAccess::operationStarted, this, [&](const Operation &o) { started.append(o); });
     connect(&access, &NetworkAccess::operationFinished, this,
             [&](const Operation &o) { finished.append(o); });
+    const QDateTime before = QDateTime::currentDateTimeUtc();
     access.post(grpcRequest(server, ReadCall), QByteArray());
     QTRY_COMPARE(finished.size(), 1);
     QCOMPARE(started.size(), 1);
@@ -508,7 +509,7 @@ void TestNetworkAccess::operationsAreTold()
     QVERIFY(finished[0].duration > 0);
     QVERIFY(!finished[0].error);
     QVERIFY(!finished[0].cancelled);
-    QVERIFY(qAbs(finished[0].started.msecsTo(QDateTime::currentDateTimeUtc())) < 60'000);
+    QVERIFY(finished[0].started >= before && finished[0].started <= QDateTime::currentDateTimeUtc());
 
     access.post(grpcRequest(server, WriteCall), QByteArray());
     QTRY_COMPARE(finished.size(), 2);

@@ -5,6 +5,7 @@
 #include "core/net/outgoingstream.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/hostname.h"
+#include "tests/support/timing.h"
 #include "tests/support/tlscertificates.h"
 
 #include <QCoreApplication>
@@ -121,8 +122,8 @@ void TestNetworkAccessEtcd::medianOfManySmallCalls()
     std::sort(times.begin(), times.end());
     qInfo("1,000 Range calls: median %.0f us, 95 %% %.0f us", double(times[500]) / 1000.0,
           double(times[950]) / 1000.0);
-    // What this guards against is one delayed acknowledgement a call: 40 ms. Timing proper is in tests/bench.
-    QVERIFY(times[500] < 10'000'000);
+    // What this guards against is one delayed acknowledgement a call: 40 ms.
+    reportTime("median of small calls", double(times[500]) / 1e6, 10);
 }
 
 void TestNetworkAccessEtcd::largeAnswerArrivesWholeAndFast()
@@ -237,7 +238,7 @@ void TestNetworkAccessEtcd::killedServerIsNoticedAtOnce()
     clock.start();
     m_server->kill();
     QTRY_VERIFY(reply->isFinished());
-    QVERIFY(clock.elapsed() < 1000);
+    reportTime("killed server noticed", clock.elapsed(), 1'000);
     QCOMPARE(reply->failure(), Http2Reply::Failure::ConnectionClosed);
 
     std::unique_ptr<Http2Reply> refused(

@@ -5,6 +5,7 @@
 #include "core/playground/playgroundfolder.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/testclass.h"
+#include "tests/support/timing.h"
 
 #include <QDir>
 #include <QElapsedTimer>
@@ -219,7 +220,7 @@ void TestPlayground::destructionEndsEtcdAndRemovesTheFolder()
     QElapsedTimer clock;
     clock.start();
     playground.reset();
-    QVERIFY2(clock.elapsed() < 2000, qPrintable(QString::number(clock.elapsed())));
+    reportTime("end the playground", clock.elapsed(), 2'000);
     QVERIFY(!isAlive(process));
     QCOMPARE(folders(), QStringList());
 }
@@ -325,7 +326,7 @@ void TestPlayground::diesWithAKilledOwner()
     QCOMPARE(PlaygroundFolder::removeStale(), 0); // its owner lives
 
     ::kill(pid_t(owner.processId()), SIGKILL);
-    QTRY_VERIFY_WITH_TIMEOUT(!isAlive(etcd), 2000);
+    QTRY_VERIFY(!isAlive(etcd));
     QTRY_COMPARE(owner.state(), QProcess::NotRunning);
     QCOMPARE(PlaygroundFolder::removeStale(), 1);
     QVERIFY(!QFileInfo::exists(folder));

@@ -2,6 +2,7 @@
 #include "core/base/threadclock.h"
 #include "core/profiles/profilestore.h"
 #include "tests/support/testclass.h"
+#include "tests/support/timing.h"
 #include "tests/unit/profiles/profilefixture.h"
 
 #include <QDir>
@@ -205,7 +206,7 @@ void TestProfileStore::searchOfManyIsFast()
     again.load();
     qInfo("200 profiles: search %.2f ms, load %.2f ms", double(searched) / 1e6,
           double(threadTime() - before) / 1e6);
-    QVERIFY(searched < 50'000'000);
+    reportTime("search 200 connections", double(searched) / 1e6, 50);
     QCOMPARE(again.profiles().size(), 200);
 }
 

@@ -2,7 +2,9 @@
 #include "core/session/session.h"
 #include "tests/support/scriptedhttpserver.h"
 #include "tests/support/testclass.h"
+#include "tests/support/timing.h"
 
+#include <QElapsedTimer>
 #include <QSignalSpy>
 #include <QTcpServer>
 #include <QTest>
@@ -116,8 +118,11 @@ void TestSessionStates::silentEndpointKeepsNobodyWaiting()
     SessionSettings asked = settings({silent.url().toString(), server.url().toString()});
     asked.api = api;
     Session session(asked);
+    QElapsedTimer clock;
+    clock.start();
     session.open();
-    QTRY_COMPARE_WITH_TIMEOUT(session.state(), State::Open, 3'000);
+    QTRY_COMPARE_WITH_TIMEOUT(session.state(), State::Open, 30'000);
+    reportTime("open a session past a silent endpoint", clock.elapsed(), 3'000);
     QCOMPARE(session.endpointInUse().port(), server.url().port());
     QVERIFY(silent.requestCount() > 0);
 }

@@ -107,6 +107,7 @@ void V2ChangeStreamTest::timeLeftOfWhatIsHistory_data()
 
 void V2ChangeStreamTest::timeLeftOfWhatIsHistory()
 {
+    const qint64 began = steadyNow();
     QFETCH(int, openedAt);
     QFETCH(QByteArray, time);
     QFETCH(int, seconds);
@@ -126,8 +127,7 @@ void V2ChangeStreamTest::timeLeftOfWhatIsHistory()
         QCOMPARE(expires, 0);
         return;
     }
-    const qint64 left = expires - steadyNow();
-    QVERIFY2(left <= seconds * 1'000 && left > (seconds - 5) * 1'000, QByteArray::number(left).constData());
+    QVERIFY(expires > began + (seconds - 5) * 1'000 && expires <= steadyNow() + seconds * 1'000);
 }
 
 ETCDSCOPE_TEST_MAIN(V2ChangeStreamTest, QCoreApplication)

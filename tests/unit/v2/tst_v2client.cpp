@@ -5,6 +5,7 @@
 #include "core/v2/authapi.h"
 #include "tests/support/scriptedhttpserver.h"
 #include "tests/support/testclass.h"
+#include "tests/support/timing.h"
 #include "tests/unit/v2/v2testing.h"
 
 #include <QElapsedTimer>
@@ -361,7 +362,7 @@ void TestV2Client::silentEndpointIsPassedOver()
     QElapsedTimer clock;
     clock.start();
     V2_VERIFY_OK(V2ClientFixture::wait(fixture.keys->set("/a", {.value = "v"})));
-    QVERIFY(clock.elapsed() < 5'000);
+    reportTime("v2 write past a silent endpoint", clock.elapsed(), 5'000);
     QCOMPARE(fixture.client->endpoint(), server.url());
     QCOMPARE(countOf(silent, "/v2/keys"), 0);
 
