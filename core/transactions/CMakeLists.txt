@@ -7,8 +7,6 @@ etcdscope_room(
   transactioncheck.h
   txnparser.cpp
   txnparser.h
-  txnsource.cpp
-  txnsource.h
   USES
   base
   store

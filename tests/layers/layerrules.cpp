@@ -60,6 +60,7 @@ const QMap<QString, Rooms> &coreOrder()
          rooms("base net rpc v3 v2 store keys edit coordination cluster tunnel profiles")},
         {QStringLiteral("core/diagnosis"),
          rooms("base net rpc v3 v2 store keys edit coordination cluster tunnel profiles session")},
+        {QStringLiteral("core/commands"), rooms("base values net store transfer session")},
         {QStringLiteral("core/keychain"), rooms("base profiles")},
         {QStringLiteral("core/models"), rooms("base net store keys edit values session")},
     };
@@ -80,6 +81,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/watch"),        QStringLiteral("core/tables"),
         QStringLiteral("core/preferences"),  QStringLiteral("core/transfer"),
         QStringLiteral("core/tunnel"),       QStringLiteral("core/kubernetes"),
+        QStringLiteral("core/commands"),
     };
     return rooms;
 }
@@ -104,6 +106,9 @@ std::optional<QString> objection(const QString &from, const QString &to)
         return allowed ? std::nullopt
                        : std::optional(QStringLiteral("ui/widgets knows nothing of etcd, so not %1").arg(to));
     }
+    // The largest room: whatever needs it is built after it, and links all of it.
+    if (to == QLatin1String("ui/keys") && from != QLatin1String("ui/window"))
+        return QStringLiteral("only app and ui/window may know ui/keys");
     if (to.startsWith(QLatin1String("ui/")))
         return to == QLatin1String("ui/window") ? std::optional(QStringLiteral("only app may know ui/window"))
                                                 : std::nullopt;

@@ -127,6 +127,11 @@ void TestLayers::breachIsFound_data()
     row("widgets know no etcd", "ui/widgets/w.h", "#include \"core/keys/k.h\"",
         "ui/widgets knows nothing of etcd");
     row("window is on top", "ui/keys/v.h", "#include \"ui/window/m.h\"", "only app may know ui/window");
+    row("changes include keys", "ui/changes/c.h", "#include \"ui/keys/v.h\"",
+        "ui/changes/c.h: only app and ui/window may know ui/keys");
+    row("changes link keys", "ui/changes/CMakeLists.txt",
+        "etcdscope_room(ui_changes SOURCES c.h USES ui_keys)",
+        "ui/changes/CMakeLists.txt: only app and ui/window may know ui/keys");
     row("room without a place", "core/news/n.h", "#include \"core/base/a.h\"", "core/news has no place");
     row("not named in USES", "ui/window/m.h", "#include \"ui/widgets/w.h\"", "USES of ui/window do not name");
     row("circle", "ui/keys/v.h", "#include \"ui/log/l.h\"\n",

@@ -26,10 +26,10 @@ etcdscope_room(
   preferences
   tables
   session
+  commands
   widgets
   ui_workspace
   ui_review
-  ui_keys
   ui_transactions
   LIBRARIES
   Qt6::Gui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/changes/changesview.h"
 
+#include "core/commands/shellcommand.h"
 #include "core/session/session.h"
 #include "ui/changes/applybar.h"
 #include "ui/changes/changetext.h"

@@ -6,7 +6,7 @@
 #include "core/preferences/preferences.h"
 #include "core/values/valuemerge.h"
 #include "ui/changes/changetext.h"
-#include "ui/keys/key/threesides.h"
+#include "ui/review/threesides.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/keytext.h"

@@ -51,6 +51,7 @@ etcdscope_room(
   cluster
   maintenance
   session
+  commands
   widgets
   ui_workspace
   ui_values

@@ -3,10 +3,10 @@
 
 #include "core/base/steadytime.h"
 #include "core/cluster/findings.h"
+#include "core/commands/shellcommand.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
-#include "ui/workspace/shellcommand.h"
 #include "ui/workspace/storetext.h"
 
 #include <QHostAddress>

@@ -61,12 +61,8 @@ etcdscope_room(
   key/mergepanel.h
   key/newkeypage.cpp
   key/newkeypage.h
-  key/putsource.cpp
-  key/putsource.h
   key/savesheet.cpp
   key/savesheet.h
-  key/threesides.cpp
-  key/threesides.h
   key/timetolivepanel.cpp
   key/timetolivepanel.h
   keyactions.cpp
@@ -148,11 +144,11 @@ etcdscope_room(
   history
   preferences
   tables
-  transactions
   coordination
   profiles
   session
   models
+  commands
   widgets
   ui_workspace
   ui_leases

@@ -20,6 +20,7 @@ etcdscope_room(
   edit
   coordination
   session
+  commands
   widgets
   ui_workspace
   ui_leases

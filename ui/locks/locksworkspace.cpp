@@ -2,6 +2,7 @@
 #include "ui/locks/locksworkspace.h"
 
 #include "core/base/chained.h"
+#include "core/commands/shellcommand.h"
 #include "core/coordination/lockobserver.h"
 #include "core/session/session.h"
 #include "ui/leases/revokesheet.h"
@@ -14,7 +15,6 @@
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/fieldsheet.h"
 #include "ui/workspace/keytext.h"
-#include "ui/workspace/shellcommand.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>

@@ -9,16 +9,14 @@ etcdscope_room(
   logworkspace.h
   operationtext.cpp
   operationtext.h
-  writecommand.cpp
-  writecommand.h
   USES
   base
   net
   store
   edit
-  transactions
   session
   models
+  commands
   widgets
   ui_workspace
   LIBRARIES

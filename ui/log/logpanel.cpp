@@ -3,7 +3,6 @@
 
 #include "core/models/operationlogmodel.h"
 #include "ui/log/logfiltermodel.h"
-#include "ui/log/operationtext.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/palette.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/log/writecommand.h"
+#include "ui/log/operationtext.h"
 
 #include <QWidget>
 

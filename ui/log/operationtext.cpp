@@ -3,16 +3,13 @@
 
 #include "core/base/printable.h"
 #include "core/base/refusingalarm.h"
+#include "core/commands/writecommand.h"
 #include "core/net/operation.h"
 #include "ui/widgets/format.h"
 
 #include <QCoreApplication>
 #include <QLocale>
 #include <QStringList>
-#include <QUrl>
-
-#include <array>
-#include <utility>
 
 namespace etcdscope {
 
@@ -76,13 +73,6 @@ public:
         return {};
     }
 };
-
-// The calls whose whole request is known from their name.
-constexpr std::array<std::pair<const char *, const char *>, 3> plainCommands{{
-    {"etcdserverpb.Maintenance/Status", "endpoint status"},
-    {"etcdserverpb.Maintenance/Alarm", "alarm list"},
-    {"etcdserverpb.Cluster/MemberList", "member list"},
-}};
 
 } // namespace
 
@@ -165,18 +155,12 @@ QString operationRow(const Operation &operation)
         .join(u'\t');
 }
 
-std::optional<QString> operationCommand(const Operation &operation, EtcdctlAccess access)
+CommandSource commandsOf(Session &session)
 {
-    if (operation.method.endsWith("/LeaseRevoke") && operation.lease != 0)
-        return etcdctlCommand("lease revoke ", access) + QString::number(quint64(operation.lease), 16);
-    for (const auto &[method, command] : plainCommands) {
-        if (operation.method != method || operation.mutates)
-            continue;
-        access.endpoint =
-            QUrl(access.endpoint).scheme() + QLatin1String("://") + QString::fromUtf8(operation.endpoint);
-        return etcdctlCommand(command, access);
-    }
-    return std::nullopt;
+    return [&session](const Operation &operation) {
+        return operationCommand(operation, session,
+                                OperationText::tr("This repeats the write without its comparisons."));
+    };
 }
 
 } // namespace etcdscope

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/workspace/shellcommand.h"
-
 #include <QString>
 
+#include <functional>
 #include <optional>
 
 namespace etcdscope {
 
+class Session;
 struct Operation;
 
 /// Returns a short name for a narrow column: "KV/Range" for "etcdserverpb.KV/Range".
@@ -27,9 +27,10 @@ struct Operation;
 /// Returns the operation as one line with tabs between the columns, for copying.
 [[nodiscard]] QString operationRow(const Operation &operation);
 
-/// Returns an etcdctl command that does the same, for a shell. It uses the endpoint of the operation, and
-/// otherwise `access`. std::nullopt when the log does not know enough, because it stores neither values nor
-/// the ends of ranges.
-[[nodiscard]] std::optional<QString> operationCommand(const Operation &operation, EtcdctlAccess access);
+/// Returns a shell command that does what an operation did; std::nullopt when too little is known.
+using CommandSource = std::function<std::optional<QString>(const Operation &)>;
+
+/// `session` is borrowed.
+[[nodiscard]] CommandSource commandsOf(Session &session);
 
 } // namespace etcdscope

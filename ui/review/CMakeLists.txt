@@ -9,10 +9,15 @@ etcdscope_room(
   reviewrows.h
   reviewsection.cpp
   reviewsection.h
+  threesides.cpp
+  threesides.h
   USES
   base
   values
+  store
+  edit
   widgets
+  ui_workspace
   LIBRARIES
   Qt6::Gui
   Qt6::Widgets)

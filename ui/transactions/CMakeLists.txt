@@ -21,6 +21,7 @@ etcdscope_room(
   store
   edit
   transactions
+  commands
   widgets
   ui_workspace
   LIBRARIES

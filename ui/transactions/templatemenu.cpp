@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transactions/templatemenu.h"
 
+#include "core/commands/txnsource.h"
 #include "core/edit/keyspace.h"
-#include "core/transactions/txnsource.h"
 
 #include <QInputDialog>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transactions/transactionpage.h"
 
+#include "core/commands/txnsource.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/stageapply.h"
 #include "core/transactions/handtransaction.h"
-#include "core/transactions/txnsource.h"
 #include "ui/transactions/runsheet.h"
 #include "ui/transactions/templatemenu.h"
 #include "ui/transactions/txneditor.h"

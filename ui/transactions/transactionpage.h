@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/commands/shellcommand.h"
 #include "core/store/keystore.h"
-#include "ui/workspace/shellcommand.h"
 
 #include <QWidget>
 

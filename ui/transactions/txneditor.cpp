@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transactions/txneditor.h"
 
-#include "core/transactions/txnsource.h"
+#include "core/commands/txnsource.h"
 #include "ui/transactions/txnform.h"
 #include "ui/transactions/txnwords.h"
 #include "ui/widgets/framerow.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transactions/txnwords.h"
 
+#include "core/commands/txnsource.h"
 #include "core/transactions/handtransaction.h"
-#include "core/transactions/txnsource.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"

@@ -13,8 +13,6 @@ etcdscope_room(
   pairlist.h
   placeform.cpp
   placeform.h
-  scriptformat.cpp
-  scriptformat.h
   surveypage.cpp
   surveypage.h
   transferpage.cpp
@@ -30,9 +28,9 @@ etcdscope_room(
   store
   keys
   edit
-  transactions
   transfer
   session
+  commands
   widgets
   ui_workspace
   ui_values

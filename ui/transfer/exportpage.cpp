@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/exportpage.h"
 
+#include "core/commands/scriptformat.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
 #include "core/values/safefilename.h"
 #include "core/values/valuetext.h"
 #include "ui/transfer/placeform.h"
-#include "ui/transfer/scriptformat.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"

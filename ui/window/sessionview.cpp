@@ -5,7 +5,7 @@
 #include "core/session/session.h"
 #include "ui/log/logpanel.h"
 #include "ui/log/logworkspace.h"
-#include "ui/log/writecommand.h"
+#include "ui/log/operationtext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
@@ -22,7 +22,6 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/alertingworkspace.h"
 #include "ui/workspace/environmentbadge.h"
-#include "ui/workspace/shellcommand.h"
 
 #include <QActionGroup>
 #include <QBoxLayout>

@@ -33,8 +33,6 @@ etcdscope_room(
   sheet.h
   sheetstack.cpp
   sheetstack.h
-  shellcommand.cpp
-  shellcommand.h
   stagekey.h
   storetext.cpp
   storetext.h

@@ -14,6 +14,7 @@ etcdscope_tests(
   keys
   edit
   session
+  commands
   models
   widgets
   ui_workspace

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What a command means is asked of a shell in a terminal, into which it is pasted, and of a real etcd.
+#include "core/commands/shellcommand.h"
 #include "tests/support/etcdserver.h"
-#include "ui/workspace/shellcommand.h"
 
 #include <QCoreApplication>
 #include <QProcess>

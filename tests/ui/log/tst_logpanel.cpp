@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/commands/writecommand.h"
 #include "core/models/operationlogmodel.h"
 #include "tests/support/testclass.h"
 #include "ui/log/logfiltermodel.h"

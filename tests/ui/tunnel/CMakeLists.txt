@@ -11,6 +11,7 @@ etcdscope_tests(
   tunnel
   profiles
   session
+  commands
   diagnosis
   playground
   ui_workspace

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/profileservices.h"
 #include "app/rememberedtabs.h"
+#include "core/commands/shellcommand.h"
 #include "core/profiles/knowncertificates.h"
 #include "core/profiles/profilejson.h"
 #include "core/session/profilesettings.h"
 #include "tests/ui/tunnel/tunnelfixture.h"
 #include "ui/connections/profileform.h"
-#include "ui/workspace/shellcommand.h"
 
 #include <QApplication>
 #include <QComboBox>

@@ -10,6 +10,7 @@ etcdscope_tests(
   edit
   profiles
   session
+  commands
   playground
   models
   widgets

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/clusterstate.h"
+#include "core/commands/shellcommand.h"
 #include "core/maintenance/maintenanceplan.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/cluster/maintenance/plantext.h"
-#include "ui/log/writecommand.h"
-#include "ui/workspace/shellcommand.h"
+#include "ui/log/operationtext.h"
 
 #include <QApplication>
 #include <QClipboard>

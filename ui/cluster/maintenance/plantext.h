@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/commands/shellcommand.h"
 #include "core/maintenance/maintenanceplan.h"
 #include "ui/widgets/groupedlist.h"
-#include "ui/workspace/shellcommand.h"
 
 #include <QCoreApplication>
 #include <QWidget>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/conflictsheet.h"
 
-#include "ui/keys/key/threesides.h"
+#include "ui/review/threesides.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/workspace/storetext.h"
 

@@ -4,6 +4,7 @@
 #include "core/base/background.h"
 #include "core/base/printable.h"
 #include "core/base/utf8.h"
+#include "core/commands/putsource.h"
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "core/values/formats/yaml.h"
@@ -11,7 +12,6 @@
 #include "core/values/jsonscanner.h"
 #include "core/values/textconversion.h"
 #include "core/values/valuedecoder.h"
-#include "ui/keys/key/putsource.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 

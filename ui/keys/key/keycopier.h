@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/commands/shellcommand.h"
 #include "core/store/keystore.h"
-#include "ui/workspace/shellcommand.h"
 
 #include <QByteArrayList>
 #include <QObject>

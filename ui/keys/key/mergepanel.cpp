@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/mergepanel.h"
 
-#include "ui/keys/key/threesides.h"
+#include "ui/review/threesides.h"
 
 #include <QLabel>
 #include <QPushButton>

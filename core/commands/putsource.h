@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/commands/shellcommand.h"
 #include "core/store/api.h"
 #include "core/store/entry.h"
-#include "ui/workspace/shellcommand.h"
 
 namespace etcdscope {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/transfer/scriptformat.h"
+#include "core/commands/scriptformat.h"
 
-#include "core/transactions/txnsource.h"
-#include "ui/workspace/shellcommand.h"
+#include "core/commands/shellcommand.h"
+#include "core/commands/txnsource.h"
 
 #include <map>
 #include <utility>

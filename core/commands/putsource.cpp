@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keys/key/putsource.h"
+#include "core/commands/putsource.h"
 
-#include "core/transactions/txnsource.h"
+#include "core/commands/txnsource.h"
 
 #include <utility>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/transactions/txnsource.h"
+#include "core/commands/txnsource.h"
 
 #include "core/base/printable.h"
 

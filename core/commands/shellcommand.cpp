@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/workspace/shellcommand.h"
+#include "core/commands/shellcommand.h"
 
 #include "core/base/utf8.h"
 #include "core/session/session.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keys/key/threesides.h"
+#include "ui/review/threesides.h"
 
 #include "core/base/background.h"
 #include "core/values/valuemerge.h"

@@ -1,22 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/log/writecommand.h"
+#include "core/commands/writecommand.h"
 
+#include "core/commands/txnsource.h"
 #include "core/net/operation.h"
 #include "core/session/session.h"
-#include "core/transactions/txnsource.h"
-#include "ui/log/operationtext.h"
 
 #include <QStringList>
 #include <QUrl>
 
+#include <array>
 #include <utility>
 #include <vector>
-
-#include <QCoreApplication>
 
 namespace etcdscope {
 
 namespace {
+
+// The calls whose whole request is known from their name.
+constexpr std::array<std::pair<const char *, const char *>, 3> plainCommands{{
+    {"etcdserverpb.Maintenance/Status", "endpoint status"},
+    {"etcdserverpb.Maintenance/Alarm", "alarm list"},
+    {"etcdserverpb.Cluster/MemberList", "member list"},
+}};
 
 std::vector<const JournalEntry *> writtenBy(const Operation &operation, const Journal &journal)
 {
@@ -78,28 +83,39 @@ QString etcdctlWrites(const std::vector<const JournalEntry *> &entries, const Et
 
 } // namespace
 
-CommandSource commandsOf(Session &session)
+std::optional<QString> operationCommand(const Operation &operation, EtcdctlAccess access)
 {
-    return [&session](const Operation &operation) -> std::optional<QString> {
-        const EtcdctlAccess access = etcdctlAccess(session);
-        const Api api = operation.txn ? Api::V3 : Api::V2;
-        if (!operation.mutates || operation.error || operation.revision == 0 ||
-            (!operation.txn && !operation.method.endsWith("/v2/keys")))
-            return operationCommand(operation, access);
-        for (Link *const link : session.links()) {
-            if (link->api() != api)
-                continue;
-            if (const auto entries = writtenBy(operation, link->keys().journal()); !entries.empty())
-                return QStringLiteral("# %1\n%2")
-                    .arg(QCoreApplication::translate("WriteCommand",
-                                                     "This repeats the write without its comparisons."),
-                         api == Api::V3
-                             ? etcdctlWrites(entries, access)
-                             : curlCommand(*entries.front(), entries.size() > 1,
-                                           apiUrl(session, *link) + QLatin1String("/keys"), access));
-        }
-        return std::nullopt;
-    };
+    if (operation.method.endsWith("/LeaseRevoke") && operation.lease != 0)
+        return etcdctlCommand("lease revoke ", access) + QString::number(quint64(operation.lease), 16);
+    for (const auto &[method, command] : plainCommands) {
+        if (operation.method != method || operation.mutates)
+            continue;
+        access.endpoint =
+            QUrl(access.endpoint).scheme() + QLatin1String("://") + QString::fromUtf8(operation.endpoint);
+        return etcdctlCommand(command, access);
+    }
+    return std::nullopt;
+}
+
+std::optional<QString> operationCommand(const Operation &operation, Session &session,
+                                        const QString &writeComment)
+{
+    const EtcdctlAccess access = etcdctlAccess(session);
+    const Api api = operation.txn ? Api::V3 : Api::V2;
+    if (!operation.mutates || operation.error || operation.revision == 0 ||
+        (!operation.txn && !operation.method.endsWith("/v2/keys")))
+        return operationCommand(operation, access);
+    for (Link *const link : session.links()) {
+        if (link->api() != api)
+            continue;
+        if (const auto entries = writtenBy(operation, link->keys().journal()); !entries.empty())
+            return QStringLiteral("# %1\n%2")
+                .arg(writeComment,
+                     api == Api::V3 ? etcdctlWrites(entries, access)
+                                    : curlCommand(*entries.front(), entries.size() > 1,
+                                                  apiUrl(session, *link) + QLatin1String("/keys"), access));
+    }
+    return std::nullopt;
 }
 
 } // namespace etcdscope

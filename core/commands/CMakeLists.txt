@@ -1,0 +1,22 @@
+etcdscope_room(
+  commands
+  SOURCES
+  putsource.cpp
+  putsource.h
+  scriptformat.cpp
+  scriptformat.h
+  shellcommand.cpp
+  shellcommand.h
+  txnsource.cpp
+  txnsource.h
+  writecommand.cpp
+  writecommand.h
+  USES
+  base
+  values
+  net
+  store
+  transfer
+  session
+  LIBRARIES
+  Qt6::Network)
