@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   putsource.cpp
   putsource.h
+  quoting.cpp
+  quoting.h
   scriptformat.cpp
   scriptformat.h
   shellcommand.cpp

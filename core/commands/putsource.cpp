@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/putsource.h"
 
-#include "core/commands/txnsource.h"
+#include "core/commands/quoting.h"
 
 #include <utility>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/scriptformat.h"
 
+#include "core/commands/quoting.h"
 #include "core/commands/shellcommand.h"
-#include "core/commands/txnsource.h"
 
 #include <map>
 #include <utility>

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/shellcommand.h"
 
-#include "core/base/utf8.h"
+#include "core/commands/quoting.h"
 #include "core/session/session.h"
-#include "core/values/textconversion.h"
 
 #include <QRegularExpression>
 #include <QStringList>
 #include <QVersionNumber>
 
-#include <algorithm>
+#include <array>
 #include <string_view>
 
 namespace etcdscope {
@@ -17,77 +16,6 @@ namespace etcdscope {
 namespace {
 
 constexpr qsizetype longestArgument = 100 * 1024; // Linux allows 128 KiB for one argument
-// A terminal takes 4,095 bytes a line for a shell without an editor of its own, such as dash.
-constexpr qsizetype longestPiece = 800;
-
-bool isBare(char byte)
-{
-    return (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z') || (byte >= '0' && byte <= '9') ||
-           (byte != '\0' && std::string_view("/._-:,@+%").find(byte) != std::string_view::npos);
-}
-
-/// Text that reaches a shell as it is when it is pasted between quotes.
-bool isPasteable(QByteArrayView bytes)
-{
-    if (firstInvalidUtf8(bytes) >= 0)
-        return false;
-    const QList<uint> text = wholeText(bytes).toUcs4();
-    return std::ranges::all_of(text, [](char32_t c) {
-        return QChar::isPrint(c) && c != U'\u2028' && c != U'\u2029'; // separators of lines
-    });
-}
-
-/// Octal, because its three digits end by themselves.
-void appendOctal(QString &text, uchar byte)
-{
-    text += QLatin1Char('\\');
-    for (const int shift : {6, 3, 0})
-        text += QLatin1Char(char('0' + ((byte >> shift) & 7)));
-}
-
-/// Commands that print the bytes, one a line.
-QString printfs(QByteArrayView bytes)
-{
-    QStringList commands;
-    QString format;
-    const auto finish = [&] {
-        commands += QLatin1String("printf '") + format + QLatin1Char('\'');
-        format.clear();
-    };
-    for (const char c : bytes) {
-        if (format.size() > longestPiece)
-            finish();
-        // bash looks for commands of its history behind '!', and a format that starts with '-' is an option.
-        const bool isPlain =
-            c >= ' ' && c < 0x7f && c != '\'' && c != '\\' && c != '!' && !(c == '-' && format.isEmpty());
-        if (!isPlain)
-            appendOctal(format, uchar(c));
-        else if (c == '%')
-            format += QLatin1String("%%");
-        else
-            format += QLatin1Char(c);
-    }
-    finish();
-    return commands.join(QLatin1Char('\n'));
-}
-
-QString quoted(QByteArrayView bytes)
-{
-    const QString text = wholeText(bytes);
-    QString word(QLatin1Char('\''));
-    qsizetype line = 0;
-    for (const QChar c : text) {
-        if (++line > longestPiece && !c.isLowSurrogate()) {
-            word += QLatin1String("'\\\n'"); // the word goes on in the next line
-            line = 0;
-        }
-        if (c == QLatin1Char('\''))
-            word += QLatin1String("'\\''");
-        else
-            word += c;
-    }
-    return word + QLatin1Char('\'');
-}
 
 /// For use between double quotes: a variable with the host and port at which the user's own tunnel begins.
 QString tunnelVariable(const QString &endpoint)
@@ -95,6 +23,15 @@ QString tunnelVariable(const QString &endpoint)
     static const QRegularExpression others(QStringLiteral("[^A-Z0-9]+"));
     return QStringLiteral("${TUNNEL_TO_%1:?}")
         .arg(QUrl(endpoint).authority().toUpper().replace(others, QStringLiteral("_")));
+}
+
+/// The options for user and TLS, which have the same names for etcdctl and curl. An empty one is not set.
+std::array<std::pair<QLatin1String, QString>, 4> loginOptions(const EtcdctlAccess &access)
+{
+    return {{{QLatin1String("--user"), access.user},
+             {QLatin1String("--cacert"), access.tls.authorityFile},
+             {QLatin1String("--cert"), access.tls.certificateFile},
+             {QLatin1String("--key"), access.tls.keyFile}}};
 }
 
 /// etcdctl ends if a flag and its variable are both set, even to nothing. The variables without a flag here
@@ -134,21 +71,19 @@ public:
             addPlain(QStringLiteral("--endpoints=\"%1://%2\"")
                          .arg(QUrl(access.endpoint).scheme(), tunnelVariable(access.endpoint)));
         else
-            add("--endpoints=", access.endpoint);
-        add("--user=", access.user);
-        add("--cacert=", access.tls.authorityFile);
-        add("--cert=", access.tls.certificateFile);
-        add("--key=", access.tls.keyFile);
+            add(QLatin1String("--endpoints"), access.endpoint);
+        for (const auto &[option, value] : loginOptions(access))
+            add(option, value);
         addPlain(verb);
     }
 
     void addPlain(const QString &text) { m_text += QLatin1Char(' ') + text; }
     void addPlain(const char *text) { addPlain(QLatin1String(text)); }
     void add(QByteArrayView word) { addPlain(wordFor(word)); }
-    void add(const char *option, const QString &value)
+    void add(QLatin1String option, const QString &value)
     {
         if (!value.isEmpty())
-            addPlain(QLatin1String(option) + wordFor(value.toUtf8()));
+            addPlain(option + QLatin1Char('=') + wordFor(value.toUtf8()));
     }
 
     [[nodiscard]] QString text() const
@@ -159,12 +94,8 @@ public:
 private:
     QString wordFor(QByteArrayView bytes)
     {
-        if (!bytes.isEmpty() && bytes.size() < longestPiece && std::ranges::all_of(bytes, isBare))
-            return QString::fromLatin1(bytes);
-        if (isPasteable(bytes))
-            return quoted(bytes);
         if (!bytes.endsWith('\n'))
-            return QLatin1String("\"$(") + printfs(bytes) + QLatin1String(")\"");
+            return shellBytes(bytes);
         // A shell takes the newlines off the end of what a command prints, so something else has to stand
         // there.
         const QString name(QChar(char16_t(u'a' + m_names++)));
@@ -205,11 +136,6 @@ EtcdctlAccess etcdctlAccess(const Session &session)
             .needsApiVariable = !version.isNull() && version < QVersionNumber(3, 4)};
 }
 
-bool fitsArgument(QByteArrayView value)
-{
-    return value.size() <= longestArgument && !value.contains('\0');
-}
-
 std::optional<QString> etcdctlGet(QByteArrayView key, const EtcdctlAccess &access)
 {
     return commandFor("get", key, access);
@@ -229,7 +155,8 @@ std::optional<QString> etcdctlPut(QByteArrayView key, QByteArrayView value, qint
     if (lease != 0)
         line.addPlain(QStringLiteral("--lease=%1").arg(lease, 0, 16));
     // Standard input is the plainest way for what cannot be pasted, unless etcdctl asks for a password there.
-    const bool isPiped = !fitsArgument(value) || (access.user.isEmpty() && !isPasteable(value));
+    const bool isPiped = value.size() > longestArgument || value.contains('\0') ||
+                         (access.user.isEmpty() && !isPasteable(value));
     if (key.startsWith('-') || (!isPiped && value.startsWith('-')))
         line.addPlain("--");
     line.add(key);
@@ -250,22 +177,7 @@ QString etcdctlCommand(const char *words, const EtcdctlAccess &access)
 
 QString etcdctlCompare(QByteArrayView key, qint64 createRevision)
 {
-    QString text; // a string literal of Go
-    for (const char c : key) {
-        if (c >= ' ' && c < 0x7f && c != '"' && c != '\\')
-            text += QLatin1Char(c);
-        else
-            text += QStringLiteral("\\x%1").arg(uint(uchar(c)), 2, 16, QLatin1Char('0'));
-    }
-    return QStringLiteral("create(\"%1\") = \"%2\"").arg(text, QString::number(createRevision));
-}
-
-QString shellWord(const QString &text)
-{
-    const QByteArray bytes = text.toUtf8();
-    if (!bytes.isEmpty() && std::ranges::all_of(bytes, isBare))
-        return text;
-    return isPasteable(bytes) ? quoted(bytes) : QLatin1String("\"$(") + printfs(bytes) + QLatin1String(")\"");
+    return QStringLiteral("create(%1) = \"%2\"").arg(goHexLiteral(key), QString::number(createRevision));
 }
 
 QString etcdctlTxn(const QString &input, const EtcdctlAccess &access)
@@ -301,12 +213,9 @@ QString curlStart(const char *method, const EtcdctlAccess &access)
     QString line = QLatin1String("curl -X ") + QLatin1String(method);
     if (access.isTunnelled)
         line += QStringLiteral(" --connect-to \"::%1\"").arg(tunnelVariable(access.endpoint));
-    for (const auto &[option, value] : {std::pair{" --user ", access.user},
-                                        {" --cacert ", access.tls.authorityFile},
-                                        {" --cert ", access.tls.certificateFile},
-                                        {" --key ", access.tls.keyFile}}) {
+    for (const auto &[option, value] : loginOptions(access)) {
         if (!value.isEmpty())
-            line += QLatin1String(option) + shellWord(value);
+            line += QStringLiteral(" %1 %2").arg(option, shellWord(value));
     }
     return line;
 }

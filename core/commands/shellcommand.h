@@ -33,9 +33,6 @@ struct EtcdctlAccess
 /// Returns the access for this session, with the endpoint in use.
 [[nodiscard]] EtcdctlAccess etcdctlAccess(const Session &session);
 
-/// Whether `value` can be an argument of a program: it contains no NUL and is not too long.
-[[nodiscard]] bool fitsArgument(QByteArrayView value);
-
 /// Return an etcdctl command that does exactly the same as this program, byte for byte, in every POSIX shell
 /// (sh, dash, bash, zsh). The command can be pasted into a terminal: it has no control characters, and a long
 /// one has several lines. std::nullopt when the key contains a NUL, because an argument cannot.
@@ -57,9 +54,6 @@ struct EtcdctlAccess
 [[nodiscard]] QString passwordPrompt();
 /// Returns a comparison for `etcdctl txn` that holds as long as the key is the one created at this revision.
 [[nodiscard]] QString etcdctlCompare(QByteArrayView key, qint64 createRevision);
-
-/// Returns a text as one word for a POSIX shell, quoted if needed. Line ends at its end are lost.
-[[nodiscard]] QString shellWord(const QString &text);
 
 /// Returns the URL below which a link's API answers HTTP requests: "https://host:2379/v3".
 [[nodiscard]] QString apiUrl(const Session &session, const Link &link);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/txnsource.h"
 
-#include "core/base/printable.h"
+#include "core/commands/quoting.h"
 
 #include <QList>
 #include <QStringList>
@@ -47,20 +47,6 @@ QString signOf(const Condition &condition)
 QString numberOf(const Condition &condition)
 {
     return QString::number(condition.target == Target::Existence ? 0 : condition.number);
-}
-
-QString asciiLiteral(QByteArrayView bytes)
-{
-    QByteArray text;
-    for (const char c : bytes) {
-        if (const qsizetype simple = QByteArrayView("\n\r\t\\\"").indexOf(c); simple >= 0)
-            text.append('\\').append("nrt\\\""[simple]);
-        else if (c >= ' ' && c < 0x7f)
-            text += c;
-        else
-            text += "\\x" + QByteArray(1, c).toHex();
-    }
-    return QString::fromLatin1(text);
 }
 
 QString when(bool holds, const QString &text)
@@ -224,19 +210,6 @@ QString pythonStep(const Step &step)
 
 } // namespace
 
-QString goLiteral(QByteArrayView bytes)
-{
-    QString text(u'"');
-    for (auto next = bytes.begin(); next != bytes.end();) {
-        const auto isAscii = [](uchar c) { return c < 0x80; };
-        const auto middle = std::find_if_not(next, bytes.end(), isAscii);
-        const auto end = std::find_if(middle, bytes.end(), isAscii);
-        text += asciiLiteral({next, middle}) + printable({middle, end});
-        next = end;
-    }
-    return text + u'"';
-}
-
 QString txnText(const Transaction &transaction)
 {
     QString text;
@@ -278,11 +251,6 @@ QString pythonSource(const Transaction &transaction)
     return Language{pythonCompare, pythonStep, QStringLiteral("    ")}.fill(
         QStringLiteral("succeeded, responses = etcd.transaction(compare=[%1], success=[%2], failure=[%3])\n"),
         transaction);
-}
-
-QString pythonLiteral(QByteArrayView bytes)
-{
-    return QStringLiteral("b\"%1\"").arg(asciiLiteral(bytes));
 }
 
 } // namespace etcdscope

@@ -3,15 +3,9 @@
 
 #include "core/store/change.h"
 
-#include <QByteArrayView>
+#include <QString>
 
 namespace etcdscope {
-
-/// Returns a string literal of Go with exactly these bytes. It has no invisible characters: a line break is
-/// `\n`.
-[[nodiscard]] QString goLiteral(QByteArrayView bytes);
-/// The same as a bytes literal of Python.
-[[nodiscard]] QString pythonLiteral(QByteArrayView bytes);
 
 /// Returns the text from which parseTxn() makes the same transaction.
 [[nodiscard]] QString txnText(const Transaction &transaction);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/writecommand.h"
 
+#include "core/commands/quoting.h"
 #include "core/commands/txnsource.h"
 #include "core/net/operation.h"
 #include "core/session/session.h"

@@ -3,7 +3,7 @@
 
 #include "core/base/steadytime.h"
 #include "core/cluster/findings.h"
-#include "core/commands/shellcommand.h"
+#include "core/commands/quoting.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"

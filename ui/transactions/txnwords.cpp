@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transactions/txnwords.h"
 
-#include "core/commands/txnsource.h"
+#include "core/commands/quoting.h"
 #include "core/transactions/handtransaction.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/keytext.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/clusterstate.h"
+#include "core/commands/quoting.h"
 #include "core/commands/shellcommand.h"
 #include "core/maintenance/maintenanceplan.h"
 #include "tests/integration/sessionfixture.h"

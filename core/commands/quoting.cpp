@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/commands/quoting.h"
+
+#include "core/base/printable.h"
+#include "core/base/utf8.h"
+#include "core/values/textconversion.h"
+
+#include <QStringList>
+
+#include <algorithm>
+#include <string_view>
+
+namespace etcdscope {
+
+namespace {
+
+// A terminal takes 4,095 bytes a line for a shell without an editor of its own, such as dash.
+constexpr qsizetype longestPiece = 800;
+
+bool isBare(char byte)
+{
+    return (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z') || (byte >= '0' && byte <= '9') ||
+           (byte != '\0' && std::string_view("/._-:,@+%").find(byte) != std::string_view::npos);
+}
+
+/// Octal, because its three digits end by themselves.
+void appendOctal(QString &text, uchar byte)
+{
+    text += QLatin1Char('\\');
+    for (const int shift : {6, 3, 0})
+        text += QLatin1Char(char('0' + ((byte >> shift) & 7)));
+}
+
+QString quoted(QByteArrayView bytes)
+{
+    const QString text = wholeText(bytes);
+    QString word(QLatin1Char('\''));
+    qsizetype line = 0;
+    for (const QChar c : text) {
+        if (++line > longestPiece && !c.isLowSurrogate()) {
+            word += QLatin1String("'\\\n'"); // the word goes on in the next line
+            line = 0;
+        }
+        if (c == QLatin1Char('\''))
+            word += QLatin1String("'\\''");
+        else
+            word += c;
+    }
+    return word + QLatin1Char('\'');
+}
+
+/// The inside of a literal of Go or Python. Without `hasShortEscapes`, every escape is `\xNN`.
+QString asciiLiteral(QByteArrayView bytes, bool hasShortEscapes = true)
+{
+    QByteArray text;
+    for (const char c : bytes) {
+        const qsizetype special = QByteArrayView("\n\r\t\\\"").indexOf(c);
+        if (special >= 0 && hasShortEscapes)
+            text.append('\\').append("nrt\\\""[special]);
+        else if (special < 0 && c >= ' ' && c < 0x7f)
+            text += c;
+        else
+            text += "\\x" + QByteArray(1, c).toHex();
+    }
+    return QString::fromLatin1(text);
+}
+
+} // namespace
+
+bool isPasteable(QByteArrayView bytes)
+{
+    if (firstInvalidUtf8(bytes) >= 0)
+        return false;
+    const QList<uint> text = wholeText(bytes).toUcs4();
+    return std::ranges::all_of(text, [](char32_t c) {
+        return QChar::isPrint(c) && c != U'\u2028' && c != U'\u2029'; // separators of lines
+    });
+}
+
+QString printfs(QByteArrayView bytes)
+{
+    QStringList commands;
+    QString format;
+    const auto finish = [&] {
+        commands += QLatin1String("printf '") + format + QLatin1Char('\'');
+        format.clear();
+    };
+    for (const char c : bytes) {
+        if (format.size() > longestPiece)
+            finish();
+        // bash looks for commands of its history behind '!', and a format that starts with '-' is an option.
+        const bool isPlain =
+            c >= ' ' && c < 0x7f && c != '\'' && c != '\\' && c != '!' && !(c == '-' && format.isEmpty());
+        if (!isPlain)
+            appendOctal(format, uchar(c));
+        else if (c == '%')
+            format += QLatin1String("%%");
+        else
+            format += QLatin1Char(c);
+    }
+    finish();
+    return commands.join(QLatin1Char('\n'));
+}
+
+QString shellBytes(QByteArrayView bytes)
+{
+    if (!bytes.isEmpty() && bytes.size() < longestPiece && std::ranges::all_of(bytes, isBare))
+        return QString::fromLatin1(bytes);
+    return isPasteable(bytes) ? quoted(bytes) : QLatin1String("\"$(") + printfs(bytes) + QLatin1String(")\"");
+}
+
+QString shellWord(const QString &text)
+{
+    const QByteArray bytes = text.toUtf8();
+    return !bytes.isEmpty() && std::ranges::all_of(bytes, isBare) ? text : shellBytes(bytes);
+}
+
+QString goLiteral(QByteArrayView bytes)
+{
+    QString text(u'"');
+    for (auto next = bytes.begin(); next != bytes.end();) {
+        const auto isAscii = [](uchar c) { return c < 0x80; };
+        const auto middle = std::find_if_not(next, bytes.end(), isAscii);
+        const auto end = std::find_if(middle, bytes.end(), isAscii);
+        text += asciiLiteral({next, middle}) + printable({middle, end});
+        next = end;
+    }
+    return text + u'"';
+}
+
+QString goHexLiteral(QByteArrayView bytes)
+{
+    return u'"' + asciiLiteral(bytes, false) + u'"';
+}
+
+QString pythonLiteral(QByteArrayView bytes)
+{
+    return QStringLiteral("b\"%1\"").arg(asciiLiteral(bytes));
+}
+
+} // namespace etcdscope
