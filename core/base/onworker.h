@@ -24,4 +24,19 @@ template<class T, class Work> [[nodiscard]] Call<T> onWorker(QObject *context, W
     return promise.call();
 }
 
+/// The same for work that cannot fail: `done` gets what `work` returns, unless the call is cancelled first.
+/// Keep the call in a member, and newer work drops the result of older work:
+///
+///     m_comparing = onWorker(this, [a, b] { return compare(a, b); }, [this](const Rows &rows) { … });
+template<class Work, class Done> [[nodiscard]] Call<void> onWorker(QObject *context, Work work, Done done)
+{
+    const auto made = std::make_shared<std::optional<std::invoke_result_t<Work &>>>();
+    auto making = [made, work = std::move(work)]() mutable {
+        made->emplace(work());
+        return Result<void>();
+    };
+    return onWorker<void>(context, std::move(making))
+        .then(context, [made, done = std::move(done)](const Result<void> &) { done(std::move(**made)); });
+}
+
 } // namespace etcdscope

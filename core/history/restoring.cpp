@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/history/restoring.h"
 
-#include "core/base/background.h"
 #include "core/base/chained.h"
+#include "core/base/onworker.h"
 #include "core/store/lockrecipe.h"
 #include "core/store/readsteps.h"
 
@@ -66,14 +66,10 @@ Call<StagedChanges> changesTowards(KeyStore &store, const std::vector<QByteArray
         [&store, match, then = std::make_shared<Entries>(std::move(wanted))](Result<Entries> read) {
             if (!read)
                 return answered<StagedChanges>(read.error());
-            const Promise<StagedChanges> promise;
-            inBackground(
-                &store,
-                [then, match, present = std::make_shared<Entries>(std::move(*read))] {
+            return onWorker<StagedChanges>(
+                &store, [then, match, present = std::make_shared<Entries>(std::move(*read))] {
                     return changesBetween(*present, *then, match);
-                },
-                [promise](const StagedChanges &changes) { promise.finish(changes); });
-            return promise.call();
+                });
         });
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/valuesearch.h"
 
-#include "core/base/background.h"
+#include "core/base/onworker.h"
 
 #include <algorithm>
 #include <utility>
@@ -71,7 +71,7 @@ ValueSearch::~ValueSearch() = default;
 
 void ValueSearch::start(KeyMatcher matcher, const KeyRanges &ranges)
 {
-    ++m_run;
+    m_matching.clear();
     m_state = State::Idle;
     m_scan.start({});
     m_matcher = std::move(matcher);
@@ -81,7 +81,6 @@ void ValueSearch::start(KeyMatcher matcher, const KeyRanges &ranges)
     m_searched = 0;
     m_undecided = 0;
     m_pendingBytes = 0;
-    m_pendingBatches = 0;
     emit restarted();
     m_state = m_matcher.isEmpty() ? State::Idle : State::Reading;
     if (m_state == State::Reading)
@@ -110,7 +109,7 @@ void ValueSearch::resume()
 
 void ValueSearch::checkEnd()
 {
-    if (m_state != State::Reading || m_scan.isActive() || m_pendingBatches > 0)
+    if (m_state != State::Reading || m_scan.isActive() || !m_matching.empty())
         return;
     m_state = State::Finished;
     m_report.stop();
@@ -119,12 +118,10 @@ void ValueSearch::checkEnd()
 
 void ValueSearch::match(EntryBatch &batch)
 {
-    ++m_pendingBatches;
     const qint64 bytes = batch.byteSize();
     m_pendingBytes += bytes;
-    m_scan.setPaused(m_pendingBytes >= mostPending);
     const size_t wanted = m_matches.size() < mostMatches ? mostMatches - m_matches.size() : 0;
-    inBackground(
+    m_matching.push_back(onWorker(
         this,
         [batch = std::move(batch), matcher = m_matcher, decoder = m_decoder, wanted, bytes] {
             Findings found;
@@ -145,15 +142,13 @@ void ValueSearch::match(EntryBatch &batch)
             }
             return found;
         },
-        [this, run = m_run](Findings found) {
-            if (run == m_run)
-                add(std::move(found));
-        });
+        [this](Findings found) { add(std::move(found)); }));
+    m_scan.setPaused(m_pendingBytes >= mostPending);
 }
 
 void ValueSearch::add(Findings findings)
 {
-    --m_pendingBatches;
+    std::erase_if(m_matching, [](const Call<void> &batch) { return !batch.isActive(); });
     m_pendingBytes -= findings.bytes;
     m_searched += findings.searched;
     m_undecided += findings.undecided;

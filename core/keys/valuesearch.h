@@ -94,9 +94,8 @@ private:
     Decoder m_decoder;
     State m_state = State::Idle;
     std::optional<Error> m_error;
-    qint64 m_pendingBytes = 0; // that wait for another thread
-    int m_pendingBatches = 0;
-    quint64 m_run = 0; // counts start(), so that findings of the last search are dropped
+    qint64 m_pendingBytes = 0;          // that wait for another thread
+    std::vector<Call<void>> m_matching; // one for each of those batches
     std::vector<ValueMatch> m_matches;
     qint64 m_matchCount = 0;
     qint64 m_searched = 0;

@@ -25,7 +25,6 @@ etcdscope_room(
   longpoll.h
   membersapi.cpp
   membersapi.h
-  sequence.h
   serverapi.cpp
   serverapi.h
   statsapi.cpp

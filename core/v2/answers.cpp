@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/answers.h"
 
+#include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
 
@@ -31,6 +32,17 @@ QStringList textsOf(const QJsonValue &value)
     for (const QJsonValue &text : array)
         texts.append(text.toString());
     return texts;
+}
+
+Error notSent(Error ofRead)
+{
+    ofRead.fate = RequestFate::NotSent;
+    return ofRead;
+}
+
+QObject *lastingContext()
+{
+    return QCoreApplication::instance();
 }
 
 Request jsonRequest(Request::Verb verb, const QByteArray &path, const QJsonObject &body)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/authapi.h"
 
+#include "core/base/chained.h"
 #include "core/v2/answers.h"
-#include "core/v2/sequence.h"
 
 #include <QJsonArray>
 
@@ -107,8 +107,10 @@ Call<void> AuthApi::createUser(const QString &name, const QString &password, con
     QJsonObject body = {{QStringLiteral("password"), password}};
     if (!roles.isEmpty())
         body.insert(QStringLiteral("roles"), QJsonArray::fromStringList(roles));
-    return andThen(beforeWriting(users()), [client = m_client, name, body](const std::vector<User> &users) {
-        if (std::ranges::find(users, name, &User::name) == users.end())
+    return chained<void>(users(), lastingContext(), [client = m_client, name, body](const auto &users) {
+        if (!users)
+            return answered<void>(notSent(users.error()));
+        if (std::ranges::find(*users, name, &User::name) == users->end())
             return putUser(*client, name, body);
         return answered<void>(Error{.kind = ErrorKind::AlreadyExists,
                                     .detail = QStringLiteral("there is a user of that name already")});

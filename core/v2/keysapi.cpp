@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/keysapi.h"
 
-#include "core/base/background.h"
+#include "core/base/chained.h"
+#include "core/base/onworker.h"
+#include "core/v2/answers.h"
 #include "core/v2/keysform.h"
 #include "core/v2/keysjson.h"
-#include "core/v2/sequence.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -53,28 +54,15 @@ public:
     }
 };
 
-Call<KeysAnswer> parsedLater(const Response &response)
-{
-    if (response.body.size() <= parsedAtOnce)
-        return answered(KeysApi::parse(response));
-    auto *context = new QObject;
-    const Promise<KeysAnswer> promise;
-    promise.onCancel([pointer = QPointer<QObject>(context)] {
-        if (pointer)
-            pointer->deleteLater();
-    });
-    inBackground(
-        context, [response] { return KeysApi::parse(response); },
-        [context, promise](Result<KeysAnswer> answer) {
-            context->deleteLater();
-            promise.finish(std::move(answer));
-        });
-    return promise.call();
-}
-
 Call<KeysAnswer> parsed(Call<Response> call)
 {
-    return andThen(std::move(call), parsedLater);
+    return chained<KeysAnswer>(std::move(call), lastingContext(), [](const Result<Response> &response) {
+        if (!response)
+            return answered<KeysAnswer>(response.error());
+        if (response->body.size() <= parsedAtOnce)
+            return answered(KeysApi::parse(*response));
+        return onWorker<KeysAnswer>(lastingContext(), [large = *response] { return KeysApi::parse(large); });
+    });
 }
 
 } // namespace
@@ -113,14 +101,16 @@ Call<KeysAnswer> KeysApi::set(const QByteArray &key, const SetOptions &options) 
         return parsed(m_client->send(request));
 
     // etcd would empty the value of a key in the place of the directory.
-    return andThen(beforeWriting(get(key, {.deadline = options.deadline})),
-                   [client = m_client, request](const KeysAnswer &answer) {
-                       if (answer.node.isDirectory)
-                           return parsed(client->send(request));
-                       return answered<KeysAnswer>(
-                           Error{.kind = ErrorKind::Conflict,
-                                 .detail = QStringLiteral("a key stands in the place of the directory")});
-                   });
+    const auto write = [client = m_client, request](const Result<KeysAnswer> &answer) {
+        if (!answer)
+            return answered<KeysAnswer>(notSent(answer.error()));
+        if (answer->node.isDirectory)
+            return parsed(client->send(request));
+        return answered<KeysAnswer>(
+            Error{.kind = ErrorKind::Conflict,
+                  .detail = QStringLiteral("a key stands in the place of the directory")});
+    };
+    return chained<KeysAnswer>(get(key, {.deadline = options.deadline}), lastingContext(), write);
 }
 
 Call<KeysAnswer> KeysApi::createInOrder(const QByteArray &directory, const QByteArray &value,

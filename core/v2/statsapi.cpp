@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/statsapi.h"
 
+#include "core/base/chained.h"
 #include "core/v2/answers.h"
 #include "core/v2/membersapi.h"
-#include "core/v2/sequence.h"
 
 namespace etcdscope::v2 {
 
@@ -121,10 +121,13 @@ Call<StoreStats> StatsApi::store(const QUrl &endpoint) const
 
 Call<LeaderStats> StatsApi::leader() const
 {
-    return andThen(MembersApi(m_client).leader(), [client = m_client](const Member &member) {
-        const QUrl endpoint = endpointFor(member, client->endpoints());
+    const auto ask = [client = m_client](const Result<Member> &member) {
+        if (!member)
+            return answered<LeaderStats>(member.error());
+        const QUrl endpoint = endpointFor(*member, client->endpoints());
         return client->send({.path = "/stats/leader", .endpoint = endpoint}).transform(leaderOf);
-    });
+    };
+    return chained<LeaderStats>(MembersApi(m_client).leader(), lastingContext(), ask);
 }
 
 } // namespace etcdscope::v2

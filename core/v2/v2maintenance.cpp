@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/v2maintenance.h"
 
-#include "core/v2/sequence.h"
+#include "core/base/chained.h"
+#include "core/v2/answers.h"
 #include "core/v2/statsapi.h"
 #include "core/v2/v2status.h"
 
@@ -54,6 +55,22 @@ void addFollowers(Statistics &all, const v2::LeaderStats &leader)
     }
 }
 
+/// Only a leader knows of its followers.
+Call<Statistics> completeStatistics(const v2::StatsApi &stats, const v2::SelfStats &self,
+                                    const Result<v2::StoreStats> &store)
+{
+    if (!store)
+        return answered<Statistics>(store.error());
+    Statistics all = statisticsOf(self, *store);
+    if (!self.saysLeader)
+        return answered<Statistics>(all);
+    return stats.leader().transform([all](const Result<v2::LeaderStats> &leader) mutable {
+        if (leader)
+            addFollowers(all, *leader);
+        return Result<Statistics>(all);
+    });
+}
+
 } // namespace
 
 Call<MemberStatus> V2Maintenance::status(const QUrl &endpoint)
@@ -78,18 +95,13 @@ Call<MemberStatus> V2Maintenance::probe(const QUrl &endpoint)
 Call<Statistics> V2Maintenance::statistics(const QUrl &endpoint)
 {
     const v2::StatsApi stats(m_client);
-    return v2::andThen(stats.self(endpoint), [stats, endpoint](const v2::SelfStats &self) {
-        return v2::andThen(stats.store(endpoint), [stats, self](const v2::StoreStats &store) {
-            Statistics all = statisticsOf(self, store);
-            if (!self.saysLeader)
-                return answered<Statistics>(all);
-            return stats.leader().transform([all](const Result<v2::LeaderStats> &leader) mutable {
-                if (leader)
-                    addFollowers(all, *leader);
-                return Result<Statistics>(all);
-            });
+    return chained<Statistics>(
+        stats.self(endpoint), v2::lastingContext(), [stats, endpoint](const Result<v2::SelfStats> &self) {
+            if (!self)
+                return answered<Statistics>(self.error());
+            return chained<Statistics>(stats.store(endpoint), v2::lastingContext(),
+                                       std::bind_front(completeStatistics, stats, *self));
         });
-    });
 }
 
 } // namespace etcdscope

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/review/reviewsection.h"
 
-#include "core/base/background.h"
+#include "core/base/onworker.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
@@ -66,6 +66,7 @@ void ReviewSection::present(const ReviewItem &item, bool isSideBySide)
                                     item.theirs, isSideBySide, item.encoding};
     if (std::exchange(m_source, source) == source)
         return showAlert();
+    m_comparing.cancel();
 
     constexpr qsizetype mostComparedAtOnce = 4'096; // bytes; small values do not flicker then
     if (source.before.size() + source.after.size() + source.theirs.value_or(QByteArray()).size() <
@@ -74,12 +75,9 @@ void ReviewSection::present(const ReviewItem &item, bool isSideBySide)
         return showRows(ReviewRows::of(source));
     m_merged.reset();
     isOtherKey ? showRows({}) : showAlert();
-    inBackground(
+    m_comparing = onWorker(
         this, [source] { return ReviewRows::of(source); },
-        [this, source](const ReviewRows &rows) {
-            if (source == m_source)
-                showRows(rows);
-        });
+        [this](const ReviewRows &rows) { showRows(rows); });
 }
 
 RowTextView *ReviewSection::addSide()

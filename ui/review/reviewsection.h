@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "ui/review/reviewitem.h"
 #include "ui/review/reviewrows.h"
 
@@ -45,6 +46,7 @@ private:
 
     ReviewItem m_item;
     ReviewRows::Source m_source;
+    Call<void> m_comparing;
     std::optional<QByteArray> m_merged;
     FrameRow *m_head;
     QWidget *m_title;

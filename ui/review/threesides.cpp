@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/review/threesides.h"
 
-#include "core/base/background.h"
+#include "core/base/onworker.h"
 #include "core/values/valuemerge.h"
 #include "ui/widgets/conflictview.h"
 #include "ui/widgets/emptyview.h"
@@ -55,16 +55,14 @@ void ThreeSides::present(const Draft &mine, const std::optional<Entry> &theirs, 
     // Of the same key the newer comparison takes the place of the one that is being read.
     if (std::exchange(m_key, mine.key) != mine.key)
         m_stack->setCurrentIndex(0);
-    inBackground(
+    m_comparing = onWorker(
         this,
         [from = mine.base.value, value = mine.value, now = theirs ? theirs->value : QByteArray(),
          exists = theirs.has_value(), encoding] {
             const ValueMerge merge = mergeValues(from, value, now, encoding);
             return Compared{threeWayRows(merge.shown), exists ? merge.bytes : value, exists && merge.isWhole};
         },
-        [this, run = ++m_run](const Compared &done) {
-            if (run != m_run)
-                return;
+        [this](const Compared &done) {
             m_merged = done.merged;
             m_isWhole = done.isWhole;
             m_view->setMerge(done.rows);

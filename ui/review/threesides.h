@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/edit/draft.h"
 #include "core/store/keystore.h"
 #include "core/values/encoding.h"
@@ -45,7 +46,7 @@ private:
     QByteArray m_key;
     QByteArray m_merged;
     bool m_isWhole = false;
-    int m_run = 0; // the last comparison that was started
+    Call<void> m_comparing;
 };
 
 } // namespace etcdscope

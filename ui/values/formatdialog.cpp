@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/formatdialog.h"
 
-#include "core/base/background.h"
+#include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/preferences/preferences.h"
 #include "core/values/formats/schema.h"
@@ -119,6 +119,7 @@ void FormatDialog::present(const Encoding &encoding)
 
 void FormatDialog::readSchema()
 {
+    m_reading.cancel();
     m_encoding.schemaFile =
         m_schema->path().isEmpty() ? QString() : QFileInfo(m_schema->path()).absoluteFilePath();
     m_message->clear();
@@ -126,11 +127,9 @@ void FormatDialog::readSchema()
     check();
     if (m_encoding.schemaFile.isEmpty())
         return;
-    inBackground(
+    m_reading = onWorker(
         this, [asked = m_encoding] { return schemaOf(asked); },
         [this, asked = m_encoding](const std::shared_ptr<const Schema> &schema) {
-            if (asked != m_encoding)
-                return;
             m_schemaProblem = schema->error;
             m_message->clear();
             m_message->addItems(schema->names);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/preferences/formatrules.h"
 
 #include <QDialog>
@@ -47,6 +48,7 @@ private:
     QPushButton *m_remove = nullptr;
     QPushButton *m_save = nullptr;
     QString m_schemaProblem;
+    Call<void> m_reading; // of the schema
 };
 
 } // namespace etcdscope

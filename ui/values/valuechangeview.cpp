@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/valuechangeview.h"
 
-#include "core/base/background.h"
+#include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/values/valuetext.h"
 #include "ui/values/valueeditor.h"
@@ -89,7 +89,7 @@ void ValueChangeView::arrange()
     m_manner->button(0)->setEnabled(before != after);
     m_manner->button(1)->setEnabled(m_before || m_after);
     m_manner->button(showsValue)->setChecked(true);
-    ++m_run;
+    m_comparing.cancel();
     if (!m_before && !m_after)
         return m_stack->setCurrentWidget(m_nothing);
     if (showsValue) {
@@ -103,7 +103,7 @@ void ValueChangeView::arrange()
     }
     m_rows->setRows({});
     m_stack->setCurrentWidget(m_rows);
-    inBackground(
+    m_comparing = onWorker(
         this,
         [before, after] {
             const Difference difference = readableDifference(before, after);
@@ -112,10 +112,7 @@ void ValueChangeView::arrange()
                          ? 0
                          : 1); // the title stands for the first heading
         },
-        [this, run = m_run](const QList<TextRow> &rows) {
-            if (run == m_run)
-                m_rows->setRows(rows);
-        });
+        [this](const QList<TextRow> &rows) { m_rows->setRows(rows); });
 }
 
 QString valueExcerpt(const QByteArray &value, const QByteArray &other, qsizetype length)

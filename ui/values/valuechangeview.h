@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
+
 #include <QWidget>
 
 #include <optional>
@@ -47,7 +49,7 @@ private:
     std::optional<QByteArray> m_before;
     std::optional<QByteArray> m_after;
     bool m_wantsValue = false;
-    int m_run = 0;
+    Call<void> m_comparing;
 };
 
 /// Returns about `length` bytes of a value in one line. If `other` is given, it begins shortly before their

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/valueeditor.h"
 
-#include "core/base/background.h"
+#include "core/base/onworker.h"
 #include "ui/values/hexinspector.h"
 #include "ui/values/valueanalysis.h"
 #include "ui/values/valuebar.h"
@@ -239,16 +239,16 @@ void ValueEditor::commitAside()
         return;
     }
     if (m_viewer.decodes()) {
-        return inBackground(this, m_reader->encoder(),
-                            [this, edits = m_edits](const ValueReader::Edit &edit) {
-                                if (m_held && edits == m_edits)
-                                    takeDecodedEdit(edit.bytes, edit.error);
-                            });
+        m_committing = onWorker(this, m_reader->encoder(), [this](const ValueReader::Edit &edit) {
+            if (m_held)
+                takeDecodedEdit(edit.bytes, edit.error);
+        });
+        return;
     }
-    inBackground(
+    m_committing = onWorker(
         this, [snapshot = m_text->snapshot()] { return snapshot.bytes(); },
-        [this, edits = m_edits](const QByteArray &bytes) {
-            if (!m_held || edits != m_edits)
+        [this](const QByteArray &bytes) {
+            if (!m_held)
                 return;
             // All undone: the very bytes that were given, which others share.
             m_value = m_text->isModified() ? bytes : m_text->bytes();
@@ -290,7 +290,7 @@ void ValueEditor::take(const QByteArray &value)
     m_value = value;
     m_commit.stop();
     m_held = false;
-    ++m_edits;
+    m_committing.cancel();
     m_filled.clear();
     m_reader->cancel();
     m_detection = detectValue(value);
@@ -380,7 +380,7 @@ void ValueEditor::hold(qsizetype size)
     m_awaitsEncoding = false;
     const bool first = !std::exchange(m_held, true);
     m_later.clear();
-    ++m_edits;
+    m_committing.cancel();
     m_commit.start();
     if (std::max(size, m_value.size()) <= atOnce)
         flush();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/values/decodingerror.h"
 #include "core/values/encoding.h"
 #include "core/values/valuedetector.h"
@@ -163,7 +164,7 @@ private:
     bool m_editable = true;
     QTimer m_commit;                   // gathers keystrokes in a large value
     bool m_held = false;               // an edit that edited() was not emitted for
-    int m_edits = 0;                   // so that bytes made of an older text are dropped
+    Call<void> m_committing;           // makes the bytes of a large text
     std::vector<QByteArray> m_earlier; // whole values that undo brings back, the next one last
     std::vector<QByteArray> m_later;   // the same for redo
     std::optional<QByteArray> m_saved;

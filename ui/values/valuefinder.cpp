@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/valuefinder.h"
 
-#include "core/base/background.h"
+#include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/values/textsearch.h"
 #include "ui/widgets/findbar.h"
@@ -78,7 +78,7 @@ void ValueFinder::step(bool forward)
     m_move = forward ? Move::Next : Move::Previous;
     if (m_pause.isActive())
         search();
-    else if (!m_searching)
+    else if (!m_search.isActive())
         move();
 }
 
@@ -91,8 +91,7 @@ void ValueFinder::lookAgain()
 void ValueFinder::search()
 {
     m_pause.stop();
-    ++m_run;
-    m_searching = true;
+    m_search.cancel();
     const QString needle = m_bar.text();
     if (m_text) {
         const auto sensitivity = m_bar.isCaseSensitive() ? Qt::CaseSensitive : Qt::CaseInsensitive;
@@ -101,29 +100,24 @@ void ValueFinder::search()
             found(m_text->snapshot().find(needle, sensitivity, mostFound), {}, 0);
             return;
         }
-        inBackground(
+        m_search = onWorker(
             this,
             [snapshot = needle.isEmpty() ? TextSnapshot() : m_text->snapshot(), needle, sensitivity] {
                 return snapshot.find(needle, sensitivity, mostFound);
             },
-            [this, run = m_run](std::vector<TextStretch> stretches) {
-                if (run == m_run)
-                    found(std::move(stretches), {}, 0);
-            });
+            [this](std::vector<TextStretch> stretches) { found(std::move(stretches), {}, 0); });
     } else if (m_hex) {
         const QByteArray bytes = fromPrintable(needle);
-        inBackground(
+        m_search = onWorker(
             this, [bytes, data = m_hex->data()] { return occurrencesOf(bytes, data, mostFound); },
-            [this, run = m_run, length = bytes.size()](std::vector<qsizetype> offsets) {
-                if (run == m_run)
-                    found({}, std::move(offsets), length);
+            [this, length = bytes.size()](std::vector<qsizetype> offsets) {
+                found({}, std::move(offsets), length);
             });
     }
 }
 
 void ValueFinder::found(std::vector<TextStretch> stretches, std::vector<qsizetype> offsets, qsizetype length)
 {
-    m_searching = false;
     m_stretches = std::move(stretches);
     m_offsets = std::move(offsets);
     m_length = length;
@@ -198,9 +192,8 @@ qsizetype ValueFinder::startOf(qsizetype index) const
 
 void ValueFinder::clear()
 {
-    ++m_run;
+    m_search.cancel();
     m_pause.stop();
-    m_searching = false;
     m_stretches.clear();
     m_offsets.clear();
     m_current = -1;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "ui/widgets/codeeditor.h"
 
 #include <QObject>
@@ -55,8 +56,7 @@ private:
     QPointer<CodeEditor> m_text;
     QPointer<HexView> m_hex;
     QTimer m_pause; // until typing rests
-    int m_run = 0;  // the last search that was started
-    bool m_searching = false;
+    Call<void> m_search;
     Move m_move = Move::None; // when the search is done
     std::vector<TextStretch> m_stretches;
     std::vector<qsizetype> m_offsets; // in hex

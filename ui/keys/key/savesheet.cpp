@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/savesheet.h"
 
-#include "core/base/background.h"
+#include "core/base/onworker.h"
 #include "core/edit/journal.h"
 #include "core/values/valuetext.h"
 #include "ui/values/decodingtext.h"
@@ -83,15 +83,13 @@ void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreF
     m_stack->setCurrentIndex(0);
     setAccessibleName(title().text());
     setFocus(); // Enter must not go back because it came too soon
-    inBackground(
+    m_comparing = onWorker(
         this,
         [left = base.value, right = value, encoding] {
             const Difference difference = readableDifference(left, right, encoding);
             return std::tuple(difference, unifiedRows(difference), damageOf(left, right, encoding));
         },
-        [this, run = ++m_run](const auto &compared) {
-            if (run != m_run)
-                return;
+        [this](const auto &compared) {
             const auto &[difference, rows, damage] = compared;
             if (damage)
                 m_damage->showMessage(MessageBar::Severity::Warning,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/store/keystore.h"
 
 #include "core/values/encoding.h"
@@ -51,7 +52,7 @@ private:
     QString m_problem; // why the store cannot have the value
     bool m_compared = false;
     bool m_isWarned = false; // the first of two clicks was made
-    int m_run = 0;           // the last comparison that was started
+    Call<void> m_comparing;
 };
 
 } // namespace etcdscope
