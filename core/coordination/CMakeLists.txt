@@ -1,8 +1,6 @@
 etcdscope_room(
   coordination
   SOURCES
-  elections.cpp
-  elections.h
   indexedlocks.cpp
   indexedlocks.h
   kuberneteslease.cpp

@@ -49,7 +49,6 @@ public:
     {
         return m_renewals > 1 ? (m_lastRenewal - m_firstRenewal) / (m_renewals - 1) : 0;
     }
-    [[nodiscard]] qint64 answeredAt() const { return m_answeredAt; }
     /// The corners of the curve of the time left, oldest first.
     [[nodiscard]] const std::vector<Sample> &history() const { return m_history; }
 

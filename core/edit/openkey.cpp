@@ -324,11 +324,6 @@ StoreFeatures OpenKey::features() const
     return m_keys.store().features();
 }
 
-qint64 OpenKey::requestLimit() const
-{
-    return m_keys.store().features().requestLimit;
-}
-
 const WriteOutcome *OpenKey::trouble() const
 {
     const auto it = m_troubles.constFind(m_key);

@@ -81,8 +81,6 @@ public:
     /// Whether somebody else has changed the key since the draft began.
     [[nodiscard]] bool isOvertaken() const;
     [[nodiscard]] bool isWriting() const;
-    /// The largest write that the server accepts, in bytes, as far as is known.
-    [[nodiscard]] qint64 requestLimit() const;
     /// The outcome of the last write of this key if it did not succeed, or null.
     [[nodiscard]] const WriteOutcome *trouble() const;
     void forgetTrouble();

@@ -88,7 +88,6 @@ public:
     [[nodiscard]] RowPlace find(DirectoryId id, QByteArrayView label) const;
     /// Returns the row of a directory in its parent. Not for the root.
     [[nodiscard]] RowPlace home(DirectoryId id) const;
-    [[nodiscard]] KeyRecord &homeRecord(DirectoryId id) { return record(directory(id).parent, home(id)); }
     [[nodiscard]] QByteArray prefix(DirectoryId id) const;
 
     /// Creates an empty directory. The caller must insert its row.

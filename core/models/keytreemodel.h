@@ -46,9 +46,7 @@ public:
         KeyBytesRole = Qt::UserRole, ///< QByteArray: the full key; for a directory, its prefix
         IsDirectoryRole,             ///< bool
         IsExplicitRole,              ///< bool: an explicit directory (v2)
-        IsEmptyNameRole,             ///< bool: the name is empty, and the first column shows a substitute
         CountRole,                   ///< qlonglong: number of keys below a directory
-        ModRevisionRole,             ///< qlonglong
         VersionRole,                 ///< qlonglong
         LeaseRole,                   ///< qlonglong: KeyLease::stored()
         ExpiresRole,                 ///< qlonglong: as steadyNow(); 0 = never, or not known yet

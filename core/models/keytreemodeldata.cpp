@@ -100,12 +100,8 @@ QVariant KeyTreeModel::data(const QModelIndex &index, int role) const
         return row.isDirectory();
     case IsExplicitRole:
         return row.isExplicit;
-    case IsEmptyNameRole:
-        return isEmptyName(row);
     case CountRole:
         return row.isDirectory() ? count(row.directory) : QVariant();
-    case ModRevisionRole:
-        return qlonglong(row.modRevision);
     case VersionRole:
         return qlonglong(row.version);
     case LeaseRole:

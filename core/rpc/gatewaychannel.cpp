@@ -24,11 +24,6 @@ GatewayChannel::GatewayChannel(NetworkAccess &network, const QUrl &endpoint, con
 
 GatewayChannel::~GatewayChannel() = default;
 
-void GatewayChannel::setEndpoint(const QUrl &endpoint)
-{
-    m_endpoint = endpoint;
-}
-
 void GatewayChannel::setCredentials(const Credentials *credentials)
 {
     m_credentials = credentials;

@@ -27,9 +27,6 @@ public:
                    QObject *parent = nullptr);
     ~GatewayChannel() override;
 
-    /// Sets scheme, host and port for new calls.
-    void setEndpoint(const QUrl &endpoint);
-    [[nodiscard]] QUrl endpoint() const { return m_endpoint; }
     [[nodiscard]] QByteArray prefix() const { return m_prefix; }
 
     /// Borrowed; null = none. They are read again for every call.

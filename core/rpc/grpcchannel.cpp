@@ -21,11 +21,6 @@ GrpcChannel::GrpcChannel(NetworkAccess &network, const QUrl &endpoint, QObject *
 
 GrpcChannel::~GrpcChannel() = default;
 
-void GrpcChannel::setEndpoint(const QUrl &endpoint)
-{
-    m_endpoint = endpoint;
-}
-
 void GrpcChannel::setCredentials(const Credentials *credentials)
 {
     m_credentials = credentials;

@@ -23,10 +23,6 @@ public:
     GrpcChannel(NetworkAccess &network, const QUrl &endpoint, QObject *parent = nullptr);
     ~GrpcChannel() override;
 
-    /// Sets scheme, host and port for new calls.
-    void setEndpoint(const QUrl &endpoint);
-    [[nodiscard]] QUrl endpoint() const { return m_endpoint; }
-
     /// Borrowed; null = none. They are read again for every call.
     void setCredentials(const Credentials *credentials);
 

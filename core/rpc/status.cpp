@@ -198,11 +198,6 @@ bool findField(QByteArrayView message, quint32 field, wire::Type type, wire::Hea
 
 } // namespace
 
-ErrorKind classifyStatus(int code, const QString &message)
-{
-    return kindOfWords(message).value_or(kindOfCode(code));
-}
-
 Error errorFromStatus(int code, const QString &message)
 {
     const std::optional<ErrorKind> known = kindOfWords(message);

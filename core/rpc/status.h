@@ -30,12 +30,10 @@ enum class GrpcCode {
     Unauthenticated = 16,
 };
 
-/// Returns the kind of error for a status other than Ok. Known messages of etcd decide first, because etcd
-/// wraps errors in other codes (locks and elections use Unknown for everything). Otherwise the code decides.
-[[nodiscard]] ErrorKind classifyStatus(int code, const QString &message);
-
 /// Makes an Error from a status other than Ok. Its fate is Answered when the server refused the call. It is
-/// MaybeSent when the server only stopped waiting, because a write may still take effect.
+/// MaybeSent when the server only stopped waiting, because a write may still take effect. Known messages of
+/// etcd decide the kind first, because etcd wraps errors in other codes (locks and elections use Unknown for
+/// everything). Otherwise the code decides.
 [[nodiscard]] Error errorFromStatus(int code, const QString &message);
 
 /// Makes an Error from a text that contains a status, such as the reason of a cancelled watch: "rpc error:

@@ -141,7 +141,7 @@ public:
     /// all locks.
     [[nodiscard]] virtual QByteArray place(const QByteArray &name) const = 0;
     /// The queues of candidates in elections. They have the layout of locks, and the holder is the leader.
-    /// Null when the key space has no elections. Owned by this object. See core/coordination/elections.h.
+    /// Null when the key space has no elections. Owned by this object.
     [[nodiscard]] virtual Locks *candidacies() { return nullptr; }
     /// Returns the locks of the same recipe below another prefix, such as "/my/locks". Null if the recipe has
     /// no such choice.

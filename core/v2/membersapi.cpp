@@ -47,21 +47,6 @@ Call<Member> MembersApi::leader() const
     return m_client->send({.path = "/members/leader"}).transform(memberOfAnswer);
 }
 
-Call<QStringList> MembersApi::machines() const
-{
-    return m_client->send({.path = "/machines"})
-        .transform([](const Result<Response> &response) -> Result<QStringList> {
-            if (!response)
-                return response.error();
-            QStringList urls;
-            const QStringList parts =
-                QString::fromUtf8(response->body).split(QLatin1Char(','), Qt::SkipEmptyParts);
-            for (const QString &part : parts)
-                urls.append(part.trimmed());
-            return urls;
-        });
-}
-
 Call<Member> MembersApi::add(const QStringList &peerUrls) const
 {
     return m_client->send(jsonRequest(Request::Verb::Post, "/members", peers(peerUrls)))

@@ -20,7 +20,7 @@ struct Member
     QStringList clientUrls; ///< empty until the member was started
 };
 
-/// Members of the cluster: /v2/members and /v2/machines. While authentication is on, anybody may read, and
+/// Members of the cluster: /v2/members. While authentication is on, anybody may read, and
 /// changes need root. https://etcd.io/docs/v2.3/members_api/
 class MembersApi final
 {
@@ -34,8 +34,6 @@ public:
     /// Unavailable while there is no leader. For a second or two after a leader has died, the answer may
     /// still name it.
     [[nodiscard]] Call<Member> leader() const;
-    /// Returns the client URLs of all members.
-    [[nodiscard]] Call<QStringList> machines() const;
 
     /// AlreadyExists when another member has one of the URLs. After a timeout, the member may have been added
     /// or not.

@@ -24,20 +24,6 @@ Call<ServerVersion> ServerApi::version(const QUrl &endpoint) const
         });
 }
 
-Call<Health> ServerApi::health(const QUrl &endpoint) const
-{
-    return m_client
-        ->send({.path = "/health", .isBelowVersion = false, .endpoint = endpoint, .alsoAnswer = 503})
-        .transform([](const Result<Response> &response) -> Result<Health> {
-            const auto object = objectOf(response);
-            if (!object)
-                return object.error();
-            const QJsonValue health = object->value(QLatin1String("health"));
-            return Health{.isHealthy = health.toBool() || health.toString() == QLatin1String("true"),
-                          .reason = object->value(QLatin1String("reason")).toString()};
-        });
-}
-
 ServerVersion ServerApi::versionOf(const QByteArray &body)
 {
     const QJsonDocument document = QJsonDocument::fromJson(body);

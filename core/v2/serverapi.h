@@ -16,13 +16,7 @@ struct ServerVersion
     [[nodiscard]] bool isAtLeast(int major, int minor) const;
 };
 
-struct Health
-{
-    bool isHealthy = false;
-    QString reason = {}; ///< since 3.5
-};
-
-/// What a member tells anybody about itself, outside the API: /version and /health.
+/// What a member tells anybody about itself, outside the API: /version.
 class ServerApi final
 {
 public:
@@ -31,10 +25,8 @@ public:
     {
     }
 
-    // Both ask the member at `endpoint`; empty = the endpoint in use.
+    /// Asks the member at `endpoint`; empty = the endpoint in use.
     [[nodiscard]] Call<ServerVersion> version(const QUrl &endpoint = {}) const;
-    /// Takes about a second when the cluster has no quorum.
-    [[nodiscard]] Call<Health> health(const QUrl &endpoint = {}) const;
 
     /// Parses the body of /version. Servers before 2.2 answer with plain text.
     [[nodiscard]] static ServerVersion versionOf(const QByteArray &body);

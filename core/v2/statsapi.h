@@ -20,8 +20,7 @@ struct SelfStats
     bool saysLeader = false; ///< the member's state is "StateLeader"
     QDateTime startTime;     ///< UTC
     QByteArray leaderId;
-    QString leaderUptime;      ///< as etcd writes it: "10m59.322358947s"
-    QDateTime leaderStartTime; ///< UTC
+    QString leaderUptime; ///< as etcd writes it: "10m59.322358947s"
     qint64 receivedAppends = 0;
     qint64 sentAppends = 0;
     std::optional<double> receivedPackages; ///< a second; absent when the server does not report them
@@ -37,7 +36,6 @@ struct FollowerStats
     QByteArray id;
     double current = 0;
     double average = 0;
-    double deviation = 0;
     double minimum = 0;
     double maximum = 0;
     qint64 succeeded = 0;

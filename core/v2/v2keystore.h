@@ -35,8 +35,6 @@ public:
                                             const TimeToLive &timeToLive) override;
     [[nodiscard]] int pageLimit() const override;
 
-    [[nodiscard]] const v2::KeysApi &keys() const { return m_keys; }
-
 private:
     v2::KeysApi m_keys;
     std::shared_ptr<int> m_polls; ///< number of running long polls of all watches

@@ -34,7 +34,8 @@ public:
     void reconnect() override;
     [[nodiscard]] QString nameProblem(const QByteArray &name) const override;
     [[nodiscard]] QByteArray place(const QByteArray &name) const override;
-    /// Elections: locks in the same layout below electionPrefix().
+    /// Elections: locks in the same layout below electionPrefix(). They replace the module /mod/v2/leader,
+    /// which etcd 2.0 removed.
     [[nodiscard]] Locks *candidacies() override;
 
 private:

@@ -180,11 +180,6 @@ bool Watch::requestProgress()
     return true;
 }
 
-bool Watch::isCreated() const
-{
-    return m_decoder->created;
-}
-
 qint64 Watch::nextRevision() const
 {
     return m_decoder->next;

@@ -69,8 +69,6 @@ public:
     /// Asks the server for a progress notification. Returns false when the transport cannot do this.
     bool requestProgress();
 
-    [[nodiscard]] bool isCreated() const;
-
     /// The revision at which a new watch should start: the start revision, or the one after the last event of
     /// the last complete response. Events passed on since the last responseEnded() are sent again, because
     /// their revision may have been incomplete. 0 before a watch without start revision was created.

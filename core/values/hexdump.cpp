@@ -92,16 +92,4 @@ QString hexDumpRow(QByteArrayView bytes, qsizetype offset, int bytesPerRow, int 
     return row;
 }
 
-QString hexDump(QByteArrayView bytes, int bytesPerRow)
-{
-    QString dump;
-    const int offsetDigits = hexOffsetDigits(bytes.size());
-    for (qsizetype at = 0; at < bytes.size(); at += bytesPerRow) {
-        dump += hexDumpRow(bytes.sliced(at, std::min<qsizetype>(bytesPerRow, bytes.size() - at)), at,
-                           bytesPerRow, offsetDigits);
-        dump += u'\n';
-    }
-    return dump;
-}
-
 } // namespace etcdscope

@@ -23,9 +23,6 @@ namespace etcdscope {
 /// Returns how many digits the offsets of `size` bytes need: 4, 6, or 8 and more.
 [[nodiscard]] int hexOffsetDigits(qsizetype size);
 
-/// Returns the whole dump with one row on each line, for copying.
-[[nodiscard]] QString hexDump(QByteArrayView bytes, int bytesPerRow = 16);
-
 /// Returns the character for a byte; '.' if the byte is not printable ASCII.
 [[nodiscard]] char16_t hexCharacter(uchar byte);
 

@@ -110,11 +110,6 @@ Merge mergeOf(const QByteArray &base, const QByteArray &mine, const QByteArray &
     return merge;
 }
 
-std::optional<QByteArray> mergedBytes(const Merge &merge)
-{
-    return merge.conflicts > 0 ? std::nullopt : std::optional(mergedOverTheirs(merge));
-}
-
 QByteArray mergedOverTheirs(const Merge &merge)
 {
     QByteArray merged;

@@ -59,9 +59,6 @@ struct Merge
 [[nodiscard]] Merge mergeOf(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
                             const MatchLimits &limits = {});
 
-/// Returns the text with the changes of both sides; std::nullopt when there is a conflict.
-[[nodiscard]] std::optional<QByteArray> mergedBytes(const Merge &merge);
-
 /// Returns the text with the changes of both sides. In conflicts, my lines are used.
 [[nodiscard]] QByteArray mergedOverTheirs(const Merge &merge);
 

@@ -25,7 +25,7 @@ class TestV2Admin : public QObject
 private slots:
     void initTestCase();
     void init();
-    void versionAndHealth();
+    void serverVersion();
     void membersOfOne();
     void refusedMembers();
     void statistics();
@@ -52,7 +52,7 @@ void TestV2Admin::init()
     m_auth = std::make_unique<v2::AuthApi>(m_fixture->client);
 }
 
-void TestV2Admin::versionAndHealth()
+void TestV2Admin::serverVersion()
 {
     const v2::ServerApi api(m_fixture->client);
     const auto version = V2ClientFixture::wait(api.version());
@@ -60,9 +60,6 @@ void TestV2Admin::versionAndHealth()
     QVERIFY(version->isAtLeast(3, 0));
     QVERIFY(!version->isAtLeast(99, 0));
     QVERIFY(!version->cluster.isEmpty());
-    const auto health = V2ClientFixture::wait(api.health(m_server.url()));
-    V2_VERIFY_OK(health);
-    QVERIFY(health->isHealthy);
 }
 
 void TestV2Admin::membersOfOne()
@@ -77,7 +74,6 @@ void TestV2Admin::membersOfOne()
     QCOMPARE(member.clientUrls, QStringList(m_server.url().toString()));
     QCOMPARE(member.peerUrls, QStringList(QStringLiteral("http://127.0.0.1:%1").arg(m_server.peerPort())));
     QCOMPARE(V2ClientFixture::wait(api.leader())->id, member.id);
-    QCOMPARE(*V2ClientFixture::wait(api.machines()), member.clientUrls);
     // To the same place as before.
     V2_VERIFY_OK(V2ClientFixture::wait(api.change(member.id, member.peerUrls)));
 }

@@ -2,7 +2,6 @@
 //
 // The v2 API of a real cluster of three: who leads, members that come and go, members that die.
 #include "core/v2/membersapi.h"
-#include "core/v2/serverapi.h"
 #include "core/v2/statsapi.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/unit/v2/v2testing.h"
@@ -45,7 +44,6 @@ void TestV2Cluster::statisticsOfTheLeader()
     const v2::MembersApi members(fixture.client);
     const auto list = V2ClientFixture::wait(members.list());
     QCOMPARE(list->size(), size_t(3));
-    QCOMPARE(V2ClientFixture::wait(members.machines())->size(), 3);
     const auto leading = V2ClientFixture::wait(members.leader());
     V2_VERIFY_OK(leading);
     QCOMPARE(leading->clientUrls, QStringList(leaderUrl.toString()));
@@ -120,9 +118,6 @@ void TestV2Cluster::noLeader()
     QCOMPARE(leader.error().httpStatus, 503);
     // One member alone still answers what it has.
     V2_VERIFY_OK(V2ClientFixture::wait(fixture.keys->get("/k", {.quorum = false})));
-    const auto health = V2ClientFixture::wait(v2::ServerApi(fixture.client).health());
-    V2_VERIFY_OK(health);
-    QVERIFY(!health->isHealthy);
     const auto write =
         V2ClientFixture::wait(fixture.keys->set("/k", {.value = "3", .deadline = 30'000}), 40'000);
     QVERIFY(!write.ok());

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/coordination/elections.h"
 #include "core/coordination/lockboard.h"
 #include "tests/integration/pythonlock.h"
 #include "tests/integration/v2lockfixture.h"
@@ -361,55 +360,41 @@ void TestV2Locks::theBoardFollowsOthers()
 
 void TestV2Locks::elections()
 {
-    Elections elections(*m_we->locks.candidacies());
-    const auto nobody = m_we->wait(elections.leader(m_name));
-    QVERIFY(nobody && nobody->ok() && !nobody->value());
-
-    CandidateOptions options; // TTL 0: persistent, by the name of the host
-    const auto first = elections.stand(m_name, options);
+    Locks &elections = *m_we->locks.candidacies();
+    const auto first = elections.acquire(m_name, {.timeToLive = std::nullopt, .token = "first"});
     TRY_STATE(first, ClaimState::Held);
-    QCOMPARE(first->token(), Elections::thisComputer());
-    options.name = "second";
-    options.timeToLive = 60;
-    const auto second = elections.stand(m_name, options);
+    const auto second = elections.acquire(m_name, {.token = "second"});
     QTRY_COMPARE_WITH_TIMEOUT(second->ahead(), 1, longTime);
-    options.name = "impatient";
-    options.patience = 100;
-    const auto third = elections.stand(m_name, options);
+    const auto third = elections.acquire(m_name, {.patience = 100, .token = "impatient"});
     TRY_STATE(third, ClaimState::Released);
 
-    const auto leader = m_we->wait(elections.leader(m_name));
-    QVERIFY(leader && leader->ok() && leader->value());
-    QCOMPARE(leader->value()->token, Elections::thisComputer());
-    QVERIFY(!leader->value()->timeToLive);
-    QVERIFY(leader->value()->key.startsWith("/_elections/elections/"));
+    const auto queue = m_we->wait(elections.queue(m_name));
+    QVERIFY(queue && queue->ok() && !(*queue)->contenders.empty());
+    const Contender leader = (*queue)->contenders.front();
+    QCOMPARE(leader.token, QByteArray("first"));
+    QVERIFY(!leader.timeToLive);
+    QVERIFY(leader.key.startsWith("/_elections/elections/"));
 
-    QVERIFY(m_we->wait(elections.withdraw(m_name, Elections::thisComputer()))->ok());
+    QVERIFY(m_we->wait(elections.remove(leader))->ok());
     TRY_STATE(first, ClaimState::Lost);
     TRY_STATE(second, ClaimState::Held);
-    const auto gone = m_we->wait(elections.withdraw(m_name, "nobody"));
-    QVERIFY(gone && !gone->ok());
-    QCOMPARE(gone->error().kind, ErrorKind::NotFound);
     // Elections are no locks.
     QVERIFY(m_we->queue(m_name).empty());
 }
 
 void TestV2Locks::aCandidateTakesOverItsOwnPlace()
 {
-    Elections elections(*m_we->locks.candidacies());
-    CandidateOptions options;
-    options.name = "me";
-    auto before = elections.stand(m_name, options);
+    Locks &elections = *m_we->locks.candidacies();
+    auto before = elections.acquire(m_name, {.timeToLive = std::nullopt, .token = "me"});
     TRY_STATE(before, ClaimState::Held);
     const QByteArray key = before->key();
     before.reset(); // as if the program had died
-    options.timeToLive = 60;
-    const auto after = elections.stand(m_name, options);
+    const auto after = elections.acquire(m_name, {.token = "me"});
     TRY_STATE(after, ClaimState::Held);
     QCOMPARE(after->key(), key);
-    QTRY_VERIFY_WITH_TIMEOUT(m_we->wait(elections.leader(m_name))->value()->timeToLive, longTime);
-    const auto queue = m_we->wait(elections.queues().queue(m_name));
-    QCOMPARE((*queue)->contenders.size(), size_t(1));
+    const auto contenders = [&] { return m_we->wait(elections.queue(m_name))->value().contenders; };
+    QTRY_VERIFY_WITH_TIMEOUT(contenders().at(0).timeToLive, longTime);
+    QCOMPARE(contenders().size(), size_t(1));
 }
 
 void TestV2Locks::namesThatCannotBe_data()

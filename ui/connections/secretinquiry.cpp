@@ -83,10 +83,7 @@ void SecretInquiry::ask()
         deleteLater();
         emit found(m_secrets);
     });
-    connect(sheet, &QDialog::rejected, this, [this] {
-        deleteLater();
-        emit cancelled();
-    });
+    connect(sheet, &QDialog::rejected, this, &QObject::deleteLater);
     sheet->open();
 }
 

@@ -24,9 +24,8 @@ public:
     void start();
 
 signals:
-    /// One of these two is emitted, once.
+    /// Emitted once, unless the user cancels.
     void found(const etcdscope::ProfileSecrets &secrets);
-    void cancelled();
     /// Emitted before found() if the user was asked: what the user typed, and where to store it from now on.
     void entered(const etcdscope::ProfileSecrets &secrets, etcdscope::Profile::SecretKeeping keeping);
 

@@ -169,11 +169,6 @@ FileFacts keyFacts(const QString &path, const QString &passphrase, const QString
     return {.text = TlsText::tr("%1, matches the certificate", "a key").arg(kind)};
 }
 
-bool needsPassphrase(const QString &keyFile)
-{
-    return !opensKey(keyFile, {});
-}
-
 bool opensKey(const QString &keyFile, const QString &passphrase)
 {
     QString problem;

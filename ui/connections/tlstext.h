@@ -19,8 +19,6 @@ struct FileFacts
 [[nodiscard]] FileFacts keyFacts(const QString &path, const QString &passphrase,
                                  const QString &certificatePath);
 
-/// Whether the key in this file can be read only with a passphrase.
-[[nodiscard]] bool needsPassphrase(const QString &keyFile);
 /// Returns false if the key cannot be read because the passphrase is wrong or missing.
 [[nodiscard]] bool opensKey(const QString &keyFile, const QString &passphrase);
 

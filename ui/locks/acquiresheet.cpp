@@ -2,7 +2,6 @@
 #include "ui/locks/acquiresheet.h"
 
 #include "core/base/printable.h"
-#include "core/coordination/elections.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
@@ -16,6 +15,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSpinBox>
+#include <QSysInfo>
 
 namespace etcdscope {
 
@@ -72,7 +72,8 @@ AcquireSheet::AcquireSheet(WriteTarget &target, bool isElection, const std::vect
 
 void AcquireSheet::buildFields()
 {
-    m_candidate->setText(printable(Elections::thisComputer()));
+    const QByteArray host = QSysInfo::machineHostName().toUtf8();
+    m_candidate->setText(host.isEmpty() ? QStringLiteral("localhost") : printable(host));
     m_candidate->selectAll();
     m_ends->setObjectName(QStringLiteral("acquireEnds"));
     m_ends->addItems({tr("After its TTL"), tr("Only when released")});

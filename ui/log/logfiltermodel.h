@@ -19,7 +19,6 @@ public:
     /// Whether to show requests that the program repeats by itself, see OperationLogModel::BackgroundRole.
     /// Off by default.
     void setShowBackground(bool show);
-    [[nodiscard]] bool showBackground() const { return m_showBackground; }
 
     /// Shows only requests that may change the cluster.
     void setWritesOnly(bool only);

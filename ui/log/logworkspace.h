@@ -27,8 +27,6 @@ public:
     [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
 
-    [[nodiscard]] LogPanel &panel() { return *m_panel; }
-
 private:
     LogPanel *m_panel;
 };

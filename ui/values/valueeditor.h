@@ -90,12 +90,10 @@ public:
 
     void setEditable(bool editable);
     [[nodiscard]] bool isEditable() const { return m_editable; }
-    [[nodiscard]] const ValueViewer &viewer() const { return m_viewer; }
     /// Shows the value in the viewer with this id.
     void setViewer(const QByteArray &id);
     /// The same when the user asked for the viewer: viewerChosen() follows.
     void chooseViewer(const QByteArray &id);
-    [[nodiscard]] const Detection &detection() const { return m_detection; }
 
     /// Gives the viewer the keyboard focus.
     void focusViewer();

@@ -122,16 +122,6 @@ QString ConflictView::summary() const
     return m_summary->text();
 }
 
-void ConflictView::nextChange()
-{
-    goToChange(m_rows[Mine], true);
-}
-
-void ConflictView::previousChange()
-{
-    goToChange(m_rows[Mine], false);
-}
-
 void ConflictView::goToChange(const RowTextView *from, bool forward)
 {
     // A change of one side shows in that column only: the nearest of all three counts.

@@ -37,10 +37,6 @@ public:
     [[nodiscard]] RowTextView *rows(Side side) const { return m_rows[size_t(side)]; }
     [[nodiscard]] QString summary() const;
 
-public slots:
-    void nextChange();
-    void previousChange();
-
 private:
     void scrollTogether(QScrollBar *(QAbstractScrollArea::*bar)() const);
     void goToChange(const RowTextView *from, bool forward);

@@ -67,16 +67,6 @@ QString DiffView::summary() const
     return m_summary->text();
 }
 
-void DiffView::nextChange()
-{
-    goToChange(true);
-}
-
-void DiffView::previousChange()
-{
-    goToChange(false);
-}
-
 void DiffView::goToChange(bool forward)
 {
     const int row = m_rows->nextChange(forward);

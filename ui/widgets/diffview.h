@@ -35,10 +35,6 @@ public:
     [[nodiscard]] RowTextView *rows() const { return m_rows; }
     [[nodiscard]] QString summary() const;
 
-public slots:
-    void nextChange();
-    void previousChange();
-
 private:
     void goToChange(bool forward);
 

@@ -96,21 +96,6 @@ QString formatDuration(std::chrono::milliseconds duration)
                : Format::tr("%1 %2", "two units of time: 3 min 20 s").arg(first, unitText(rest, unit + 1));
 }
 
-QString formatRelativeTime(const QDateTime &time, const QDateTime &now)
-{
-    const qint64 seconds = time.secsTo(now);
-    const qint64 distance = std::abs(seconds);
-    if (distance < 2)
-        return Format::tr("just now");
-    if (distance >= 7 * unitSeconds[0])
-        return QLocale().toString(time.toLocalTime().date(), QLocale::ShortFormat);
-    int unit = 0;
-    while (distance < unitSeconds[size_t(unit)])
-        ++unit;
-    const QString text = unitText(distance / unitSeconds[size_t(unit)], unit);
-    return seconds > 0 ? Format::tr("%1 ago").arg(text) : Format::tr("in %1").arg(text);
-}
-
 QString formatExactTime(const QDateTime &time)
 {
     return Format::tr("%1 %2", "date and time with the zone, and the zone's name")

@@ -21,10 +21,7 @@ namespace etcdscope {
 /// "12 ms", "4 s", "3 min 20 s", "2 h 5 min", "3 d 4 h": at most two units.
 [[nodiscard]] QString formatDuration(std::chrono::milliseconds duration);
 
-/// "just now", "4 s ago", "3 min ago", "in 2 h"; the date if it is more than a week away.
-[[nodiscard]] QString formatRelativeTime(const QDateTime &time, const QDateTime &now);
-
-/// Date and time in ISO format, with seconds and time zone. For the tooltip of a relative time.
+/// Date and time in ISO format, with seconds and time zone.
 [[nodiscard]] QString formatExactTime(const QDateTime &time);
 
 } // namespace etcdscope

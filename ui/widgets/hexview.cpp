@@ -55,7 +55,6 @@ void HexView::setInserting(bool inserting)
     m_inserting = inserting;
     m_secondDigit = false;
     viewport()->update();
-    emit insertingChanged(inserting);
 }
 
 void HexView::select(qsizetype anchor, qsizetype cursor)

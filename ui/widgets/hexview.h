@@ -76,7 +76,6 @@ signals:
     void redoExhausted();
     /// The cursor or the selection has changed.
     void cursorMoved(qint64 offset, qint64 selected);
-    void insertingChanged(bool inserting);
 
 protected:
     bool event(QEvent *event) override;

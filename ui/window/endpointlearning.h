@@ -27,8 +27,6 @@ public:
     /// Everything is borrowed. `view` becomes the parent; `messages` shows the result.
     EndpointLearning(Session &session, QWidget &view, MessageStack &messages, ActionRegistry &actions);
 
-    [[nodiscard]] QAction *action() const { return m_action; }
-
 private:
     void ask();
     void take(const Result<QList<QUrl>> &added);

@@ -152,11 +152,6 @@ int WorkspaceRail::addEntry(const QByteArray &id, const QString &title, const QI
     return index;
 }
 
-int WorkspaceRail::current() const
-{
-    return m_group->checkedId();
-}
-
 void WorkspaceRail::setCurrent(int index)
 {
     const QSignalBlocker quiet(m_group);

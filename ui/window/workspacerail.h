@@ -26,7 +26,6 @@ public:
     /// Adds an entry below the others and returns its index.
     int addEntry(const QByteArray &id, const QString &title, const QIcon &icon, const QString &shortcut);
 
-    [[nodiscard]] int current() const;
     /// Does not emit chosen().
     void setCurrent(int index);
     /// Without titles, where there is little room.

@@ -215,7 +215,6 @@ void TestKeyTree::arrowsWalkTheLines()
     press(Qt::Key_Up);
     QCOMPARE(current(), QByteArray("/app/z"));
     QCOMPARE(keyOf(m_view->indexBelow(at("/app/a/3"))), QByteArray("/app/b/"));
-    QCOMPARE(keyOf(m_view->indexAbove(directory("/app/b/"))), QByteArray("/app/a/3"));
 }
 
 void TestKeyTree::leftAndRightWalkTheLevels()

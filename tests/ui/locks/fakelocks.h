@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/coordination/elections.h"
+#include "core/store/locks.h"
 
 #include <QPointer>
 

@@ -20,6 +20,7 @@
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QStackedWidget>
+#include <QSysInfo>
 #include <QTest>
 #include <QTreeView>
 
@@ -528,11 +529,11 @@ void TestLocksWorkspace::electionsAreInTheSameList()
     action("locks.join")->trigger();
     auto *candidate = part<QLineEdit>("acquireCandidate");
     QVERIFY(candidate->isVisible());
-    QCOMPARE(candidate->text(), QString::fromUtf8(Elections::thisComputer()));
+    QCOMPARE(candidate->text(), QSysInfo::machineHostName());
     part<QPushButton>("acquireConfirm")->click();
     QVERIFY(m_elections->claim);
     QCOMPARE(m_elections->claim->name(), QByteArray("primary"));
-    QCOMPARE(m_elections->claim->options.token, Elections::thisComputer());
+    QCOMPARE(m_elections->claim->options.token, QSysInfo::machineHostName().toUtf8());
     QVERIFY(!m_elections->claim->options.timeToLive); // TTL 0: persistent
     QVERIFY(!m_locks->claim);
 }

@@ -71,15 +71,9 @@ private slots:
         QCOMPARE(formatDuration(std::chrono::milliseconds(milliseconds)), text);
     }
 
-    void relativeTimes()
+    void exactTime()
     {
         const QDateTime now(QDate(2024, 5, 1), QTime(12, 0));
-        QCOMPARE(formatRelativeTime(now.addSecs(-1), now), QStringLiteral("just now"));
-        QCOMPARE(formatRelativeTime(now.addSecs(-4), now), QStringLiteral("4 s ago"));
-        QCOMPARE(formatRelativeTime(now.addSecs(-200), now), QStringLiteral("3 min ago"));
-        QCOMPARE(formatRelativeTime(now.addSecs(7200), now), QStringLiteral("in 2 h"));
-        QCOMPARE(formatRelativeTime(now.addDays(-6), now), QStringLiteral("6 d ago"));
-        QVERIFY(formatRelativeTime(now.addDays(-8), now).contains(QStringLiteral("2024")));
         QVERIFY(formatExactTime(now).startsWith(QStringLiteral("2024-05-01 12:00:00")));
     }
 };

@@ -142,8 +142,6 @@ void tst_KeyTreeModel::emptyNamesAreUnmistakable()
     Batch().put("a//b", 1).put("a/", 1).put("/", 1).put("//x", 1).list(index);
     QVERIFY(model.indexOf("a//b").isValid());
     QCOMPARE(rows(model), QStringLiteral("/\n//\na/\n  \"\"\n  \"\"/\n    b"));
-    QVERIFY(cell(model.indexOf("a/"), 0, KeyTreeModel::IsEmptyNameRole).toBool());
-    QVERIFY(!cell(model.indexOf("/"), 0, KeyTreeModel::IsEmptyNameRole).toBool());
 }
 
 void tst_KeyTreeModel::rolesTellTheFacts()
@@ -160,7 +158,6 @@ void tst_KeyTreeModel::rolesTellTheFacts()
     const QModelIndex k = model.indexOf("d/\xff");
     QCOMPARE(cell(k, 3, KeyTreeModel::KeyBytesRole).toByteArray(), QByteArray("d/\xff"));
     QVERIFY(!cell(k, 0, KeyTreeModel::IsDirectoryRole).toBool());
-    QCOMPARE(cell(k, 0, KeyTreeModel::ModRevisionRole).toLongLong(), 7);
     QCOMPARE(cell(k, 0, KeyTreeModel::VersionRole).toLongLong(), 3);
     QCOMPARE(cell(k, 0, KeyTreeModel::LeaseRole).toLongLong(), 11);
     QVERIFY(!cell(k, 0, KeyTreeModel::GoingRole).toBool());

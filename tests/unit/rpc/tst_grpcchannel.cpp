@@ -217,7 +217,8 @@ private slots:
         QVERIFY(free.listen(QHostAddress::LocalHost));
         const quint16 port = free.serverPort();
         free.close();
-        m_channel->setEndpoint(QUrl(QStringLiteral("http://127.0.0.1:%1").arg(port)));
+        m_channel =
+            std::make_unique<GrpcChannel>(*m_network, QUrl(QStringLiteral("http://127.0.0.1:%1").arg(port)));
         const Error error = errorOf(answerOf(put()));
         QCOMPARE(name(error.kind), name(ErrorKind::Network));
         QCOMPARE(error.fate, RequestFate::NotSent);

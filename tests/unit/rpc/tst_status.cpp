@@ -89,7 +89,6 @@ private slots:
         QFETCH(QString, message);
         QFETCH(ErrorKind, kind);
         QFETCH(RequestFate, fate);
-        QCOMPARE(name(classifyStatus(code, message)), name(kind));
         const Error error = errorFromStatus(code, message);
         QCOMPARE(name(error.kind), name(kind));
         QCOMPARE(error.fate, fate);

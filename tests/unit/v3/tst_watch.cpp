@@ -135,7 +135,6 @@ private slots:
         FakeCall &call = *m_channel->lastCall();
         call.push(created(100));
         QTRY_COMPARE(watched.createdAt, QList<qint64>{100});
-        QVERIFY(watched.watch->isCreated());
         QCOMPARE(watched.watch->nextRevision(), 101);
         QCOMPARE(watched.watch->clusterId(), 17);
 

@@ -20,15 +20,6 @@ private slots:
                  QStringLiteral("0020  6b 38 73 00 ff 61 62 63  64 65 66                 k8s..abcdef"));
     }
 
-    void aDumpHasARowForEverySixteenBytes()
-    {
-        const QByteArray bytes(33, 'x');
-        const QString dump = hexDump(bytes);
-        QCOMPARE(dump.count(u'\n'), 3);
-        QVERIFY(dump.startsWith(u"0000  78"));
-        QCOMPARE(hexDump({}), QString());
-    }
-
     void hexComesBack()
     {
         QByteArray all;

@@ -20,6 +20,11 @@ QByteArray kinds(const Merge &merge)
     return text;
 }
 
+std::optional<QByteArray> mergedBytes(const Merge &merge)
+{
+    return merge.conflicts > 0 ? std::nullopt : std::optional(mergedOverTheirs(merge));
+}
+
 void verifyCovers(const Merge &merge)
 {
     MergeChunk done;

@@ -282,7 +282,6 @@ void NewKeyPage::check()
     m_stageButton->setEnabled(wrong.isEmpty() && !m_creating.isActive());
     m_create->setEnabled(wrong.isEmpty() && refusal.isEmpty() && !m_creating.isActive());
     m_create->setToolTip(plainToolTip(refusal.isEmpty() ? wrong : refusal));
-    emit emptyChanged();
 }
 
 Write NewKeyPage::typedWrite() const

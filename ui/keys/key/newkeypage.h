@@ -49,7 +49,6 @@ signals:
     void cancelled();
     /// The user left with Escape. `kept` says what is still here, as a sentence.
     void setAside(const QString &kept);
-    void emptyChanged();
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
