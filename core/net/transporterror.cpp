@@ -79,6 +79,22 @@ TlsCause tlsCauseOf(const QNetworkReply &reply)
 
 } // namespace
 
+std::optional<Error> transportOutcome(const QNetworkReply &reply)
+{
+    const QNetworkReply::NetworkError code = reply.error();
+    const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
+    // From 200 on Qt reports what the server said, which stands in the body.
+    if (code == QNetworkReply::NoError || (status != 0 && code >= 200))
+        return std::nullopt;
+    Error error = transportError(reply);
+    if (status != 0) {
+        error.fate = RequestFate::MaybeSent;
+        if (error.kind == ErrorKind::Protocol)
+            error.kind = ErrorKind::Network;
+    }
+    return error;
+}
+
 bool isOfProxyLogin(const Error &error)
 {
     return error.httpStatus == proxyLoginStatus;

@@ -60,6 +60,8 @@ etcdscope_room(
   hotdecoder.h
   method.h
   methods.h
+  replystream.cpp
+  replystream.h
   requests.cpp
   requests.h
   status.cpp

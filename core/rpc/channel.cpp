@@ -1,7 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rpc/channel.h"
 
+#include "core/rpc/unarycall.h"
+
 namespace etcdscope {
+
+Call<QByteArray> Channel::unary(const Method &method, const google::protobuf::Message &request,
+                                const CallOptions &options)
+{
+    return UnaryCall::start([&](MessageSink &sink) { return open(method, request, sink, options); }, this);
+}
 
 Error Channel::malformed()
 {

@@ -164,7 +164,7 @@ public:
 protected:
     /// Returns the wire bytes of the one answer.
     [[nodiscard]] virtual Call<QByteArray>
-    unary(const Method &method, const google::protobuf::Message &request, const CallOptions &options) = 0;
+    unary(const Method &method, const google::protobuf::Message &request, const CallOptions &options);
 
     [[nodiscard]] static Error malformed();
 

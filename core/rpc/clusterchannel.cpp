@@ -3,7 +3,6 @@
 
 #include "core/rpc/clusterstream.h"
 #include "core/rpc/methods.h"
-#include "core/rpc/unarycall.h"
 
 #include <QPointer>
 
@@ -131,12 +130,6 @@ int ClusterChannel::pageLimit() const
 bool ClusterChannel::isIncremental() const
 {
     return channelTo(endpoint()).isIncremental();
-}
-
-Call<QByteArray> ClusterChannel::unary(const Method &method, const google::protobuf::Message &request,
-                                       const CallOptions &options)
-{
-    return UnaryCall::start([&](MessageSink &sink) { return open(method, request, sink, options); }, this);
 }
 
 Channel *ClusterChannel::member(const QUrl &endpoint)

@@ -78,10 +78,6 @@ signals:
     /// choose() has ended. If no endpoint answered, `error` is that of the first one asked.
     void chosen(const std::optional<etcdscope::Error> &error);
 
-protected:
-    [[nodiscard]] Call<QByteArray> unary(const Method &method, const google::protobuf::Message &request,
-                                         const CallOptions &options) override;
-
 private:
     friend class ClusterStream;
 

@@ -2,12 +2,12 @@
 #include "core/rpc/gatewaychannel.h"
 
 #include "core/net/callpolicy.h"
+#include "core/net/networkaccess.h"
 #include "core/rpc/credentials.h"
 #include "core/rpc/failedstream.h"
 #include "core/rpc/gatewayjson.h"
 #include "core/rpc/gatewaystream.h"
 #include "core/rpc/requests.h"
-#include "core/rpc/unarycall.h"
 
 #include <QNetworkRequest>
 
@@ -49,12 +49,6 @@ std::unique_ptr<ServerStream> GatewayChannel::open(const Method &method,
 int GatewayChannel::pageLimit() const
 {
     return 2'000;
-}
-
-Call<QByteArray> GatewayChannel::unary(const Method &method, const google::protobuf::Message &request,
-                                       const CallOptions &options)
-{
-    return UnaryCall::start([&](MessageSink &sink) { return open(method, request, sink, options); }, this);
 }
 
 QNetworkRequest GatewayChannel::networkRequest(const Method &method, const CallOptions &options) const

@@ -39,10 +39,6 @@ public:
     [[nodiscard]] int pageLimit() const override;
     [[nodiscard]] bool isIncremental() const override { return false; }
 
-protected:
-    [[nodiscard]] Call<QByteArray> unary(const Method &method, const google::protobuf::Message &request,
-                                         const CallOptions &options) override;
-
 private:
     [[nodiscard]] QNetworkRequest networkRequest(const Method &method, const CallOptions &options) const;
 

@@ -49,14 +49,13 @@ GatewayStream::GatewayStream(NetworkAccess &network, const QNetworkRequest &requ
     , m_sink(sink)
     , m_maxMessageSize(maxMessageSize)
     , m_maxInput(qMin(maxMessageSize * jsonFactor + 4 * readBuffer, largestInput))
-    , m_reply(network.post(request, body))
 {
+    m_reply = network.post(request, body);
     // Without a bound Qt would read all that comes while the consumer is paused; and while a server is fast
     // enough to be always one piece ahead, Qt gathers without ever telling us. A bound that is set before
     // Qt's thread has taken up the request never gets there (seen with 6.4).
     connect(m_reply, &QNetworkReply::requestSent, m_reply,
             [reply = m_reply.data()] { reply->setReadBufferSize(readBuffer); });
-    m_continue.setSingleShot(true);
     connect(&m_continue, &QTimer::timeout, this, &GatewayStream::takeTurn);
     connect(&m_conversion, &QFutureWatcherBase::finished, this, &GatewayStream::conversionFinished);
     connect(m_reply, &QNetworkReply::readyRead, this, &GatewayStream::takeTurn);
@@ -66,31 +65,6 @@ GatewayStream::GatewayStream(NetworkAccess &network, const QNetworkRequest &requ
 GatewayStream::~GatewayStream()
 {
     cancel();
-}
-
-void GatewayStream::setPaused(bool paused)
-{
-    if (m_paused == paused)
-        return;
-    m_paused = paused;
-    if (paused)
-        m_continue.stop();
-    else if (m_reply)
-        m_continue.start(0);
-}
-
-void GatewayStream::cancel()
-{
-    if (!m_reply)
-        return;
-    if (!m_replyFinished)
-        NetworkAccess::annotate(m_reply, m_revision, std::nullopt);
-    dropReply();
-}
-
-void GatewayStream::setRevision(qint64 revision)
-{
-    m_revision = revision;
 }
 
 bool GatewayStream::isLineByLine() const
@@ -105,7 +79,7 @@ void GatewayStream::replyFinished()
     takeTurn();
     // The log closes the operation after this slot, even if something is still on the worker.
     if (self && m_reply)
-        NetworkAccess::annotate(m_reply, m_revision, transportOutcome());
+        NetworkAccess::annotate(m_reply, m_revision, transportOutcome(*m_reply));
 }
 
 void GatewayStream::takeTurn()
@@ -212,7 +186,7 @@ bool GatewayStream::takeLine(const QByteArray &line)
 
 void GatewayStream::takeRest()
 {
-    if (auto error = transportOutcome()) {
+    if (auto error = transportOutcome(*m_reply)) {
         end(error);
         return;
     }
@@ -321,36 +295,6 @@ bool GatewayStream::end(const std::optional<Error> &error)
     dropReply();
     emit finished(error);
     return false;
-}
-
-void GatewayStream::dropReply()
-{
-    m_continue.stop();
-    QNetworkReply *reply = m_reply;
-    m_reply = nullptr;
-    if (!reply)
-        return;
-    reply->disconnect(this);
-    if (!m_replyFinished)
-        reply->abort();
-    reply->deleteLater();
-}
-
-std::optional<Error> GatewayStream::transportOutcome() const
-{
-    const QNetworkReply::NetworkError code = m_reply->error();
-    const int status = httpStatus(*m_reply);
-    // From 200 on Qt reports what the server said, which stands in the body.
-    const bool cutOff = code != QNetworkReply::NoError && code < 200;
-    if (code == QNetworkReply::NoError || (status != 0 && !cutOff))
-        return std::nullopt;
-    Error error = transportError(*m_reply);
-    if (status != 0) {
-        error.fate = RequestFate::MaybeSent;
-        if (error.kind == ErrorKind::Protocol)
-            error.kind = ErrorKind::Network;
-    }
-    return error;
 }
 
 Error GatewayStream::httpOutcome() const

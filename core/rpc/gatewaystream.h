@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/rpc/channel.h"
+#include "core/rpc/replystream.h"
 
 #include <QFutureWatcher>
-#include <QPointer>
-#include <QTimer>
 
-class QNetworkReply;
 class QNetworkRequest;
 
 namespace etcdscope {
@@ -17,7 +14,7 @@ class NetworkAccess;
 /// One call through the JSON gateway. The answer of a unary call is converted when it is complete, that of a
 /// stream line by line. Large answers are converted on a worker thread. A sink must not destroy the stream
 /// from its own functions; a slot of received() or finished() may.
-class GatewayStream final : public ServerStream
+class GatewayStream final : public ReplyStream
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(GatewayStream)
@@ -29,9 +26,6 @@ public:
 
     void send(const google::protobuf::Message &) override {}
     [[nodiscard]] bool canSend() const override { return false; }
-    void setPaused(bool paused) override;
-    void cancel() override;
-    void setRevision(qint64 revision) override;
 
 private:
     struct Converted
@@ -58,8 +52,6 @@ private:
     [[nodiscard]] bool handOver(const Converted &converted);
     bool end(const std::optional<Error> &error);
 
-    void dropReply();
-    [[nodiscard]] std::optional<Error> transportOutcome() const;
     [[nodiscard]] Error httpOutcome() const;
     [[nodiscard]] bool isKnownToBeWhole() const;
     [[nodiscard]] static Converted converted(const Method &method, const QByteArray &json);
@@ -69,19 +61,14 @@ private:
     MessageSink &m_sink;
     qint64 m_maxMessageSize;
     qint64 m_maxInput;
-    QPointer<QNetworkReply> m_reply;
     QByteArray m_input;
     qint64 m_received = 0;
     qsizetype m_lineStart = 0; ///< in m_input: where the current line begins
     qsizetype m_searched = 0;  ///< in m_input: the current line does not end before this offset
     QFutureWatcher<Converted> m_conversion;
-    QTimer m_continue;
-    qint64 m_revision = 0;
     bool m_converting = false;
     bool m_handed = false;    ///< the sink has got something since the last received()
     bool m_restTaken = false; ///< the bytes after the last line end were taken; for a unary call, all bytes
-    bool m_paused = false;
-    bool m_replyFinished = false;
 };
 
 } // namespace etcdscope

@@ -2,11 +2,11 @@
 #include "core/rpc/grpcchannel.h"
 
 #include "core/net/callpolicy.h"
+#include "core/net/networkaccess.h"
 #include "core/rpc/credentials.h"
 #include "core/rpc/grpcframes.h"
 #include "core/rpc/grpcstream.h"
 #include "core/rpc/requests.h"
-#include "core/rpc/unarycall.h"
 
 #include <QNetworkRequest>
 
@@ -37,12 +37,6 @@ std::unique_ptr<ServerStream> GrpcChannel::open(const Method &method,
 int GrpcChannel::pageLimit() const
 {
     return 100'000;
-}
-
-Call<QByteArray> GrpcChannel::unary(const Method &method, const google::protobuf::Message &request,
-                                    const CallOptions &options)
-{
-    return UnaryCall::start([&](MessageSink &sink) { return open(method, request, sink, options); }, this);
 }
 
 QNetworkRequest GrpcChannel::networkRequest(const Method &method, const CallOptions &options) const

@@ -85,7 +85,6 @@ GrpcStream::GrpcStream(NetworkAccess &network, const QNetworkRequest &request, c
     } else {
         m_reply = network.post(request, frame);
     }
-    m_continue.setSingleShot(true);
     connect(&m_continue, &QTimer::timeout, this, &GrpcStream::takeTurn);
     connect(m_reply, &QNetworkReply::readyRead, this, &GrpcStream::takeTurn);
     connect(m_reply, &QNetworkReply::finished, this, &GrpcStream::replyFinished);
@@ -105,32 +104,6 @@ void GrpcStream::send(const google::protobuf::Message &message)
 bool GrpcStream::canSend() const
 {
     return m_reply && m_requests && !m_replyFinished;
-}
-
-void GrpcStream::setPaused(bool paused)
-{
-    if (m_paused == paused)
-        return;
-    m_paused = paused;
-    // Not read from here: the caller may be in the middle of something.
-    if (paused)
-        m_continue.stop();
-    else if (m_reply)
-        m_continue.start(0);
-}
-
-void GrpcStream::cancel()
-{
-    if (!m_reply)
-        return;
-    if (!m_replyFinished)
-        NetworkAccess::annotate(m_reply, m_revision, std::nullopt);
-    dropReply();
-}
-
-void GrpcStream::setRevision(qint64 revision)
-{
-    m_revision = revision;
 }
 
 void GrpcStream::replyFinished()
@@ -195,19 +168,6 @@ void GrpcStream::end(const std::optional<Error> &error)
         NetworkAccess::annotate(m_reply, m_revision, error);
     dropReply();
     emit finished(error);
-}
-
-void GrpcStream::dropReply()
-{
-    m_continue.stop();
-    QNetworkReply *reply = m_reply;
-    m_reply = nullptr;
-    if (!reply)
-        return;
-    reply->disconnect(this);
-    if (!m_replyFinished)
-        reply->abort();
-    reply->deleteLater();
 }
 
 std::optional<Error> GrpcStream::outcome() const

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/rpc/channel.h"
 #include "core/rpc/grpcframes.h"
+#include "core/rpc/replystream.h"
 
 #include <QPointer>
-#include <QTimer>
 
-class QNetworkReply;
 class QNetworkRequest;
 
 namespace etcdscope {
@@ -17,7 +15,7 @@ class OutgoingStream;
 
 /// One gRPC call over HTTP/2. It reads the reply in pieces of at most 64 KiB, for at most 3 ms at a time. A
 /// sink must not destroy the stream from its own functions; a slot of received() or finished() may.
-class GrpcStream final : public ServerStream
+class GrpcStream final : public ReplyStream
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(GrpcStream)
@@ -31,9 +29,6 @@ public:
 
     void send(const google::protobuf::Message &message) override;
     [[nodiscard]] bool canSend() const override;
-    void setPaused(bool paused) override;
-    void cancel() override;
-    void setRevision(qint64 revision) override;
 
 private:
     void replyFinished();
@@ -41,18 +36,12 @@ private:
     void read();
     void endIfDrained();
     void end(const std::optional<Error> &error);
-    void dropReply();
     [[nodiscard]] std::optional<Error> outcome() const;
 
-    QPointer<QNetworkReply> m_reply;
     QPointer<OutgoingStream> m_requests; ///< owned by the reply
     MessageSink &m_sink;
     GrpcFrameParser m_frames;
     QByteArray m_buffer;
-    QTimer m_continue;
-    qint64 m_revision = 0;
-    bool m_paused = false;
-    bool m_replyFinished = false;
 };
 
 } // namespace etcdscope

@@ -204,7 +204,7 @@ void Exchange::replyFinished()
         return;
     const int status = statusOf(*m_reply);
     m_headers = headersOf(*m_reply);
-    if (const auto error = transportOutcome()) {
+    if (const auto error = transportOutcome(*m_reply)) {
         end(*error, isSuccess(status));
         return;
     }
@@ -233,22 +233,6 @@ void Exchange::replyFinished()
                  .headers = m_headers,
                  .body = m_body,
                  .endpoint = endpointOf(m_route.endpoints, m_url)});
-}
-
-std::optional<Error> Exchange::transportOutcome() const
-{
-    const QNetworkReply::NetworkError code = m_reply->error();
-    const int status = statusOf(*m_reply);
-    // From 200 on Qt reports what the server said, which stands in the body.
-    if (code == QNetworkReply::NoError || (status != 0 && code >= 200))
-        return std::nullopt;
-    Error error = transportError(*m_reply);
-    if (status != 0) {
-        error.fate = RequestFate::MaybeSent;
-        if (error.kind == ErrorKind::Protocol)
-            error.kind = ErrorKind::Network;
-    }
-    return error;
 }
 
 /// Qt does not tell the end of a connection from that of the last chunk, and may take a reset for either.

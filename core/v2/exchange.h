@@ -54,7 +54,6 @@ private:
     void headCame();
     void read();
     void replyFinished();
-    [[nodiscard]] std::optional<Error> transportOutcome() const;
     [[nodiscard]] bool isCut() const;
     /// Follows a redirect. Returns std::nullopt when the request is under way again, otherwise the error.
     [[nodiscard]] std::optional<Error> follow(int status, const QByteArray &location);
