@@ -195,13 +195,6 @@ void ConnectionTest::cancel()
     m_report.start(0);
 }
 
-int ConnectionTest::firstWorking() const
-{
-    const auto found = std::find_if(m_results.begin(), m_results.end(),
-                                    [](const EndpointResult &result) { return result.works(); });
-    return found == m_results.end() ? -1 : int(found - m_results.begin());
-}
-
 int ConnectionTest::firstFailing() const
 {
     for (const EndpointResult *result : deciding()) {

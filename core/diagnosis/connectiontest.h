@@ -180,9 +180,7 @@ public:
     /// Returns the results that decide whether the connection works. These are those of the normal endpoints,
     /// or, if none of them works, those of the older endpoints that do.
     [[nodiscard]] std::vector<const EndpointResult *> deciding() const;
-    /// Indices into results(); -1 = none. firstFailing() considers only deciding(). Both are final after
-    /// finished().
-    [[nodiscard]] int firstWorking() const;
+    /// An index into results(); -1 = none. It considers only deciding(), and is final after finished().
     [[nodiscard]] int firstFailing() const;
 
 signals:

@@ -103,12 +103,6 @@ void NetworkAccess::setConnectionTiming(const ConnectionTiming &timing)
         lane->setConnectionTiming(timing);
 }
 
-void NetworkAccess::dropConnection(const QUrl &url)
-{
-    if (Http2Session *session = m_sessions.take(originOf(url)))
-        session->close();
-}
-
 void NetworkAccess::dropConnections()
 {
     const QHash<QByteArray, Http2Session *> sessions = std::exchange(m_sessions, {});

@@ -60,10 +60,6 @@ public:
     /// Sets the timeouts of new connections.
     void setConnectionTiming(const ConnectionTiming &timing);
 
-    /// Closes the HTTP/2 connection to the origin of `url` (scheme, host and port). Its replies end with an
-    /// error of kind Network.
-    void dropConnection(const QUrl &url);
-
     /// Closes the HTTP/2 connections to all origins, and the idle connections of Qt's HTTP; those of all
     /// lanes too.
     void dropConnections();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/profiles/profilestore.h"
 
-#include "core/base/printable.h"
 #include "core/profiles/foreignconnections.h"
 #include "core/profiles/profilejson.h"
 
@@ -26,16 +25,6 @@ namespace {
 bool isInside(const QStringList &folder, const QStringList &outer)
 {
     return folder.size() >= outer.size() && folder.mid(0, outer.size()) == outer;
-}
-
-QString searchText(const Profile &profile)
-{
-    QStringList texts{profile.name, profile.folder.join(QLatin1Char('/')), profile.srv.domain, profile.user,
-                      profile.environment.label};
-    texts += profile.endpoints;
-    for (const QByteArray &prefix : profile.prefixes)
-        texts << printable(prefix);
-    return texts.join(QLatin1Char('\n'));
 }
 
 /// What is in memory is what would be read from the file.
@@ -149,24 +138,6 @@ std::optional<Profile> ProfileStore::profile(const QUuid &id) const
 {
     const ProfileDocument::Entry *entry = m_now.find(id);
     return entry ? std::optional(entry->profile) : std::nullopt;
-}
-
-QList<QUuid> ProfileStore::search(const QString &text,
-                                  const std::function<QString(const Profile &)> &more) const
-{
-    const QStringList words = text.simplified().split(QLatin1Char(' '), Qt::SkipEmptyParts);
-    QList<QUuid> found;
-    for (const ProfileDocument::Entry &entry : m_now.entries) {
-        QString where = searchText(entry.profile);
-        if (more)
-            where += QLatin1Char('\n') + more(entry.profile);
-        const bool all = std::all_of(words.begin(), words.end(), [&](const QString &word) {
-            return where.contains(word, Qt::CaseInsensitive);
-        });
-        if (all)
-            found << entry.profile.id;
-    }
-    return found;
 }
 
 void ProfileStore::touch()

@@ -72,12 +72,6 @@ public:
     [[nodiscard]] std::optional<Profile> profile(const QUuid &id) const;
     [[nodiscard]] QList<QStringList> folders() const { return m_now.folders; } ///< empty and outer ones too
 
-    /// Returns the profiles that contain every word of `text`, ignoring case. The words may be in the name,
-    /// folder, endpoints, SRV domain, user, prefixes or environment label. `more` returns further text to
-    /// search for a profile.
-    [[nodiscard]] QList<QUuid> search(const QString &text,
-                                      const std::function<QString(const Profile &)> &more = {}) const;
-
     /// Adds a profile before the profile `before`, or at the end. The profile gets a new id if it has none or
     /// if another profile has the same. Returns the id.
     QUuid add(Profile profile, const QUuid &before = {});

@@ -73,7 +73,6 @@ void TestBulkDelete::previewIsExactAndOfOneRevision()
     QCOMPARE(plan->size(), quint32(3'001));
     QCOMPARE(plan->key(2'998), "/app/002998");
     QCOMPARE(plan->key(3'000), "/app/\xff");
-    QCOMPARE(plan->valueBytes(), 3'000 * 12 + 6);
     QVERIFY(wrote);
 }
 

@@ -89,7 +89,6 @@ void TestConnection::plain()
     QVERIFY(result.serverVersion.startsWith("3."));
     QCOMPARE(result.stage(TestStage::Tls).state, ConnectionTest::State::Skipped);
     QVERIFY(result.stage(TestStage::Read).microseconds > 0);
-    QCOMPARE(test->firstWorking(), 0);
     QCOMPARE(test->firstFailing(), -1);
 }
 
@@ -385,7 +384,6 @@ void TestConnection::eachEndpointIsTested()
     QCOMPARE(outcome(test->results()[0]), QStringLiteral("Tcp ConnectionRefused"));
     QCOMPARE(outcome(test->results()[1]), QStringLiteral("works"));
     QCOMPARE(test->firstFailing(), 0);
-    QCOMPARE(test->firstWorking(), 1);
 }
 
 /// By all stages, also those that go by Qt's HTTP; and the certificate is for the name.

@@ -77,8 +77,7 @@ void TestOlderPort::itIsTestedWhereTheNamedPortIsDead()
     QCOMPARE(older.endpoint, m_server.url());
     QCOMPARE(outcome(older), QStringLiteral("works"));
     QCOMPARE(older.transport, QStringLiteral("HTTP")); // v3, which this server has too, is not looked for
-    QCOMPARE(test->firstWorking(), 1);
-    QCOMPARE(test->firstFailing(), -1); // a silent usual port is no failure then
+    QCOMPARE(test->firstFailing(), -1);                // a silent usual port is no failure then
     QCOMPARE(test->deciding(), std::vector<const ConnectionTest::EndpointResult *>{&older});
 }
 
@@ -104,7 +103,6 @@ void TestOlderPort::whereBothAreDeadTheNamedOneFails()
     QCOMPARE(outcome(test->results()[0]), QStringLiteral("Tcp ConnectionRefused"));
     QCOMPARE(outcome(test->results()[1]), QStringLiteral("Tcp ConnectionRefused"));
     QCOMPARE(test->firstFailing(), 0);
-    QCOMPARE(test->firstWorking(), -1);
 }
 
 void TestOlderPort::whoCancelsWaitsForNeither()

@@ -128,7 +128,7 @@ SessionView *MainWindow::insertSession(int place, std::unique_ptr<Session> sessi
 
 RestoredPage *MainWindow::addRestored(const QString &name, const Environment &environment)
 {
-    auto *page = new RestoredPage(name, environment, m_tabs);
+    auto *page = new RestoredPage(name, m_tabs);
     const QSignalBlocker quiet(m_tabs); // one that is the first is no more shown than the others
     m_tabs->addTab(page, name);
     addMark(page, environment);

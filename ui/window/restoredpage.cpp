@@ -10,10 +10,9 @@
 
 namespace etcdscope {
 
-RestoredPage::RestoredPage(const QString &name, const Environment &environment, QWidget *parent)
+RestoredPage::RestoredPage(const QString &name, QWidget *parent)
     : QWidget(parent)
     , m_name(name)
-    , m_environment(environment)
     , m_view(new EmptyView(this))
 {
     setObjectName(QStringLiteral("session.restored"));

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/profiles/environment.h"
-
 #include <QString>
 #include <QWidget>
 
@@ -17,10 +15,9 @@ class RestoredPage final : public QWidget
     Q_DISABLE_COPY_MOVE(RestoredPage)
 
 public:
-    RestoredPage(const QString &name, const Environment &environment, QWidget *parent = nullptr);
+    explicit RestoredPage(const QString &name, QWidget *parent = nullptr);
 
     [[nodiscard]] const QString &name() const { return m_name; }
-    [[nodiscard]] const Environment &environment() const { return m_environment; }
     /// Emits requested(), unless that has happened before.
     void request();
     void focusFirst();
@@ -31,7 +28,6 @@ signals:
 
 private:
     const QString m_name;
-    const Environment m_environment;
     EmptyView *m_view;
     bool m_requested = false;
 };

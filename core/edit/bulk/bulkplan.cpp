@@ -55,7 +55,6 @@ void BulkPlan::append(QByteArrayView key, QByteArrayView value, const EntryBatch
     ++m_size;
     m_directories += item.kind == Entry::Kind::Directory ? 1 : 0;
     m_hasValues = m_hasValues && keepValue;
-    m_valueBytes += value.size();
     m_hasUnknownLeases |= !item.lease.isKnown();
     if (item.lease.idIfKnown() != 0) {
         ++m_leasedKeys;

@@ -65,8 +65,6 @@ public:
     [[nodiscard]] quint32 lowerBound(QByteArrayView key, quint32 from = 0) const;
 
     [[nodiscard]] bool hasValues() const { return m_hasValues; }
-    /// The total size of the values that were read.
-    [[nodiscard]] qint64 valueBytes() const { return m_valueBytes; }
     /// How many keys are known to have a lease. With hasUnknownLeases() there may be more.
     [[nodiscard]] qint64 leasedKeys() const { return m_leasedKeys; }
     [[nodiscard]] bool hasUnknownLeases() const { return m_hasUnknownLeases; }
@@ -102,7 +100,6 @@ private:
     Arena m_values;
     bool m_hasValues = true;
     bool m_hasUnknownLeases = false;
-    qint64 m_valueBytes = 0;
     qint64 m_leasedKeys = 0;
     quint32 m_directories = 0;
     QSet<qint64> m_leases;

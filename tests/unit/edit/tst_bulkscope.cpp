@@ -145,7 +145,6 @@ void TestBulkScope::planFindsItsKeys()
     QCOMPARE(plan.lowerBound("124691"), quint32(12'346));
     QCOMPARE(plan.lowerBound("9"), quint32(20'000));
     QCOMPARE(plan.leases(), 2);
-    QCOMPARE(plan.valueBytes(), 100'000);
 }
 
 void TestBulkScope::valuesCanBeDropped()

@@ -224,7 +224,7 @@ void TestNetworkAccess::droppedConnectionEndsItsReplies()
     NetworkAccess access;
     QNetworkReply *reply = access.post(grpcRequest(server, ReadCall), QByteArray());
     QTRY_COMPARE(server.requestCount(), 1);
-    access.dropConnection(server.url());
+    access.dropConnections();
     QVERIFY(!reply->isFinished());
     QNetworkReply *next = access.post(grpcRequest(server, ReadCall), QByteArray());
     QTRY_VERIFY(reply->isFinished());
@@ -232,7 +232,6 @@ void TestNetworkAccess::droppedConnectionEndsItsReplies()
     QTRY_COMPARE(server.requestCount(), 2);
     QVERIFY(!next->isFinished());
     QCOMPARE(server.connectionCount(), 2);
-    access.dropConnection(QUrl(QStringLiteral("http://127.0.0.1:1"))); // unknown: nothing
 }
 
 void TestNetworkAccess::destructionInASlot_data()

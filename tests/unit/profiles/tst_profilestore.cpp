@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/threadclock.h"
 #include "core/profiles/profilestore.h"
 #include "tests/support/testclass.h"
-#include "tests/support/timing.h"
 #include "tests/unit/profiles/profilefixture.h"
 
 #include <QDir>
@@ -24,9 +22,6 @@ private slots:
     void cloneOpensNothingAndTrustsNobody();
     void idsAreGivenOnce();
     void addressesHoldNoPassword();
-    void searchFindsEveryWord_data();
-    void searchFindsEveryWord();
-    void searchOfManyIsFast();
     void twoProgramsAddAndChange();
     void twoProgramsChangeOneProfile();
     void changedHereRemovedThere();
@@ -149,65 +144,6 @@ void TestProfileStore::addressesHoldNoPassword()
     QVERIFY(store.saveNow());
     QVERIFY(!contentOf(m_path).contains("geheim"));
     QVERIFY(!store.exported().contains("geheim"));
-}
-
-void TestProfileStore::searchFindsEveryWord_data()
-{
-    QTest::addColumn<QString>("text");
-    QTest::addColumn<bool>("found");
-    const auto row = [](const char *text, bool found) {
-        QTest::newRow(text) << QString::fromUtf8(text) << found;
-    };
-    row("", true);
-    row("  ", true);
-    row("PAY", true);
-    row("pay eu", true);
-    row("eu pay 10.0", true);
-    row("billing", true);
-    row("STRASSE", false);
-    row("straße", true);
-    row("alice lab", true);
-    row("example.org", true);
-    row("extra", true);
-    row("pay nothing", false);
-}
-
-void TestProfileStore::searchFindsEveryWord()
-{
-    QFETCH(QString, text);
-    QFETCH(bool, found);
-    ProfileStore store(m_path);
-    Profile profile = named(QStringLiteral("Payments Straße"), {QStringLiteral("EU"), QStringLiteral("x")});
-    profile.endpoints = {QStringLiteral("https://10.0.0.1:2379")};
-    profile.srv.domain = QStringLiteral("example.org");
-    profile.user = QStringLiteral("Alice");
-    profile.prefixes = {QByteArray("/billing/")};
-    profile.environment.label = QStringLiteral("Lab");
-    const QUuid id = store.add(profile);
-    const auto more = [](const Profile &) { return QStringLiteral("Extra"); };
-    QCOMPARE(store.search(text, more), found ? QList<QUuid>{id} : QList<QUuid>());
-}
-
-void TestProfileStore::searchOfManyIsFast()
-{
-    ProfileStore store(m_path);
-    for (int i = 0; i < 200; ++i) {
-        Profile profile = full();
-        profile.name = QStringLiteral("cluster %1").arg(i);
-        store.add(profile);
-    }
-    const qint64 start = threadTime();
-    const auto found = store.search(QStringLiteral("lab cluster 199"));
-    const qint64 searched = threadTime() - start;
-    QCOMPARE(found.size(), 1);
-    QVERIFY(store.saveNow());
-    ProfileStore again(m_path);
-    const qint64 before = threadTime();
-    again.load();
-    qInfo("200 profiles: search %.2f ms, load %.2f ms", double(searched) / 1e6,
-          double(threadTime() - before) / 1e6);
-    reportTime("search 200 connections", double(searched) / 1e6, 50);
-    QCOMPARE(again.profiles().size(), 200);
 }
 
 void TestProfileStore::twoProgramsAddAndChange()
