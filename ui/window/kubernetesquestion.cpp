@@ -8,6 +8,7 @@
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
 
+#include <QCoreApplication>
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QPointer>

@@ -195,6 +195,7 @@ private slots:
     {
         open({transferWorkspace()});
         std::vector<SampleKey> widgets;
+        widgets.reserve(300);
         for (int i = 0; i < 300; ++i)
             widgets.push_back(
                 {"/w/shop/" + QByteArray::number(i), testing::storedWidget(QByteArray::number(i))});
@@ -212,6 +213,7 @@ private slots:
     {
         open({transferWorkspace()});
         std::vector<SampleKey> others;
+        others.reserve(1'000);
         for (int i = 0; i < 1'000; ++i)
             others.push_back({"/app/" + QByteArray::number(i) + "/key", "value"});
         put(others);

@@ -50,7 +50,7 @@ private slots:
         const QJsonObject listed = QJsonDocument::fromJson(files.read(u"keys.json"_s)).object();
         const QJsonArray keys = listed[u"kvs"].toArray();
         std::vector<Entry> expected;
-        for (const QJsonValue &one : keys)
+        for (const auto &one : keys)
             expected.push_back({.key = QByteArray::fromBase64(one[u"key"].toString().toLatin1()),
                                 .value = QByteArray::fromBase64(one[u"value"].toString().toLatin1()),
                                 .createRevision = one[u"create_revision"].toInteger(),
