@@ -2195,18 +2195,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>%1 %2</translation>
     </message>
     <message>
-        <source>just now</source>
-        <translation>gerade eben</translation>
-    </message>
-    <message>
-        <source>%1 ago</source>
-        <translation>vor %1</translation>
-    </message>
-    <message>
-        <source>in %1</source>
-        <translation>in %1</translation>
-    </message>
-    <message>
         <source>%1 %2</source>
         <comment>date and time with the zone, and the zone&apos;s name</comment>
         <translation>%1 %2</translation>
@@ -2295,6 +2283,53 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>%1: not reached, so its data is not known</source>
         <translation>%1: nicht erreicht, seine Daten sind daher unbekannt</translation>
+    </message>
+</context>
+<context>
+    <name>JobText</name>
+    <message>
+        <source>Deleting keys</source>
+        <translation>Schlüssel werden gelöscht</translation>
+    </message>
+    <message>
+        <source>Renaming keys</source>
+        <translation>Schlüssel werden umbenannt</translation>
+    </message>
+    <message>
+        <source>Duplicating keys</source>
+        <translation>Schlüssel werden dupliziert</translation>
+    </message>
+    <message>
+        <source>Applying changes</source>
+        <translation>Änderungen werden angewendet</translation>
+    </message>
+    <message>
+        <source>Running a transaction</source>
+        <translation>Transaktion läuft</translation>
+    </message>
+    <message>
+        <source>Copying keys</source>
+        <translation>Schlüssel werden kopiert</translation>
+    </message>
+    <message>
+        <source>Running maintenance</source>
+        <translation>Wartung läuft</translation>
+    </message>
+    <message>
+        <source>Changing users and roles</source>
+        <translation>Benutzer und Rollen werden geändert</translation>
+    </message>
+    <message>
+        <source>Exporting keys</source>
+        <translation>Schlüssel werden exportiert</translation>
+    </message>
+    <message>
+        <source>Saving a snapshot</source>
+        <translation>Snapshot wird gespeichert</translation>
+    </message>
+    <message>
+        <source>Recording events</source>
+        <translation>Ereignisse werden aufgezeichnet</translation>
     </message>
 </context>
 <context>
@@ -2855,13 +2890,6 @@ Lease %2, dezimal %3</translation>
         <translation>, </translation>
     </message>
     <message numerus="yes">
-        <source>%n operation(s) running in %1</source>
-        <translation>
-            <numerusform>%n laufender Vorgang in %1</numerusform>
-            <numerusform>%n laufende Vorgänge in %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n lock(s) or candidate(s) in %1</source>
         <translation>
             <numerusform>%n Sperre oder Kandidat in %1</numerusform>
@@ -2922,6 +2950,15 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>&amp;Keep Open</source>
         <translation>&amp;Offen lassen</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <comment>what is done, where</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>Copying keys from %1 to %2</source>
+        <translation>Schlüssel werden von %1 nach %2 kopiert</translation>
     </message>
 </context>
 <context>
@@ -3439,6 +3476,10 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>alarm %1</source>
         <translation>Alarm %1</translation>
+    </message>
+    <message>
+        <source>This repeats the write without its comparisons.</source>
+        <translation>Das wiederholt den Schreibvorgang ohne seine Vergleiche.</translation>
     </message>
 </context>
 <context>
@@ -4992,13 +5033,6 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>He&amp;x</source>
         <translation>He&amp;x</translation>
-    </message>
-</context>
-<context>
-    <name>WriteCommand</name>
-    <message>
-        <source>This repeats the write without its comparisons.</source>
-        <translation>Das wiederholt den Schreibvorgang ohne seine Vergleiche.</translation>
     </message>
 </context>
 <context>
@@ -9001,6 +9035,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>More actions for the selection</source>
         <translation>Weitere Aktionen für die Auswahl</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::JobBar</name>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
     </message>
 </context>
 <context>
@@ -16475,13 +16516,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::ToolPage</name>
-    <message>
-        <source>Progress</source>
-        <translation>Fortschritt</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::TransactionPage</name>
     <message>
         <source>Keep former values</source>
@@ -16602,10 +16636,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
 </context>
 <context>
     <name>etcdscope::TransferPage</name>
-    <message>
-        <source>Progress</source>
-        <translation>Fortschritt</translation>
-    </message>
     <message>
         <source>Stop</source>
         <translation>Stopp</translation>

@@ -137,13 +137,6 @@
             <numerusform>%n leases kept alive in %1</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n operation(s) running in %1</source>
-        <translation>
-            <numerusform>%n operation running in %1</numerusform>
-            <numerusform>%n operations running in %1</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>MemberText</name>

@@ -2188,18 +2188,6 @@ Try &apos;%1 --help&apos;.
         <translation>%1 %2</translation>
     </message>
     <message>
-        <source>just now</source>
-        <translation>刚刚</translation>
-    </message>
-    <message>
-        <source>%1 ago</source>
-        <translation>%1 前</translation>
-    </message>
-    <message>
-        <source>in %1</source>
-        <translation>%1 后</translation>
-    </message>
-    <message>
         <source>%1 %2</source>
         <comment>date and time with the zone, and the zone&apos;s name</comment>
         <translation>%1 %2</translation>
@@ -2288,6 +2276,53 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>%1: not reached, so its data is not known</source>
         <translation>%1：无法访问，因此其数据未知</translation>
+    </message>
+</context>
+<context>
+    <name>JobText</name>
+    <message>
+        <source>Deleting keys</source>
+        <translation>正在删除键</translation>
+    </message>
+    <message>
+        <source>Renaming keys</source>
+        <translation>正在重命名键</translation>
+    </message>
+    <message>
+        <source>Duplicating keys</source>
+        <translation>正在克隆键</translation>
+    </message>
+    <message>
+        <source>Applying changes</source>
+        <translation>正在应用更改</translation>
+    </message>
+    <message>
+        <source>Running a transaction</source>
+        <translation>正在运行事务</translation>
+    </message>
+    <message>
+        <source>Copying keys</source>
+        <translation>正在复制键</translation>
+    </message>
+    <message>
+        <source>Running maintenance</source>
+        <translation>正在维护</translation>
+    </message>
+    <message>
+        <source>Changing users and roles</source>
+        <translation>正在更改用户和角色</translation>
+    </message>
+    <message>
+        <source>Exporting keys</source>
+        <translation>正在导出键</translation>
+    </message>
+    <message>
+        <source>Saving a snapshot</source>
+        <translation>正在保存快照</translation>
+    </message>
+    <message>
+        <source>Recording events</source>
+        <translation>正在录制事件</translation>
     </message>
 </context>
 <context>
@@ -2840,12 +2875,6 @@ Lease %2, in decimal %3</source>
         <translation>，</translation>
     </message>
     <message numerus="yes">
-        <source>%n operation(s) running in %1</source>
-        <translation>
-            <numerusform>%1 中有 %n 个操作正在进行</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n lock(s) or candidate(s) in %1</source>
         <translation>
             <numerusform>%1 中有 %n 个锁或候选者</numerusform>
@@ -2904,6 +2933,15 @@ Lease %2, in decimal %3</source>
     <message>
         <source>&amp;Keep Open</source>
         <translation>保持打开(&amp;K)</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <comment>what is done, where</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Copying keys from %1 to %2</source>
+        <translation>正在将键从 %1 复制到 %2</translation>
     </message>
 </context>
 <context>
@@ -3419,6 +3457,10 @@ Lease %2, in decimal %3</source>
     <message>
         <source>alarm %1</source>
         <translation>%1 告警</translation>
+    </message>
+    <message>
+        <source>This repeats the write without its comparisons.</source>
+        <translation>此命令会重复该写入，但不带比较条件。</translation>
     </message>
 </context>
 <context>
@@ -4961,13 +5003,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>He&amp;x</source>
         <translation>十六进制(&amp;X)</translation>
-    </message>
-</context>
-<context>
-    <name>WriteCommand</name>
-    <message>
-        <source>This repeats the write without its comparisons.</source>
-        <translation>此命令会重复该写入，但不带比较条件。</translation>
     </message>
 </context>
 <context>
@@ -8946,6 +8981,13 @@ Not available: %2</source>
     <message>
         <source>More actions for the selection</source>
         <translation>对选中项的更多操作</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::JobBar</name>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
     </message>
 </context>
 <context>
@@ -16389,13 +16431,6 @@ The certificate claims, without proof: %3</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::ToolPage</name>
-    <message>
-        <source>Progress</source>
-        <translation>进度</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::TransactionPage</name>
     <message>
         <source>Keep former values</source>
@@ -16516,10 +16551,6 @@ The certificate claims, without proof: %3</source>
 </context>
 <context>
     <name>etcdscope::TransferPage</name>
-    <message>
-        <source>Progress</source>
-        <translation>进度</translation>
-    </message>
     <message>
         <source>Stop</source>
         <translation>停止</translation>
