@@ -45,9 +45,13 @@ def source_files() -> dict[str, str]:
     return dict(sorted(found.items()))
 
 
+def listed_files() -> set[str]:
+    return {line for line in (ROOT / OLD_FILES).read_text().splitlines() if line and not line.startswith("#")}
+
+
 def new_files(sources: dict[str, str]) -> dict[str, str]:
     """Returns `sources` without the old files. A listed file that is gone is an error."""
-    old = {line for line in (ROOT / OLD_FILES).read_text().splitlines() if line and not line.startswith("#")}
+    old = listed_files()
     if gone := sorted(old - sources.keys()):
         raise LintError(f"{OLD_FILES} lists files that are gone:\n  " + "\n  ".join(gone) + "\n"
                         "Change the line of a moved file and delete the line of a deleted one.\n"
@@ -63,8 +67,9 @@ def git(*arguments: str) -> list[str]:
 
 
 def update_old_files() -> int:
-    """Writes the list anew from git, and returns its length. Moves that are only staged count too."""
-    old = set(git("ls-tree", "-r", "--name-only", LAST_OLD_COMMIT))
+    """Brings the list up to date from git, and returns its length. Moves that are only staged count too."""
+    # The present lines stay, because one may record a move that git does not recognise.
+    old = set(git("ls-tree", "-r", "--name-only", LAST_OLD_COMMIT)) | listed_files()
     # Commit by commit, because git no longer recognises a moved file once half of it has changed.
     renames = ["--find-renames", "-l0", "--diff-filter=R", "--name-status"]
     lines = git("log", "--reverse", "--topo-order", "--format=", *renames, f"{LAST_OLD_COMMIT}..HEAD")

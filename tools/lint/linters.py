@@ -86,8 +86,9 @@ class ClangTidy:
         unit = record.with_suffix(".cpp")
         files = [str(ROOT / name) for name in batch.files]
         unit.write_text("".join(f'#include "{file}"\n' for file in files))
-        # -H lists every included file on standard error, after one dot for each level.
-        result = run("clang-tidy", *self.OPTIONS, str(unit), "--", *batch.target.flags, "-H")
+        # -H lists every included file on standard error, after one dot for each level. CI configures with -Werror,
+        # under which the compiler's warnings in old headers would count.
+        result = run("clang-tidy", *self.OPTIONS, str(unit), "--", *batch.target.flags, "-Wno-error", "-H")
         included = re.findall(r"(?m)^\.+ (.*)", result.stderr)
         result.stderr = re.sub(r"(?m)^\.+ .*\n", "", result.stderr)
         findings = self.findings_in(result.stdout) or failure_of(result)
