@@ -29,6 +29,7 @@ etcdscope_room(
   serverapi.h
   statsapi.cpp
   statsapi.h
+  timetolive.h
   v2access.cpp
   v2access.h
   v2changes.cpp

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/keysjson.h"
 
+#include "core/v2/timetolive.h"
+
 #include <QJsonArray>
 #include <QJsonObject>
 
@@ -48,8 +50,7 @@ Node nodeFromJson(const QJsonObject &object)
     const QString expiration = object.value(QLatin1String("expiration")).toString();
     if (!expiration.isEmpty()) {
         node.expiration = QDateTime::fromString(expiration, Qt::ISODateWithMs).toUTC();
-        // Left out when 0, and below that while what has run out is not removed yet.
-        node.timeToLive = std::max<qint64>(object.value(QLatin1String("ttl")).toInteger(), 0);
+        node.timeToLive = secondsLeftOf(object.value(QLatin1String("ttl")).toInteger()); // left out when 0
     }
     const QJsonArray nodes = object.value(QLatin1String("nodes")).toArray();
     node.nodes.reserve(size_t(nodes.size()));

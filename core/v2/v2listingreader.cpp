@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/v2listingreader.h"
 
+#include "core/v2/timetolive.h"
 #include "core/v2/v2nodescanner.h"
 
 #include <algorithm>
@@ -51,7 +52,7 @@ EntryBatch::Item itemOf(const ScannedNode &node, qint64 now)
     item.createRevision = node.createdIndex;
     item.modRevision = node.modifiedIndex;
     if (node.expires)
-        item.expires = now + std::max<qint64>(node.timeToLive, 0) * 1'000;
+        item.expires = now + v2::secondsLeftOf(node.timeToLive) * 1'000;
     return item;
 }
 
