@@ -22,6 +22,19 @@ template<class Job, class Each> void forEachField(Job &job, Each each)
          job.total, job.run, job.passed, job.written, job.leftAlone, job.refused);
 }
 
+template<class Field> void readJobField(QDataStream &in, Field &field)
+{
+    in >> field;
+}
+
+/// Qt's own operator reserves memory for as many items as the file claims.
+void readJobField(QDataStream &in, QByteArrayList &list)
+{
+    quint32 count = 0;
+    for (in >> count; count > 0 && in.status() == QDataStream::Ok; --count)
+        in >> list.emplace_back();
+}
+
 QByteArray headOf(const QByteArray &body)
 {
     return jobFormat.toByteArray() + QCryptographicHash::hash(body, QCryptographicHash::Sha256);
@@ -48,7 +61,7 @@ std::optional<CopyJob> CopyJob::fromBytes(const QByteArray &bytes)
     CopyJob job;
     QDataStream in(body);
     in.setVersion(QDataStream::Qt_6_4);
-    forEachField(job, [&in](auto &...fields) { (in >> ... >> fields); });
+    forEachField(job, [&in](auto &...fields) { (readJobField(in, fields), ...); });
     std::vector<KeyRange> ranges;
     while (!in.atEnd() && in.status() == QDataStream::Ok) {
         KeyRange &range = ranges.emplace_back();
