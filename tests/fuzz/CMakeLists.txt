@@ -64,3 +64,5 @@ set_tests_properties(fuzz_framestoindex PROPERTIES LABELS fuzz TIMEOUT 300)
 add_executable(fuzz_makeseeds EXCLUDE_FROM_ALL makeseeds.cpp ${CORE}/rpc/grpcframes.cpp)
 set_target_properties(fuzz_makeseeds PROPERTIES AUTOMOC OFF)
 target_link_libraries(fuzz_makeseeds PRIVATE etcdscope_options Qt6::Core etcdscope_proto)
+
+include(parsers.cmake)

@@ -14,7 +14,7 @@ using namespace etcdscope;
 using namespace Qt::StringLiterals;
 
 /// Files that are damaged or made to do harm, and random mutations. $ETCDSCOPE_FUZZ_RUNS says how many
-/// mutations are tried; a long run belongs into the preset asan.
+/// mutations are tried. tests/fuzz runs this class with sanitizers.
 class TestHostileSnapshots : public QObject
 {
     Q_OBJECT

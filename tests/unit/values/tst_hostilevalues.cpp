@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "tests/support/mutatedbytes.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/values/formatsupport.h"
 
@@ -13,39 +14,10 @@ using namespace etcdscope;
 using namespace Qt::StringLiterals;
 
 /// Values that are made to do harm, and random mutations. $ETCDSCOPE_FUZZ_RUNS says how many each decoder
-/// gets; a long run belongs into the preset asan.
+/// gets. tests/fuzz runs this class with sanitizers.
 class TestHostileValues : public QObject
 {
     Q_OBJECT
-
-    static QByteArray mutated(QByteArray bytes, QRandomGenerator &random)
-    {
-        for (int left = 1 + random.bounded(3); left > 0 && !bytes.isEmpty(); --left) {
-            const qsizetype at = random.bounded(bytes.size());
-            switch (random.bounded(7)) {
-            case 0:
-                bytes.remove(at, 1 + random.bounded(8));
-                break;
-            case 1:
-                bytes.insert(at, bytes.mid(random.bounded(bytes.size()), random.bounded(24)));
-                break;
-            case 2:
-                bytes.replace(at, 4, QByteArray(4, random.bounded(2) ? '\xff' : '\0'));
-                break;
-            case 3:
-                bytes[at] = char(bytes[at] + random.bounded(9) - 4);
-                break;
-            case 4:
-                bytes.insert(at, char(random.bounded(256)));
-                break;
-            default:
-                bytes[at] = char(random.bounded(256));
-            }
-        }
-        bytes.truncate(random.bounded(20) == 0 ? random.bounded(bytes.size() + 1) : bytes.size());
-        bytes.squeeze(); // so that a sanitizer sees a read beyond the end
-        return bytes;
-    }
 
 private slots:
     void areRefused()
@@ -129,7 +101,7 @@ private slots:
         const DecodingLimits limits{.bytes = 100'000, .items = 5'000};
         for (int run = std::max(3'000, qEnvironmentVariableIntValue("ETCDSCOPE_FUZZ_RUNS")); run > 0; --run) {
             const QByteArray bytes =
-                mutated(random.bounded(4) == 0 ? seed : valid[random.bounded(64)], random);
+                mutatedBytes(random.bounded(4) == 0 ? seed : valid[random.bounded(64)], random);
             const ValueText shown = textOfValue(bytes, encoding, limits);
             if (run % 16 == 0)
                 (void)textOfValue(bytes, {}, limits);
@@ -139,7 +111,7 @@ private slots:
                 continue;
             if (shown.syntax == TextSyntax::Notation || shown.syntax == TextSyntax::Json)
                 QVERIFY2(valueOfText(shown, shown.text + ' ').bytes == bytes, bytes.toHex().constData());
-            const EncodedValue edited = valueOfText(shown, mutated(shown.text, random));
+            const EncodedValue edited = valueOfText(shown, mutatedBytes(shown.text, random));
             QVERIFY2(edited.error || shown.syntax != TextSyntax::Notation ||
                          !decodeValue(edited.bytes, encoding).error,
                      bytes.toHex().constData());

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "tests/support/mutatedbytes.h"
+
+#include <QByteArrayList>
+#include <QTest>
+
+#include <algorithm>
+#include <functional>
+
+namespace etcdscope {
+
+/// Gives `parse` the seed, and then 3,000 mutations of it, or as many as $ETCDSCOPE_FUZZ_RUNS says. They are
+/// the same in every run. `parse` returns whether it has accepted the bytes; accepted ones are mutated
+/// further. The test fails unless the seed and some mutations are accepted, and some are refused: otherwise
+/// the mutations do not reach the parser.
+inline void parseMutations(const QByteArray &seed, const std::function<bool(const QByteArray &)> &parse)
+{
+    QVERIFY2(parse(seed), "the seed was refused");
+    QRandomGenerator random(1);
+    QByteArrayList parents(64, seed);
+    const int runs = std::max(3'000, qEnvironmentVariableIntValue("ETCDSCOPE_FUZZ_RUNS"));
+    int accepted = 0;
+    for (int run = 0; run < runs; ++run) {
+        const QByteArray bytes =
+            mutatedBytes(random.bounded(2) == 0 ? seed : parents[random.bounded(64)], random);
+        const bool isAccepted = parse(bytes);
+        if (QTest::currentTestFailed()) {
+            qWarning("the input was %s", bytes.toHex().constData());
+            return;
+        }
+        accepted += isAccepted ? 1 : 0;
+        if (isAccepted && bytes.size() < 2 * seed.size())
+            parents[random.bounded(64)] = bytes;
+    }
+    qInfo("%d of %d mutations were accepted", accepted, runs);
+    QVERIFY(accepted > runs / 200 && accepted < runs);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,74 @@
+# The program test_sanitized: the other parsers of foreign bytes, compiled once more with sanitizers, and the classes of
+# tests that give them seeded mutations. ctest calls them sanitized_<class>. The budget is 5 minutes on 2 cores for this
+# whole folder, compiling included. So only the parsers are compiled, and without optimisation. Their files also hold
+# functions that need the rest of a room; the linker drops those, because no test here calls them.
+add_executable(test_sanitized)
+
+# The sources of one room, which are compiled as one unit. Without names: all of the room.
+function(etcdscope_sanitized_sources room)
+  list(TRANSFORM ARGN APPEND .cpp OUTPUT_VARIABLE sources)
+  if(NOT sources)
+    get_target_property(sources etcdscope_${room} SOURCES)
+    list(FILTER sources INCLUDE REGEX "^[^/].*[.]cpp$") # not headers, and not what moc writes
+  endif()
+  list(TRANSFORM sources PREPEND "${CORE}/${room}/")
+  target_sources(test_sanitized PRIVATE ${sources})
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${room} SKIP_AUTOGEN ON)
+endfunction()
+
+etcdscope_sanitized_sources(base error printable steadytime utf8 wholefile)
+etcdscope_sanitized_sources(cluster metrics)
+etcdscope_sanitized_sources(commands quoting txnsource)
+etcdscope_sanitized_sources(edit journal savedwork stage/stagedchange write writeaheadfile)
+etcdscope_sanitized_sources(keys indexfile indexwalk keyblock keychanges keycursor keyindex keytree)
+etcdscope_sanitized_sources(kubernetes)
+etcdscope_sanitized_sources(net endpointset pathprefix)
+etcdscope_sanitized_sources(profiles etcdctloptions etcdkeeperimport foreignconnections profiledocument profileimport
+                            profilejson shellwords)
+etcdscope_sanitized_sources(rpc gatewayjson status)
+etcdscope_sanitized_sources(snapshot boltreader keyorder rawfile snapshotcontents snapshotreader storedrecords
+                            versionlog)
+etcdscope_sanitized_sources(store)
+etcdscope_sanitized_sources(transactions txnparser)
+etcdscope_sanitized_sources(transfer copyjob exportlines)
+etcdscope_sanitized_sources(tunnel tunnelsettings)
+etcdscope_sanitized_sources(v2 errors keysjson v2entries v2listingreader v2nodescanner)
+etcdscope_sanitized_sources(values)
+etcdscope_sanitized_sources(watch watchevent)
+
+foreach(
+  class
+  fuzz/tst_mutatedanswers
+  fuzz/tst_mutatedconnections
+  fuzz/tst_mutatedfiles
+  fuzz/tst_sanitizers
+  unit/edit/tst_txnparser
+  unit/kubernetes/tst_storedobject
+  unit/snapshot/tst_hostilesnapshots
+  unit/values/tst_hostilevalues
+  unit/values/tst_jsonscanner)
+  set(source "${CMAKE_SOURCE_DIR}/tests/${class}.cpp")
+  target_sources(test_sanitized PRIVATE "${source}")
+  set_source_files_properties("${source}" PROPERTIES UNITY_GROUP tests)
+  string(REGEX REPLACE ".*/tst_" "" class ${class})
+  add_test(NAME sanitized_${class} COMMAND test_sanitized tst_${class})
+  set_tests_properties(sanitized_${class} PROPERTIES LABELS sanitized TIMEOUT 300)
+endforeach()
+
+set_target_properties(test_sanitized PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY} UNITY_BUILD_MODE GROUP
+                                                AUTOMOC_EXECUTABLE "${CMAKE_BINARY_DIR}/moc")
+configure_file(../unit/values/places.h.in places.h)
+target_include_directories(test_sanitized PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
+target_precompile_headers(test_sanitized PRIVATE ${CORE_HEADERS} <QDataStream> <QFile> <QJsonDocument> <QJsonObject>)
+target_link_libraries(test_sanitized PRIVATE etcdscope_options etcdscope_testmain etcdscope_qttest etcdscope_proto
+                                             OpenSSL::Crypto PkgConfig::Formats Qt6::Core Qt6::Network)
+target_compile_definitions(test_sanitized PRIVATE QT_FORCE_ASSERTS _GLIBCXX_ASSERTIONS)
+# The rooms' own builds report the warnings. With sanitizers, GCC adds false ones.
+target_compile_options(test_sanitized PRIVATE -O0 -w -ffunction-sections -fdata-sections)
+target_link_options(test_sanitized PRIVATE LINKER:--gc-sections)
+if(ETCDSCOPE_HAS_SANITIZERS)
+  target_compile_definitions(test_sanitized PRIVATE ETCDSCOPE_HAS_SANITIZERS)
+  # The check of dynamic types would need the type information of the classes that are left out.
+  target_compile_options(test_sanitized PRIVATE ${FUZZ_CHECKS} -fno-sanitize=vptr)
+  target_link_options(test_sanitized PRIVATE ${FUZZ_CHECKS})
+endif()
