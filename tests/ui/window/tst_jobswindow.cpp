@@ -44,7 +44,7 @@ private slots:
                                << QByteArray(outcome);
         };
         row("Deleting keys", "bulkRunView", "get --prefix /many/ -w fields", "\"Count\" : 0");
-        row("Applying changes", "applyText", "get /staged", "/staged 1");
+        row("Applying changes", "applyText", "get /many/1000", "new");
         row("Copying keys", "copyStatus", "get --prefix /copy/ -w fields", "\"Count\" : 3");
         row("Running maintenance", "runTitle", "get /many/1000 --keys-only", "/many/1000");
         row("Changing users and roles", "accountName", "role list", "reader");
@@ -63,7 +63,7 @@ private slots:
         QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
         QTest::keyClick(w->part("status.job"), Qt::Key_Return);
         QVERIFY(w->part(page.constData()));
-        QVERIFY(closingQuestion().contains(job + " in source"));
+        QVERIFY(closingQuestion().contains(job + " in PROD source"));
 
         const QSignalSpy looks(&relock(), &Relock::counted);
         relock().setIdleTime(std::chrono::milliseconds(50));
@@ -125,7 +125,7 @@ private slots:
 
         w->window.findChild<QTabWidget *>(u"window.tabs"_s)->setCurrentWidget(source);
         const QByteArray question = closingQuestion();
-        QVERIFY2(question.contains("Copying keys from source") && question.endsWith("to destination"),
+        QVERIFY2(question.contains("Copying keys from PROD source") && question.endsWith("to destination"),
                  question.constData());
         relock(source).setIdleTime(std::chrono::milliseconds(50));
         ETCDSCOPE_SOON(source->session().isReadOnly());
@@ -182,8 +182,9 @@ private:
             return isReady && w->click("bulkDeleteConfirm") && tells("bulkRunMessage", "Waiting for");
         }
         if (job == "Applying changes") {
-            keys().stage().put({Write::create("/staged", "1")});
-            return w->trigger("view.changes") && w->trigger("changes.apply") && confirmAndStall("apply");
+            keys().stage().put({Write::save(entry("/many/1000"), "new")});
+            return w->trigger("view.changes") && w->trigger("changes.apply") && confirmAndStall("apply") &&
+                   tells("applyText", "Checking");
         }
         if (job == "Copying keys")
             return preview("source", "/many/", "/copy/") && w->click("copyStart") &&
