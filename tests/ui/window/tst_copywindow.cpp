@@ -189,6 +189,7 @@ private slots:
         beginLongCopy();
         w->part<QTabWidget>("window.tabs")->setCurrentIndex(0);
         w->window.findChild<QAction *>(u"file.closeTab"_s)->trigger();
+        QVERIFY(w->says("unsaved", "Copying keys from source") && w->click("unsaved.discard"));
         otherRelay->setBytesPerSecond(0);
         QVERIFY(tells("copyMessage", "was closed") && w->click("copyResume") &&
                 tells("copyMessage", "Open source"));
