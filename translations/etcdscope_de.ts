@@ -2908,8 +2908,8 @@ Lease %2, dezimal %3</translation>
         <translation>Diese Änderungen werden nicht auf diesem Rechner gesichert und gehen verloren.</translation>
     </message>
     <message>
-        <source>An operation that is stopped now stays half done and cannot be continued.</source>
-        <translation>Ein jetzt gestoppter Vorgang bleibt halb fertig und lässt sich nicht fortsetzen.</translation>
+        <source>An operation that is stopped now stays half done. Only a copy may be continued later.</source>
+        <translation>Ein jetzt gestoppter Vorgang bleibt halb fertig. Nur eine Kopie lässt sich unter Umständen später fortsetzen.</translation>
     </message>
     <message>
         <source>Locks and candidates are released when you close. If that fails, they end with their TTL. Without a TTL, somebody has to remove them.</source>

@@ -2891,8 +2891,8 @@ Lease %2, in decimal %3</source>
         <translation>这些编辑未保留在本机，将会丢失。</translation>
     </message>
     <message>
-        <source>An operation that is stopped now stays half done and cannot be continued.</source>
-        <translation>现在停止的操作会只完成一部分，且无法继续。</translation>
+        <source>An operation that is stopped now stays half done. Only a copy may be continued later.</source>
+        <translation>现在停止的操作会只完成一部分。只有复制操作以后可能可以继续。</translation>
     </message>
     <message>
         <source>Locks and candidates are released when you close. If that fails, they end with their TTL. Without a TTL, somebody has to remove them.</source>

@@ -73,7 +73,8 @@ public:
         if (loss.unsaved > 0)
             sentences += tr("These edits are not kept on this computer and will be lost.");
         if (!loss.jobs.isEmpty())
-            sentences += tr("An operation that is stopped now stays half done and cannot be continued.");
+            sentences +=
+                tr("An operation that is stopped now stays half done. Only a copy may be continued later.");
         if (loss.claims > 0)
             sentences += tr("Locks and candidates are released when you close. If that fails, they end with "
                             "their TTL. Without a TTL, somebody has to remove them.");
