@@ -19,7 +19,7 @@ class Session;
 ///
 /// announced() comes first. A session is never locked while a write is under way, or a job that writes.
 /// The time that the computer sleeps counts as idle.
-/// Afterwards, locks are still renewed, see Session::setReadOnly(); leases are not kept alive.
+/// Afterwards, locks and leases are still renewed, see Session::setReadOnly().
 class Relock final : public QObject
 {
     Q_OBJECT
