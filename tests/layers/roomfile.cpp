@@ -35,7 +35,8 @@ RoomFile::RoomFile(const QString &cmake)
             section = word;
         } else if (word.contains(QLatin1String("::"))) {
             libraries << word;
-        } else if (word == QLatin1String("etcdscope_proto") || word == QLatin1String("etcdscope_options")) {
+        } else if (word == QLatin1String("etcdscope_proto") || word == QLatin1String("etcdscope_options") ||
+                   word == QLatin1String("etcdscope_hardening")) {
             libraries << word;
         } else if (word.startsWith(ownPrefix)) {
             if (word.mid(ownPrefix.size()) != own)
