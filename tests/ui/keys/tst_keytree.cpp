@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/steadytime.h"
 #include "core/keys/rowdetails.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/scriptedkeystore.h"
@@ -688,7 +689,9 @@ void TestKeyTree::columnsComeAndGoWithWhatTheyHold()
     QVERIFY(!isShown(KeyTreeModel::ValueColumn) && !isShown(KeyTreeModel::SizeColumn));
 
     QVERIFY(!isShown(KeyTreeModel::ExpiresColumn));
-    Batch().put("/app/z", 2, 2, 77).apply(*m_index);
+    EntryBatch expiring;
+    expiring.append("/app/z", {}, {.modRevision = 2, .expires = steadyNow() + 600'000});
+    m_index->applyChanges(expiring, 0, 1);
     QTRY_VERIFY(isShown(KeyTreeModel::ExpiresColumn));
     m_view->collapse(directory("/app/"));
     QTRY_VERIFY(!isShown(KeyTreeModel::ExpiresColumn));
