@@ -2960,6 +2960,10 @@ Lease %2, dezimal %3</translation>
         <source>Copying keys from %1 to %2</source>
         <translation>Schlüssel werden von %1 nach %2 kopiert</translation>
     </message>
+    <message>
+        <source>Closing stops this work, which changes nothing in the cluster. An unfinished export or snapshot leaves no file.</source>
+        <translation>Das Schließen beendet diese Arbeit, die im Cluster nichts ändert. Ein unfertiger Export oder Snapshot hinterlässt keine Datei.</translation>
+    </message>
 </context>
 <context>
     <name>MemberText</name>

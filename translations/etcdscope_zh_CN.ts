@@ -2943,6 +2943,10 @@ Lease %2, in decimal %3</source>
         <source>Copying keys from %1 to %2</source>
         <translation>正在将键从 %1 复制到 %2</translation>
     </message>
+    <message>
+        <source>Closing stops this work, which changes nothing in the cluster. An unfinished export or snapshot leaves no file.</source>
+        <translation>关闭会停止这项工作，它不会更改集群。未完成的导出或快照不会留下文件。</translation>
+    </message>
 </context>
 <context>
     <name>MemberText</name>

@@ -37,21 +37,23 @@ public:
                : loss.claims > 0      ? tr("Locks still held")
                                       : tr("Leases still kept alive");
     }
-    /// The jobs of `view` that closing these views would end.
-    static QStringList jobs(SessionView &view, const QList<SessionView *> &closed)
+    /// Adds the jobs of `view` that closing these views would end.
+    static void addJobs(ClosingLoss &loss, SessionView &view, const QList<SessionView *> &closed)
     {
-        QStringList lines;
         for (const Job *job : view.session().jobs().all()) {
             const auto *const source =
                 job->isActive() ? qobject_cast<const KeySpace *>(job->source()) : nullptr;
             const auto from = std::ranges::find_if(
                 closed, [source](SessionView *one) { return source && one->session().linkOf(*source); });
             if (closed.contains(&view) && job->needsSession())
-                lines += tr("%1 in %2", "what is done, where").arg(JobLabel::of(*job).name, tabNameOf(view));
+                loss.jobs +=
+                    tr("%1 in %2", "what is done, where").arg(JobLabel::of(*job).name, tabNameOf(view));
             else if (from != closed.end())
-                lines += tr("Copying keys from %1 to %2").arg(tabNameOf(**from), tabNameOf(view));
+                loss.jobs += tr("Copying keys from %1 to %2").arg(tabNameOf(**from), tabNameOf(view));
+            else
+                continue;
+            loss.stopsWriting |= job->writes();
         }
-        return lines;
     }
     static QString facts(const ClosingLoss &loss)
     {
@@ -72,9 +74,12 @@ public:
         QStringList sentences;
         if (loss.unsaved > 0)
             sentences += tr("These edits are not kept on this computer and will be lost.");
-        if (!loss.jobs.isEmpty())
+        if (loss.stopsWriting)
             sentences +=
                 tr("An operation that is stopped now stays half done. Only a copy may be continued later.");
+        else if (!loss.jobs.isEmpty())
+            sentences += tr("Closing stops this work, which changes nothing in the cluster. An unfinished "
+                            "export or snapshot leaves no file.");
         if (loss.claims > 0)
             sentences += tr("Locks and candidates are released when you close. If that fails, they end with "
                             "their TTL. Without a TTL, somebody has to remove them.");
@@ -140,7 +145,7 @@ ClosingLoss ClosingLoss::of(const QList<SessionView *> &views)
         add(leases, loss.leases, loss.leasesIn);
     }
     for (SessionView *tab : views.isEmpty() ? views : views.first()->window()->findChildren<SessionView *>())
-        loss.jobs += UnsavedWords::jobs(*tab, views);
+        UnsavedWords::addJobs(loss, *tab, views);
     return loss;
 }
 

@@ -22,6 +22,7 @@ struct ClosingLoss
     QStringList jobs = {}; ///< a line for each job that would be left undone
     int leases = 0;        ///< number of leases that are kept alive
     QStringList leasesIn = {};
+    bool stopsWriting = false; ///< one of the jobs writes to a cluster
 
     /// Asks the workspaces and the job lists of these sessions, and other tabs for copies that read from
     /// them.

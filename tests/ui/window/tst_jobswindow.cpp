@@ -70,6 +70,7 @@ private slots:
         ETCDSCOPE_SOON(looks.size() > 30 || session().isReadOnly());
         QCOMPARE(session().isReadOnly(), command.isEmpty());
         QCOMPARE(ClosingLoss::of({w->view}).jobs.size(), 1);
+        QCOMPARE(ClosingLoss::of({w->view}).stopsWriting, !command.isEmpty());
 
         const QList<Job *> jobs = session().jobs().all();
         const Job *const running = *std::ranges::find_if(jobs, &Job::isActive);
