@@ -24,7 +24,7 @@ QByteArray longKey()
 std::vector<SampleKey> oddKeys()
 {
     return {
-        {"a", "both a key and a directory\n"},
+        {"a", "both a key and a folder\n"},
         {"a-b", "sorts between a and a/\n"},
         {"a/", "a key that ends in a slash\n"},
         {"a/b", "a key below another key\n"},
@@ -32,7 +32,7 @@ std::vector<SampleKey> oddKeys()
         {"readme", "not below /odd, because it has no slash\n"},
         {"/", "only the separator\n"},
         {"//two//slashes", "two slashes in a row\n"},
-        {"/odd/empty//segment", "a directory with an empty name\n"},
+        {"/odd/empty//segment", "a folder with an empty name\n"},
         {"/odd/trailing", "not the same key as /odd/trailing/\n"},
         {"/odd/trailing/", "not the same key as /odd/trailing\n"},
         {"/odd/dots/.", "not the current directory\n"},
