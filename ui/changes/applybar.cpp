@@ -10,6 +10,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/effectsheet.h"
+#include "ui/workspace/errortext.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/sheetstack.h"
@@ -58,9 +59,10 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAct
     connect(&keys.apply(), &StageApply::finished, this, [this] {
         const StageApply::Report &report = m_keys.apply().report();
         using enum MessageBar::Severity;
-        m_sheets.message().showMessage(report.kind == StageApply::Report::Kind::Applied  ? Information
-                                       : report.kind == StageApply::Report::Kind::Failed ? Error
-                                                                                         : Warning,
+        m_sheets.message().showMessage(report.kind == StageApply::Report::Kind::Applied ? Information
+                                       : report.kind == StageApply::Report::Kind::Failed
+                                           ? severityOf(report.error)
+                                           : Warning,
                                        ChangeText::report(report, m_keys.stage(), m_keys.store().features()));
     });
     connect(&keys.apply().check(), &StageCheck::provedWritten, this, [this](qint64 changes) {

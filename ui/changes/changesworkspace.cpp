@@ -121,6 +121,7 @@ void ChangesWorkspace::followKeys(ChangesView &view)
         m_quiet.start();
         emit offerRequested({}, nullptr); // the offer was about an older write
     });
+    connect(&view.undoer(), &Undoer::declined, this, &Workspace::messageRequested);
     connect(&keys.apply(), &StageApply::finished, this, [this, &keys] {
         if (!isVisible())
             emit messageRequested(

@@ -231,6 +231,8 @@ QString ChangeText::report(const StageApply::Report &report, const Stage &stage,
     case TooLarge:
         return tr("The transaction is too large for this server. %1").arg(written);
     case Failed:
+        if (report.written == 0 && report.error && isDeclined(*report.error))
+            return tr("Not written, as you chose. Everything stays staged.");
         return written + u' ' + errorText(report.error.value_or(Error()));
     case Unknown:
         return tr("No answer came. Outcome not known: %Ln change(s). Their keys are read as soon as the "

@@ -2,7 +2,6 @@
 #include "ui/changes/undoer.h"
 
 #include "core/base/background.h"
-#include "core/edit/guard/writeguard.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/staging.h"
 #include "ui/workspace/errortext.h"
@@ -67,9 +66,10 @@ void Undoer::undo(quint64 id)
     const Write write = oppositeOf(m_keys.journal().find(id)->at(0));
     m_writing = writer.outcomeOf(writer.startUndo(write, id));
     m_writing.then(this, [this, id, write](const Result<WriteOutcome> &outcome) {
-        if (outcome->kind == WriteOutcome::Kind::Done ||
-            (outcome->error && WriteGuard::isDeclined(*outcome->error)))
+        if (outcome->kind == WriteOutcome::Kind::Done)
             return;
+        if (outcome->error && isDeclined(*outcome->error))
+            return emit declined(errorSentence(*outcome->error));
         const bool isUnknown = outcome->kind == WriteOutcome::Kind::Unknown;
         m_keys.stage().add({sharedChange({write, id, isUnknown})});
         emit reviewRequested(isUnknown

@@ -357,8 +357,9 @@ void LeasesWorkspace::write(std::vector<Write> writes, const QString &done)
                   if (outcome->kind == WriteOutcome::Kind::Done)
                       emit messageRequested(done);
                   else
-                      sheets().message().showMessage(MessageBar::Severity::Warning,
-                                                     LeaseText::shortfall(*outcome, total));
+                      sheets().message().showMessage(
+                          severityOf(outcome->error, MessageBar::Severity::Warning),
+                          LeaseText::shortfall(*outcome, total));
               });
 }
 

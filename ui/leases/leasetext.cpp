@@ -171,6 +171,8 @@ QString LeaseText::shortfall(const WriteOutcome &outcome, qint64 total)
 {
     if (outcome.kind == WriteOutcome::Kind::Unknown)
         return tr("The cluster did not answer, so the change may or may not have happened.");
+    if (outcome.written == 0 && outcome.error && isDeclined(*outcome.error))
+        return errorSentence(*outcome.error);
     const QString count =
         outcome.written == 0
             ? tr("Nothing was written.")

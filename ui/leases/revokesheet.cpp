@@ -11,6 +11,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/confirmationfield.h"
+#include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/storetext.h"
@@ -105,6 +106,9 @@ void askToRevoke(Workspace &workspace, SheetStack &sheets, WriteTarget &target, 
         if (keys) {
             emit workspace.messageRequested(
                 RevokeSheet::tr("Revoked the lease %1 with %2.").arg(leaseText(lease), keysText(*keys)));
+        } else if (isDeclined(keys.error())) {
+            sheets.message().showMessage(MessageBar::Severity::Information,
+                                         RevokeSheet::tr("Not revoked, as you chose."));
         } else if (keys.error().kind == ErrorKind::Conflict) {
             askToRevoke(workspace, sheets, target, link, lease);
             sheets.message().showMessage(

@@ -287,6 +287,8 @@ void TransactionPage::run(Transaction transaction, bool keepsFormer)
 void TransactionPage::showAnswer(const Transaction &transaction, const Result<TransactionResult> &result)
 {
     using enum MessageBar::Severity;
+    if (!result && isDeclined(result.error()))
+        return m_outcome->showMessage(Information, errorSentence(result.error()));
     if (!result) {
         const bool isUnknown = result.error().mayHaveHappened() && transaction.mutates();
         return m_outcome->showMessage(

@@ -11,6 +11,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/effectsheet.h"
+#include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/transferrequest.h"
 #include "ui/workspace/undonote.h"
@@ -304,7 +305,7 @@ void CopyPage::addUndoButton(const CopyRun &run)
 
 void CopyPage::sayUnfinished(const QString &obstacle)
 {
-    message().showMessage(m_run->state() == CopyRun::State::Failed ? MessageBar::Severity::Error
+    message().showMessage(m_run->state() == CopyRun::State::Failed ? severityOf(m_run->failure().error)
                                                                    : MessageBar::Severity::Warning,
                           QString(TransferText::outcome(*m_run) + u' ' + obstacle).trimmed());
     if (m_run->canResume())

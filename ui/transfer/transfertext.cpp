@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/transfertext.h"
 
-#include "core/edit/guard/writeguard.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
@@ -24,8 +23,8 @@ QString TransferText::failure(const TransferFailure &failure)
     case Destination:
         if (failure.error.kind == ErrorKind::ReadOnly)
             return tr("The session was made read-only.");
-        if (WriteGuard::isDeclined(failure.error))
-            return errorSentence(failure.error);
+        if (isDeclined(failure.error))
+            return tr("The rest was not written, as you chose.");
         return tr("The destination has failed. %1").arg(errorText(failure.error));
     case Closed:
         return tr("The tab of the other connection was closed.");

@@ -65,7 +65,7 @@ public:
                       "cannot, deleting the key is the way to make listing work again.");
         case ApiServerEffect::Deleted:
             return tr("The API server announces the object as deleted, without waiting for finalizers. "
-                      "Controllers remove what belongs to it, and Undo does not bring that back.");
+                      "Controllers remove what belongs to it, and Undo does not create that again.");
         case ApiServerEffect::Expires:
             return tr(
                 "etcd deletes the object when its time is up, without waiting for finalizers, unless the "

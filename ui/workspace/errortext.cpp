@@ -186,8 +186,8 @@ public:
 
 QString errorSentence(const Error &error)
 {
-    if (WriteGuard::isDeclined(error))
-        return ErrorText::tr("You cancelled the write to Kubernetes objects.");
+    if (isDeclined(error))
+        return ErrorText::tr("Not written, as you chose.");
     if (isForeignAnswer(error)) // its words are a page of HTML
         return ErrorText::foreignSummary(error);
     const QString ofTls = error.kind == ErrorKind::Tls ? tlsSentence(error.tlsCause) : QString();
@@ -248,6 +248,22 @@ QString errorText(const Error &error)
 {
     const QString remedy = errorRemedy(error);
     return remedy.isEmpty() ? errorSentence(error) : errorSentence(error) + QLatin1Char(' ') + remedy;
+}
+
+bool isDeclined(const Error &error)
+{
+    return WriteGuard::isDeclined(error);
+}
+
+QString notWrittenText(const Error &error)
+{
+    return isDeclined(error) ? errorSentence(error)
+                             : ErrorText::tr("Nothing was written. %1").arg(errorText(error));
+}
+
+MessageBar::Severity severityOf(const std::optional<Error> &error, MessageBar::Severity ofFailure)
+{
+    return error && isDeclined(*error) ? MessageBar::Severity::Information : ofFailure;
 }
 
 QString changeFailureText(const Error &error)

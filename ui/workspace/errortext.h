@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/error.h"
+#include "ui/widgets/messagebar.h"
+
 #include <QString>
 
-namespace etcdscope {
+#include <optional>
 
-struct Error;
-enum class TlsCause;
+namespace etcdscope {
 
 /// Returns one sentence for the user that says what went wrong. It includes the server's own words where they
 /// help. Never empty.
@@ -17,6 +19,14 @@ enum class TlsCause;
 
 /// Returns errorSentence() and errorRemedy(), with a space between.
 [[nodiscard]] QString errorText(const Error &error);
+
+/// Whether the user has declined the question about Kubernetes objects. That is a choice, not a failure.
+[[nodiscard]] bool isDeclined(const Error &error);
+/// Returns the message for a write that has not happened: "Nothing was written." and why.
+[[nodiscard]] QString notWrittenText(const Error &error);
+/// Returns Information if the write isDeclined(), else `ofFailure`.
+[[nodiscard]] MessageBar::Severity severityOf(const std::optional<Error> &error,
+                                              MessageBar::Severity ofFailure = MessageBar::Severity::Error);
 
 /// As errorText(), for a call that administers the cluster.
 [[nodiscard]] QString changeFailureText(const Error &error);

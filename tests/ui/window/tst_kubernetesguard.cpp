@@ -28,6 +28,12 @@ class TestKubernetesGuard : public QObject, TransferFixture
     [[nodiscard]] bool asks(const QByteArray &text) const { return tells("kubernetesQuestion", text); }
     [[nodiscard]] bool goOn() const { return w->click("kubernetesConfirm"); }
     [[nodiscard]] bool decline() const { return w->click("kubernetesCancel"); }
+    /// The bar tells of a choice, not of a failure.
+    [[nodiscard]] bool saysDeclined(const char *bar) const
+    {
+        return tells(bar, "as you chose") && !w->says(bar, "Nothing was written") &&
+               w->part<MessageBar>(bar)->severity() == MessageBar::Severity::Information;
+    }
     [[nodiscard]] qint64 revision() const { return field("/", "Revision"); }
     [[nodiscard]] bool rename(const char *action, const QByteArray &key, const QByteArray &name) const
     {
@@ -57,7 +63,7 @@ private slots:
         open();
         QVERIFY(rename("keys.duplicate", web, web + '2'));
         QVERIFY(asks("web2 (Service shop/web)\nThe name inside") && asks("also with Undo"));
-        QVERIFY(decline() && tells("bulkRunMessage", "You cancelled"));
+        QVERIFY(decline() && saysDeclined("bulkRunMessage"));
         QVERIFY(!exists(web + '2') && keys().journal().runs().empty());
         QVERIFY(w->click("bulkRunAction") && asks("web2") && goOn());
         ETCDSCOPE_SOON(exists(web + '2') && w->says("status.offer", "Undo"));
@@ -125,7 +131,7 @@ private slots:
         putMany();
         put({{"/many/0/shop/a", testing::storedWidget("a")}, {"/many/z/shop/b", testing::storedWidget("c")}});
         QVERIFY(preview("source", "/many/", "/new/") && startCopy() && asks("/new/0/shop/a") && goOn());
-        QVERIFY(asks("The name inside") && decline() && tells("copyMessage", "You cancelled"));
+        QVERIFY(asks("The name inside") && decline() && saysDeclined("copyMessage"));
         QVERIFY(!w->says("copyMessage", "has failed") && !exists("/new/z/shop/b"));
     }
 
@@ -160,7 +166,7 @@ private slots:
         QVERIFY(asks("other (encrypted with aesgcm)\nThis is not where") &&
                 asks("prefix.\nThis value can be decrypted only") &&
                 asks("prefix.\nIf the API server can decrypt"));
-        QVERIFY(decline() && tells("bulkRunMessage", "You cancelled") && exists("/k/secrets/shop/db"));
+        QVERIFY(decline() && saysDeclined("bulkRunMessage") && exists("/k/secrets/shop/db"));
     }
 
     void theLeaseOfATimeToLiveIsGrantedAfterTheAnswer()
@@ -169,7 +175,7 @@ private slots:
         QVERIFY(goTo(web) && w->click("timeToLiveOpen") && w->type("timeToLiveField", "1 h") &&
                 w->click("timeToLiveSet") && asks("etcd deletes the object"));
         QVERIFY(ctl("lease list").startsWith("found 0"));
-        QVERIFY(decline() && tells("timeToLiveMessage", "Nothing was written. You cancelled"));
+        QVERIFY(decline() && saysDeclined("timeToLiveMessage"));
         QVERIFY(w->click("timeToLiveSet") && asks("etcd deletes the object") && goOn());
         ETCDSCOPE_SOON(field(web, "Lease") > 0);
         QVERIFY(w->click("timeToLiveRemove") && asks("no longer expires") && goOn());
@@ -182,11 +188,13 @@ private slots:
         open({leasesWorkspace()});
         QVERIFY(w->trigger("view.leases") && w->select("leasesList", "/mine") &&
                 w->trigger("leases.attach") && w->type("attachField", web) && w->click("attachConfirm") &&
+                asks("etcd deletes") && decline() && saysDeclined("leasesMessage"));
+        QVERIFY(w->trigger("leases.attach") && w->type("attachField", web) && w->click("attachConfirm") &&
                 asks("etcd deletes") && goOn());
         ETCDSCOPE_SOON(field(web, "Lease") == lease);
         QVERIFY(w->trigger("leases.revoke") && w->confirm("revoke") && asks("(Service shop/web)") &&
                 decline());
-        QVERIFY(tells("leasesMessage", "was not revoked. You cancelled") && exists(web));
+        QVERIFY(saysDeclined("leasesMessage") && exists(web));
         QVERIFY(w->trigger("leases.revoke") && w->confirm("revoke") && asks("as deleted") && goOn());
         ETCDSCOPE_SOON(!exists(web));
     }
@@ -259,7 +267,7 @@ private slots:
         open();
         QVERIFY(w->trigger("keys.new") && w->type("newKeyName", web + "2") &&
                 w->type("newKeyValueText", "hello") && w->click("newKeyCreate") &&
-                asks("web2\nThe new value is not an object") && decline());
+                asks("web2\nThe new value is not an object") && decline() && saysDeclined("newKeyMessage"));
         ETCDSCOPE_SOON(keys().writer().writesUnderWay() == 0);
         QVERIFY(!exists(web + '2'));
     }
@@ -280,7 +288,7 @@ private slots:
         };
         QVERIFY(start() && asks("The new value is not an object") &&
                 !w->says("kubernetesQuestion", "Widget"));
-        QVERIFY(decline() && tells("changesMessage", "You cancelled"));
+        QVERIFY(decline() && saysDeclined("changesMessage"));
         QCOMPARE(keys().stage().counts().changes, 2);
         keys().stage().put({Write::save(entry(web), service), Write::create("/mine", "1")});
         QVERIFY(apply() && exists("/w/shop/a") && exists("/mine"));
@@ -306,7 +314,7 @@ private slots:
         put({{"/many/0/shop/a", testing::storedWidget("a")}, {"/many/z/shop/b", testing::storedWidget("b")}});
         QVERIFY(preview("source", "/many/", "/new/") && startCopy());
         QVERIFY(asks("/new/0/shop/a (Widget shop/a)") && asks("there may be more") && decline());
-        QVERIFY(tells("copyMessage", "You cancelled") && contentsOf(*server, "/new/").empty());
+        QVERIFY(saysDeclined("copyMessage") && contentsOf(*server, "/new/").empty());
         QVERIFY(w->click("copyResume") && asks("Widget") && goOn() && tells("copyMessage", "Copied"));
         QCOMPARE(contentsOf(*server, "/new/").size(), 3'002u);
     }
@@ -345,7 +353,7 @@ private slots:
         for (const QByteArray &text : QByteArrayList{"\nput " + web + " text", "\nput /a 1\n\ndel " + web,
                                                      "\ndel --prefix /", "\ntxn {\n\ndel " + web + "\n}"}) {
             QVERIFY2(runTransaction(text) && asks("(Service shop/web)") && decline(), text.constData());
-            QVERIFY(tells("txnOutcome", "Nothing was written. You cancelled"));
+            QVERIFY(saysDeclined("txnOutcome"));
         }
         QCOMPARE(revision(), before);
         QVERIFY(runTransaction("\ndel --prefix /many/\nget " + web) && tells("txnOutcome", "It ran"));
@@ -375,3 +383,4 @@ private slots:
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestKubernetesGuard, QApplication)
 #include "tst_kubernetesguard.moc"
+#include "ui/widgets/messagebar.h"

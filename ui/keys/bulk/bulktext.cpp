@@ -164,6 +164,10 @@ QString runText(const BulkRun &run)
             return BulkText::tr("Nothing was written yet: %1 Continue to write the other keys.").arg(rest);
         return BulkText::tr("Stopped. Finished steps are not undone. %1").arg(sum);
     case State::Failed:
+        if (run.error() && isDeclined(*run.error()))
+            return run.count(Outcome::Done) == 0
+                       ? why
+                       : BulkText::tr("The rest was not written, as you chose. %1").arg(sum);
         return BulkText::tr("Not finished. %1 %2").arg(why, sum);
     case State::Finished:
         return sum;

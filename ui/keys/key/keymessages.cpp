@@ -143,8 +143,8 @@ void KeyMessages::say(const Message &message)
 void KeyMessages::sayFailed(const WriteOutcome &outcome)
 {
     const Error error = outcome.error.value_or(Error());
-    m_bar.showMessage(MessageBar::Severity::Error, tr("Nothing was written. %1").arg(errorText(error)),
-                      error.toString());
+    m_bar.showMessage(severityOf(error), notWrittenText(error),
+                      isDeclined(error) ? QString() : error.toString());
     if (error.kind == ErrorKind::ReadOnly)
         offer(tr("Allow Writing…"), "unlockButton", &KeyMessages::unlockRequested);
     else if (m_key.draft())

@@ -373,8 +373,7 @@ void NewKeyPage::failed(const Error &error)
                                           .arg(m_lease->text().trimmed()));
     const bool mayBeUnread = error.kind == ErrorKind::PermissionDenied && make() == Make::Key && !m_isUnread;
     if (!mayBeUnread) {
-        m_message->showMessage(MessageBar::Severity::Error,
-                               tr("Nothing was written. %1").arg(errorText(error)));
+        m_message->showMessage(severityOf(error), notWrittenText(error));
         return;
     }
     m_message->showMessage(MessageBar::Severity::Warning,

@@ -113,8 +113,7 @@ void TimeToLivePanel::ended(Act act, const WriteOutcome &outcome)
                                   : tr("Nothing was written because it expired or was deleted."));
         break;
     case WriteOutcome::Kind::Failed:
-        message().showMessage(MessageBar::Severity::Error,
-                              tr("Nothing was written. %1").arg(errorText(outcome.error.value_or(Error()))));
+        message().showMessage(severityOf(outcome.error), notWrittenText(outcome.error.value_or(Error())));
         break;
     case WriteOutcome::Kind::Unknown:
         message().showMessage(
