@@ -37,8 +37,7 @@ void Theme::apply(ThemeChoice choice)
     if (!m_changed)
         QApplication::setStyle(new FlatStyle);
     m_changed = true;
-    QApplication::setPalette(palette);
-    QToolTip::setPalette(palette);
+    usePalette(palette);
 }
 
 namespace {

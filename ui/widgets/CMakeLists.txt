@@ -7,6 +7,8 @@ etcdscope_room(
   announce.h
   brackets.cpp
   brackets.h
+  card.cpp
+  card.h
   codeeditor.cpp
   codeeditor.h
   codeeditorinput.cpp
@@ -37,6 +39,8 @@ etcdscope_room(
   format.h
   formatname.cpp
   formatname.h
+  formlayout.cpp
+  formlayout.h
   framerow.cpp
   framerow.h
   glyphs.cpp
@@ -69,6 +73,8 @@ etcdscope_room(
   listandpage.h
   listcell.cpp
   listcell.h
+  listhabits.cpp
+  listhabits.h
   menubutton.cpp
   menubutton.h
   messagebar.cpp

@@ -2,6 +2,7 @@
 #include "ui/widgets/accessibility.h"
 
 #include "ui/widgets/flatshapes.h"
+#include "ui/widgets/listhabits.h"
 
 #include <QAbstractItemView>
 #include <QAccessibleWidget>
@@ -57,8 +58,7 @@ void tellOfCurrentRow(QAbstractItemView &view)
     }
 }
 
-/// A line around a list or a text that has the focus. An empty list has no other way to show it. The line
-/// ends with the focus.
+/// A line around a text that has the focus. The line ends with the focus.
 class FocusLine final : public QWidget
 {
 public:
@@ -99,11 +99,14 @@ void installAccessibility()
         return;
     QAccessible::installFactory(createWithRole);
     QObject::connect(qApp, &QApplication::focusChanged, qApp, [](QWidget *, QWidget *now) {
-        // Qt sets the attribute once the user has moved the focus with the keyboard.
-        if (qobject_cast<QAbstractScrollArea *>(now) && now->window()->windowType() != Qt::Popup &&
-            now->window()->testAttribute(Qt::WA_KeyboardFocusChange))
-            new FocusLine(now);
-        if (auto *const view = qobject_cast<QAbstractItemView *>(now); view && QAccessible::isActive())
+        auto *const view = qobject_cast<QAbstractItemView *>(now);
+        if (qobject_cast<QAbstractScrollArea *>(now) && now->window()->windowType() != Qt::Popup) {
+            if (view)
+                showFocusEdge(*view);
+            else if (now->window()->testAttribute(Qt::WA_KeyboardFocusChange)) // the user has used Tab
+                new FocusLine(now);
+        }
+        if (view && QAccessible::isActive())
             QMetaObject::invokeMethod(
                 view, [view] { tellOfCurrentRow(*view); }, Qt::QueuedConnection);
     });

@@ -1,9 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/filterfield.h"
 
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/keyhint.h"
+#include "ui/widgets/palette.h"
+
 #include <QKeyEvent>
+#include <QPainter>
+#include <QStyle>
 
 namespace etcdscope {
+
+namespace {
+constexpr int filterLensSide = 14;
+}
 
 FilterField::FilterField(QWidget *parent)
     : QLineEdit(parent)
@@ -12,6 +22,59 @@ FilterField::FilterField(QWidget *parent)
     setAccessibleName(tr("Filter"));
     setPlaceholderText(tr("Filter"));
     setClearButtonEnabled(true);
+    connect(this, &QLineEdit::textChanged, this, &FilterField::arrange);
+    arrange();
+}
+
+void FilterField::showFindShortcut()
+{
+    m_hint = new KeyHint(
+        QKeySequence(QKeyCombination(Qt::CTRL, Qt::Key_F)).toString(QKeySequence::NativeText), this);
+    m_hint->setAttribute(Qt::WA_TransparentForMouseEvents);
+    arrange();
+}
+
+void FilterField::setControls(QWidget *controls)
+{
+    setClearButtonEnabled(false); // it would stand in the same place
+    m_controls = controls;
+    controls->setParent(this);
+    controls->setCursor(Qt::ArrowCursor);
+    controls->show();
+    arrange();
+}
+
+void FilterField::arrange()
+{
+    constexpr int lead = filterLensSide + 4;
+    int end = width() - 3;
+    const auto put = [&](QWidget &part) {
+        const QSize size = part.sizeHint().boundedTo({width(), height() - 4});
+        end -= size.width();
+        part.setGeometry(QStyle::visualRect(layoutDirection(), rect(),
+                                            {QPoint(end, (height() - size.height()) / 2), size}));
+    };
+    if (m_controls)
+        put(*m_controls);
+    const int tail = width() - 3 - end;
+    if (m_hint) {
+        end -= 2;
+        put(*m_hint);
+        m_hint->setVisible(text().isEmpty() &&
+                           lead + 12 + fontMetrics().horizontalAdvance(placeholderText()) < end);
+    }
+    const QMargins margins = isRightToLeft() ? QMargins(tail, 0, lead, 0) : QMargins(lead, 0, tail, 0);
+    if (margins != textMargins())
+        setTextMargins(margins);
+}
+
+void FilterField::paintEvent(QPaintEvent *event)
+{
+    QLineEdit::paintEvent(event);
+    QPainter painter(this);
+    const QRect lens(7, (height() - filterLensSide) / 2, filterLensSide, filterLensSide);
+    paintGlyph(painter, QStyle::visualRect(layoutDirection(), rect(), lens), Glyph::Search,
+               toneText(palette(), Tone::Muted));
 }
 
 bool FilterField::event(QEvent *event)
@@ -22,6 +85,9 @@ bool FilterField::event(QEvent *event)
         if (key->key() == Qt::Key_Escape && key->modifiers() == Qt::NoModifier)
             event->accept();
     }
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest ||
+        event->type() == QEvent::LayoutDirectionChange)
+        arrange();
     return QLineEdit::event(event);
 }
 

@@ -5,8 +5,8 @@
 
 namespace etcdscope {
 
-/// A text field that filters a list. It has a clear button. Escape clears it; if it is empty, Escape leaves
-/// it. Down goes to the list.
+/// The field for every search and filter. It has a lens and a clear button. Escape clears it; if it is empty,
+/// Escape leaves it. Down goes to the list.
 class FilterField final : public QLineEdit
 {
     Q_OBJECT
@@ -14,6 +14,11 @@ class FilterField final : public QLineEdit
 
 public:
     explicit FilterField(QWidget *parent = nullptr);
+
+    /// Shows at its end that Ctrl+F leads here, while the field is empty and has room.
+    void showFindShortcut();
+    /// Keeps room at its end for `controls`, such as the options of a search, and takes them.
+    void setControls(QWidget *controls);
 
 signals:
     /// The user pressed Down or Page Down: give the focus to the top of the list.
@@ -24,6 +29,13 @@ signals:
 protected:
     bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+
+private:
+    void arrange();
+
+    QWidget *m_hint = nullptr;
+    QWidget *m_controls = nullptr;
 };
 
 } // namespace etcdscope

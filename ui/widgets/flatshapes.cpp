@@ -18,10 +18,6 @@ QColor focusColour(const QPalette &palette)
 void drawFocus(QPainter &painter, const QStyleOption &option)
 {
     drawBox(painter, option.rect, Qt::transparent, focusColour(option.palette));
-    if (const auto *focus = qstyleoption_cast<const QStyleOptionFocusRect *>(&option);
-        focus && focus->backgroundColor.isValid() &&
-        contrastRatio(focus->backgroundColor, focusColour(option.palette)) < 3)
-        drawBox(painter, option.rect.adjusted(1, 1, -1, -1), Qt::transparent, Qt::white);
 }
 
 void drawArrow(QPainter &painter, const QRect &place, Qt::ArrowType direction, const QColor &colour)
@@ -45,11 +41,9 @@ void drawBranch(QPainter &painter, const QStyleOption &option)
 {
     if (!(option.state & QStyle::State_Children))
         return;
-    const bool isBright = option.state & QStyle::State_Selected && option.state & QStyle::State_Active;
     const Qt::ArrowType closed = option.direction == Qt::RightToLeft ? Qt::LeftArrow : Qt::RightArrow;
     drawArrow(painter, option.rect, option.state & QStyle::State_Open ? Qt::DownArrow : closed,
-              isBright ? option.palette.color(QPalette::Active, QPalette::HighlightedText)
-                       : option.palette.color(QPalette::Text));
+              option.palette.color(QPalette::Text));
 }
 
 QColor touched(const QColor &ground, const QStyleOption &option)

@@ -28,7 +28,7 @@ void drawTab(QPainter &painter, const QStyleOptionTab &option);
 
 /// The colour of the line around what has the focus. Its contrast with fields and their borders is 3:1.
 [[nodiscard]] QColor focusColour(const QPalette &palette);
-/// Draws that line. On a selected row a white line is added.
+/// Draws that line.
 void drawFocus(QPainter &painter, const QStyleOption &option);
 
 } // namespace etcdscope::flat

@@ -124,6 +124,10 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
         }
         break;
     case PE_Frame:
+        if (qobject_cast<const QAbstractItemView *>(widget))
+            return flat::drawBox(*painter, option->rect, Qt::transparent,
+                                 option->palette.color(QPalette::Mid));
+        [[fallthrough]];
     case PE_PanelMenu:
     case PE_IndicatorCheckBox:
         QProxyStyle::drawPrimitive(element, option, painter, widget);
@@ -132,6 +136,8 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
     case PE_FrameFocusRect:
         if (qobject_cast<const QAbstractButton *>(widget) && widget->inherits("QPushButton"))
             return; // its border says so
+        if (qobject_cast<const QAbstractItemView *>(widget))
+            return; // see showFocusEdge()
         if (option->state & State_KeyboardFocusChange)
             flat::drawFocus(*painter, *option);
         return;
@@ -153,9 +159,14 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, 
                             const QWidget *widget) const
 {
     const QColor line = option->palette.color(QPalette::Midlight);
-    if (element == CE_ItemViewItem && option->direction == Qt::RightToLeft) {
+    if (element == CE_ItemViewItem &&
+        (option->direction == Qt::RightToLeft || option->state & State_Selected)) {
         QStyleOptionViewItem item = *qstyleoption_cast<const QStyleOptionViewItem *>(option);
-        item.text = inOwnDirection(item.text);
+        if (item.direction == Qt::RightToLeft)
+            item.text = inOwnDirection(item.text);
+        // A selected cell keeps the colour of its text.
+        item.palette.setColor(QPalette::HighlightedText, readable(item.palette.color(QPalette::Text),
+                                                                  item.palette.color(QPalette::Highlight)));
         return QProxyStyle::drawControl(element, &item, painter, widget);
     }
     if (element == CE_HeaderLabel) {

@@ -3,7 +3,7 @@
 
 #include "ui/widgets/palette.h"
 
-#include <QGuiApplication>
+#include <QApplication>
 #include <QIconEngine>
 #include <QPainter>
 #include <QPainterPath>
@@ -380,7 +380,7 @@ QColor colourFor(std::optional<Tone> tone, QIcon::Mode mode)
     case QIcon::Disabled:
         return palette.color(QPalette::Disabled, QPalette::WindowText);
     case QIcon::Selected:
-        return palette.color(QPalette::Active, QPalette::HighlightedText);
+        return QApplication::palette("QAbstractItemView").color(QPalette::Active, QPalette::HighlightedText);
     case QIcon::Normal:
     case QIcon::Active:
         break;

@@ -2,6 +2,7 @@
 #include "ui/widgets/groupedlist.h"
 
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/listhabits.h"
 #include "ui/widgets/textdirection.h"
 
 #include <QAction>
@@ -50,7 +51,10 @@ public:
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
-        paintListCell(*painter, option, m_model.cell(index));
+        QStyleOptionViewItem aligned = option;
+        aligned.displayAlignment =
+            Qt::Alignment(m_model.headerData(index.column(), Qt::Horizontal, Qt::TextAlignmentRole).toInt());
+        paintListCell(*painter, aligned, m_model.cell(index));
     }
 
 private:
@@ -83,7 +87,10 @@ GroupedList::GroupedList(const QList<Column> &columns, Lines lines, GroupedListM
     setVerticalScrollMode(ScrollPerItem); // scrolling by pixels would measure every row
     header()->setStretchLastSection(false);
     header()->setSectionsMovable(false);
+    keepNumbersWhole(*this, *header());
     for (int i = 0; i < columns.size(); ++i) {
+        if (columns[i].isNumber)
+            m_model->alignRight(i);
         if (columns[i].digits == 0)
             header()->setSectionResizeMode(i, QHeaderView::Stretch);
         else

@@ -30,8 +30,9 @@ public:
     struct Column
     {
         QString title;
-        int digits = 0;       ///< its width; 0 = it shares the room that is left
-        bool mayFold = false; ///< in a narrow list, its text moves into the second line of the first column
+        int digits = 0;        ///< its width; 0 = it shares the room that is left
+        bool mayFold = false;  ///< in a narrow list, its text moves into the second line of the first column
+        bool isNumber = false; ///< right-aligned, and widened rather than cut
     };
     enum class Lines { One, Two };
 

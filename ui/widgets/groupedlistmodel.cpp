@@ -2,6 +2,7 @@
 #include "ui/widgets/groupedlistmodel.h"
 
 #include "ui/widgets/format.h"
+#include "ui/widgets/listhabits.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QModelIndexList>
@@ -117,6 +118,8 @@ QVariant GroupedListModel::data(const QModelIndex &index, int role) const
 
 QVariant GroupedListModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
+    if (role == Qt::TextAlignmentRole && m_numbers.contains(section))
+        return numberAlignment;
     return orientation == Qt::Horizontal && role == Qt::DisplayRole ? m_titles.value(section) : QVariant();
 }
 

@@ -38,6 +38,7 @@ public:
 
     /// Replaces all rows. Persistent indexes follow their ids. Empty groups are left out.
     void setGroups(std::vector<ListGroup> groups);
+    void alignRight(int column) { m_numbers += column; }
     void setNote(size_t group, const QString &note) { m_groups[group].note = note; }
 
     [[nodiscard]] QByteArray idAt(int row) const;         ///< empty for a head, and outside of the table
@@ -60,6 +61,7 @@ public:
 private:
     const QStringList m_titles;
     const Cells m_cells;
+    QList<int> m_numbers; // columns
     std::vector<ListGroup> m_groups;
     std::vector<QByteArray> m_ids; // by row
 };

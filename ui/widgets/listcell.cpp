@@ -37,19 +37,18 @@ void paintListCell(QPainter &painter, const QStyleOptionViewItem &option, const 
 {
     const QPalette &palette = option.palette;
     const bool isSelected = option.state & QStyle::State_Selected;
-    const bool isBright = isSelected && option.state & QStyle::State_Active;
     const QPalette::ColorRole behind = isSelected ? QPalette::Highlight : QPalette::Base;
     const auto colourOf = [&](std::optional<Tone> tone) {
-        return isBright ? palette.color(QPalette::HighlightedText)
-               : tone   ? toneText(palette, *tone, behind)
-                        : palette.color(QPalette::Text);
+        return tone ? toneText(palette, *tone, behind)
+                    : palette.color(isSelected ? QPalette::HighlightedText : QPalette::Text);
     };
     const auto placed = [&option](const QRect &rect) {
         return QStyle::visualRect(option.direction, option.rect, rect);
     };
     const QColor bar = blended(palette.color(behind), colourOf(cell.tone.value_or(Tone::Information)), 0.65);
 
-    QRect area = option.rect.adjusted(listPadding, 2, -4, -3);
+    const bool isNumber = option.displayAlignment & Qt::AlignRight;
+    QRect area = option.rect.adjusted(listPadding, 2, isNumber ? -listPadding : -4, -3);
     if (cell.span)
         return paintSpan(painter, area.adjusted(0, 0, -listPadding, 0), *cell.span, bar);
     painter.save();
@@ -62,7 +61,9 @@ void paintListCell(QPainter &painter, const QStyleOptionViewItem &option, const 
                            std::optional<Tone> tone, Qt::TextElideMode cut) {
         painter.setFont(font);
         painter.setPen(colourOf(tone));
-        drawInOwnDirection(painter, placed(line), Qt::AlignVCenter | Qt::TextSingleLine,
+        drawInOwnDirection(painter, placed(line),
+                           int(Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft)) |
+                               Qt::TextSingleLine,
                            QFontMetrics(font).elidedText(text, cut, line.width()));
     };
     if (cell.share || !cell.second.isEmpty()) {

@@ -38,7 +38,7 @@ struct ListCell
     std::optional<Span> span = {};    ///< in place of both lines, which then are for screen readers
 };
 
-/// Paints the contents of a cell, without its background.
+/// Paints the contents of a cell, without its background. The alignment is that of `option`.
 void paintListCell(QPainter &painter, const QStyleOptionViewItem &option, const ListCell &cell);
 
 } // namespace etcdscope

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/palette.h"
 
+#include <QApplication>
 #include <QFontDatabase>
-#include <QGuiApplication>
+#include <QToolTip>
 
 #include <algorithm>
 #include <cmath>
@@ -107,7 +108,7 @@ QPalette paletteOf(const Colours &c)
     set(QPalette::PlaceholderText, c.placeholder);
     set(QPalette::ToolTipBase, c.toolTip);
     set(QPalette::ToolTipText, c.toolTipText);
-    // What is selected in a list that has not the keyboard.
+    // A selected row, and selected text in a window that is not active.
     palette.setColor(QPalette::Inactive, QPalette::Highlight, c.pale);
     palette.setColor(QPalette::Inactive, QPalette::HighlightedText, c.text);
     for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText,
@@ -165,6 +166,16 @@ QPalette darkPalette()
                       .toolTipText = QColor(0xe4e6ea),
                       .disabled = QColor(0x7d838d),
                       .bright = QColor(0xff958c)});
+}
+
+void usePalette(const QPalette &palette)
+{
+    QApplication::setPalette(palette);
+    QPalette lists = palette;
+    for (const auto role : {QPalette::Highlight, QPalette::HighlightedText})
+        lists.setColor(QPalette::Active, role, palette.color(QPalette::Inactive, role));
+    QApplication::setPalette(lists, "QAbstractItemView");
+    QToolTip::setPalette(palette);
 }
 
 bool isDark(const QPalette &palette)

@@ -28,6 +28,10 @@ enum class Syntax { Name, String, Number, Literal, Punctuation, Invalid };
 [[nodiscard]] QPalette lightPalette();
 [[nodiscard]] QPalette darkPalette();
 
+/// Makes one of them the palette of the whole program. A selected row of a list is pale, with or without the
+/// keyboard. So in a list QPalette::Highlight is that tint, and the accent is QPalette::Link.
+void usePalette(const QPalette &palette);
+
 [[nodiscard]] bool isDark(const QPalette &palette);
 
 /// The contrast of two opaque colours by WCAG 2, from 1 to 21.

@@ -2,6 +2,7 @@
 #include "ui/widgets/rowtable.h"
 
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/listhabits.h"
 
 #include <QFrame>
 #include <QHeaderView>
@@ -31,6 +32,7 @@ RowTable::RowTable(QAbstractItemModel &model, const QList<int> &digits, QWidget 
     columns.setSelectionModel(new QItemSelectionModel(&model, this));
     columns.setSectionsClickable(false);
     columns.setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    keepNumbersWhole(*this, columns);
     for (int i = 0; i < digits.size(); ++i) {
         if (digits[i] == 0)
             columns.setSectionResizeMode(i, QHeaderView::Stretch);

@@ -12,6 +12,7 @@ class QKeyEvent;
 namespace etcdscope {
 
 /// A table whose rows are selected as a whole and are all one line high. It stays fast with a million rows.
+/// A column whose head has `numberAlignment` is widened rather than cut.
 class RowTable : public QTableView
 {
     Q_DISABLE_COPY_MOVE(RowTable)

@@ -5,6 +5,8 @@ etcdscope_room(
   actionregistry.h
   alert.h
   alertingworkspace.h
+  apiswitch.cpp
+  apiswitch.h
   confirmationfield.cpp
   confirmationfield.h
   effectsheet.cpp

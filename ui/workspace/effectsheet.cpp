@@ -9,21 +9,17 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
+
+#include <utility>
 
 namespace etcdscope {
 
 EffectSheet::EffectSheet(WriteTarget &target, const QString &name, Kind kind)
     : Sheet(target, name, kind)
     , m_name(name)
-    , m_form(new QGridLayout)
 {
-    m_form->setColumnStretch(1, 100);
-    m_form->setColumnStretch(2, 1); // takes what the fields leave
-    m_form->setSpacing(8);
-    add(m_form);
     setFirstFocus(*this, &backButton());
 }
 
@@ -37,14 +33,10 @@ void EffectSheet::setWords(const QString &question, const QString &button, bool 
 void EffectSheet::addRow(const QString &label, const char *name, QWidget *field)
 {
     field->setObjectName(QLatin1String(name));
-    if (m_form->count() == 0)
+    const bool isLeftOut = field->isHidden() && field->testAttribute(Qt::WA_WState_ExplicitShowHide);
+    if (!isLeftOut && !std::exchange(m_hasFields, true))
         setFirstFocus(*this, field);
-    field->setMaximumWidth(std::max(420, field->sizeHint().width()));
-    QLabel *const words = plainLabel(label, this);
-    words->setBuddy(field);
-    const int row = m_form->count() / 2;
-    m_form->addWidget(words, row, 0);
-    m_form->addWidget(field, row, 1);
+    addField(label, field);
 }
 
 QLineEdit *EffectSheet::addLine(const QString &label, const char *name, const QString &text,
@@ -78,12 +70,6 @@ QCheckBox *EffectSheet::addSwitch(const QString &label, const char *name, bool i
     return box;
 }
 
-void EffectSheet::setShown(QWidget *field, bool isShown)
-{
-    m_form->itemAt(m_form->indexOf(field) - 1)->widget()->setVisible(isShown);
-    field->setVisible(isShown);
-}
-
 void EffectSheet::showEffect(std::function<Effect()> effect, QWidget *preview)
 {
     m_effect = std::move(effect);
@@ -98,7 +84,8 @@ void EffectSheet::showEffect(std::function<Effect()> effect, QWidget *preview)
     add(m_danger);
     add(m_text);
     add(m_typedName);
-    preview ? addWide(preview) : addSpace();
+    if (preview)
+        addWide(preview);
     follow();
 }
 

@@ -11,7 +11,6 @@
 
 class QCheckBox;
 class QComboBox;
-class QGridLayout;
 class QLabel;
 class QLineEdit;
 
@@ -51,8 +50,10 @@ public:
                        const QString &example = {});
     QComboBox *addChoice(const QString &label, const char *name, const QStringList &choices);
     QCheckBox *addSwitch(const QString &label, const char *name, bool isOn);
+    /// Adds any other field. Call follow() when it changes.
+    void addRow(const QString &label, const char *name, QWidget *field);
     /// Shows or hides a field with its label.
-    void setShown(QWidget *field, bool isShown);
+    void setShown(QWidget *field, bool isShown) { field->setVisible(isShown); }
 
 signals:
     void confirmed();
@@ -63,11 +64,9 @@ protected:
     [[nodiscard]] QString typed() const override;
 
 private:
-    void addRow(const QString &label, const char *name, QWidget *field);
-
     const QString m_name;
     std::function<Effect()> m_effect;
-    QGridLayout *m_form;
+    bool m_hasFields = false;
     QList<QLineEdit *> m_lines;
     QLabel *m_text = nullptr;
     QLabel *m_problem = nullptr;

@@ -26,7 +26,6 @@ FieldSheet::FieldSheet(WriteTarget &target, const QString &name, const Words &wo
     consequence->setText(words.consequence);
     addField(words.label, m_field);
     add(consequence);
-    addSpace();
     setFirstFocus(*this, m_field);
     connect(m_field, &QLineEdit::textChanged, this, &FieldSheet::check);
     check();

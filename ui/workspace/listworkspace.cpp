@@ -42,6 +42,7 @@ ListWorkspace::ListWorkspace(Look look, Session &session, ActionRegistry &regist
     m_filter->setObjectName(m_name + QLatin1String("Filter"));
     m_filter->setPlaceholderText(m_look.filter);
     m_filter->setAccessibleName(m_look.filter);
+    m_filter->showFindShortcut();
     m_list->setObjectName(m_name + QLatin1String("List"));
     m_list->setAccessibleName(m_look.title);
     m_nothing->setObjectName(m_name + QLatin1String("Nothing"));

@@ -2,8 +2,9 @@
 #include "ui/workspace/sheet.h"
 
 #include "ui/widgets/accessibility.h"
+#include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/framerow.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/confirmationfield.h"
@@ -16,22 +17,16 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
-#include <QScrollArea>
 
 namespace etcdscope {
-
-namespace {
-constexpr int edge = 12; // above the first part and below the last
-}
 
 Sheet::Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *parent)
     : QWidget(parent)
     , m_target(target)
     , m_kind(kind)
+    , m_card(new Card(this))
     , m_title(makeSentences(name + QStringLiteral("Title"), this))
     , m_loss(new MessageBar(this))
-    , m_page(new QVBoxLayout)
-    , m_buttons(new FrameRow(FrameRow::Kind::Actions, this))
     , m_back(new QPushButton(tr("Cancel"), this))
     , m_confirm(new QPushButton(this))
 {
@@ -42,19 +37,14 @@ Sheet::Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *paren
     m_confirm->setObjectName(name + QStringLiteral("Confirm"));
     m_confirm->setAutoDefault(false);
     setButtonRole(*m_confirm, ButtonRole::Main);
-    m_buttons->parts().addStretch(1);
-    m_buttons->parts().addWidget(m_back);
-    m_buttons->parts().addWidget(m_confirm);
-    m_page->setContentsMargins(0, edge, 0, edge);
-    m_page->setSpacing(8);
+    m_card->buttons().addWidget(m_back);
+    m_card->buttons().addWidget(m_confirm);
     add(new TargetHeader(target, this));
     add(m_title);
     add(m_loss);
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addLayout(m_page, 1);
-    layout->addWidget(m_buttons);
+    layout->addWidget(m_card);
     m_confirm->setFocusPolicy(Qt::TabFocus);
     m_confirm->installEventFilter(this);
     m_back->installEventFilter(this);
@@ -73,16 +63,12 @@ Sheet::Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *paren
 
 void Sheet::add(QWidget *part)
 {
-    auto *const row = new QVBoxLayout;
-    row->addWidget(part);
-    add(row);
+    m_card->add(part);
 }
 
 void Sheet::add(QLayout *part)
 {
-    part->setContentsMargins(16, 0, 16, 0);
-    m_page->addLayout(part);
-    m_page->setContentsMargins(0, edge, 0, edge);
+    m_card->add(part);
 }
 
 void Sheet::add(ConfirmationField *confirmation)
@@ -92,33 +78,18 @@ void Sheet::add(ConfirmationField *confirmation)
     connect(confirmation, &ConfirmationField::changed, this, &Sheet::check);
 }
 
-void Sheet::addField(const QString &label, QWidget *field)
+void Sheet::addField(const QString &label, QWidget *field, QWidget *beside)
 {
-    constexpr int fieldWidth = 420;
-    QLabel *const name = plainLabel(label, this);
-    name->setBuddy(field);
-    field->setMaximumWidth(fieldWidth);
-    add(name);
-    add(field);
+    if (!m_form) {
+        m_form = new FormLayout;
+        add(m_form);
+    }
+    beside ? m_form->addRow(label, field, beside) : m_form->addRow(label, field);
 }
 
 void Sheet::addWide(QWidget *part)
 {
-    m_page->addWidget(part, 1);
-    m_page->setContentsMargins(0, edge, 0, 0); // until something stands below
-}
-
-void Sheet::makeScrollable()
-{
-    auto *const content = new QWidget;
-    layout()->removeItem(m_page);
-    content->setLayout(m_page);
-    static_cast<QVBoxLayout *>(layout())->insertWidget(0, inScrollArea(content, this), 1);
-}
-
-void Sheet::addSpace()
-{
-    m_page->addStretch(1);
+    m_card->addWide(part);
 }
 
 QPushButton *Sheet::addSideButton(const QString &text, const QString &name)
@@ -126,7 +97,7 @@ QPushButton *Sheet::addSideButton(const QString &text, const QString &name)
     auto *const button = new QPushButton(text, this);
     button->setObjectName(name);
     button->setAutoDefault(true); // Enter presses it while it has the focus
-    m_buttons->parts().insertWidget(0, button);
+    m_card->buttons().insertWidget(0, button);
     return button;
 }
 

@@ -6,17 +6,17 @@
 
 class QLabel;
 class QPushButton;
-class QVBoxLayout;
 
 namespace etcdscope {
 
+class Card;
 class ConfirmationField;
-class FrameRow;
+class FormLayout;
 class MessageBar;
 class WriteTarget;
 
-/// The frame for every question that comes before a change. From top to bottom: the cluster that will be
-/// changed, a title, the parts that the question adds, and two buttons. The first button cancels.
+/// The Card for every question that comes before a change. From top to bottom: the environment of the
+/// cluster, a title, the parts that the question adds, and two buttons. The first button cancels.
 ///
 /// The keyboard works the same everywhere:
 /// - Escape leaves the sheet. What was typed is kept: see setAside().
@@ -41,8 +41,6 @@ public:
 
     /// Leaves the sheet as Escape does.
     void putAside();
-    /// Lets the parts scroll where they do not fit. The buttons stay in view. Call it once.
-    void makeScrollable();
     /// Says that confirming writes nothing. Then it works in a read-only session, and needs no typing.
     void setWritesNothing() { m_writes = false; }
     [[nodiscard]] bool writes() const { return m_writes; }
@@ -57,15 +55,14 @@ signals:
 protected:
     /// Adds a part below the earlier ones and above the buttons.
     void add(QWidget *part);
-    /// Adds a part that takes all the room that is left, from edge to edge.
+    /// See Card::addWide().
     void addWide(QWidget *part);
     void add(QLayout *part);
-    /// Adds a field with its label above it. `label` has a mnemonic.
-    void addField(const QString &label, QWidget *field);
+    /// Adds a row to the form, which stands where its first row was added. See FormLayout::addRow().
+    void addField(const QString &label, QWidget *field, QWidget *beside = nullptr);
     /// Adds the confirmation field. Enter in this field moves to the button.
     void add(ConfirmationField *confirmation);
-    /// Adds empty space, which takes all the room that is left.
-    void addSpace();
+    void addSpace() {}
     /// Adds a button at the other end of the row of buttons.
     QPushButton *addSideButton(const QString &text, const QString &name);
 
@@ -100,10 +97,10 @@ private:
     WriteTarget &m_target;
     const Kind m_kind;
     bool m_writes = true;
+    Card *m_card;
+    FormLayout *m_form = nullptr;
     QLabel *m_title;
     MessageBar *m_loss; // asks before something typed is lost
-    QVBoxLayout *m_page;
-    FrameRow *m_buttons;
     QPushButton *m_back;
     QPushButton *m_confirm;
     ConfirmationField *m_confirmation = nullptr;

@@ -54,7 +54,6 @@ void SheetStack::present(Sheet *sheet)
     if (m_sheet)
         closeSheet();
     m_sheet = sheet;
-    sheet->makeScrollable();
     m_stack->addWidget(sheet);
     orderTabsByLayout(*parentWidget());
     connect(sheet, &Sheet::cancelled, this, &SheetStack::closeSheet);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/targetheader.h"
 
+#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/plaintext.h"
 #include "ui/workspace/environmentbadge.h"
 #include "ui/workspace/writetarget.h"
 
@@ -20,18 +20,17 @@ TargetHeader::TargetHeader(WriteTarget &target, QWidget *parent)
     setObjectName(QStringLiteral("targetHeader"));
     auto *const badge = new EnvironmentBadge(target.environment(), this);
     m_hasEnvironment = !badge->text().isEmpty();
-    auto *const name = plainLabel(target.name(), this);
-    name->setObjectName(QStringLiteral("targetName"));
-    name->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    target.showText(name, [name](const QString &text) { name->setToolTip(plainToolTip(text)); });
-    name->setVisible(m_hasEnvironment);
+    auto *const address = new CutLabel(this);
+    address->setObjectName(QStringLiteral("targetAddress"));
+    target.showText(address, [address, &target](const QString &) { address->setText(target.address()); });
+    address->setVisible(m_hasEnvironment);
     m_locked->setObjectName(QStringLiteral("targetLocked"));
     m_locked->setClosable(false);
 
     auto *const row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(badge);
-    row->addWidget(name, 1);
+    row->addWidget(address, 1);
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(8);

@@ -8,7 +8,7 @@ namespace etcdscope {
 class MessageBar;
 class WriteTarget;
 
-/// Shown above everything that can change a cluster: the environment and the name of the cluster. In a
+/// Shown above everything that can change a cluster: the environment and the address of the cluster. In a
 /// read-only session it also says that nothing can be changed, and how to allow it. Takes no space when there
 /// is nothing to say.
 class TargetHeader final : public QWidget

@@ -8,8 +8,6 @@
 
 #include <QStringList>
 
-#include <utility>
-
 namespace etcdscope {
 
 WriteTarget::WriteTarget(Session &session, QObject *parent, std::optional<Api> api)
@@ -18,33 +16,42 @@ WriteTarget::WriteTarget(Session &session, QObject *parent, std::optional<Api> a
     , m_api(api)
     , m_name(session.name())
     , m_environment(session.settings().environment)
-    , m_text(describe())
 {
     connect(&session, &Session::readOnlyChanged, this, &WriteTarget::changed);
-    connect(&session, &Session::endpointChanged, this, &WriteTarget::updateText);
-    connect(&session, &Session::linkAdded, this, &WriteTarget::updateText);
+    connect(&session, &Session::endpointChanged, this, &WriteTarget::textChanged);
+    connect(&session, &Session::linkAdded, this, &WriteTarget::textChanged);
 }
 
-QString WriteTarget::describe() const
+QString WriteTarget::text() const
+{
+    constexpr qsizetype half = 14;
+    const QList<uint> letters = m_name.toUcs4();
+    const auto part = [&letters](qsizetype from) {
+        return QString::fromUcs4(reinterpret_cast<const char32_t *>(letters.constData()) + from, half);
+    };
+    const QString name =
+        letters.size() > 2 * half + 2 ? part(0) + u'…' + part(letters.size() - half) : m_name;
+    return m_api == Api::V2 && m_session.links().size() > 1 ? tr("%1 (v2)").arg(name) : name;
+}
+
+QString WriteTarget::address() const
+{
+    const QUrl endpoint = m_session.endpointInUse();
+    return endpoint.isEmpty() || m_name.contains(endpoint.authority()) ? QString() : endpointVia(m_session);
+}
+
+QString WriteTarget::fullText() const
 {
     QStringList more;
     if (m_api && m_session.links().size() > 1)
         more += *m_api == Api::V2 ? tr("v2 keys") : tr("v3 keys");
-    const QString endpoint = m_session.endpointInUse().toString();
-    if (!endpoint.isEmpty() && m_name != endpoint && !m_name.contains(m_session.endpointInUse().authority()))
-        more += endpointVia(m_session);
+    if (const QString endpoint = address(); !endpoint.isEmpty())
+        more += endpoint;
     if (const QString label = environmentLabel(m_environment); !label.isEmpty())
         more += label;
     return more.isEmpty() ? m_name
                           : tr("%1 (%2)", "cluster, API, endpoint and environment")
                                 .arg(m_name, more.join(tr(", ", "between endpoint and environment")));
-}
-
-void WriteTarget::updateText()
-{
-    const QString before = std::exchange(m_text, describe());
-    if (m_text != before)
-        emit textChanged();
 }
 
 bool WriteTarget::asksToType(qint64 keys) const

@@ -23,20 +23,25 @@ class WriteTarget final : public QObject
 public:
     static constexpr qint64 mostWithoutTyping = 100; ///< number of keys
 
-    /// `session` is borrowed and must outlive this object. `api` says whose keys are written. text() names it
-    /// while the session has keys of another API too.
+    /// `session` is borrowed and must outlive this object. `api` says whose keys are written. The texts name
+    /// it while the session has keys of another API too.
     explicit WriteTarget(Session &session, QObject *parent = nullptr, std::optional<Api> api = {});
 
     /// The cluster's name, which the user types to confirm. It does not depend on the endpoint in use.
     [[nodiscard]] const QString &name() const { return m_name; }
-    /// The name with endpoint and environment: "payments (https://10.0.0.4:2379, PROD)". If the session has
-    /// both APIs: "payments (v2 keys, https://10.0.0.4:2379, PROD)".
-    [[nodiscard]] const QString &text() const { return m_text; }
-    /// Calls `show` with text(), now and after every change, until `context` is destroyed.
+    /// For titles and buttons: "payments", or "payments (v2)" if the session has both APIs. A long name loses
+    /// its middle.
+    [[nodiscard]] QString text() const;
+    /// The endpoint in use; empty if the name tells it.
+    [[nodiscard]] QString address() const;
+    /// For tooltips, and to tell two of one name apart: "payments (v3 keys, https://10.0.0.4:2379, PROD)".
+    [[nodiscard]] QString fullText() const;
+    /// Calls `show` with text(), now and whenever it or address() may have changed, until `context` is
+    /// destroyed.
     template<class Show> void showText(QObject *context, Show show)
     {
-        show(m_text);
-        connect(this, &WriteTarget::textChanged, context, [this, show] { show(m_text); });
+        show(text());
+        connect(this, &WriteTarget::textChanged, context, [this, show] { show(text()); });
     }
     [[nodiscard]] const Environment &environment() const { return m_environment; }
     /// Whether the user must type a confirmation before this many keys are deleted or moved.
@@ -57,15 +62,10 @@ signals:
     void unlockRequested();
 
 private:
-    void updateText();
-
-    [[nodiscard]] QString describe() const;
-
     Session &m_session;
     const std::optional<Api> m_api;
     const QString m_name;
     const Environment m_environment;
-    QString m_text;
 };
 
 } // namespace etcdscope

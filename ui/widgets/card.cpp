@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/widgets/card.h"
+
+#include "ui/widgets/flatshapes.h"
+#include "ui/widgets/framerow.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QPainter>
+#include <QScrollArea>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int cardEdge = 12; // above the first part and below the last
+constexpr int cardMargin = 16;
+constexpr int cardDigits = 86; // longer lines are hard to read
+
+/// Asks for the height that its content has at the present width. QScrollArea asks for a guess.
+class FittingArea final : public QScrollArea
+{
+public:
+    FittingArea(QWidget *content, QWidget *parent)
+        : QScrollArea(parent)
+    {
+        setFrameShape(QFrame::NoFrame);
+        setFocusPolicy(Qt::NoFocus);
+        setWidgetResizable(true);
+        setWidget(content);
+        content->setAutoFillBackground(false);
+        viewport()->setAutoFillBackground(false);
+    }
+
+    [[nodiscard]] QSize sizeHint() const override
+    {
+        const QSize hint = widget()->sizeHint();
+        return {hint.width(),
+                widget()->hasHeightForWidth() ? widget()->heightForWidth(width()) : hint.height()};
+    }
+    [[nodiscard]] QSize minimumSizeHint() const override { return {0, fieldHeight(fontMetrics())}; }
+
+protected:
+    bool event(QEvent *event) override
+    {
+        if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize) {
+            if (const int height = sizeHint().height(); std::exchange(m_asked, height) != height)
+                updateGeometry();
+        }
+        return QScrollArea::event(event);
+    }
+
+private:
+    int m_asked = 0;
+};
+
+} // namespace
+
+Card::Card(QWidget *parent)
+    : QWidget(parent)
+    , m_box(new QWidget(this))
+    , m_parts(new QVBoxLayout(new QWidget(m_box)))
+    , m_buttons(new FrameRow(FrameRow::Kind::Actions, m_box))
+    , m_column(new QVBoxLayout(this))
+    , m_row(new QHBoxLayout)
+{
+    m_parts->setContentsMargins(0, cardEdge, 0, cardEdge);
+    m_parts->setSpacing(8);
+    m_buttons->parts().addStretch(1);
+    auto *const inside = new QVBoxLayout(m_box);
+    inside->setContentsMargins(1, 1, 1, 1);
+    inside->setSpacing(0);
+    inside->addWidget(new FittingArea(m_parts->parentWidget(), m_box), 1);
+    inside->addWidget(m_buttons);
+    m_box->setMaximumWidth(cardDigits * fontMetrics().horizontalAdvance(u'0'));
+    m_box->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
+    m_row->setSpacing(0);
+    m_row->addWidget(m_box, 1);
+    m_row->addStretch(0);
+    m_column->setContentsMargins(cardMargin, cardMargin, cardMargin, cardMargin);
+    m_column->setSpacing(0);
+    m_column->addLayout(m_row);
+    m_column->addStretch(1);
+}
+
+void Card::add(QWidget *part)
+{
+    auto *const row = new QVBoxLayout;
+    row->addWidget(part);
+    add(row);
+}
+
+void Card::add(QLayout *part)
+{
+    part->setContentsMargins(cardMargin, 0, cardMargin, 0);
+    m_parts->addLayout(part);
+    m_parts->setContentsMargins(0, cardEdge, 0, cardEdge);
+}
+
+void Card::addWide(QWidget *part)
+{
+    m_parts->addWidget(part, 1);
+    m_parts->setContentsMargins(0, cardEdge, 0, 0); // until something stands below
+    if (std::exchange(m_isWide, true))
+        return;
+    delete m_row->takeAt(1);
+    delete m_column->takeAt(1);
+    m_column->setContentsMargins(0, 0, 0, 0);
+    m_box->layout()->setContentsMargins(0, 0, 0, 0);
+    m_box->setMaximumWidth(QWIDGETSIZE_MAX);
+    m_box->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+}
+
+QHBoxLayout &Card::buttons() const
+{
+    return m_buttons->parts();
+}
+
+void Card::paintEvent(QPaintEvent *)
+{
+    if (m_isWide)
+        return;
+    QPainter painter(this);
+    flat::drawBox(painter, m_box->geometry(), palette().color(QPalette::Base),
+                  palette().color(QPalette::Midlight));
+}
+
+} // namespace etcdscope

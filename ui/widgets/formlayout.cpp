@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/widgets/formlayout.h"
+
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QAbstractScrollArea>
+#include <QBoxLayout>
+#include <QEvent>
+#include <QGuiApplication>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+QLabel *labelOf(const QString &text, QWidget *field)
+{
+    if (text.isEmpty())
+        return nullptr;
+    QLabel *const label = plainLabel(text, field->parentWidget());
+    label->setBuddy(field);
+    return label;
+}
+
+} // namespace
+
+FieldNote::FieldNote(QWidget *field)
+    : QLabel(field->parentWidget())
+    , m_field(field)
+{
+    setTextFormat(Qt::PlainText);
+    setWordWrap(true);
+    QSizePolicy wide(QSizePolicy::Expanding, QSizePolicy::Minimum);
+    wide.setHeightForWidth(true);
+    setSizePolicy(wide);
+    setTextInteractionFlags(Qt::TextSelectableByMouse);
+    setFocusPolicy(Qt::NoFocus);
+    setObjectName(field->objectName() + QStringLiteral(".note"));
+    updateLook();
+    hide();
+}
+
+void FieldNote::explain(const QString &text)
+{
+    say(text, Look::Muted);
+}
+
+void FieldNote::complain(const QString &text)
+{
+    say(text, Look::Error);
+}
+
+void FieldNote::warn(const QString &text)
+{
+    say(text, Look::Warning);
+}
+
+void FieldNote::say(const QString &text, Look look)
+{
+    setText(text);
+    m_field->setAccessibleDescription(text);
+    setVisible(!text.isEmpty());
+    if (std::exchange(m_look, look) != look)
+        updateLook();
+}
+
+void FieldNote::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::ParentChange || event->type() == QEvent::ApplicationPaletteChange)
+        updateLook();
+    QLabel::changeEvent(event);
+}
+
+void FieldNote::updateLook()
+{
+    const Tone tone = m_look == Look::Error     ? Tone::Error
+                      : m_look == Look::Warning ? Tone::Warning
+                                                : Tone::Muted;
+    QPalette colours = QGuiApplication::palette();
+    colours.setColor(QPalette::WindowText, toneText(colours, tone, QPalette::Window));
+    setPalette(colours);
+}
+
+FormLayout::FormLayout(QWidget *parent)
+    : QGridLayout(parent)
+{
+    setColumnStretch(1, 1);
+    setHorizontalSpacing(12);
+    setVerticalSpacing(8);
+}
+
+void FormLayout::addRow(const QString &label, QWidget *field)
+{
+    addRow(labelOf(label, field), field);
+}
+
+void FormLayout::addRow(const QString &label, QWidget *field, QWidget *beside)
+{
+    auto *const both = new QHBoxLayout;
+    both->setSpacing(8);
+    both->addWidget(field);
+    both->addWidget(beside);
+    both->addStretch();
+    QLabel *const words = labelOf(label, field);
+    addRow(words, both);
+    tie(words, field);
+}
+
+void FormLayout::tie(QLabel *label, QWidget *field)
+{
+    m_labels.insert(field, label);
+    field->installEventFilter(this);
+    if (label && field->isHidden() && field->testAttribute(Qt::WA_WState_ExplicitShowHide))
+        label->hide();
+}
+
+bool FormLayout::eventFilter(QObject *field, QEvent *event)
+{
+    if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent) {
+        if (QLabel *const label = m_labels.value(field); label && label->parentWidget())
+            label->setVisible(event->type() == QEvent::ShowToParent);
+    }
+    return false;
+}
+
+void FormLayout::addRow(QLabel *label, QWidget *field)
+{
+    addWidget(field, nextRow(label), 1);
+    tie(label, field);
+    const bool hasLines = qobject_cast<QLabel *>(field) || qobject_cast<QAbstractScrollArea *>(field);
+    if (label && hasLines) // beside the first of them
+        setAlignment(label, Qt::AlignLeft | Qt::AlignTop);
+}
+
+void FormLayout::addRow(QLabel *label, QLayout *fields)
+{
+    addLayout(fields, nextRow(label), 1);
+}
+
+int FormLayout::nextRow(QLabel *label)
+{
+    const int row = m_rows++;
+    setRowStretch(row, 0);
+    setRowStretch(row + 1, 1);
+    if (label)
+        addWidget(label, row, 0, Qt::AlignLeft | Qt::AlignVCenter);
+    return row;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/workspace/apiswitch.h"
+
+#include "core/session/session.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/taborder.h"
+
+#include <QButtonGroup>
+#include <QHBoxLayout>
+#include <QToolButton>
+
+namespace etcdscope {
+
+ApiSwitch::ApiSwitch(Session &session, const QString &name, QWidget *parent)
+    : QWidget(parent)
+    , m_session(session)
+    , m_buttons(new QButtonGroup(this))
+{
+    setObjectName(name);
+    auto *const row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(0);
+    row->addStretch();
+    addButtons();
+    connect(&session, &Session::linkAdded, this, &ApiSwitch::addButtons);
+    connect(m_buttons, &QButtonGroup::idToggled, this, [this](int index, bool isChosen) {
+        if (!isChosen)
+            return;
+        setFirstFocus(*this, m_buttons->button(index));
+        emit currentIndexChanged(index);
+    });
+}
+
+void ApiSwitch::addButtons()
+{
+    const std::vector<Link *> links = m_session.links();
+    for (auto index = int(m_buttons->buttons().size()); size_t(index) < links.size(); ++index) {
+        const bool isV2 = links[size_t(index)]->api() == Api::V2;
+        auto *const button = new QToolButton(this);
+        button->setObjectName(objectName() + QLatin1String(isV2 ? "V2" : "V3"));
+        button->setToolTip(tr("The v2 and the v3 API of etcd each have their own keys and users."));
+        button->setCheckable(true);
+        button->setChecked(index == 0);
+        if (index == 0)
+            setFirstFocus(*this, button);
+        m_buttons->addButton(button, index);
+        static_cast<QHBoxLayout *>(layout())->insertWidget(index, button);
+        setCount(index, 0);
+    }
+    joinButtons(m_buttons->buttons());
+    if (links.size() < 2 || parentWidget())
+        setVisible(links.size() > 1);
+}
+
+Link &ApiSwitch::link() const
+{
+    return *m_session.links()[size_t(currentIndex())];
+}
+
+int ApiSwitch::currentIndex() const
+{
+    return m_buttons->checkedId();
+}
+
+void ApiSwitch::setCurrentIndex(int index)
+{
+    addButtons(); // the caller may have heard of a new link first
+    if (QAbstractButton *const button = m_buttons->button(index))
+        button->setChecked(true);
+}
+
+void ApiSwitch::setCount(int index, qint64 count)
+{
+    QAbstractButton *const button = m_buttons->button(index);
+    if (!button)
+        return;
+    const QString api = m_session.links()[size_t(index)]->api() == Api::V2 ? tr("v2 API") : tr("v3 API");
+    button->setText(count > 0 ? tr("%1 (%2)").arg(api, formatNumber(count)) : api);
+}
+
+} // namespace etcdscope
