@@ -101,6 +101,8 @@ etcdscope_room(
   textdirection.h
   threewayrows.cpp
   threewayrows.h
+  wrappingrow.cpp
+  wrappingrow.h
   USES
   base
   values

@@ -78,6 +78,10 @@ void FactsLabel::paintEvent(QPaintEvent *event)
         x += metrics.horizontalAdvance(text);
     };
     for (const Fact &fact : m_facts) {
+        if (x > 0 && x + metrics.horizontalAdvance(fact.text()) > width()) { // half a number would mislead
+            draw(QStringLiteral("…"), muted);
+            break;
+        }
         const qsizetype at = fact.words.indexOf(QLatin1String("%1"));
         draw(at < 0 ? fact.words : fact.words.first(at), muted);
         if (at >= 0) {

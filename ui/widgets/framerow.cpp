@@ -3,6 +3,7 @@
 
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/wrappingrow.h"
 
 #include <QButtonGroup>
 #include <QEvent>
@@ -22,13 +23,22 @@ int listRowHeight(const QFontMetrics &font)
 FrameRow::FrameRow(Kind kind, QWidget *parent)
     : QWidget(parent)
     , m_kind(kind)
-    , m_parts(new QHBoxLayout(this))
+    , m_parts(kind == Kind::Actions ? new WrappingRow(this) : new QHBoxLayout(this))
 {
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_parts->setContentsMargins(16, kind == Kind::Actions ? 1 : 0, kind == Kind::Actions ? 12 : 8,
                                 kind == Kind::Actions ? 0 : 1);
     m_parts->setSpacing(kind == Kind::Head ? 4 : 8);
-    setFixedHeight(heightOf(kind, fontMetrics()));
+    fitHeight();
+}
+
+void FrameRow::fitHeight()
+{
+    if (m_kind == Kind::Actions)
+        static_cast<WrappingRow *>(m_parts)->setHeights(heightOf(m_kind, fontMetrics()),
+                                                        fieldHeight(fontMetrics()));
+    else
+        setFixedHeight(heightOf(m_kind, fontMetrics()));
 }
 
 int FrameRow::heightOf(Kind kind, const QFontMetrics &font)
@@ -80,7 +90,7 @@ void FrameRow::paintEvent(QPaintEvent *)
 void FrameRow::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::FontChange)
-        setFixedHeight(heightOf(m_kind, fontMetrics()));
+        fitHeight();
     QWidget::changeEvent(event);
 }
 

@@ -30,7 +30,7 @@ public:
         Second,  ///< below the head: facts, or the heads of columns
         Section, ///< above a part of a list
         Tools,   ///< below these: other ways to look at the page
-        Actions  ///< below the page: what can be written, with the main button last
+        Actions  ///< below the page: what can be written, with the main button last; it wraps
     };
 
     /// `kind` also sets the margins: text begins 16 pixels from the left edge.
@@ -44,6 +44,8 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
+    void fitHeight();
+
     const Kind m_kind;
     QHBoxLayout *m_parts;
 };

@@ -6,6 +6,7 @@ etcdscope_test_classes(
   contrast
   differenceviews
   format
+  habits
   hexedits
   hexview
   messagebar
