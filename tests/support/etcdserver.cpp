@@ -12,10 +12,13 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QHostAddress>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QStandardPaths>
 #include <QStorageInfo>
 #include <QTcpSocket>
 #include <QThread>
+#include <QtEndian>
 
 #include <cerrno>
 #include <csignal>
@@ -230,6 +233,29 @@ bool EtcdServer::restoreBackup(const QStringList &arguments)
                               QStringLiteral("--initial-advertise-peer-urls=") + peer} +
                       arguments);
     return restore.waitForFinished(toolTime) && restore.exitCode() == 0 && restart();
+}
+
+bool EtcdServer::leapToRevision(qint64 revision)
+{
+    const QJsonObject answer = QJsonDocument::fromJson(etcdctl({"get", "none", "-w", "json"})).object();
+    etcdctl({"compact", "--physical", QByteArray::number(answer[u"header"][u"revision"].toInteger())});
+    stop();
+    QFile file(databasePath());
+    if (!file.open(QIODevice::ReadWrite))
+        return false;
+    // A member starts at the revision of its last compaction, if no key is newer.
+    const QByteArray database = file.readAll();
+    const auto number = qToBigEndian(revision);
+    int patched = 0;
+    for (const QByteArrayView name : {"finishedCompactRev", "scheduledCompactRev"}) {
+        for (qsizetype at = 0; (at = database.indexOf(name, at)) >= 0; ++patched) {
+            at += name.size();
+            if (!file.seek(at) || file.write(reinterpret_cast<const char *>(&number), sizeof number) < 0)
+                return false;
+        }
+    }
+    file.close();
+    return patched > 0 && restart();
 }
 
 bool EtcdServer::isRunning() const

@@ -59,6 +59,9 @@ public:
     /// the same cluster id, another history.
     /// `arguments` are further ones for `snapshot restore`.
     [[nodiscard]] bool restoreBackup(const QStringList &arguments = {});
+    /// Compacts all history and restarts at `revision`, as `--bump-revision` would. That flag is too new for
+    /// the etcd of Debian 12. Something must have been written before.
+    [[nodiscard]] bool leapToRevision(qint64 revision);
     [[nodiscard]] bool isRunning() const;
     /// TCP first, then `etcdctl endpoint health` (a linearizable read: there is a leader).
     [[nodiscard]] bool waitUntilReady(int milliseconds = 30'000);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/edit/openkey.h"
+#include "core/profiles/profilestore.h"
 #include "tests/support/etcdserver.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
@@ -24,6 +25,8 @@
 namespace etcdscope {
 
 /// Leads through every view of the whole program on a real etcd: workspaces, pages, sheets and dialogs.
+/// The connection has a name and an environment, and its revisions have eleven digits, as texts grow by
+/// these.
 class ProgramTour
 {
 protected:
@@ -56,6 +59,8 @@ protected:
         m_opened.clear();
         m_server.emplace(EtcdServer::hasV2() ? v2Options() : EtcdOptions());
         QVERIFY(m_server->start());
+        ctl("put /app/port 80");
+        QVERIFY(m_server->leapToRevision(12'345'678'900));
         // etcdctl pads an id with zeros, but the key of a lock has none.
         const QByteArray lease =
             QByteArray::number(ctl("lease grant 600").split(' ').value(1).toLongLong(nullptr, 16), 16);
@@ -67,11 +72,19 @@ protected:
                  "put /service up --lease=" + lease, "user add alice:secret", "role add readers",
                  "role grant-permission readers read /app/ --prefix", "user grant-role alice readers"})
             ctl(words);
-        CommandLine line;
-        line.endpoints = *EndpointSet::parse({QString::fromLatin1(m_server->endpoint())});
-        line.theme = theme;
-        line.size = {1'366, 700};
         m_folder.emplace();
+        Profile saved;
+        saved.name = QStringLiteral("payments-eu-central");
+        saved.endpoints = {m_server->url().toString()};
+        saved.environment.kind = Environment::Kind::Test;
+        ProfileStore connections(m_folder->filePath(QStringLiteral("profiles.json")));
+        connections.load();
+        connections.add(saved);
+        QVERIFY(connections.saveNow());
+        CommandLine line;
+        line.profile = saved.name;
+        line.theme = theme;
+        line.size = m_size;
         m_run.emplace(*m_folder, line);
         m_run->window->activateWindow();
         QTRY_VERIFY_WITH_TIMEOUT((m_view = m_run->window->currentSession()) && m_view->workspace("access") &&
@@ -347,6 +360,7 @@ protected:
     std::optional<ProgramRun> m_run;
     SessionView *m_view = nullptr;
     QSet<QByteArray> m_opened; // ids of actions
+    QSize m_size{1'366, 700};  ///< of the window
     int m_views = 0;
 };
 

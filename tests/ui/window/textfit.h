@@ -7,12 +7,15 @@
 #include <QAbstractButton>
 #include <QComboBox>
 #include <QHeaderView>
+#include <QRegularExpression>
 #include <QToolButton>
 
 namespace etcdscope {
 
 /// What a window gets of a screen of 1366x768, beside a panel and its own title.
 inline constexpr QSize smallScreen(1'366, 700);
+/// The same at 150 %.
+inline constexpr QSize enlargedScreen(910, 466);
 
 /// The text that a widget has to show whole; empty if it has none. A CutLabel has its text in a tooltip too.
 inline QString textToFit(const QWidget &widget)
@@ -34,7 +37,10 @@ inline bool isTooSmall(const QWidget &widget, const QString &text)
         return label->heightForWidth(label->width()) > label->height() + 2;
     if (label || widget.inherits("QCheckBox") || widget.inherits("QRadioButton"))
         return widget.sizeHint().width() > widget.width() + 1;
-    const int frame = widget.inherits("QComboBox") ? 30 : 2;
+    const auto *const button = qobject_cast<const QAbstractButton *>(&widget);
+    const bool hasIconBeside = button && !button->icon().isNull() &&
+                               widget.property("toolButtonStyle").toInt() != Qt::ToolButtonTextUnderIcon;
+    const int frame = widget.inherits("QComboBox") ? 30 : hasIconBeside ? button->iconSize().width() + 6 : 2;
     return widget.fontMetrics().size(0, withoutMnemonic(text)).width() + frame > widget.width();
 }
 
@@ -53,8 +59,29 @@ inline bool isCutOff(const QWidget &widget)
     return false;
 }
 
-/// Returns a line for each visible text in a window that a person cannot read whole.
-inline QStringList textsThatDoNotFit(const QWidget &window)
+/// The cells on screen that are a number and lose some of it.
+inline QStringList cutNumbers(const QAbstractItemView &view)
+{
+    static const QRegularExpression number(QStringLiteral("^(r |v2 )?[0-9][0-9.,]*( .?i?B)?$"));
+    QStringList cut;
+    for (int y = 2; y < view.viewport()->height(); y += 12) {
+        const QModelIndex row = view.indexAt({view.viewport()->width() / 2, y});
+        for (int column = 0; row.isValid() && column < view.model()->columnCount(row.parent()); ++column) {
+            const QModelIndex cell = row.siblingAtColumn(column);
+            const QString text = cell.data().toString();
+            const int width = view.visualRect(cell).width();
+            if (width > 0 && number.match(text).hasMatch() &&
+                view.fontMetrics().horizontalAdvance(text) + 12 > width)
+                cut += view.model()->headerData(column, Qt::Horizontal).toString();
+        }
+    }
+    cut.removeDuplicates();
+    return cut;
+}
+
+/// Returns a line for each visible text in a window that a person cannot read whole. `screen` is the room
+/// that the window has.
+inline QStringList textsThatDoNotFit(const QWidget &window, QSize screen = smallScreen)
 {
     QStringList faults;
     const auto note = [&faults](const QWidget &widget, const char *fault, const QString &text) {
@@ -63,7 +90,7 @@ inline QStringList textsThatDoNotFit(const QWidget &window)
                            widget.parentWidget() ? widget.parentWidget()->objectName() : QString(),
                            QLatin1String(fault), text.left(60));
     };
-    if (window.width() > smallScreen.width() || window.height() > smallScreen.height())
+    if (window.width() > screen.width() || window.height() > screen.height())
         note(window, "is larger than the screen",
              QStringLiteral("%1x%2").arg(window.width()).arg(window.height()));
     for (const QWidget *widget : window.findChildren<QWidget *>()) {
@@ -73,6 +100,10 @@ inline QStringList textsThatDoNotFit(const QWidget &window)
             note(*widget, "is too small", text);
         else if (!text.isEmpty() && isCutOff(*widget))
             note(*widget, "is cut off", text);
+        if (const auto *const view = qobject_cast<const QAbstractItemView *>(widget)) {
+            for (const QString &column : cutNumbers(*view))
+                note(*widget, "cuts a number", column);
+        }
         const auto *const head = qobject_cast<const QHeaderView *>(widget);
         for (int i = 0; head && head->orientation() == Qt::Horizontal && i < head->count(); ++i) {
             const QString title = head->model()->headerData(i, Qt::Horizontal).toString();

@@ -61,17 +61,19 @@ struct SmallScreenApplication final : SmallScreen, QApplication
 
 } // namespace
 
-/// Every page of the program in every language, on a small screen. With ETCDSCOPE_PICTURES=folder, a picture
-/// of each page is saved there.
+/// Every page of the program in every language, on a small screen, also at 150 %. With
+/// ETCDSCOPE_PICTURES=folder, a picture of each page is saved there.
 class TestLanguages : public QObject, private ProgramTour
 {
     Q_OBJECT
 
     void examine(QWidget &window, const QString &view) override
     {
-        for (const QString &fault : textsThatDoNotFit(window)) {
+        if (!window.inherits("QMenu") && window.parentWidget()) // as a window manager does
+            window.resize(window.size().boundedTo(m_size));
+        for (const QString &fault : textsThatDoNotFit(window, m_size)) {
             // An answer may have changed the text just now.
-            const auto isMended = [&] { return !textsThatDoNotFit(window).contains(fault); };
+            const auto isMended = [&] { return !textsThatDoNotFit(window, m_size).contains(fault); };
             if (!m_faults.contains(fault) && !QTest::qWaitFor(isMended, 200))
                 m_faults.insert(fault, view);
         }
@@ -106,7 +108,7 @@ private slots:
     void everyTextFits_data()
     {
         QTest::addColumn<QByteArray>("row");
-        for (const char *row : {"longer", "de", "zh_CN", "mirrored"})
+        for (const char *row : {"longer", "de-150", "zh_CN-150", "mirrored"})
             QTest::newRow(row) << QByteArray(row);
     }
 
@@ -114,7 +116,8 @@ private slots:
     {
         QFETCH(QByteArray, row);
         const Language language(
-            QString::fromLatin1(row == "longer" || row == "mirrored" ? "en" : row.constData()));
+            QString::fromLatin1(row == "longer" || row == "mirrored" ? "en" : row.split('-')[0].constData()));
+        m_size = row.endsWith("-150") ? enlargedScreen : smallScreen;
         LongerEnglish longer;
         if (row == "longer")
             QApplication::installTranslator(&longer);
