@@ -233,9 +233,9 @@ void SessionView::setSecret(SecretKind kind, const QString &secret)
 void SessionView::setKept(bool kept)
 {
     m_connecting->setEditable(kept);
-    ActionRegistry::setUnavailableIf(m_keep,
-                                     {{m_session->snapshot() != nullptr, tr("A snapshot is no connection.")},
-                                      {kept, tr("This connection is already saved.")}});
+    ActionRegistry::setUnavailableIf(
+        m_keep, {{m_session->snapshot() != nullptr, tr("A snapshot cannot be saved as a connection.")},
+                 {kept, tr("This connection is already saved.")}});
     updateNow();
 }
 

@@ -211,9 +211,9 @@ QString localReadText(Link &link)
     const std::optional<MemberStatus> &status = link.pulse().status();
     if (!link.keys().store().readsLocally())
         return {};
-    return status ? StoreWords::tr("as %1 has it, may be stale")
+    return status ? StoreWords::tr("read from %1, may be stale")
                         .arg(shortName(link.memberName(status->memberId).toUtf8()))
-                  : StoreWords::tr("as one member has it, may be stale");
+                  : StoreWords::tr("read from one member, may be stale");
 }
 
 qint64 readPosition(QString text)

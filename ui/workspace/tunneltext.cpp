@@ -80,7 +80,7 @@ std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
         return {tr("Kubernetes could not carry the connection to the pod."),
                 tr("If this happens again, check the pod and its node.")};
     case NotForwarded:
-        return {tr("kubectl leads only to the first endpoint."), tr("Remove the other endpoints.")};
+        return {tr("kubectl forwards only the first endpoint."), tr("Remove the other endpoints.")};
     }
     return {tr("%1 has ended.", "a program").arg(program), {}};
 }

@@ -69,7 +69,7 @@ private slots:
             QTest::keyClick(w->window.focusWidget(), Qt::Key_Tab);
         QCOMPARE(w->window.focusWidget(), w->part("clusterMore"));
         QVERIFY(w->trigger("cluster.readLocally"));
-        ETCDSCOPE_SOON(w->view->summary().state.endsWith(u"has it, may be stale"));
+        ETCDSCOPE_SOON(w->view->summary().state.endsWith(u", may be stale"));
     }
 
     void chartsAreRecordedPausedAndExported()
