@@ -91,7 +91,7 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     if (!m_stateFolder.isEmpty())
         m_caches = new CacheShelf(m_stateFolder, m_profiles->store, this);
     m_snapshots = std::make_unique<SnapshotOpener>(*m_window);
-    connect(m_window.get(), &MainWindow::snapshotRequested, m_snapshots.get(), &SnapshotOpener::ask);
+    connect(m_window.get(), &MainWindow::fileRequested, m_snapshots.get(), &SnapshotOpener::ask);
     connect(m_snapshots.get(), &SnapshotOpener::ready, this, &Application::snapshotReady);
     connect(m_snapshots.get(), &SnapshotOpener::failed, this, &Application::snapshotFailed);
     if (!m_stateFolder.isEmpty() && !(m_commandLine.opensSession() && m_commandLine.runsAnErrand())) {

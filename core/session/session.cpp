@@ -105,10 +105,18 @@ void Session::enterOpen()
     const bool isFirstTime = !std::exchange(m_wasOpened, true);
     // Set the state first: slots of the feed's signals look at it, and may change it.
     m_state = State::Open;
-    forEachOpenLink([this](Link &link) { link.start(m_settings.loadMode); });
+    forEachOpenLink([this](Link &link) { startLink(link); });
     if (isFirstTime)
         emit opened();
     emit stateChanged();
+}
+
+void Session::startLink(Link &link) const
+{
+    if (m_settings.loadsKeys)
+        link.start(m_settings.loadMode);
+    else
+        link.pulse().start();
 }
 
 void Session::setLoadMode(LoadMode mode)

@@ -156,6 +156,7 @@ private:
     void addV2();
     void addLink(std::unique_ptr<Link> link);
     void enterOpen();
+    void startLink(Link &link) const;
     /// Calls `act` for each link. A slot may close the session meanwhile; then the other links are skipped.
     template<class Act> void forEachOpenLink(Act act);
     void followLogin(Link &link);

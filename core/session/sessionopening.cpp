@@ -120,7 +120,7 @@ void Session::v2Found()
     if (m_state == State::Open) {
         addV2();
         Link *const added = linkOf(Api::V2);
-        added->start(m_settings.loadMode);
+        startLink(*added);
         emit linkAdded(added);
         emit statusChanged();
     } else if (m_settings.api == Profile::ApiChoice::V2 || (m_state == State::Connecting && m_v3Error)) {

@@ -40,6 +40,7 @@ struct SessionSettings
     bool keepWork = true;      ///< whether drafts, journal and key names may be saved on disk
     QUuid profile = {};        ///< null = opened by its address, without a profile
     bool isFromOthers = false; ///< as Profile::isFromOthers
+    bool loadsKeys = true;     ///< false = opening only asks for the status of the cluster
 };
 
 } // namespace etcdscope

@@ -96,6 +96,8 @@ void CopyPage::present(const TransferRequest &request, const KeySpace &to)
     m_source->choose(request.kind == TransferRequest::Kind::Import ? nullptr : request.keys, request.prefix,
                      request.selection);
     m_destination->choose(&to, request.prefix);
+    if (!request.file.isEmpty())
+        m_source->setFile(request.file);
     if (m_source->keys() && !m_source->keys()->store().features().changes) // restoring is to overwrite
         m_existing->setCurrentIndex(int(CopyChoices::Existing::OverwriteUnchanged));
 }

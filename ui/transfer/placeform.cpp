@@ -145,6 +145,11 @@ void PlaceForm::choose(const KeySpace *keys, const QByteArray &prefix, const Key
     restore(keys, prefix, {.ranges = selection});
 }
 
+void PlaceForm::setFile(const QString &path)
+{
+    m_file->setPath(path);
+}
+
 void PlaceForm::restore(const KeySpace *keys, const QByteArray &prefix, const SourceChoice &choice)
 {
     const bool isClosed = !keys && choice.file.isEmpty() && !choice.ranges.isEmpty();

@@ -45,6 +45,8 @@ public:
     /// `keys` null = a file. Keys outside of a `selection` that is not empty are left out, until the user
     /// changes the key space or the prefix.
     void choose(const KeySpace *keys, const QByteArray &prefix, const KeyRanges &selection = {});
+    /// Enters the path, as if the user had chosen it. Only for a form that offers a file.
+    void setFile(const QString &path);
     /// Shows what a copy has stored.
     void restore(const KeySpace *keys, const QByteArray &prefix, const SourceChoice &choice);
     /// Takes this prefix unless the user has typed one here.

@@ -249,6 +249,23 @@ QPainterPath pathOf(Glyph glyph)
         return lockPath(false);
     case Glyph::Folder:
         return folderPath();
+    case Glyph::File:
+        return strokes({{{3.5, 1.5}, {9.5, 1.5}, {12.5, 4.5}, {12.5, 14.5}, {3.5, 14.5}, {3.5, 1.5}},
+                        {{9.5, 1.5}, {9.5, 4.5}, {12.5, 4.5}}});
+    case Glyph::Plug: {
+        QPainterPath plug = strokes({{{6, 1.5}, {6, 4.5}}, {{10, 1.5}, {10, 4.5}}, {{8, 11.5}, {8, 14.5}}});
+        plug.moveTo(3.5, 4.5);
+        plug.arcTo(3.5, 2.5, 9, 9, 180, 180);
+        plug.lineTo(12.5, 4.5);
+        plug.closeSubpath();
+        return plug;
+    }
+    case Glyph::Refresh: {
+        QPainterPath arrow = strokes({{{13.6, 2.7}, {13.3, 6}, {10, 5.8}}});
+        arrow.arcMoveTo(2.3, 2.3, 11.4, 11.4, 20);
+        arrow.arcTo(2.3, 2.3, 11.4, 11.4, 20, 315);
+        return arrow;
+    }
     case Glyph::Search:
         return searchPath();
     case Glyph::GoTo:

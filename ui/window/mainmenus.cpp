@@ -78,7 +78,8 @@ void MainWindow::addFileActions()
         return addWindowAction(id, text, tr("File"), section, keys);
     };
     QAction *open = add("file.open", tr("&Open Connection…"), MenuSection::Open, Qt::CTRL | Qt::Key_O);
-    QAction *snapshot = add("file.openSnapshot", tr("Open &Snapshot…"), MenuSection::Open);
+    QAction *file =
+        add("file.openFile", tr("Open a &File…"), MenuSection::Open, Qt::CTRL | Qt::SHIFT | Qt::Key_O);
     QAction *playground = add("file.playground", tr("Open &Playground"), MenuSection::Open);
     QAction *closeTab = add("file.closeTab", tr("&Close Tab"), MenuSection::Tabs, Qt::CTRL | Qt::Key_W);
     m_restores = add("file.restoreSessions", tr("&Restore Sessions at Start"), MenuSection::Tabs);
@@ -89,7 +90,7 @@ void MainWindow::addFileActions()
     QAction *quit = add("file.quit", tr("&Quit"), MenuSection::Quit, Qt::CTRL | Qt::Key_Q);
     quit->setMenuRole(QAction::QuitRole);
     connect(open, &QAction::triggered, this, &MainWindow::showStartPage);
-    connect(snapshot, &QAction::triggered, this, &MainWindow::snapshotRequested);
+    connect(file, &QAction::triggered, this, &MainWindow::fileRequested);
     connect(playground, &QAction::triggered, this, &MainWindow::requestPlayground);
     connect(closeTab, &QAction::triggered, this, &MainWindow::closeCurrentTab);
     connect(quit, &QAction::triggered, this, &QWidget::close);

@@ -155,12 +155,12 @@ StartPage *MainWindow::showStartPage()
 {
     if (!m_startPage) {
         m_startPage = new StartPage(m_tabs);
-        m_tabs->addTab(m_startPage, tr("Connections"));
+        m_tabs->addTab(m_startPage, tr("Start", "the tab of the start page"));
         addCloseButton(m_startPage);
         connect(m_startPage, &StartPage::openRequested, this, &MainWindow::openRequested);
         connect(m_startPage, &StartPage::playgroundRequested, this, &MainWindow::playgroundRequested);
         connect(m_startPage, &StartPage::playgroundCancelled, this, &MainWindow::playgroundCancelled);
-        connect(m_startPage, &StartPage::snapshotRequested, this, &MainWindow::snapshotRequested);
+        connect(m_startPage, &StartPage::fileRequested, this, &MainWindow::fileRequested);
         emit startPageMade(m_startPage);
         fillMenus(); // with the actions of its parts
     }

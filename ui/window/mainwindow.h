@@ -81,8 +81,8 @@ signals:
     void openRequested(const etcdscope::EndpointSet &endpoints, const QList<QUrl> &older);
     void playgroundRequested();
     void playgroundCancelled();
-    /// The user wants to choose a snapshot file.
-    void snapshotRequested();
+    /// The user wants to choose a file to open.
+    void fileRequested();
     /// Emitted for every new start page, so that others can add their parts to it.
     void startPageMade(etcdscope::StartPage *page);
     void themeChosen(etcdscope::ThemeChoice theme);

@@ -205,7 +205,7 @@ QWidget *StartPage::buildSnapshot()
     m_snapshotCancel->setObjectName(QStringLiteral("start.snapshotCancel"));
     m_snapshotCancel->setAccessibleName(tr("Cancel"));
     m_snapshotCancel->setAccessibleDescription(tr("Stops reading the snapshot"));
-    connect(m_snapshot, &QPushButton::clicked, this, &StartPage::snapshotRequested);
+    connect(m_snapshot, &QPushButton::clicked, this, &StartPage::fileRequested);
     connect(m_snapshotCancel, &QPushButton::clicked, this, &StartPage::snapshotCancelled);
 
     auto *row = new QHBoxLayout;

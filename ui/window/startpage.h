@@ -52,7 +52,7 @@ signals:
     void openRequested(const etcdscope::EndpointSet &endpoints, const QList<QUrl> &older);
     void playgroundRequested();
     void playgroundCancelled();
-    void snapshotRequested();
+    void fileRequested();
     void snapshotCancelled();
 
 protected:

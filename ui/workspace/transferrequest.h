@@ -5,6 +5,8 @@
 #include "core/store/entry.h"
 #include "core/store/keyranges.h"
 
+#include <QString>
+
 namespace etcdscope {
 
 class KeySpace;
@@ -26,6 +28,7 @@ struct TransferRequest
     KeyRanges selection = {}; ///< empty = all keys with the prefix
     KeyPattern search = {};   ///< for Export; empty = all keys
     bool searchesValues = false;
+    QString file = {}; ///< for Import; empty = the user has still to choose it
 };
 
 } // namespace etcdscope

@@ -191,7 +191,7 @@ void TestMainWindow::menusFollowTheTab()
             found += one->isSeparator() ? QStringLiteral("-") : ActionRegistry::plainTextOf(one);
         return found.join(u'|');
     };
-    QCOMPARE(entries(0), QStringLiteral("Open Connection…|Open Snapshot…|Open Playground|-|Close Tab|"
+    QCOMPARE(entries(0), QStringLiteral("Open Connection…|Open a File…|Open Playground|-|Close Tab|"
                                         "Restore Sessions at Start|-|Quit"));
     QVERIFY(!menus[4]->isEnabled()); // there is no cluster
     addSession();

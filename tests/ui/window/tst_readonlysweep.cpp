@@ -37,7 +37,7 @@ const QSet<QByteArray> actionsThatWrite{
     "keys.rename", "keys.duplicate", "changes.apply", "changes.undoWrite", "changes.redoWrite"};
 const QSet<QByteArray> actionsThatDoNot{"file.open",
                                         "file.playground",
-                                        "file.openSnapshot",
+                                        "file.openFile",
                                         "file.restoreSessions",
                                         "edit.undo",
                                         "edit.redo",

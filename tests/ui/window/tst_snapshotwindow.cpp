@@ -79,7 +79,7 @@ class TestSnapshotWindow : public QObject
 
     void openFromMenu(const QString &path) const
     {
-        action("file.openSnapshot")->trigger();
+        action("file.openFile")->trigger();
         choose(path);
     }
 
