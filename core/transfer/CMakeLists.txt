@@ -9,6 +9,8 @@ etcdscope_room(
   exportformat.h
   exportlines.cpp
   exportlines.h
+  exportpreview.cpp
+  exportpreview.h
   exportrun.cpp
   exportrun.h
   filesource.cpp

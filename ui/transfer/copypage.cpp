@@ -5,6 +5,7 @@
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/transfertext.h"
+#include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/glyphs.h"
@@ -19,15 +20,17 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QLayout>
+#include <QFileInfo>
+#include <QLabel>
 #include <QPushButton>
+#include <QVBoxLayout>
 
 #include <utility>
 
 namespace etcdscope {
 
-CopyPage::CopyPage(OpenPlaces &places, Workspace &workspace)
-    : SurveyPage(QStringLiteral("copy"), places, &workspace)
+CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
+    : SurveyPage(QStringLiteral("copy"), places, parent)
     , m_existing(new QComboBox(this))
     , m_expiring(new QComboBox(this))
     , m_directories(new QCheckBox(tr("Empty &directories become keys"), this))
@@ -37,15 +40,16 @@ CopyPage::CopyPage(OpenPlaces &places, Workspace &workspace)
     , m_stage(addButton(tr("Stage"), "Stage"))
     , m_copy(addButton(tr("Copy…"), "Start"))
 {
-    setSides(new PlaceForm(QStringLiteral("from"), tr("F&rom"), tr("&Prefix"), places,
-                           {.isSource = true, .hasFile = true}, this),
-             new PlaceForm(QStringLiteral("to"), tr("&To"), tr("New prefi&x"), places, {.only = &workspace},
-                           this));
+    setSides(
+        new PlaceForm(QStringLiteral("from"), tr("F&rom"), tr("&Prefix"), places,
+                      {.isSource = true, .hasFile = true}, this),
+        new PlaceForm(QStringLiteral("to"), tr("&To"), tr("New prefi&x"), places, {.only = &session}, this));
     addChoices();
-    for (NoteLine *const note : {m_warning, m_effect}) {
-        note->setContentsMargins(16, 3, 12, 3);
-        m_list->layout()->addWidget(note);
-    }
+    auto *const notes = new QVBoxLayout;
+    notes->setSpacing(0);
+    notes->addWidget(m_warning);
+    notes->addWidget(m_effect);
+    card().add(notes);
     setButtonRole(*m_copy, ButtonRole::Main);
     for (const PlaceForm *const side : {m_source, m_destination})
         connect(side, &PlaceForm::entered, m_preview, &QPushButton::click);
@@ -67,10 +71,10 @@ void CopyPage::addChoices()
     m_existing->setObjectName(QStringLiteral("copyExisting"));
     m_existing->addItems({tr("Skip them"), tr("Overwrite, unless conflicting"), tr("Overwrite always")});
     m_existing->setToolTip(
-        tr("A key is conflicting if it was written after the preview. In the cluster that the "
-           "source comes from, also if it was written after the source's revision."));
+        tr("A key is conflicting if somebody wrote it after the preview. When keys are copied into the "
+           "cluster that they come from, a write after the source's revision counts too."));
     m_expiring->setObjectName(QStringLiteral("copyExpiring"));
-    m_expiring->addItems({tr("Same time to live"), tr("Never expire"), tr("Leave them out")});
+    m_expiring->addItems({tr("Keep their TTL"), tr("Copy without a TTL"), tr("Skip them")});
     m_directories->setObjectName(QStringLiteral("copyDirectories"));
     m_directories->setToolTip(
         tr("The v3 API has no directories. Such a key ends with “/” and has an empty value."));
@@ -115,7 +119,7 @@ QString CopyPage::problem() const
         return tr("Enter another prefix, or an older revision.");
     // Without a history, a copy that is resumed would read what it has written.
     if (m_source->keys() == keys && to.startsWith(from) && !keys->store().features().history)
-        return tr("The new prefix must not lie within the source.");
+        return tr("The new prefix must not begin with the prefix of the source.");
     return {};
 }
 
@@ -140,16 +144,13 @@ void CopyPage::refresh()
         found ? TransferText::warnings(*found, choices(), m_destination->keys()->journal().byteLimit())
               : QString());
     if (!isWorking())
-        found ? status().setFacts(TransferText::counts(*found))
-              : status().setSentence(m_run ? QString() : problem());
-    if (m_run)
-        return m_list->showNothing(m_run->isActive() ? tr("Copying…") : tr("The copy is not finished"), {});
+        status().setText(found ? TransferText::counts(*found) : m_run ? QString() : problem());
+    if (m_run || isWorking()) // the card or the message says what is going on
+        return m_list->showNothing({}, {});
     if (!found)
-        return m_list->showNothing(isWorking() ? tr("Comparing…")
-                                               : tr("Import a file, or copy keys into this cluster"),
-                                   isWorking() ? QString()
-                                               : tr("The preview writes nothing. To copy from another "
-                                                    "cluster or a snapshot, open it in another tab."));
+        return m_list->showNothing(tr("Import a file, or copy keys into this cluster"),
+                                   tr("The preview writes nothing. To copy from another "
+                                      "cluster or a snapshot, open it in another tab."));
     setObjection(*m_stage, found->hasAllRows()
                                ? QString()
                                : tr("At most %1 and %2 can be staged.")
@@ -164,6 +165,22 @@ void CopyPage::refresh()
                             tr("The destination has every key of the source, with the same value."));
 }
 
+QString CopyPage::question() const
+{
+    const int keys = int(survey()->counts().taken(choices()));
+    const std::optional<Place> from = m_source->place();
+    const Place to = *m_destination->place();
+    if (from && from->keys == to.keys)
+        return tr("Copy %Ln key(s) within %1?", nullptr, keys).arg(m_places.nameOf(to));
+    if (from && from->workspace == to.workspace)
+        return (to.keys->store().api() == Api::V2 ? tr("Copy %Ln key(s) from v3 to v2 in %1?", nullptr, keys)
+                                                  : tr("Copy %Ln key(s) from v2 to v3 in %1?", nullptr, keys))
+            .arg(m_places.nameOf(to.keys->store().api() == Api::V2 ? *from : to));
+    return tr("Copy %Ln key(s) from %1 to %2?", nullptr, keys)
+        .arg(from ? m_places.nameOf(*from) : QFileInfo(survey()->choice().file).fileName(),
+             m_places.nameOf(to));
+}
+
 void CopyPage::ask()
 {
     WriteTarget &target = *m_destination->place()->target;
@@ -171,26 +188,30 @@ void CopyPage::ask()
     CopyChoices onlyNew = choices();
     onlyNew.existing = CopyChoices::Existing::Skip;
     const qint64 overwritten = counts.taken(choices()) - counts.taken(onlyNew);
+    QString sourceText = TransferText::mapping(survey()->mapping());
+    if (const Position at = m_source->choice().at; at.isValid())
+        sourceText += u' ' + tr("The values are those of revision %1.").arg(formatNumber(at.value));
     const EffectSheet::Effect said{
-        .text = effect() + u'\n' +
+        .text = sourceText + u'\n' + effect() + u'\n' +
                 (m_destination->keys()->workPath().isEmpty()
                      ? tr("The keys are written in several transactions. Until this tab is closed, you can "
                           "stop, resume and undo the copy.")
                      : tr("The keys are written in several transactions. You can stop, resume and undo the "
                           "copy.")),
         .danger = overwritten > WriteTarget::mostWithoutTyping
-                      ? tr("This overwrites %1.").arg(keysText(overwritten))
+                      ? tr("This overwrites more than %1.").arg(keysText(WriteTarget::mostWithoutTyping))
                       : QString(),
         .warning =
             TransferText::warnings(*survey(), choices(), m_destination->keys()->journal().byteLimit())};
     auto *const sheet = new EffectSheet(target, QStringLiteral("copying"), Sheet::Kind::Question);
-    sheet->setWords(tr("Copy %1 in %2?").arg(TransferText::mapping(plannedJob()), target.text()),
-                    tr("Copy %Ln Key(s)", nullptr, int(counts.taken(choices()))), overwritten > 0);
+    sheet->setWords(question(), tr("Copy"), overwritten > 0);
     auto *const undoNote = new UndoNote(m_destination->keys()->journal(), QStringLiteral("copying"), sheet);
+    sheet->addRow({}, "copyingUndo", undoNote);
     undoNote->expect(survey()->journalBytes() /
                      std::max<qint64>(counts.all() - counts.of(KeyPair::Standing::Same), 1) *
                      counts.taken(choices()));
-    sheet->showEffect([said] { return said; }, undoNote->aboveSpace());
+    sheet->showEffect([said] { return said; });
+
     connect(sheet, &EffectSheet::confirmed, this, [this, sheet] {
         emit sheet->cancelled();
         start();

@@ -12,6 +12,7 @@ class QComboBox;
 namespace etcdscope {
 
 class NoteLine;
+class Session;
 class Sheet;
 struct TransferRequest;
 
@@ -22,7 +23,7 @@ class CopyPage final : public SurveyPage
     Q_OBJECT
 
 public:
-    CopyPage(OpenPlaces &places, Workspace &workspace);
+    CopyPage(OpenPlaces &places, Session &session, QWidget *parent);
 
     /// Does nothing while a copy is unfinished.
     void present(const TransferRequest &request, const KeySpace &to);
@@ -41,6 +42,7 @@ private:
     [[nodiscard]] QString problem() const override;
     [[nodiscard]] QString effect() const;
     void refresh() override;
+    [[nodiscard]] QString question() const;
     void ask();
     [[nodiscard]] CopyJob plannedJob() const;
     void start();

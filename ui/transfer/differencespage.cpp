@@ -4,14 +4,15 @@
 #include "core/edit/keyspace.h"
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
-#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/transferrequest.h"
 
+#include <QLabel>
 #include <QPushButton>
+#include <QStringList>
 
 #include <algorithm>
 
@@ -19,8 +20,8 @@ namespace etcdscope {
 
 DifferencesPage::DifferencesPage(OpenPlaces &places, QWidget *parent)
     : SurveyPage(QStringLiteral("differences"), places, parent)
-    , m_toLeft(addButton(tr("Stage for the Left"), "ToLeft"))
-    , m_toRight(addButton(tr("Stage for the Right"), "ToRight"))
+    , m_toLeft(addButton(tr("Stage Copy to Left"), "ToLeft"))
+    , m_toRight(addButton(tr("Stage Copy to Right"), "ToRight"))
     , m_compare(addButton(tr("Compare"), "Start"))
 {
     setSides(new PlaceForm(QStringLiteral("left"), tr("&Left"), tr("Left &prefix"), places,
@@ -57,23 +58,22 @@ void DifferencesPage::refresh()
     setObjection(*m_compare, problem());
     if (!found) {
         m_list->showNothing(
-            isWorking() ? tr("Comparing…") : tr("Compare two folders or clusters"),
+            isWorking() ? QString() : tr("Compare two folders or clusters"),
             isWorking() ? QString()
                         : tr("Keys are matched by their names after the prefixes. To compare with another "
                              "cluster or a snapshot, open it in another tab."));
         if (!isWorking())
-            status().setSentence(problem());
+            status().setText(problem());
         return offerStaging();
     }
     const PairCounts &counts = found->counts();
-    QList<Fact> facts{
-        {tr("%1 same"), formatNumber(counts.of(Same))},
-        {tr("%1 with another value or TTL"), formatNumber(counts.of(Changed) + counts.of(Conflicting))},
-        {tr("%1 only left"), formatNumber(counts.of(New) + counts.of(Unfit))},
-        {tr("%1 only right"), formatNumber(found->onlyInDestination())}};
+    QStringList facts{tr("%1 same").arg(formatNumber(counts.of(Same))),
+                      tr("%1 different").arg(formatNumber(counts.of(Changed) + counts.of(Conflicting))),
+                      tr("%1 only left").arg(formatNumber(counts.of(New) + counts.of(Unfit))),
+                      tr("%1 only right").arg(formatNumber(found->onlyInDestination()))};
     if (!found->hasAllRows())
-        facts += Fact{tr("%1 are listed"), formatNumber(found->rows().size())};
-    status().setFacts(facts);
+        facts += tr("%1 are listed").arg(formatNumber(found->rows().size()));
+    status().setText(facts.join(QStringLiteral(" · ")));
     if (found->rows().isEmpty() && found->hasAllRows())
         m_list->showNothing(counts.all() == 0 ? tr("No keys") : tr("No differences"),
                             counts.all() == 0

@@ -8,9 +8,12 @@
 #include "core/values/valuetext.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/transfertext.h"
+#include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/groupedlist.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
@@ -22,6 +25,7 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QLabel>
+#include <QPalette>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -40,8 +44,8 @@ struct OfferedFormat
 QList<OfferedFormat> offeredFormats()
 {
     return {{ExportPage::tr("JSON Lines"), "jsonl",
-             ExportPage::tr("A line for each key, with its exact bytes and its time to live. Only this "
-                            "format can be imported."),
+             ExportPage::tr(
+                 "One line per key, with its exact bytes and its TTL. Only this format can be imported."),
              [](const FormatRules &) { return jsonLinesFormat(); }},
             {ExportPage::tr("YAML of decoded values"), "yaml",
              ExportPage::tr("For reading. It cannot be imported."), yamlFormat},
@@ -57,13 +61,16 @@ QList<OfferedFormat> offeredFormats()
 
 } // namespace
 
-ExportPage::ExportPage(OpenPlaces &places, Workspace &workspace)
-    : TransferPage(QStringLiteral("export"), &workspace)
+ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
+    : TransferPage(QStringLiteral("export"), parent)
     , m_source(new PlaceForm(QStringLiteral("export"), tr("F&rom"), tr("&Prefix"), places,
-                             {.only = &workspace, .isSource = true}, this))
+                             {.only = &session, .isSource = true}, this))
     , m_format(new QComboBox(this))
     , m_searchNote(new NoteLine(Glyph::Search, QStringLiteral("exportSearch"), this))
     , m_about(makeSentences(QStringLiteral("exportAbout"), this))
+    , m_count(new NoteLine(Glyph::Information, QStringLiteral("exportCount"), this))
+    , m_names(new GroupedList({{tr("Key")}}, GroupedList::Lines::One,
+                              std::bind_front(&ExportPage::cell, this), this))
     , m_export(addButton(tr("Export…"), "Start"))
 {
     m_format->setObjectName(QStringLiteral("exportFormat"));
@@ -71,16 +78,27 @@ ExportPage::ExportPage(OpenPlaces &places, Workspace &workspace)
         m_format->addItem(format.name);
     m_source->addRow(tr("F&ormat"), m_format);
     addForm(m_source);
-    m_source->parentWidget()->setMaximumWidth(680);
-    auto *const body = new QWidget(this);
-    auto *const column = new QVBoxLayout(body);
-    column->setContentsMargins(16, 0, 16, 8);
-    column->addWidget(m_searchNote);
-    column->addWidget(m_about);
-    column->addStretch();
-    setBody(body);
+    m_about->setForegroundRole(QPalette::PlaceholderText);
+    m_names->setObjectName(QStringLiteral("exportKeys"));
+    m_names->setAccessibleName(tr("First keys"));
+    m_names->setHeaderHidden(true);
+    m_names->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_names->hide();
+    auto *const preview = new QVBoxLayout;
+    preview->setSpacing(4);
+    for (QWidget *const part : QList<QWidget *>{m_searchNote, m_count, m_names, m_about})
+        preview->addWidget(part);
+    card().add(preview);
     setButtonRole(*m_export, ButtonRole::Main);
     connect(m_source, &PlaceForm::changed, this, &ExportPage::refresh);
+    connect(m_source, &PlaceForm::changed, this, &ExportPage::startPreview);
+    connect(&m_preview, &ExportPreview::changed, this, &ExportPage::showPreview);
+    connect(m_count, &NoteLine::linkClicked, this, [this] {
+        if (!m_preview.isCounting())
+            return startPreview();
+        m_preview.cancel();
+        showPreview();
+    });
     connect(m_format, &QComboBox::currentIndexChanged, this, &ExportPage::refresh);
     connect(m_source, &PlaceForm::entered, m_export, &QPushButton::click);
     connect(m_export, &QPushButton::clicked, this, &ExportPage::askForFile);
@@ -88,6 +106,7 @@ ExportPage::ExportPage(OpenPlaces &places, Workspace &workspace)
     connect(m_searchNote, &NoteLine::linkClicked, this, [this] {
         m_request = {};
         refresh();
+        startPreview();
     });
     refresh();
 }
@@ -101,6 +120,60 @@ void ExportPage::present(const TransferRequest &request)
     m_source->choose(request.keys, request.prefix, request.selection);
 }
 
+void ExportPage::showEvent(QShowEvent *)
+{
+    if (!isWorking())
+        startPreview();
+}
+
+void ExportPage::hideEvent(QHideEvent *)
+{
+    m_preview.cancel();
+}
+
+void ExportPage::startPreview()
+{
+    m_preview.cancel();
+    if (isVisible() && m_source->problem().isEmpty())
+        m_preview.start(*m_source->keys(), {m_source->choice(), m_request.search, m_request.searchesValues});
+    showPreview();
+}
+
+void ExportPage::showPreview()
+{
+    const bool isChosen = m_source->problem().isEmpty();
+    const std::optional<ExportPreview::Outcome> &outcome = m_preview.outcome();
+    if (!isChosen)
+        m_count->setText({});
+    else if (outcome)
+        m_count->setText(TransferText::count(*outcome), outcome->error ? tr("Count Again") : QString());
+    else if (m_preview.isCounting())
+        m_count->setText(tr("Counting the keys…"), tr("Stop Counting"));
+    else
+        m_count->setText(TransferText::count({}), tr("Count Again"));
+    const qsizetype names = isChosen && outcome ? outcome->names.size() : 0;
+    const bool hasMore =
+        names > 0 && outcome->certainty == ExportPreview::Certainty::Exact && outcome->keys > names;
+    const int rows = int(names) + (hasMore ? 1 : 0);
+    m_names->setNumberedRows(size_t(rows));
+    m_names->refresh();
+    if (m_preview.isCounting())
+        return; // the button stays where it is while the user types
+    m_names->setFixedHeight(rows * listRowHeight(fontMetrics()));
+    m_names->setVisible(rows > 0);
+}
+
+ListCell ExportPage::cell(const QByteArray &row, int) const
+{
+    const std::optional<ExportPreview::Outcome> &outcome = m_preview.outcome();
+    if (!outcome)
+        return {};
+    if (row.toInt() < outcome->names.size())
+        return {.text = shortName(outcome->names[row.toInt()]), .isFixed = true};
+    return {.text = tr("and %1 more").arg(formatNumber(outcome->keys - outcome->names.size())),
+            .tone = Tone::Muted};
+}
+
 void ExportPage::refresh()
 {
     const QString &search = m_request.search.text;
@@ -109,19 +182,22 @@ void ExportPage::refresh()
                               : (m_request.searchesValues ? tr("Only keys whose name or value matches “%1”.")
                                                           : tr("Only keys whose name matches “%1”."))
                                     .arg(search),
-                          tr("Without the Search"));
+                          tr("Ignore the Search"));
     m_searchNote->setEnabled(!isWorking());
+    m_count->setEnabled(!isWorking());
     QStringList about{
         offeredFormats()[m_format->currentIndex()].about,
         tr("Only you can read the file. It has no address, user or password of the connection.")};
     if (const KeySpace *const keys = m_source->keys();
         keys && keys->feed().ranges() != KeyRanges::prefixes({}))
         about += tr("Keys that this session does not show are left out.");
-    m_about->setText(about.join(u'\n'));
+    if (KeySpace *const keys = m_source->keys(); keys && keys->store().features().explicitDirectories)
+        about += tr("Empty directories are exported in addition to the keys.");
+    m_about->setText(about.join(u' '));
     m_export->setVisible(!isWorking());
     setObjection(*m_export, m_source->problem());
     if (!isWorking())
-        status().setSentence(m_source->problem());
+        status().setText(m_source->problem());
 }
 
 void ExportPage::askForFile()

@@ -2,6 +2,7 @@
 #include "ui/transfer/openplaces.h"
 
 #include "core/edit/keyspace.h"
+#include "ui/workspace/environmentlook.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QTabWidget>
@@ -28,6 +29,27 @@ std::optional<Place> OpenPlaces::find(const KeySpace *keys) const
 {
     const auto found = std::ranges::find(m_places, keys, &Place::keys);
     return found == m_places.end() ? std::nullopt : std::optional(*found);
+}
+
+QString OpenPlaces::nameOf(const Place &place) const
+{
+    const QString name = place.target->text();
+    const QString address = place.target->address();
+    QList<Place> namesakes = m_places;
+    namesakes.removeIf([&name](const Place &other) { return other.target->text() != name; });
+    if (namesakes.size() < 2)
+        return name;
+    const auto isThere = [&address](const Place &other) { return other.target->address() == address; };
+    if (!address.isEmpty() && std::ranges::count_if(namesakes, isThere) == 1)
+        return tr("%1 (%2)").arg(name, address);
+    const auto own = std::ranges::find(namesakes, place.keys, &Place::keys);
+    return tr("%1 (%2)").arg(name, QString::number(own - namesakes.begin() + 1));
+}
+
+QString OpenPlaces::choiceOf(const Place &place) const
+{
+    const QString environment = environmentLabel(place.target->environment());
+    return environment.isEmpty() ? nameOf(place) : nameOf(place) + QStringLiteral(" · ") + environment;
 }
 
 void OpenPlaces::lead(const Place &place, Destination destination)

@@ -36,6 +36,11 @@ public:
     /// `keys` need not exist any more.
     [[nodiscard]] std::optional<Place> find(const KeySpace *keys) const;
 
+    /// The name of its connection. Places with the same name get their addresses, or else a number.
+    [[nodiscard]] QString nameOf(const Place &place) const;
+    /// nameOf() with the environment, for a list to choose from.
+    [[nodiscard]] QString choiceOf(const Place &place) const;
+
     /// Brings the tab of the place to the front, and leads to `destination` in it.
     static void lead(const Place &place, Destination destination);
 

@@ -3,22 +3,24 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
+#include "core/session/session.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/filefield.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/apiswitch.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QComboBox>
-#include <QGridLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QSignalBlocker>
+#include <QVBoxLayout>
 
 #include <utility>
 
@@ -39,20 +41,30 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
     : QWidget(parent)
     , m_places(places)
     , m_offer(offer)
-    , m_grid(new QGridLayout)
-    , m_place(new QComboBox(this))
+    , m_form(new FormLayout)
     , m_note(new NoteLine(Glyph::Information, name + QLatin1String("Note"), this))
 {
     auto *const column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(4);
-    column->addLayout(m_grid);
+    column->addLayout(m_form);
     column->addWidget(m_note);
     column->addStretch();
-    m_grid->setColumnStretch(1, 1);
-    m_grid->setHorizontalSpacing(8);
-    m_place->setObjectName(name + QLatin1String("Place"));
-    addRow(placeLabel, m_place);
+    const auto dropSelection = [this] {
+        m_selection = {};
+        arrange();
+    };
+    if (offer.only) {
+        m_api = new ApiSwitch(*offer.only, name + QLatin1String("Place"), this);
+        addRow(placeLabel, m_api);
+        connect(m_api, &ApiSwitch::currentIndexChanged, this, dropSelection);
+    } else {
+        m_place = new QComboBox(this);
+        m_place->setObjectName(name + QLatin1String("Place"));
+        addRow(placeLabel, m_place);
+        connect(m_place, &QComboBox::currentIndexChanged, this, dropSelection);
+        connect(&places, &OpenPlaces::changed, this, &PlaceForm::fillPlaces);
+    }
     if (offer.hasFile) {
         m_file = new FileField(qPrintable(name + QLatin1String("File")), tr("File"), this);
         addRow(tr("F&ile"), m_file);
@@ -66,22 +78,17 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
     m_prefix =
         addLine(prefixLabel, name + QLatin1String("Prefix"), offer.isSource ? tr("all keys") : tr("none"));
     if (offer.isSource) {
-        m_revision = addLine(tr("Re&vision"), name + QLatin1String("Revision"), tr("now"));
+        m_revision = addLine(tr("Re&vision"), name + QLatin1String("Revision"), tr("latest"));
         m_hidden = addLine(tr("Hidden pat&hs"), name + QLatin1String("Hidden"),
                            tr("none; for example /app/_secrets"));
         m_hidden->setToolTip(tr("The v2 API does not list names that begin with “_”. Enter their full paths, "
                                 "with spaces or commas between them."));
     }
     setFirstFocus(*this, m_prefix);
-    const auto dropSelection = [this] {
-        m_selection = {};
-        arrange();
-    };
-    connect(m_place, &QComboBox::currentIndexChanged, this, dropSelection);
     connect(m_prefix, &QLineEdit::textEdited, this, dropSelection);
     connect(m_note, &NoteLine::linkClicked, this, dropSelection);
-    connect(&places, &OpenPlaces::changed, this, &PlaceForm::fillPlaces);
-    fillPlaces();
+    if (m_place)
+        fillPlaces();
     arrange();
 }
 
@@ -89,15 +96,11 @@ PlaceForm::~PlaceForm() = default;
 
 void PlaceForm::addRow(const QString &label, QWidget *field)
 {
-    QLabel *const words = plainLabel(label, this);
-    words->setBuddy(field);
     if (!label.isEmpty())
         field->setAccessibleName(withoutMnemonic(label));
     if (auto *const box = qobject_cast<QComboBox *>(field))
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    const int row = m_grid->count() / 2;
-    m_grid->addWidget(words, row, 0);
-    m_grid->addWidget(field, row, 1);
+    m_form->addRow(label, field);
 }
 
 QLineEdit *PlaceForm::addLine(const QString &label, const QString &name, const QString &example)
@@ -112,14 +115,6 @@ QLineEdit *PlaceForm::addLine(const QString &label, const QString &name, const Q
     return line;
 }
 
-void PlaceForm::setShown(QWidget *field, bool isShown)
-{
-    if (!field)
-        return;
-    m_grid->itemAt(m_grid->indexOf(field) - 1)->widget()->setVisible(isShown);
-    field->setVisible(isShown);
-}
-
 /// When the chosen session is closed, no other takes its place unasked.
 void PlaceForm::fillPlaces()
 {
@@ -131,8 +126,9 @@ void PlaceForm::fillPlaces()
         if (m_offer.hasFile)
             m_place->addItem(tr("An exported file"), entryOf(nullptr));
         for (const Place &place : m_places.all()) {
-            if (!m_offer.only || place.workspace == m_offer.only)
-                m_place->addItem(place.target->text(), entryOf(place.keys));
+            m_place->addItem(m_places.choiceOf(place), entryOf(place.keys));
+            m_place->setItemData(m_place->count() - 1, plainToolTip(place.target->fullText()),
+                                 Qt::ToolTipRole);
         }
         m_place->setCurrentIndex(wasEmpty ? 0 : m_place->findData(chosen));
     }
@@ -153,7 +149,10 @@ void PlaceForm::setFile(const QString &path)
 void PlaceForm::restore(const KeySpace *keys, const QByteArray &prefix, const SourceChoice &choice)
 {
     const bool isClosed = !keys && choice.file.isEmpty() && !choice.ranges.isEmpty();
-    m_place->setCurrentIndex(isClosed ? -1 : m_place->findData(entryOf(keys)));
+    if (m_api)
+        m_api->setCurrentIndex(keys == &m_offer.only->links().front()->keys() ? 0 : 1);
+    else
+        m_place->setCurrentIndex(isClosed ? -1 : m_place->findData(entryOf(keys)));
     if (m_file)
         m_file->setPath(choice.file);
     m_head.cancel();
@@ -196,13 +195,16 @@ void PlaceForm::arrange()
 {
     const std::optional<StoreFeatures> features =
         keys() ? std::optional(keys()->store().features()) : std::nullopt;
-    setShown(m_file, isFile());
-    setShown(m_revision, features && features->history);
-    setShown(m_hidden, features && features->hiddenKeys);
+    if (m_file)
+        m_file->setVisible(isFile());
+    if (m_offer.isSource) {
+        m_revision->setVisible(features && features->history);
+        m_hidden->setVisible(features && features->hiddenKeys);
+    }
     // The page that offers a file is that of a copy, whose preview warns of hidden keys.
     const bool hidesKeys = m_hidden && !m_offer.hasFile && features && features->hiddenKeys;
     if (!m_selection.isEmpty())
-        m_note->setText(tr("Only the keys that you have selected."), tr("All with This Prefix"));
+        m_note->setText(tr("Only the keys that you have selected."), tr("Use the Whole Prefix"));
     else
         m_note->setText(hidesKeys ? TransferText::hiddenKeys() : QString());
     emit changed();
@@ -215,6 +217,8 @@ bool PlaceForm::isFile() const
 
 std::optional<Place> PlaceForm::place() const
 {
+    if (m_api)
+        return m_places.find(&m_api->link().keys());
     return m_places.find(reinterpret_cast<const KeySpace *>(m_place->currentData().value<quintptr>()));
 }
 
@@ -245,7 +249,7 @@ QString PlaceForm::problem() const
         return tr("Choose a connection.");
     if (m_revision && !m_revision->isHidden() && !m_revision->text().trimmed().isEmpty() &&
         !choice().at.isValid())
-        return tr("Enter the revision as a number, or leave it empty for now.");
+        return tr("Enter the revision as a number, or leave it empty for the latest.");
     for (const QByteArray &path : choice().hidden) {
         if (!path.startsWith('/') || !choice().ranges.contains(path))
             return tr("The hidden path %1 is not among the keys with this prefix.").arg(shortName(path));

@@ -10,13 +10,15 @@
 #include <optional>
 
 class QComboBox;
-class QGridLayout;
 class QLineEdit;
 
 namespace etcdscope {
 
+class ApiSwitch;
 class FileField;
+class FormLayout;
 class NoteLine;
+class Session;
 
 /// The fields for one side of a transfer: a key space or a file, a prefix, and a revision where that can be
 /// had. Only fields that apply are shown.
@@ -28,8 +30,8 @@ class PlaceForm final : public QWidget
 public:
     struct Offer
     {
-        const Workspace *only = nullptr; ///< only the key spaces of this session; null = of all
-        bool isSource = false;           ///< with a revision, or the hidden paths of v2
+        Session *only = nullptr; ///< offers only the APIs of this session; null = all open places
+        bool isSource = false;   ///< with a revision, or the hidden paths of v2
         bool hasFile = false;
     };
 
@@ -70,13 +72,14 @@ private:
     void fillPlaces();
     void readHead();
     void arrange();
-    void setShown(QWidget *field, bool isShown);
+
     [[nodiscard]] bool isFile() const;
 
     OpenPlaces &m_places;
     const Offer m_offer;
-    QGridLayout *m_grid;
-    QComboBox *m_place;
+    FormLayout *m_form;
+    QComboBox *m_place = nullptr; // either this or m_api
+    ApiSwitch *m_api = nullptr;
     FileField *m_file = nullptr;
     QLineEdit *m_prefix = nullptr;
     QLineEdit *m_revision = nullptr;

@@ -7,9 +7,9 @@
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/workspace/keytext.h"
 
 #include <QApplication>
+#include <QLabel>
 
 #include <utility>
 
@@ -93,7 +93,7 @@ void SurveyPage::takeSurvey()
     endWork();
     refresh();
     if (failure && message().severity() != MessageBar::Severity::Error)
-        status().setSentence(TransferText::failure(*failure));
+        status().setText(TransferText::failure(*failure));
     if (hadFocus && !failure && !m_survey->rows().isEmpty())
         m_list->setFocus(Qt::OtherFocusReason);
 }
@@ -125,13 +125,15 @@ void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> 
             [keys](const SharedChange &change) { return bool(keys->stage().find(change->write.key)); });
         keys->stage().add(fresh);
         if (made.isEmpty())
-            message().showMessage(
-                MessageBar::Severity::Information,
-                tr("Nothing was staged. No key is deleted, and none can be copied this way."));
+            message().showMessage(MessageBar::Severity::Information,
+                                  tr("Nothing was staged. These keys cannot be copied in this direction, and "
+                                     "a copy never deletes keys."));
         else if (leftOut > 0)
-            message().showMessage(MessageBar::Severity::Warning,
-                                  tr("Staged: %1. Left out, because a change is staged already: %2.")
-                                      .arg(keysText(fresh.size()), keysText(leftOut)));
+            message().showMessage(
+                MessageBar::Severity::Warning,
+                tr("Staged %Ln key(s).", nullptr, int(fresh.size())) + u' ' +
+                    tr("Left out %Ln key(s) with a staged change. Apply or discard what is staged first.",
+                       nullptr, int(leftOut)));
         else
             OpenPlaces::lead(*open, {"changes", {}});
     });

@@ -3,8 +3,7 @@
 
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/transfertext.h"
-#include "ui/widgets/cutlabel.h"
-#include "ui/widgets/framerow.h"
+#include "ui/widgets/card.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
@@ -12,6 +11,7 @@
 
 #include <QApplication>
 #include <QKeyEvent>
+#include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -20,29 +20,33 @@ namespace etcdscope {
 TransferPage::TransferPage(const QString &name, QWidget *parent)
     : QWidget(parent)
     , m_message(new MessageBar(this))
+    , m_card(new Card(this))
     , m_forms(new QWidget(this))
     , m_column(new QVBoxLayout(this))
-    , m_buttons(new FrameRow(FrameRow::Kind::Actions, this))
-    , m_status(new FactsLabel(this))
+    , m_status(makeSentences(name + QLatin1String("Status"), this))
     , m_progress(new JobBar(name + QLatin1String("Progress"), this))
 {
     setObjectName(name);
     m_message->setObjectName(name + QLatin1String("Message"));
-    m_status->setObjectName(name + QLatin1String("Status"));
-    m_progress->setFixedSize(120, 4);
+    m_progress->setFixedHeight(4);
     auto *const forms = new QHBoxLayout(m_forms);
-    forms->setContentsMargins(16, 10, 16, 8);
+    forms->setContentsMargins(0, 0, 0, 0);
     forms->setSpacing(24);
-    m_forms->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
-    m_buttons->parts().addWidget(m_status, 1);
-    m_buttons->parts().addWidget(m_progress);
+    m_card->add(m_forms);
+    auto *const state = new QVBoxLayout;
+    state->setSpacing(2);
+    state->addStretch();
+    state->addWidget(m_status);
+    state->addWidget(m_progress);
+    state->addStretch();
+    delete m_card->buttons().takeAt(0); // the state takes the place of the stretch
+    m_card->buttons().addLayout(state, 1);
     m_stop = addButton(tr("Stop"), "Stop");
     m_stop->hide();
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
     m_column->addWidget(m_message);
-    m_column->addWidget(m_forms);
-    m_column->addWidget(m_buttons);
+    m_column->addWidget(m_card);
     connect(m_progress, &JobBar::ticked, this, &TransferPage::showProgress);
     connect(m_stop, &QPushButton::clicked, this, &TransferPage::stop);
 }
@@ -52,11 +56,12 @@ void TransferPage::addForm(PlaceForm *form)
     if (m_forms->layout()->count() == 0)
         setFirstFocus(*this, form);
     static_cast<QHBoxLayout *>(m_forms->layout())->addWidget(form, 1);
+    m_card->setColumns(m_forms->layout()->count());
 }
 
 void TransferPage::setBody(QWidget *body)
 {
-    m_column->insertWidget(2, body, 1);
+    m_column->addWidget(body, 1);
 }
 
 QPushButton *TransferPage::addButton(const QString &text, const char *name)
@@ -64,7 +69,7 @@ QPushButton *TransferPage::addButton(const QString &text, const char *name)
     auto *const button = new QPushButton(text, this);
     button->setObjectName(objectName() + QLatin1String(name));
     button->setAutoDefault(true); // Enter presses it while it has the focus
-    m_buttons->parts().addWidget(button);
+    m_card->buttons().addWidget(button);
     return button;
 }
 
@@ -97,7 +102,7 @@ void TransferPage::endWork()
         setFocus(Qt::OtherFocusReason);
     m_stop->hide();
     m_progress->setJob(nullptr);
-    m_status->setSentence({});
+    m_status->clear();
     emit stateChanged();
 }
 
@@ -109,7 +114,7 @@ void TransferPage::setFormsLocked(bool isLocked)
 void TransferPage::showProgress()
 {
     const qint64 done = m_job->progress();
-    m_status->setSentence(
+    m_status->setText(
         m_words.arg(TransferText::progress(done, m_job->total(), done - m_doneBefore, m_worked.elapsed())));
 }
 

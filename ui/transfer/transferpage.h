@@ -4,21 +4,20 @@
 #include <QElapsedTimer>
 #include <QWidget>
 
-class QHBoxLayout;
+class QLabel;
 class QPushButton;
 class QVBoxLayout;
 
 namespace etcdscope {
 
-class FactsLabel;
-class FrameRow;
+class Card;
 class Job;
 class JobBar;
 class MessageBar;
 class PlaceForm;
 
-/// The frame of the three pages of Transfer: a message, forms side by side, a body, and a row with the
-/// progress and the buttons.
+/// The frame of the three pages of Transfer: a message, a card with the forms side by side and the
+/// buttons right below them, and the result below the card.
 class TransferPage : public QWidget
 {
     Q_OBJECT
@@ -34,12 +33,14 @@ protected:
 
     /// The first form gets the focus of the page.
     void addForm(PlaceForm *form);
-    /// Puts this below the forms; it takes the room that is left.
+    /// Puts this below the card; it takes the room that is left.
     void setBody(QWidget *body);
     /// Adds a button after the others. Its object name begins with that of the page.
     QPushButton *addButton(const QString &text, const char *name);
     [[nodiscard]] MessageBar &message() const { return *m_message; }
-    [[nodiscard]] FactsLabel &status() const { return *m_status; }
+    [[nodiscard]] Card &card() const { return *m_card; }
+    /// Stands beside the buttons, and has room for two lines.
+    [[nodiscard]] QLabel &status() const { return *m_status; }
     /// Enables a button, or disables it with this reason.
     static void setObjection(QPushButton &button, const QString &objection);
 
@@ -58,10 +59,10 @@ private:
     void showProgress();
 
     MessageBar *m_message;
+    Card *m_card;
     QWidget *m_forms;
     QVBoxLayout *m_column;
-    FrameRow *m_buttons;
-    FactsLabel *m_status;
+    QLabel *m_status;
     JobBar *m_progress;
     QPushButton *m_stop;
     Job *m_job = nullptr;

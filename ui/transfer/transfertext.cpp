@@ -25,7 +25,7 @@ QString TransferText::failure(const TransferFailure &failure)
             return tr("The session was made read-only.");
         if (isDeclined(failure.error))
             return tr("The rest was not written, as you chose.");
-        return tr("The destination has failed. %1").arg(errorText(failure.error));
+        return tr("The destination could not be read or written. %1").arg(errorText(failure.error));
     case Closed:
         return tr("The tab of the other connection was closed.");
     case File:
@@ -58,21 +58,21 @@ QString TransferText::progress(qint64 done, qint64 total, qint64 doneInTime, qin
                : tr("%1, %2 a second").arg(count, formatNumber(doneInTime * 1'000 / milliseconds));
 }
 
-QList<Fact> TransferText::counts(const Survey &survey)
+QString TransferText::counts(const Survey &survey)
 {
     using enum KeyPair::Standing;
     const PairCounts &counts = survey.counts();
-    QList<Fact> facts{{tr("%1 new"), formatNumber(counts.of(New))},
-                      {tr("%1 same"), formatNumber(counts.of(Same))},
-                      {tr("%1 changed"), formatNumber(counts.of(Changed))},
-                      {tr("%1 conflicting"), formatNumber(counts.of(Conflicting))}};
+    QStringList facts{tr("%1 new").arg(formatNumber(counts.of(New))),
+                      tr("%1 same").arg(formatNumber(counts.of(Same))),
+                      tr("%1 changed").arg(formatNumber(counts.of(Changed))),
+                      tr("%1 conflicting").arg(formatNumber(counts.of(Conflicting)))};
     if (counts.of(Unfit) > 0)
-        facts += Fact{tr("%1 cannot be stored"), formatNumber(counts.of(Unfit))};
+        facts += tr("%1 cannot be stored").arg(formatNumber(counts.of(Unfit)));
     if (const qint64 outside = survey.progress() - counts.all(); outside > 0)
-        facts += Fact{tr("%1 without this prefix"), formatNumber(outside)};
+        facts += tr("%1 without this prefix").arg(formatNumber(outside));
     if (!survey.hasAllRows())
-        facts += Fact{tr("the first %1 are listed"), formatNumber(survey.rows().size())};
-    return facts;
+        facts += tr("the first %1 are listed").arg(formatNumber(survey.rows().size()));
+    return facts.join(QStringLiteral(" · "));
 }
 
 QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
@@ -87,31 +87,36 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
         counts.taken(everySort, KeyPair::Sort::Expiring) + counts.taken(choices, KeyPair::Sort::OnlyExpiry);
     const qint64 ended = counts.taken(everySort, KeyPair::Sort::Ended);
     const qint64 directories = counts.taken(everySort, KeyPair::Sort::Directory);
-    QStringList sentences{counts.taken(choices) == 0
-                              ? tr("There is nothing to write.")
-                              : tr("To create: %1. To overwrite: %2.")
-                                    .arg(formatNumber(counts.taken(onlyNew)),
-                                         formatNumber(counts.taken(choices) - counts.taken(onlyNew)))};
+    const int created = int(counts.taken(onlyNew));
+    const int overwritten = int(counts.taken(choices)) - created;
+    QStringList sentences;
+    if (created > 0)
+        sentences += tr("%Ln key(s) will be created.", nullptr, created);
+    if (overwritten > 0)
+        sentences += tr("%Ln key(s) will be overwritten.", nullptr, overwritten);
+    if (sentences.isEmpty())
+        sentences += tr("There is nothing to write.");
     if (choices.expiring == Expiring::SameTime && expiring > 0)
-        sentences += (destination.leases ? tr("With a new lease of the same time: %1.")
-                                         : tr("With the same time to live: %1."))
-                         .arg(keysText(expiring));
+        sentences += destination.leases
+                         ? tr("%Ln key(s) will get a new lease with the same TTL.", nullptr, int(expiring))
+                         : tr("%Ln key(s) will get the same TTL.", nullptr, int(expiring));
     if (choices.expiring == Expiring::SameTime && ended > 0)
-        sentences += tr("Left out because their lease has ended: %1.").arg(keysText(ended));
+        sentences += tr("%Ln key(s) whose lease has ended will be skipped.", nullptr, int(ended));
     if (choices.expiring != Expiring::SameTime && expiring + ended > 0)
         sentences +=
-            (choices.expiring == Expiring::Forever ? tr("Expiring in the source, but never here: %1.")
-                                                   : tr("Left out because they expire: %1."))
-                .arg(keysText(expiring + ended));
+            choices.expiring == Expiring::Forever
+                ? tr("%Ln expiring key(s) will be copied without a TTL.", nullptr, int(expiring + ended))
+                : tr("%Ln expiring key(s) will be skipped.", nullptr, int(expiring + ended));
     if (survey.choice().file.isEmpty() && !survey.choice().at.isValid() && counts.taken(choices) > 0)
-        sentences += tr("The source has no history, so Copy takes the values that the keys have then.");
+        sentences += tr("The source has no history, so values that change after the preview are copied as "
+                        "they are then.");
     if (counts.of(KeyPair::Standing::Conflicting) > 0)
-        sentences +=
-            tr("A conflicting key was written later than the source or an earlier preview was read.");
+        sentences += tr("“Conflicting” means that the destination's key is newer than the source or than an "
+                        "earlier preview.");
     if (directories > 0)
-        sentences += (choices.keepsDirectories ? tr("Empty directories that become keys: %1.")
-                                               : tr("Empty directories left out: %1."))
-                         .arg(formatNumber(directories));
+        sentences += choices.keepsDirectories
+                         ? tr("%Ln empty directories will become keys.", nullptr, int(directories))
+                         : tr("%Ln empty directories will be skipped.", nullptr, int(directories));
     return sentences.join(u' ');
 }
 
@@ -121,7 +126,7 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
     const PairCounts &counts = survey.counts();
     QStringList sentences;
     if (const qint64 announced = survey.sourceFacts().keys; announced >= 0 && announced != survey.progress())
-        sentences += tr("The file was exported with %1, but has %2. It was cut short or edited.")
+        sentences += tr("The file was exported with %1, but now has %2. It was cut short or edited.")
                          .arg(keysText(announced), formatNumber(survey.progress()));
     if (survey.choice().file.isEmpty() && survey.sourceFacts().api == Api::V2)
         sentences += hiddenKeys();
@@ -129,22 +134,43 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
         sentences += missing;
     if (choices.expiring == CopyChoices::Expiring::SameTime && survey.madeExpiring(choices) > 0)
         sentences +=
-            tr("Permanent now, but expiring after the copy: %1.").arg(keysText(survey.madeExpiring(choices)));
+            tr("%Ln permanent key(s) will get a TTL and expire.", nullptr, int(survey.madeExpiring(choices)));
     if (const qint64 permanent = survey.madePermanent(choices); permanent > 0)
-        sentences += tr("Expiring now, but permanent after the copy: %1.").arg(keysText(permanent));
-    if (survey.suspectValues() > 0)
         sentences +=
-            tr("Values with the character U+FFFD: %1. The v2 API sends it in place of bytes that are "
-               "not UTF-8, and the original bytes cannot be read.")
-                .arg(formatNumber(survey.suspectValues()));
+            tr("%Ln expiring key(s) in the destination will become permanent.", nullptr, int(permanent));
+    if (survey.suspectValues() > 0)
+        sentences += tr("The character U+FFFD is in %Ln value(s). The v2 API sends it in place of bytes that "
+                        "are not UTF-8, and the original bytes cannot be read.",
+                        nullptr, int(survey.suspectValues()));
     if (counts.of(Unfit) > 0)
-        sentences += tr("Left out because the destination cannot store their name or value: %1.")
-                         .arg(keysText(counts.of(Unfit)));
+        sentences +=
+            tr("%Ln key(s) will be skipped, because the destination cannot store the name or the value.",
+               nullptr, int(counts.of(Unfit)));
     const qint64 differing = counts.all() - counts.of(Same);
     if (differing > 0 && survey.journalBytes() / differing * counts.taken(choices) > journalLimit)
-        sentences += tr("Only a part of this can be undone, because the journal holds %1.")
+        sentences += tr("Only a part of this can be undone, because at most %1 of former values are kept.")
                          .arg(formatSize(journalLimit));
     return sentences.join(u' ');
+}
+
+QString TransferText::count(const ExportPreview::Outcome &outcome)
+{
+    switch (outcome.certainty) {
+    case ExportPreview::Certainty::Exact:
+        return outcome.keys == 0 ? tr("There are no such keys.")
+                                 : tr("%Ln key(s) will be exported.", nullptr, int(outcome.keys));
+    case ExportPreview::Certainty::AtMost:
+        return tr("At most %Ln key(s) will be exported. How many match is not known yet.", nullptr,
+                  int(outcome.keys));
+    case ExportPreview::Certainty::Unknown:
+        break;
+    }
+    if (!outcome.error)
+        return tr("The number of keys is not known before the export.");
+    return tr("The number of keys is not known. %1")
+        .arg(outcome.error->kind == ErrorKind::Compacted
+                 ? tr("This revision was compacted, or has not been reached yet.")
+                 : errorSentence(*outcome.error));
 }
 
 QString TransferText::hiddenKeys()
@@ -161,38 +187,50 @@ QString TransferText::notFound(const SourceFacts &facts)
     return names.isEmpty() ? QString() : tr("These hidden paths do not exist: %1.").arg(names.join(tr(", ")));
 }
 
-QString TransferText::mapping(const CopyJob &job)
+QString TransferText::mapping(const Mapping &mapping)
 {
-    const QString source = job.source.file.isEmpty() ? job.sourceName : QFileInfo(job.source.file).fileName();
-    if (job.mapping.from.isEmpty() && job.mapping.to.isEmpty())
-        return tr("keys of %1 under the same names").arg(source);
-    return tr("“%1” of %2 to “%3”").arg(shortName(job.mapping.from), source, shortName(job.mapping.to));
+    const QString from = shortName(mapping.from);
+    const QString to = shortName(mapping.to);
+    if (mapping.from == mapping.to)
+        return from.isEmpty() ? tr("The keys keep their names.")
+                              : tr("The keys keep their prefix “%1”.").arg(from);
+    return from.isEmpty() ? tr("The copies get the prefix “%1”.").arg(to)
+           : to.isEmpty() ? tr("The copies lose the prefix “%1”.").arg(from)
+                          : tr("The copies get the prefix “%2” in place of “%1”.").arg(from, to);
 }
 
 QString TransferText::outcome(const CopyRun &run)
 {
     const CopyJob &job = run.job();
     const bool isFinished = run.state() == CopyRun::State::Finished;
-    QStringList sentences{
-        (isFinished ? tr("Copied %1.") : tr("The copy of %1 is not finished.")).arg(mapping(job)),
-        (run.knowsAllWrites() ? tr("Written: %1.") : tr("Written: at least %1."))
-            .arg(keysText(run.written()))};
+    const int written = int(run.written());
+    QStringList sentences;
+    if (isFinished) {
+        sentences += run.knowsAllWrites() ? tr("Copied %Ln key(s).", nullptr, written)
+                                          : tr("Copied at least %Ln key(s).", nullptr, written);
+    } else {
+        // The form cannot show a source that is closed.
+        sentences +=
+            tr("The copy from %1 is not finished.")
+                .arg(job.source.file.isEmpty() ? job.sourceName : QFileInfo(job.source.file).fileName());
+        sentences += run.knowsAllWrites() ? tr("It has written %Ln key(s).", nullptr, written)
+                                          : tr("It has written at least %Ln key(s).", nullptr, written);
+    }
     if (run.state() == CopyRun::State::Failed)
         sentences += failure(run.failure());
     if (run.unknown() > 0)
-        sentences +=
-            (run.canResume() ? tr("Sent without an answer: %1. Resuming finds out what became of them.")
-                             : tr("Sent without an answer: %1."))
-                .arg(keysText(run.unknown()));
+        sentences += tr("No answer came for %Ln key(s).", nullptr, int(run.unknown()));
+    if (run.unknown() > 0 && run.canResume())
+        sentences += tr("Resume finds out what was written.");
     if (job.leftAlone > 0)
-        sentences += tr("Left alone because somebody else wrote them after the preview: %1.")
-                         .arg(keysText(job.leftAlone));
+        sentences += tr("Skipped %Ln key(s) that somebody else changed after the preview.", nullptr,
+                        int(job.leftAlone));
     if (job.refused > 0)
-        sentences += tr("Refused by the cluster: %1.").arg(keysText(job.refused));
+        sentences += tr("The cluster refused %Ln key(s).", nullptr, int(job.refused));
     if (const auto &refusal = run.firstRefusal(); refusal && refusal->error)
         sentences += tr("The first was %1. %2").arg(shortName(refusal->key), errorSentence(*refusal->error));
     if (!isFinished && !run.isOnDisk() && run.canResume())
-        sentences += tr("It can be resumed only until this tab is closed.");
+        sentences += tr("The copy can be resumed only until this tab is closed.");
     return sentences.join(u' ');
 }
 

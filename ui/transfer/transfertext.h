@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/transfer/copyrun.h"
+#include "core/transfer/exportpreview.h"
 #include "core/transfer/survey.h"
-#include "ui/widgets/cutlabel.h"
 
 #include <QCoreApplication>
 
@@ -19,15 +19,18 @@ public:
     /// "12,000 of 50,000 keys, 8,400 a second". `total` 0 = unknown.
     [[nodiscard]] static QString progress(qint64 done, qint64 total, qint64 doneInTime, qint64 milliseconds);
     /// "3 new · 10 same · 2 changed · 0 conflicting".
-    [[nodiscard]] static QList<Fact> counts(const Survey &survey);
+    [[nodiscard]] static QString counts(const Survey &survey);
     /// What a copy would write, and what becomes of keys that expire.
     [[nodiscard]] static QString effect(const Survey &survey, const CopyChoices &choices,
                                         const StoreFeatures &destination);
     /// What a person should know before copying; empty if there is nothing.
     [[nodiscard]] static QString warnings(const Survey &survey, const CopyChoices &choices,
                                           qint64 journalLimit);
-    /// "“/app/” of staging to “/copy/”".
-    [[nodiscard]] static QString mapping(const CopyJob &job);
+
+    /// What becomes of the names, as a sentence.
+    [[nodiscard]] static QString mapping(const Mapping &mapping);
+    /// How many keys an export will have, or that this is not known.
+    [[nodiscard]] static QString count(const ExportPreview::Outcome &outcome);
     /// What a copy that rests has done.
     [[nodiscard]] static QString outcome(const CopyRun &run);
     /// What a source with the v2 API lacks.

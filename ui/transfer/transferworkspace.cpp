@@ -89,9 +89,9 @@ void TransferWorkspace::lookForCopy(KeySpace &keys)
 QWidget *TransferWorkspace::turnTo(Page page)
 {
     if (page == Export && !m_export) {
-        m_export = new ExportPage(*m_places, *this);
+        m_export = new ExportPage(*m_places, m_session, this);
     } else if (page == Copy && !m_copy) {
-        m_copy = new CopyPage(*m_places, *this);
+        m_copy = new CopyPage(*m_places, m_session, this);
         connect(m_copy, &CopyPage::sheetMade, m_sheets, &SheetStack::present);
         connect(m_copy, &TransferPage::stateChanged, this, &Workspace::badgeChanged);
     } else if (page == Differences && !m_differences) {
@@ -133,7 +133,7 @@ bool TransferWorkspace::actUnseen(const Destination &destination)
     QList<Place> places = m_places->all();
     places.removeIf([](const Place &place) { return !place.keys->store().features().changes; });
     if (places.isEmpty())
-        emit messageRequested(tr("Open the cluster that shall get the keys in another tab first."));
+        emit messageRequested(tr("First open the destination cluster in another tab."));
     else if (places.size() == 1)
         copyTo(places.first().keys);
     if (places.size() < 2)
@@ -143,7 +143,7 @@ bool TransferWorkspace::actUnseen(const Destination &destination)
     menu->setAccessibleName(tr("Copy to"));
     menu->addAction(tr("Copy to:"))->setEnabled(false);
     for (const Place &place : std::as_const(places))
-        menu->addAction(QString(place.target->text()).replace(u'&', QLatin1String("&&")), this,
+        menu->addAction(m_places->choiceOf(place).replace(u'&', QLatin1String("&&")), this,
                         [copyTo, keys = place.keys] { copyTo(keys); });
     const QWidget *const near = QApplication::focusWidget() ? QApplication::focusWidget() : window();
     menu->popup(near->mapToGlobal(near->rect().center()));

@@ -74,7 +74,7 @@ Card::Card(QWidget *parent)
     inside->setSpacing(0);
     inside->addWidget(new FittingArea(m_parts->parentWidget(), m_box), 1);
     inside->addWidget(m_buttons);
-    m_box->setMaximumWidth(cardDigits * fontMetrics().horizontalAdvance(u'0'));
+    setColumns(1);
     m_box->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
     m_row->setSpacing(0);
     m_row->addWidget(m_box, 1);
@@ -111,6 +111,11 @@ void Card::addWide(QWidget *part)
     m_box->layout()->setContentsMargins(0, 0, 0, 0);
     m_box->setMaximumWidth(QWIDGETSIZE_MAX);
     m_box->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+}
+
+void Card::setColumns(int columns)
+{
+    m_box->setMaximumWidth((columns + 1) * cardDigits / 2 * fontMetrics().horizontalAdvance(u'0'));
 }
 
 QHBoxLayout &Card::buttons() const

@@ -26,6 +26,8 @@ public:
     /// Adds a part that needs all the room there is, such as a difference. The card then fills that room from
     /// edge to edge, with its buttons at the bottom.
     void addWide(QWidget *part);
+    /// Makes a compact card wide enough for this many forms side by side.
+    void setColumns(int columns);
     /// Has a stretch at first. Add the main button last.
     [[nodiscard]] QHBoxLayout &buttons() const;
 

@@ -38,6 +38,8 @@ public:
 
     [[nodiscard]] QHBoxLayout &parts() const { return *m_parts; }
     [[nodiscard]] static int heightOf(Kind kind, const QFontMetrics &font);
+    /// The height is fixed, also with a label of two lines in the row.
+    [[nodiscard]] bool hasHeightForWidth() const override { return false; }
 
 protected:
     void paintEvent(QPaintEvent *event) override;

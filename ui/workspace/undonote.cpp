@@ -5,7 +5,6 @@
 #include "ui/widgets/format.h"
 
 #include <QStringList>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -33,16 +32,6 @@ void UndoNote::expect(qsizetype bytes, bool mayBeLarger)
         });
     }
     setText(text());
-}
-
-QWidget *UndoNote::aboveSpace()
-{
-    auto *const space = new QWidget(parentWidget());
-    auto *const layout = new QVBoxLayout(space);
-    layout->setContentsMargins(16, 0, 16, 0);
-    layout->addWidget(this);
-    layout->addStretch(1);
-    return space;
 }
 
 QString UndoNote::text() const

@@ -22,8 +22,6 @@ public:
     /// Says how large the write is, as Journal::bytesFor(); 0 = there is none. A worker asks the disk.
     /// `mayBeLarger`: it also deletes ranges of unknown size.
     void expect(qsizetype bytes, bool mayBeLarger = false);
-    /// Moves the note into a new widget that takes the room that is left in a sheet, and returns that.
-    [[nodiscard]] QWidget *aboveSpace();
 
 private:
     [[nodiscard]] QString text() const;

@@ -113,6 +113,21 @@ protected:
         return QTest::qWaitFor([&] { return w->says(label, text); }, 30'000);
     }
 
+    /// Whether the button stands right below the part.
+    [[nodiscard]] bool standTogether(const char *part, const char *button) const
+    {
+        return QTest::qWaitFor(
+            [&] {
+                const QWidget *const above = w->part(part);
+                const QWidget *const below = w->part(button);
+                const int gap = above && below ? below->mapToGlobal(QPoint()).y() -
+                                                     above->mapToGlobal(above->rect().bottomLeft()).y()
+                                               : -1;
+                return gap >= 0 && gap < 3 * below->height();
+            },
+            30'000);
+    }
+
     [[nodiscard]] QString path(const char *name) const { return files->filePath(QLatin1String(name)); }
 
     [[nodiscard]] QByteArray bytesOf(const char *name) const

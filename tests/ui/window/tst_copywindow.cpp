@@ -4,6 +4,7 @@
 #include "core/transfer/copyjob.h"
 #include "tests/ui/window/transferfixture.h"
 
+#include <QLocale>
 #include <QSignalSpy>
 
 using namespace etcdscope;
@@ -86,9 +87,11 @@ private slots:
         QTest::addColumn<QByteArray>("choice");
         QTest::addColumn<QByteArray>("said");
         QTest::addColumn<int>("granted");
-        QTest::newRow("same") << QByteArray("Same") << QByteArray("same time: 2") << 600;
-        QTest::newRow("none") << QByteArray("Never") << QByteArray("never here: 2") << 0;
-        QTest::newRow("left out") << QByteArray("Leave") << QByteArray("they expire: 2") << -1;
+        QTest::newRow("same") << QByteArray("Keep") << QByteArray("2 key(s) will get a new lease") << 600;
+        QTest::newRow("none") << QByteArray("Copy without")
+                              << QByteArray("2 expiring key(s) will be copied without") << 0;
+        QTest::newRow("left out") << QByteArray("Skip") << QByteArray("2 expiring key(s) will be skipped")
+                                  << -1;
     }
 
     void leasesAreTreatedAsChosen()
@@ -111,7 +114,37 @@ private slots:
         ctl("put /b/1 permanent");
         openTransfer();
         QVERIFY(preview("source", "/a/", "/b/") && w->choose("copyExisting", "Overwrite al") &&
-                tells("copyWarning", "expiring after the copy: 1") && w->select("copyRows", "TTL 10 min"));
+                tells("copyWarning", "1 permanent key(s) will get a TTL") &&
+                w->select("copyRows", "TTL 10 min"));
+    }
+
+    void theQuestionStandsWithItsButtonsAndNamesTheConnectionOnce()
+    {
+        ctl("put /a/1 x");
+        openTransfer();
+        QVERIFY(w->trigger("view.transfer") && w->click("transferDifferences") &&
+                standTogether("leftRevision", "differencesStart"));
+        QVERIFY(w->click("transferCopy") && standTogether("copyExpiring", "copyPreview"));
+        QVERIFY(preview("source", "/a/", "/b/") && standTogether("copyEffect", "copyStart") &&
+                w->click("copyStart"));
+        QCOMPARE(w->part<QLabel>("copyingTitle")->text(), u"Copy 1 key(s) within source?"_s);
+        QVERIFY(w->says("copyingEffect", "“/b/” in place of “/a/”") &&
+                standTogether("copyingEffect", "copyingConfirm"));
+    }
+
+    void connectionsOfOneNameAreToldApart()
+    {
+        ctl("put /a/1 x");
+        openTransfer();
+        SessionSettings its = settingsAt(otherRelay->port());
+        its.name = settings.name;
+        addTab(std::make_unique<Session>(its));
+        QVERIFY(preview("source", "/a/", "/a/") && w->click("copyStart"));
+        QVERIFY(w->says("copyingTitle", QByteArray::number(relay->port()) + ") to source (") &&
+                w->says("copyingTitle", QByteArray::number(otherRelay->port())));
+        addTab(std::make_unique<Session>(its)); // the same address too
+        QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") &&
+                w->choose("fromPlace", "source (2)") && w->choose("fromPlace", "source (3)"));
     }
 
     void aCopyIsStaged()
@@ -135,7 +168,8 @@ private slots:
         QVERIFY(w->click("copyStop") && tells("copyMessage", "not finished"));
         QVERIFY(contentsOf(*other).size() < 3'000);
         checkLongCopy();
-        QVERIFY(w->says("copyMessage", "Written: 3,000") && w->click("copyUndo") && apply());
+        QVERIFY(w->says("copyMessage", "Copied " + QLocale().toString(3'000).toUtf8()) &&
+                w->click("copyUndo") && apply());
         QCOMPARE(there(), "/many/3999 foreign /new/0 foreign /new0 foreign");
     }
 
@@ -174,7 +208,8 @@ private slots:
         otherRelay->setBytesPerSecond(0);
         openBoth();
         keep("second");
-        QVERIFY(w->trigger("view.transfer") && tells("copyMessage", "to “/new/” is not finished"));
+        QVERIFY(w->trigger("view.transfer") && tells("copyMessage", "from source is not finished"));
+        QCOMPARE(w->part<QLineEdit>("toPrefix")->text(), u"/new/"_s);
         checkLongCopy();
         ETCDSCOPE_SOON(!QFile::exists(path("second.copy")));
         QVERIFY(w->click("copyUndo") && apply());
@@ -203,7 +238,7 @@ private slots:
         openTransfer();
         QVERIFY(preview("source", "/a/", "/b/"));
         ctl("del /b/1");
-        QVERIFY(copy() && w->says("copyMessage", "Left alone"));
+        QVERIFY(copy() && w->says("copyMessage", "Skipped 1 key"));
         QCOMPARE(all(), "/a/1 x /a/2 x /b/2 x");
     }
 
@@ -233,7 +268,7 @@ private slots:
         otherRelay->setBytesPerSecond(0);
         ETCDSCOPE_SOON(there("lease list") == "found 0 leases");
         QVERIFY(w->click("copyResume") && tells("copyMessage", "Copied"));
-        QVERIFY(!w->says("copyMessage", "Refused"));
+        QVERIFY(!w->says("copyMessage", "refused"));
     }
 
     void anOlderRevisionComesBack()
@@ -270,7 +305,7 @@ private slots:
         QVERIFY(goTo("/b/") && w->trigger("keys.differences") && w->choose("leftPlace", "source") &&
                 w->type("leftPrefix", "/a/") && w->choose("rightPlace", "destination") &&
                 w->type("rightPrefix", "/b/") && w->click("differencesStart"));
-        for (const char *count : {"1 same", "1 with another", "1 only left", "1 only right"})
+        for (const char *count : {"1 same", "1 different", "1 only left", "1 only right"})
             QVERIFY(tells("differencesStatus", count));
         QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
         QVERIFY(w->select("differencesRows", "both|") && w->click("differencesToRight") && apply());
@@ -332,7 +367,7 @@ private slots:
         settings.name = u"new"_s;
         addTab(std::make_unique<Session>(settings));
         QVERIFY(preview("source", "/app/", "/app/") && w->type("fromHidden", "/app/_hidden, /app/_typo") &&
-                w->click("copyPreview") && tells("copyEffect", "directories left out: 1") &&
+                w->click("copyPreview") && tells("copyEffect", "1 empty directories will be skipped") &&
                 tells("copyWarning", "do not exist: /app/_typo.") && w->click("copyDirectories") && copy() &&
                 tells("copyEmpty", "No differences"));
         QVERIFY(withV2(

@@ -20,6 +20,16 @@ class TestExportWindow : public QObject, TransferFixture
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size());
     }
 
+    /// The rows of the preview, with blanks between them.
+    [[nodiscard]] QByteArray firstKeys() const
+    {
+        const auto *const list = w->part<QAbstractItemView>("exportKeys");
+        QStringList rows;
+        for (int row = 0; list && row < list->model()->rowCount(); ++row)
+            rows += list->model()->index(row, 0).data().toString();
+        return rows.join(u' ').toUtf8();
+    }
+
 private slots:
     void init() { beginBoth(); }
     void cleanup() { end(); }
@@ -43,7 +53,7 @@ private slots:
                        QByteArray::number(qint64(expected.size())) + " and lines[0]['expiring'] == 2"));
         QVERIFY(bytesOf("all").contains(R"({"key":"/v/empty","value":""})"));
         openOther();
-        QVERIFY(previewImport("all") && tells("copyEffect", "new lease of the same time: 2"));
+        QVERIFY(previewImport("all") && tells("copyEffect", "2 key(s) will get a new lease"));
         QVERIFY(startCopy() && w->click("kubernetesConfirm") && tells("copyMessage", "Copied"));
         QVERIFY(contentsOf(*other) == expected);
         QCOMPARE(grantedFor(*other, "/leased/a"), 600);
@@ -105,6 +115,77 @@ private slots:
         QCOMPARE(exported(), R"({"key":"/a/1","value":"old"})");
         QVERIFY(w->trigger("view.keys") && w->type("keyFilter", "needle") && w->trigger("keys.export"));
         QCOMPARE(exported(), R"({"key":"/b/needle","value":"y"})");
+    }
+
+    void theCountAndTheFirstKeysFollowTheSource()
+    {
+        fill(700);
+        for (const char *command : {"put /a/ folder", "put /a/1 x", "put /ab needle", "put /b/needle y"})
+            ctl(command);
+        openTransfer();
+        ETCDSCOPE_SOON(keys().feed().state() == LiveFeed::State::Live);
+        QVERIFY(w->trigger("view.transfer") && tells("exportCount", "704 key"));
+        QCOMPARE(firstKeys(), "/a/ /a/1 /ab /b/needle /many/1000 and 699 more");
+        QVERIFY(standTogether("exportAbout", "exportStart"));
+        ctl("put /a/2 x");
+        QVERIFY(tells("exportCount", "705 key"));
+
+        relay->setPaused(true); // the index answers
+        QVERIFY(w->type("exportPrefix", "/a/") && tells("exportCount", "3 key"));
+        QCOMPARE(firstKeys(), "/a/ /a/1 /a/2");
+        QVERIFY(w->type("exportPrefix", "/many/10") && tells("exportCount", "100 key"));
+        QVERIFY(w->type("exportPrefix", "/none") && tells("exportCount", "no such keys"));
+        QCOMPARE(firstKeys(), "");
+        relay->setPaused(false);
+
+        QVERIFY(w->trigger("view.keys") && w->type("keyFilter", "needle") && w->trigger("keys.export") &&
+                tells("exportCount", "1 key(s) will"));
+        QCOMPARE(firstKeys(), "/b/needle");
+        ExportPreview inValues;
+        inValues.start(keys(), {{.ranges = KeyRange::all()}, {u"needle"_s}, true});
+        ETCDSCOPE_SOON(inValues.outcome().has_value());
+        QCOMPARE(inValues.outcome()->certainty, ExportPreview::Certainty::AtMost);
+        QCOMPARE(inValues.outcome()->keys, 705);
+    }
+
+    void theServerCountsWhatIsNotLoaded()
+    {
+        for (const char *command : {"put /a/1 x", "put /a/2 x", "del /a/1"})
+            ctl(command);
+        fill(700);
+        settings.loadMode = LoadMode::OnDemand;
+        openTransfer();
+        QVERIFY(w->trigger("view.transfer") && tells("exportCount", "701 key"));
+        QCOMPARE(firstKeys(), "/a/2 /many/1000 /many/1001 /many/1002 /many/1003 and 696 more");
+        QVERIFY(w->type("exportRevision", "3") && tells("exportCount", "2 key"));
+        QCOMPARE(firstKeys(), "/a/1 /a/2");
+
+        relay->setPaused(true);
+        QVERIFY(w->type("exportRevision", "2") && tells("exportCount", "Counting") &&
+                w->click("exportCountLink") && tells("exportCount", "not known"));
+        QVERIFY(firstKeys().isEmpty() && w->part("exportStart")->isEnabled());
+        relay->setPaused(false);
+        QVERIFY(w->click("exportCountLink") && tells("exportCount", "1 key"));
+        ctl("compact 4");
+        QVERIFY(w->type("exportRevision", "3") &&
+                tells("exportCount", "not known. This revision was compacted"));
+    }
+
+    void theHiddenKeysOfV2AreNotGuessed()
+    {
+        if (!EtcdServer::hasV2())
+            QSKIP("this etcd has no v2 API");
+        beginBoth(v2Options().arguments);
+        openTransfer();
+        ETCDSCOPE_SOON(w->view->session().links().size() == 2);
+        KeyWriter &writer = w->view->session().links().back()->keys().writer();
+        for (const char *key : {"/app/a", "/app/_hidden/b"})
+            QVERIFY(awaited(writer.outcomeOf(writer.start(Write::create(key, "1")))));
+        QVERIFY(w->trigger("view.transfer") && tells("exportCount", "no such keys") &&
+                w->click("exportPlaceV2") && tells("exportCount", "1 key"));
+        QVERIFY(w->type("exportPrefix", "/app/_hidden/") && tells("exportCount", "not known"));
+        QVERIFY(w->type("exportPrefix", "/app/") && tells("exportCount", "1 key") &&
+                w->type("exportHidden", "/app/_hidden") && tells("exportCount", "not known"));
     }
 
     void theFormerFileStaysUnlessTheExportIsWhole()
@@ -185,4 +266,5 @@ private slots:
 };
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestExportWindow, QApplication)
+#include "core/transfer/exportpreview.h"
 #include "tst_exportwindow.moc"

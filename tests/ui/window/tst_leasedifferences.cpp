@@ -64,7 +64,7 @@ private slots:
         prepareBothSides();
         QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->choose("leftPlace", "source") &&
                 w->choose("rightPlace", "destination") && w->click("differencesStart"));
-        QVERIFY(tells("differencesStatus", "1 same") && tells("differencesStatus", "3 with another"));
+        QVERIFY(tells("differencesStatus", "1 same") && tells("differencesStatus", "3 different"));
         QVERIFY(w->row("differencesRows", "longer|other TTL|TTL 10 min").contains("|TTL 15 min"));
         w->part<QAbstractItemView>("differencesRows")->selectAll();
         QVERIFY(w->click("differencesToRight") && apply());
@@ -75,10 +75,10 @@ private slots:
     {
         prepareBothSides();
         QVERIFY(preview("source", "/a/", "/a/") && tells("copyStatus", "3 changed"));
-        QVERIFY(w->choose("copyExisting", "Overwrite always") && w->choose("copyExpiring", "Never") &&
+        QVERIFY(w->choose("copyExisting", "Overwrite always") && w->choose("copyExpiring", "Copy without") &&
                 tells("copyStart", "2 Key"));
-        QVERIFY(w->choose("copyExpiring", "Same") && tells("copyStart", "3 Key"));
-        QVERIFY(tells("copyWarning", "permanent after the copy: 1 key") && copy());
+        QVERIFY(w->choose("copyExpiring", "Keep") && tells("copyStart", "3 Key"));
+        QVERIFY(tells("copyWarning", "1 expiring key(s) in the destination") && copy());
         verifyDestination();
         QVERIFY(preview("source", "/a/", "/a/") && tells("copyStatus", "4 same"));
     }
