@@ -3,11 +3,11 @@
 
 #include "core/edit/keyspace.h"
 #include "ui/changes/changetext.h"
-#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/effectsheet.h"
 #include "ui/workspace/errortext.h"
@@ -19,6 +19,7 @@
 #include <QApplication>
 #include <QBoxLayout>
 #include <QCheckBox>
+#include <QLabel>
 #include <QPushButton>
 
 namespace etcdscope {
@@ -29,21 +30,26 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAct
     , m_target(target)
     , m_sheets(sheets)
     , m_apply(apply)
-    , m_text(new CutLabel(this))
-    , m_leaveOut(new QPushButton(tr("Leave Them Out"), this))
+    , m_text(makeSentences(QStringLiteral("applyText"), this))
+    , m_leaveOut(new QPushButton(tr("Leave Out Conflicts"), this))
     , m_stop(new QPushButton(tr("Stop"), this))
 {
-    m_text->setObjectName(QStringLiteral("applyText"));
+
     m_leaveOut->setObjectName(QStringLiteral("applyLeaveOut"));
     m_stop->setObjectName(QStringLiteral("applyStop"));
     QPushButton *const button = newActionButton(&apply, this);
     button->installEventFilter(this);
     setButtonRole(*button, ButtonRole::Main);
     auto *const progress = new JobBar(QStringLiteral("applyProgress"), this);
-    progress->setFixedSize(120, 4);
+    progress->setFixedHeight(4);
     progress->setJob(&keys.apply());
-    parts().addWidget(m_text, 1);
-    parts().addWidget(progress);
+    auto *const state = new QVBoxLayout; // side by side they would not fit a narrow window
+    state->setSpacing(2);
+    state->addStretch();
+    state->addWidget(m_text);
+    state->addWidget(progress);
+    state->addStretch();
+    parts().addLayout(state, 1);
     for (QPushButton *const one : {m_leaveOut, m_stop, button})
         parts().addWidget(one);
 
@@ -68,7 +74,8 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAct
     connect(&keys.apply().check(), &StageCheck::provedWritten, this, [this](qint64 changes) {
         m_sheets.message().showMessage(
             MessageBar::Severity::Information,
-            tr("The keys were read. Written after all: %Ln change(s).", nullptr, int(changes)));
+            tr("The cluster answers again: %Ln change(s) had been written after all.", nullptr,
+               int(changes)));
     });
     follow();
 }
@@ -107,6 +114,7 @@ void ApplyBar::follow()
                     : asks        ? tr("&Apply %Ln Change(s)…", nullptr, int(counts.changes))
                                   : tr("&Apply %Ln Change(s)", nullptr, int(counts.changes)));
     m_text->setText(!m_target.refusal().isEmpty() ? m_target.refusal()
+                    : counts.changes == 0         ? QString() // the page above says so
                     : m_apply.isEnabled()         ? promise()
                                                   : ActionRegistry::reasonOf(&m_apply));
 }
@@ -147,8 +155,8 @@ void ApplyBar::ask()
                                 nullptr, int(m_parts));
             effect.text =
                 limits.transactions
-                    ? tr("A transaction takes %1 operations and %2. All keys are checked before the first "
-                         "part, and each part compares its keys again.")
+                    ? tr("A transaction holds at most %1 operations and %2. All keys are checked before the "
+                         "first part, and again as they are written.")
                           .arg(formatNumber(limits.transactionLimit), formatSize(limits.requestLimit))
                     : promise();
         }

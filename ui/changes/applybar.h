@@ -8,11 +8,11 @@
 #include <QDeadlineTimer>
 #include <QTimer>
 
+class QLabel;
 class QPushButton;
 
 namespace etcdscope {
 
-class CutLabel;
 class SheetStack;
 class WriteTarget;
 
@@ -44,7 +44,7 @@ private:
     WriteTarget &m_target;
     SheetStack &m_sheets;
     QAction &m_apply;
-    CutLabel *m_text;
+    QLabel *m_text;
     QPushButton *m_leaveOut;
     QPushButton *m_stop;
     QDeadlineTimer m_unseen;

@@ -9,15 +9,14 @@
 #include "ui/changes/stagepanel.h"
 #include "ui/changes/undoer.h"
 #include "ui/transactions/transactionpage.h"
-#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/workspace/itempage.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/sheet.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/undonote.h"
@@ -29,6 +28,7 @@
 #include <QBoxLayout>
 #include <QFocusEvent>
 #include <QKeySequence>
+#include <QLabel>
 #include <QList>
 #include <QPushButton>
 #include <QResizeEvent>
@@ -86,7 +86,7 @@ ChangesView::ChangesView(Session &session, Link &link, ActionRegistry &registry,
     , m_journal(new JournalPanel(m_keys, *m_undoer, this))
     , m_undoNote(new UndoNote(m_keys.journal(), QStringLiteral("apply"), this))
     , m_undoBar(new FrameRow(FrameRow::Kind::Actions, this))
-    , m_undoText(new CutLabel(this))
+    , m_undoText(makeSentences(QStringLiteral("undoText"), this))
 {
     addActions(registry);
     buildLayout();
@@ -146,7 +146,7 @@ void ChangesView::buildLayout()
     m_journal->addHeadButton(newMoreButton(QStringLiteral("journalMore"), tr("More actions for the list"),
                                            {m_actions.undo, m_actions.forget}, this));
     m_applyBar = new ApplyBar(m_keys, *m_target, *m_sheets, *m_actions.apply);
-    m_undoText->setObjectName(QStringLiteral("undoText"));
+
     m_undoBar->parts().addWidget(m_undoText, 1);
     m_undoBar->parts().addWidget(newActionButton(m_actions.undo, m_undoBar));
     m_review->addFooter(m_applyBar);
@@ -253,7 +253,7 @@ void ChangesView::updateActions()
     ActionRegistry::setUnavailableIf(m_actions.drop, {busy, unchosen});
     ActionRegistry::setUnavailableIf(m_actions.open, {unchosen});
     ActionRegistry::setUnavailableIf(m_actions.undoLast,
-                                     {busy, {!stage.canUndoLast(), tr("Nothing was staged or left out.")}});
+                                     {busy, {!stage.canUndoLast(), tr("There is no staging step to undo.")}});
     ActionRegistry::setUnavailableIf(m_actions.discard,
                                      {busy, {stage.changes().isEmpty(), tr("Nothing is staged.")}});
     ActionRegistry::setUnavailableIf(m_actions.forget,
@@ -261,10 +261,7 @@ void ChangesView::updateActions()
     const JournalRun *const run = m_keys.journal().find(m_journal->current());
     const QString why = run ? m_undoer->objection(run->tag.id) : tr("Select a row in “What I changed”.");
     ActionRegistry::setUnavailable(m_actions.undo, why);
-    m_undoText->setText(
-        why.isEmpty()
-            ? tr("Undo stages the opposite for %1. You review it first.").arg(keysText(run->summary().keys()))
-            : why);
+    m_undoText->setText(why.isEmpty() ? tr("The undo is staged first, so that you can review it.") : why);
 }
 
 void ChangesView::showStage(const QByteArray &key)
@@ -297,7 +294,7 @@ void ChangesView::discardAll()
     MessageBar &message = m_sheets->message();
     message.showMessage(MessageBar::Severity::Information,
                         tr("Discarded %Ln staged change(s).", nullptr, int(changes)));
-    connect(message.addButton(tr("Bring Back"), QStringLiteral("stageBringBack")), &QPushButton::clicked,
+    connect(message.addButton(tr("Undo"), QStringLiteral("stageUndoDiscard")), &QPushButton::clicked,
             m_actions.undoLast, &QAction::trigger);
 }
 

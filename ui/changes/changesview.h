@@ -9,13 +9,13 @@
 class QAction;
 class QResizeEvent;
 class QShowEvent;
+class QLabel;
 class QSplitter;
 class QStackedWidget;
 
 namespace etcdscope {
 
 class ApplyBar;
-class CutLabel;
 class FrameRow;
 class JournalPanel;
 class KeySpace;
@@ -75,7 +75,7 @@ private:
     JournalPanel *m_journal;
     UndoNote *m_undoNote;
     FrameRow *m_undoBar;
-    CutLabel *m_undoText;
+    QLabel *m_undoText;
     ApplyBar *m_applyBar = nullptr;
     TransactionPage *m_transaction = nullptr; // made when it is needed
     struct

@@ -5,17 +5,16 @@
 #include "ui/changes/changesview.h"
 #include "ui/changes/changetext.h"
 #include "ui/changes/undoer.h"
-#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/pagestack.h"
-#include "ui/widgets/palette.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/apiswitch.h"
 #include "ui/workspace/storetext.h"
 
 #include <QAction>
 #include <QKeySequence>
 #include <QStackedWidget>
-#include <QTabBar>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -26,26 +25,20 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
     : Workspace(parent)
     , m_session(session)
     , m_registry(registry)
-    , m_spaces(new QTabBar(this))
+    , m_head(new FrameRow(FrameRow::Kind::Tools, this))
+    , m_spaces(new ApiSwitch(session, QStringLiteral("changesSpaces"), m_head))
     , m_stack(new PageStack(this))
     , m_offer(new QAction(this))
 {
     setObjectName(QStringLiteral("changesWorkspace"));
-    m_spaces->setObjectName(QStringLiteral("changesSpaces"));
-    m_spaces->setAccessibleName(tr("API"));
-    m_spaces->setAutoHide(true);
-    m_spaces->setDocumentMode(true);
-    m_spaces->setExpanding(false);
+    m_head->parts().setContentsMargins(12, 0, 8, 1);
+    m_head->parts().addWidget(m_spaces);
+    m_head->parts().addStretch();
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(m_spaces);
+    layout->addWidget(m_head);
     layout->addWidget(m_stack, 1);
-    // The shape of a tab alone does not say clearly which key space Apply will write to.
-    connect(m_spaces, &QTabBar::currentChanged, this, [this](int current) {
-        for (int i = 0; i < m_spaces->count(); ++i)
-            m_spaces->setTabIcon(i, i == current ? glyphIcon(Glyph::Check, Tone::Information) : QIcon());
-    });
     addViews();
 
     const auto add = [&](const char *id, const QString &text, const QKeySequence &keys) {
@@ -68,7 +61,7 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
     connect(m_offer, &QAction::triggered, this,
             [this] { m_offered.undoes != 0 ? void(actUnseen(m_offered)) : redoLast(); });
     connect(&m_quiet, &QTimer::timeout, this, &ChangesWorkspace::offerUndo);
-    connect(m_spaces, &QTabBar::currentChanged, this, [this](int index) { turnTo(*m_views[index]); });
+    connect(m_spaces, &ApiSwitch::currentIndexChanged, this, [this](int index) { turnTo(*m_views[index]); });
     connect(&session, &Session::linkAdded, this, &ChangesWorkspace::addViews);
 }
 
@@ -84,9 +77,9 @@ void ChangesWorkspace::addViews()
             continue;
         m_views += new ChangesView(m_session, *link, m_registry, this);
         m_stack->addWidget(m_views.last());
-        m_spaces->addTab(spaceName(link->keys().store()));
         followKeys(*m_views.last());
     }
+    m_head->setVisible(m_views.size() > 1);
 }
 
 void ChangesWorkspace::followKeys(ChangesView &view)
@@ -94,9 +87,7 @@ void ChangesWorkspace::followKeys(ChangesView &view)
     KeySpace &keys = view.keys();
     const auto showCount = [this, &view, &keys] {
         const qint64 changes = keys.stage().counts().changes;
-        const QString name = spaceName(keys.store());
-        m_spaces->setTabText(int(m_views.indexOf(&view)),
-                             changes == 0 ? name : tr("%1 · %2 staged").arg(name, formatNumber(changes)));
+        m_spaces->setCount(int(m_views.indexOf(&view)), changes);
         if (!isVisible() && changes > 0)
             turnTo(view);
         emit badgeChanged();
@@ -109,8 +100,8 @@ void ChangesWorkspace::followKeys(ChangesView &view)
             return;
         m_offered = {};
         m_offer->setText(tr("Redo"));
-        emit offerRequested(
-            tr("Took back the last step of staging. %Ln change(s) left.", nullptr, int(badge())), m_offer);
+        emit offerRequested(tr("Undid the last staging step. %Ln change(s) staged.", nullptr, int(badge())),
+                            m_offer);
     });
     connect(&keys.journal(), &Journal::added, this, [this, api = keys.store().api()](quint64 id) {
         m_lastStaged = nullptr;
@@ -158,7 +149,7 @@ void ChangesWorkspace::undoLast()
     if (m_lastStaged) { // one Ctrl+Z too many must not go on to write
         if (m_lastStaged->keys().stage().canUndoLast() && !m_lastStaged->keys().apply().isActive())
             return m_lastStaged->keys().stage().undoLast();
-        return emit messageRequested(tr("To take back an earlier write, use “What I changed”."));
+        return emit messageRequested(tr("To undo an earlier write, use “What I changed”."));
     }
     const ChangesView &view =
         **std::ranges::max_element(m_views, {}, [](const ChangesView *one) { return one->undoer().last(); });

@@ -30,6 +30,13 @@ std::pair<const JournalRun *, bool> originOf(const JournalRun &run, const Journa
     return {first, isUndone};
 }
 
+/// Whether `run` is an undo that writes again what the first run of its chain wrote.
+bool isRedo(const JournalRun &run, const Journal &journal)
+{
+    const auto [first, isUndone] = originOf(run, journal);
+    return first != &run && !isUndone && first->tag.kind != RunTag::Kind::Undo;
+}
+
 /// "slot 2 · 300" for a key of a typed table; otherwise empty. The type is guessed from this one key.
 QString readableKeyOf(const QByteArray &key)
 {
@@ -54,23 +61,27 @@ QString ChangeText::title(const JournalRun &run, const Journal &journal, char se
     const qint64 keys = sum.keys() + run.missing;
     if (keys == 0)
         return tr("Sent a transaction");
-    const auto [first, isUndone] = originOf(run, journal);
-    if (first != &run && first->size() == run.size())
-        return (isUndone ? tr("Took back: %1") : tr("Did again: %1")).arg(title(*first, journal, separator));
-
     const auto place = [&](const QByteArray &prefix) {
         return shortName(keys == 1 ? prefix : prefix.first(prefix.lastIndexOf(separator) + 1));
     };
-    const QString where = run.missing > 0 ? QString() : place(sum.prefix);
-    const QString what = where.isEmpty() ? keysText(keys)
-                         : keys == 1     ? where
-                                         : tr("%1 in %2").arg(keysText(keys), where);
-    if (run.tag.kind == Undo)
-        return tr("Took back a change of %1").arg(what);
+    const auto keysIn = [&](const QByteArray &prefix) {
+        const QString where = run.missing > 0 ? QString() : place(prefix);
+        if (keys == 1 && !where.isEmpty())
+            return where;
+        // A separator alone names no folder.
+        return where.size() <= 1 ? keysText(keys) : tr("%1 in %2").arg(keysText(keys), where);
+    };
+    const QString what = keysIn(sum.prefix);
+    // The entries of an undo say what it has undone, also when the journal has forgotten that run.
+    if (run.tag.kind == Undo && !isRedo(run, journal))
+        return sum.created == keys   ? tr("Undid the deletion of %1").arg(what)
+               : sum.deleted == keys ? tr("Undid the creation of %1").arg(what)
+               : sum.renamed == keys ? tr("Undid the renaming of %1").arg(keysIn(sum.newPrefix))
+                                     : tr("Undid the change to %1").arg(what);
     if (run.tag.kind == Revocation)
         return tr("Revoked the lease of %1").arg(what);
     if (run.tag.kind == BrokenLock)
-        return tr("Broke a lock: deleted %1").arg(what);
+        return tr("Broke a lock by deleting %1").arg(what);
     if (run.tag.kind == Transaction)
         return tr("Ran a transaction on %1").arg(what);
     if (sum.renamed == keys)
@@ -101,9 +112,9 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features)
     if (run.displaced > 0)
         parts += displaced(run);
     if (run.isTakenBack() && run.takenBackAt.isValid())
-        parts += tr("taken back at %1").arg(positionText(features, run.takenBackAt.value));
+        parts += tr("undone at %1").arg(positionText(features, run.takenBackAt.value));
     else if (run.takenBack > 0)
-        parts += run.isTakenBack() ? tr("taken back") : tr("partly taken back");
+        parts += run.isTakenBack() ? tr("undone") : tr("partly undone");
     if (run.missing > 0)
         parts += tr("%1 cannot be undone").arg(keysText(run.missing));
     if (run.size() == 1)
@@ -191,7 +202,7 @@ QString ChangeText::conflict(const StagedChange &change, const StoreFeatures &fe
         return tr("This key no longer exists.");
     const std::optional<Entry> &expected = change.write.expected;
     const QString text =
-        change.isNewName() ? tr("The new name exists, since %1. A renaming never overwrites a key.")
+        change.isNewName() ? tr("A key with the new name was written at %1. Renaming never overwrites a key.")
         : !expected        ? tr("This key exists now. It was written at %1.")
         : expected->value == change.theirs->value ? tr("This key got another lease at %1.")
                                                   : tr("This key has changed meanwhile, at %1.");
@@ -203,7 +214,7 @@ QString ChangeText::obstacle(const Stage &stage)
     const auto first = std::ranges::find_if(stage.changes(), &StagedChange::isOvertaken);
     if (first == stage.changes().end())
         return stage.counts().endedLeases > 0 ? tr("A lease has ended.")
-                                              : tr("Others write the same values too often. Try again.");
+                                              : tr("Others keep writing these keys. Try again.");
     const QString key = shortName((*first)->write.key);
     return stage.counts().conflicts == 1 ? tr("%1 has changed meanwhile.").arg(key)
                                          : tr("%1 and %Ln other key(s) have changed meanwhile.", nullptr,
@@ -235,8 +246,8 @@ QString ChangeText::report(const StageApply::Report &report, const Stage &stage,
             return tr("Not written, as you chose. Everything stays staged.");
         return written + u' ' + errorText(report.error.value_or(Error()));
     case Unknown:
-        return tr("No answer came. Outcome not known: %Ln change(s). Their keys are read as soon as the "
-                  "cluster answers. Applying again is safe.",
+        return tr("No answer came, so the outcome of %Ln change(s) is not known. It is checked as soon as "
+                  "the cluster answers. Applying again is safe.",
                   nullptr, int(stage.counts().unsure)) +
                (report.written > 0 ? u' ' + written : QString());
     case Stopped:

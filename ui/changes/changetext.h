@@ -17,7 +17,7 @@ public:
     [[nodiscard]] static QString title(const JournalRun &run, const Journal &journal, char separator);
     /// False for the undo of an undo, and so on.
     [[nodiscard]] static bool isUndo(const JournalRun &run, const Journal &journal);
-    /// "3 created, 1 deleted · taken back at revision 47,120".
+    /// "3 created, 1 deleted · undone at revision 47,120".
     [[nodiscard]] static QString detail(const JournalRun &run, const StoreFeatures &features);
     /// "3 older changes were forgotten to make room".
     [[nodiscard]] static QString displaced(const JournalRun &run);

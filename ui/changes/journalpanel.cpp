@@ -45,11 +45,12 @@ JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
     , m_undoer(undoer)
     , m_head(new FrameRow(FrameRow::Kind::Head, this))
     , m_filter(new FilterField(this))
-    , m_list(new GroupedList({{tr("Time"), 7},
-                              {tr("Change")},
-                              {keys.store().features().history ? tr("Revision") : tr("Index"), 11},
-                              {tr("Undo"), int(std::max(tr("Undo…").size(), tr("Redo…").size())) + 3}},
-                             GroupedList::Lines::Two, std::bind_front(&JournalPanel::cell, this), this))
+    , m_list(
+          new GroupedList({{tr("Time"), 7},
+                           {tr("Change")},
+                           {keys.store().features().history ? tr("Revision") : tr("Index"), 11, false, true},
+                           {tr("Undo"), int(std::max(tr("Undo…").size(), tr("Redo…").size())) + 3}},
+                          GroupedList::Lines::Two, std::bind_front(&JournalPanel::cell, this), this))
     , m_note(makeSentences(QStringLiteral("journalNote"), this))
 {
     QLabel *const title = plainLabel(tr("What I changed"), this);
@@ -58,6 +59,7 @@ JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
     m_filter->setPlaceholderText(tr("Find a key"));
     m_filter->setAccessibleName(tr("Find a key"));
     m_filter->setMaximumWidth(200);
+    m_filter->showFindShortcut();
     m_head->parts().setContentsMargins(12, 0, 8, 1);
     m_head->parts().addWidget(title, 1);
     m_head->parts().addWidget(m_filter, 2);
@@ -156,7 +158,7 @@ void JournalPanel::showMatches(const Matches &matches)
     QStringList notes;
     if (matches.isEmpty())
         notes += m_keys.journal().runs().empty() ? tr("What you write appears here, and can be undone.")
-                                                 : tr("You have changed no such key.");
+                                                 : tr("None of the keys that you changed matches.");
     if (!m_keys.drafts().isKept())
         notes += tr("This list and the stage are kept until you close this tab.");
     m_note->setText(notes.join(u' '));

@@ -8,10 +8,12 @@
 #include "ui/changes/changetext.h"
 #include "ui/review/threesides.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/workspace.h"
 
+#include <QLabel>
 #include <QPushButton>
 
 #include <utility>
@@ -22,11 +24,13 @@ SettleSheet::SettleSheet(WriteTarget &target, KeySpace &keys, SharedChange chang
     : Sheet(target, QStringLiteral("settle"), Kind::Question)
     , m_keys(keys)
     , m_change(std::move(change))
+    , m_cause(makeSentences(QStringLiteral("settleCause"), this))
     , m_sides(new ThreeSides(QStringLiteral("settleSides"), keys.store().features(), this))
     , m_byHand(addSideButton(tr("Merge by Hand…"), QStringLiteral("settleByHand")))
     , m_both(addSideButton(tr("Take Both"), QStringLiteral("settleBoth")))
 {
     setWritesNothing();
+    add(m_cause);
     addWide(m_sides);
     setFirstFocus(*this, &backButton());
     connect(addSideButton(tr("Take Theirs"), QStringLiteral("settleTheirs")), &QPushButton::clicked, this,
@@ -55,9 +59,9 @@ void SettleSheet::present()
     const Write &write = m_change->write;
     const ReviewItem item = ChangeText::item(*m_change, m_keys.stage().changes());
     m_mine = item.after.value_or(QByteArray());
-    title().setText(
-        tr("%1: %2 Your choice is staged, not written.")
-            .arg(shortName(write.key), ChangeText::conflict(*m_change, m_keys.store().features())));
+    title().setText(tr("Settle the conflict in %1").arg(shortName(write.key)));
+    m_cause->setText(tr("%1 Your choice is staged, not written.")
+                         .arg(ChangeText::conflict(*m_change, m_keys.store().features())));
     confirmButton().setText(!item.after        ? tr("Delete Theirs")
                             : m_change->theirs ? tr("Keep Mine")
                                                : tr("Create Again"));

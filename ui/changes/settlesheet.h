@@ -32,6 +32,7 @@ private:
     KeySpace &m_keys;
     SharedChange m_change;
     QByteArray m_mine;
+    QLabel *m_cause;
     ThreeSides *m_sides;
     QPushButton *m_byHand;
     QPushButton *m_both;

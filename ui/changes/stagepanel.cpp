@@ -37,7 +37,7 @@ StagePanel::StagePanel(Link &link, WriteTarget &target, SheetStack &sheets, QWid
     , m_sheets(sheets)
     , m_head(new FrameRow(FrameRow::Kind::Head, this))
     , m_title(new CutLabel(this))
-    , m_list(new GroupedList({{tr("Key")}, {tr("Change"), 22}}, GroupedList::Lines::One,
+    , m_list(new GroupedList({{tr("Key")}, {tr("Change"), 22, false, true}}, GroupedList::Lines::One,
                              std::bind_front(&StagePanel::cell, this), this))
     , m_hint(makeSentences(QStringLiteral("stageHint"), this))
 {
@@ -89,7 +89,7 @@ void StagePanel::fill(ReviewPage &review)
     review.setTitle(tr("What will change on %1").arg(m_target.text()));
     review.nothing().setContent(
         tr("Nothing is staged"),
-        tr("Stage edits, new keys, deletions and renamings in Keys. Then review and apply them here."));
+        tr("Here you review staged edits, new keys, deletions and renamings, and apply them together."));
     review.setItems(m_rows.size(), [this, rows = m_rows](qsizetype row) { return item(rows[row]); });
 }
 
@@ -139,7 +139,7 @@ ListCell StagePanel::cell(const QByteArray &key, int column) const
     const Stage &stage = m_keys.stage();
     const QString trouble = stage.isInConflict(*change)    ? tr("conflict")
                             : stage.hasEndedLease(*change) ? tr("lease ended")
-                            : change->isUnsure             ? tr("may be written")
+                            : change->isUnsure             ? tr("outcome unknown")
                             : isForbidden(change->write)   ? tr("no permission")
                                                            : QString();
     if (trouble.isEmpty())

@@ -5,7 +5,6 @@
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/staging.h"
 #include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QDateTime>
@@ -38,7 +37,7 @@ QString Undoer::objection(quint64 id) const
     if (!run)
         return tr("There is no write to undo.");
     if (run->tag.kind == RunTag::Kind::BrokenLock)
-        return tr("Keys of locks are not brought back: nobody would release them.");
+        return tr("Keys of locks are not created again, because nobody would release them.");
     if (run->summary().hasUnfinished)
         return tr("The keys are being read, to find out what was written.");
     return run->size() == 0 ? tr("This cannot be undone: the former values are not known.") : QString();
@@ -102,17 +101,17 @@ void Undoer::stage(quint64 id, const QByteArray &key)
             if (added > 0 && before > 0)
                 sentences += tr("Apply also writes what was staged before.");
             if (leftOut > 0)
-                sentences += tr("Left out, because a change is staged already: %1. Apply that change or "
-                                "leave it out first.")
-                                 .arg(keysText(leftOut));
+                sentences +=
+                    tr("Left out %Ln key(s) with a staged change. Apply or discard what is staged first.",
+                       nullptr, int(leftOut));
             if (run.summary().hasUnknownLease)
                 sentences += tr("The lease that this change gave its keys is not known. Keys that exist keep "
                                 "the lease they have.");
             if (run.missing > 0 && key.isEmpty())
                 sentences +=
-                    tr("Left out, because the former value is not known: %1.").arg(keysText(run.missing));
+                    tr("Left out %Ln key(s) whose former value is not known.", nullptr, int(run.missing));
             else if (changes.size() < (key.isEmpty() ? run.size() : 1))
-                sentences += tr("Keys of locks are not brought back: nobody would release them.");
+                sentences += tr("Keys of locks are not created again, because nobody would release them.");
             emit reviewRequested(sentences.join(u' '));
         });
 }

@@ -3,7 +3,6 @@
 
 #include "core/transactions/handtransaction.h"
 #include "ui/transactions/txnwords.h"
-#include "ui/widgets/framerow.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
@@ -11,6 +10,7 @@
 #include <QFrame>
 #include <QPlainTextEdit>
 
+#include <algorithm>
 #include <optional>
 
 namespace etcdscope {
@@ -22,12 +22,16 @@ RunSheet::RunSheet(WriteTarget &target, KeyStore &store, const Transaction &tran
     , m_ranges(factsOf(transaction).deletedRanges)
 {
     setWords(tr("Run this transaction on %1?").arg(target.text()), tr("Run"), !m_ranges.empty());
-    auto *const words = new QPlainTextEdit(TxnWords(store.features()).lines(transaction).join(u'\n'), this);
-    words->document()->setDocumentMargin(14);
+    constexpr qsizetype maxLines = 8; // a longer text scrolls
+    const QStringList lines = TxnWords(store.features()).lines(transaction);
+    auto *const words = new QPlainTextEdit(lines.join(u'\n'), this);
+    words->document()->setDocumentMargin(0);
     words->setReadOnly(true);
     words->setFrameShape(QFrame::NoFrame);
     words->setAccessibleName(tr("In words"));
-    showEffect([this] { return effect(); }, betweenLines(words));
+    words->setFixedHeight(int(std::min(lines.size() + 1, maxLines)) * fontMetrics().lineSpacing() + 4);
+    add(words);
+    showEffect([this] { return effect(); });
     countNext();
 }
 
@@ -47,7 +51,7 @@ void RunSheet::countNext()
         const QString range = TxnWords::keys(m_ranges.back());
         m_counted +=
             error ? tr("It may delete %1. They could not be counted. %2").arg(range, errorSentence(*error))
-                  : tr("It may delete %1: now %2.").arg(range, keysText(m_counting->total()));
+                  : tr("It may delete %1. At present that is %2.").arg(range, keysText(m_counting->total()));
         m_keys += error ? 0 : m_counting->total();
         m_isUncounted |= error.has_value();
         m_ranges.pop_back();

@@ -214,8 +214,8 @@ void TransactionPage::replaceText(const QString &text)
     if (hasUnsaved() || !m_outcome->isHidden()) {
         message.showMessage(MessageBar::Severity::Information,
                             tr("The template has replaced what you typed."));
-        connect(message.addButton(tr("Bring It Back"), QStringLiteral("txnBringBack")), &QPushButton::clicked,
-                this, [this, typed = m_editor->text()] {
+        connect(message.addButton(tr("Undo"), QStringLiteral("txnUndoTemplate")), &QPushButton::clicked, this,
+                [this, typed = m_editor->text()] {
                     m_editor->setText(typed);
                     m_sheets->message().dismiss();
                 });

@@ -100,8 +100,7 @@ QStringList TxnWords::lines(const Transaction &transaction) const
     const bool compares = !transaction.conditions.empty();
     addBranch(compares ? tr("then") : tr("In any case"), transaction.success);
     if (compares || !transaction.failure.empty())
-        addBranch(compares ? tr("otherwise") : tr("and never, because nothing is compared"),
-                  transaction.failure);
+        addBranch(compares ? tr("otherwise") : tr("Never, because nothing is compared"), transaction.failure);
     return all;
 }
 
@@ -178,7 +177,7 @@ QString TxnWords::size(const Transaction &transaction) const
     if (!m_features.transactions)
         return {};
     const TransactionFacts facts = factsOf(transaction);
-    const QString text = tr("%1 of %2 operations, %3 of %4.")
+    const QString text = tr("%1 of at most %2 operations, %3 of at most %4.")
                              .arg(formatNumber(facts.operations), formatNumber(m_features.transactionLimit),
                                   formatSize(facts.bytes), formatSize(m_features.requestLimit));
     return facts.operations > m_features.transactionLimit || facts.bytes > m_features.requestLimit

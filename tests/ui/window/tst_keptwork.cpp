@@ -163,7 +163,8 @@ private slots:
         open({locksWorkspace()});
         QVERIFY(w->trigger("view.locks") && w->select("locksList", "/lock") && w->trigger("locks.break") &&
                 w->confirm("break"));
-        QVERIFY(w->trigger("view.changes") && w->select("journalList", "Broke a lock: deleted /lock/" + id));
+        QVERIFY(w->trigger("view.changes") &&
+                w->select("journalList", "Broke a lock by deleting /lock/" + id));
         QCOMPARE(all(), "");
         QVERIFY(!w->view->findChild<QAction *>(u"changes.undo"_s)->isEnabled());
     }

@@ -22,6 +22,30 @@ private slots:
     void init() { begin(); }
     void cleanup() { end(); }
 
+    void anEmptyStageIsSaidOnce()
+    {
+        open();
+        QVERIFY(w->trigger("view.changes"));
+        const auto saysEmpty = [](const QLabel *label) {
+            return label->isVisible() && label->text().contains(u"Nothing is staged");
+        };
+        QCOMPARE(std::ranges::count_if(w->window.findChildren<QLabel *>(), saysEmpty), 1);
+    }
+
+    void theSwitchChoosesWhoseChangesAreApplied()
+    {
+        if (!EtcdServer::hasV2())
+            QSKIP("this etcd has no v2 API");
+        begin(v2Options().arguments);
+        open();
+        ETCDSCOPE_SOON(w->view->session().links().size() == 2);
+        w->view->session().links().back()->keys().stage().put({Write::create("/old", "2")});
+        keys().stage().put({Write::create("/new", "3")});
+        QVERIFY(w->trigger("view.changes") && w->click("changesSpacesV2") && w->select("stageList", "/old"));
+        QVERIFY(w->says("changesSpacesV2", "(1)") && w->row("stageList", "/new").isEmpty());
+        QVERIFY(w->click("changesSpacesV3") && w->select("stageList", "/new"));
+    }
+
     void everyKindOfChangeIsOneTransaction_data() { bothTransports(); }
     void everyKindOfChangeIsOneTransaction()
     {
@@ -117,7 +141,7 @@ private slots:
         ETCDSCOPE_SOON(all().contains("mine"));
         ctl("put /many/1001 theirs");
         relay->setListening(true);
-        ETCDSCOPE_SOON(w->says("changesMessage", "Written after all: 4"));
+        ETCDSCOPE_SOON(w->says("changesMessage", "4 change(s) had been written"));
         QCOMPARE(keys().apply().report().kind, StageApply::Report::Kind::Unknown);
         QCOMPARE(keys().stage().counts().conflicts, 1);
     }

@@ -121,7 +121,7 @@ private slots:
         restart();
         QVERIFY(apply());
         QCOMPARE(all(), before);
-        QVERIFY(w->select("journalList", "taken back"));
+        QVERIFY(w->select("journalList", "undone") && w->select("journalList", "Undid the deletion of"));
     }
 
     void aRenamingIsUndoneAsOneOrByKey()
@@ -134,7 +134,7 @@ private slots:
         QCOMPARE(all(), before);
         QCOMPARE(field("/old/a", "ModRevision"), field("/old/c", "ModRevision"));
         QCOMPARE(field("/old/b", "Lease"), lease);
-        QVERIFY(w->select("journalList", "Took back: Renamed") && w->click("reviewUndo") && apply());
+        QVERIFY(w->select("journalList", "Undid the renaming of 3 key") && w->click("reviewUndo") && apply());
         QCOMPARE(ctl("get --prefix --keys-only /").simplified(), "/new/a /old/b /old/c");
     }
 
@@ -150,6 +150,9 @@ private slots:
         QVERIFY(w->click("reviewChooseTime") && w->type("endedLeaseTime", "2 h") &&
                 w->confirm("endedLease") && apply());
         QCOMPARE(all(), "/a of /a /b of /b");
+        QVERIFY(w->select("journalList", "Undid the deletion of 2 key") &&
+                w->select("journalList", "Revoked the lease of 3 key"));
+        QCOMPARE(w->row("journalList", " in /"), QByteArray());
         QVERIFY(leaseReport(*server, field("/b", "Lease")).contains("TTL(7200s)"));
     }
 
