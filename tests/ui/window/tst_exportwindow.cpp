@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/exportpreview.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/fulldisk.h"
 #include "tests/ui/window/transferfixture.h"
@@ -266,5 +267,4 @@ private slots:
 };
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestExportWindow, QApplication)
-#include "core/transfer/exportpreview.h"
 #include "tst_exportwindow.moc"

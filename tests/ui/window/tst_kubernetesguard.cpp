@@ -6,6 +6,7 @@
 #include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"
 #include "ui/widgets/codeeditor.h"
+#include "ui/widgets/messagebar.h"
 
 #include <QApplication>
 #include <QDateTime>
@@ -383,4 +384,3 @@ private slots:
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestKubernetesGuard, QApplication)
 #include "tst_kubernetesguard.moc"
-#include "ui/widgets/messagebar.h"
