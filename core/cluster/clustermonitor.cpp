@@ -44,7 +44,8 @@ void ClusterMonitor::refresh()
 void ClusterMonitor::tick()
 {
     const qint64 number = m_ticks++;
-    const bool records = number % (readingInterval / tickInterval) == 0;
+    constexpr qint64 extraRound = 2; // a rate needs two answers
+    const bool records = number % (readingInterval / tickInterval) == 0 || number == extraRound;
     if (m_isWatched) {
         if (number % 2 == 0)
             list();
@@ -72,7 +73,7 @@ void ClusterMonitor::tick()
     QTimer::singleShot(timeToAnswer, this, [this, records] {
         conclude();
         if (records)
-            record();
+            recordWhenAnswered(2);
     });
 }
 

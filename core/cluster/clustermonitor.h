@@ -51,7 +51,7 @@ struct ClusterSources
 /// While somebody looks, every address is asked for its status each second. Otherwise a member gets two
 /// requests in five seconds, at one address: status and metrics. Neither adds to the raft log. When the
 /// members have to be listed, or /health to be read, that takes the place of the status that the pulse brings
-/// anyway.
+/// anyway. One extra round soon after the first gives the charts their first rates.
 class ClusterMonitor final : public QObject
 {
     Q_OBJECT
@@ -60,6 +60,8 @@ class ClusterMonitor final : public QObject
 public:
     static constexpr qint64 historySpan = 6 * 3'600'000; ///< milliseconds
     static constexpr qint64 readingInterval = 5'000;
+    /// Readings that are further apart have a gap between them, in which nothing was asked.
+    static constexpr qint64 longestReadingInterval = 8'000;
 
     explicit ClusterMonitor(ClusterSources sources);
 
@@ -156,6 +158,7 @@ private:
     void findLeader();
     void findSubstitute();
     void judgeUnreached(MemberState &one) const;
+    void recordWhenAnswered(int waitsLeft);
     void record();
     [[nodiscard]] Call<KeysHash> hashKeys(const QUrl &address, Position at, bool isIdle);
     [[nodiscard]] Call<void> settle(const MemberChange &change, const Error &error, int attempts);

@@ -181,12 +181,22 @@ void ClusterMonitor::judgeUnreached(MemberState &one) const
         one.reach = Hidden;
 }
 
+/// Metrics that are a little late must not leave a gap.
+void ClusterMonitor::recordWhenAnswered(int waitsLeft)
+{
+    if (waitsLeft > 0 &&
+        std::ranges::any_of(m_scrapes, [](const auto &one) { return one.second.call.isActive(); }))
+        QTimer::singleShot(timeToAnswer, this, [this, waitsLeft] { recordWhenAnswered(waitsLeft - 1); });
+    else
+        record();
+}
+
 void ClusterMonitor::record()
 {
     const qint64 now = steadyNow();
     for (MemberState &one : m_state.members) {
-        one.history.push_back(one.reach != MemberState::Reach::Down ? one.now : Reading());
-        one.history.back().time = now;
+        const auto probe = m_probes.find(one.endpoint);
+        one.record(now, probe != m_probes.end() && probe->second.call.isActive());
         while (one.history.front().time < now - historySpan)
             one.history.pop_front();
     }

@@ -40,6 +40,23 @@ void MemberState::forgetActivity()
         now[figure] = qQNaN();
 }
 
+void MemberState::record(qint64 time, bool isStatusPending)
+{
+    using enum Figure;
+    const auto isNew = [this](qint64 moment) { return history.empty() || moment > history.back().time; };
+    const bool hasStatus = answers() && (!isStatusPending || isNew(answeredAt));
+    const bool hasMetrics = reach != Reach::Down && !metrics.empty() && isNew(metrics.back().first);
+    Reading reading = now;
+    reading.time = time;
+    if (!hasMetrics)
+        std::fill(reading.values.begin() + size_t(Calls), reading.values.end(), qQNaN());
+    if (!hasStatus)
+        reading[RoundTrip] = reading[Behind] = qQNaN();
+    if (!hasStatus && !hasMetrics)
+        reading[DatabaseSize] = reading[DatabaseInUse] = reading[Quota] = qQNaN();
+    history.push_back(reading);
+}
+
 void MemberState::takeMetrics(Metrics answer, qint64 time)
 {
     using enum Figure;

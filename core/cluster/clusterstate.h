@@ -83,6 +83,9 @@ struct MemberState
     [[nodiscard]] bool isKnownToRun() const { return answers() || reach == Reach::Refuses; }
     /// Adds an answer of /metrics, and works out the figures that come from it.
     void takeMetrics(Metrics answer, qint64 time);
+    /// Adds to the history the figures that were measured since its last reading. The others are NaN there.
+    /// `isStatusPending`: the last question for the status has no answer yet.
+    void record(qint64 time, bool isStatusPending);
     void forgetMetrics();
     /// Forgets the figures that say what the member is doing: its rates and times, and how far it is behind.
     void forgetActivity();

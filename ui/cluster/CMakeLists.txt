@@ -5,6 +5,11 @@ etcdscope_room(
   alerttext.h
   chartgrid.cpp
   chartgrid.h
+  chartgridpainting.cpp
+  chartlegend.cpp
+  chartlegend.h
+  chartscale.cpp
+  chartscale.h
   clusteractions.h
   clusterboard.cpp
   clusterboard.h

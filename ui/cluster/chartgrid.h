@@ -2,9 +2,12 @@
 #pragma once
 
 #include "core/cluster/clusterstate.h"
+#include "ui/cluster/chartscale.h"
 
+#include <QFont>
 #include <QPainter>
 #include <QRect>
+#include <QRectF>
 #include <QWidget>
 
 #include <optional>
@@ -18,8 +21,9 @@ class QResizeEvent;
 
 namespace etcdscope {
 
-/// The charts of a cluster, with one time axis and one cursor for all. The selected member is the blue line.
-/// The mouse, Left and Right move the cursor, and Space pauses.
+/// The charts of a cluster, with one time axis and one cursor for all. The axis begins at the first reading,
+/// until there are more than the span holds. Each member has a line, see memberPen(). The mouse, Left and
+/// Right move the cursor, and Space pauses.
 class ChartGrid final : public QWidget
 {
     Q_OBJECT
@@ -55,26 +59,39 @@ private:
     struct Chart
     {
         Figure figure;
-        double leastTop;                   ///< the axis goes at least this high
         double limit = 0;                  ///< 0 = none
         std::optional<Figure> second = {}; ///< drawn for the selected member only
     };
-    using Peaks = std::vector<Reading>;
+    struct Series
+    {
+        quint64 member = 0;
+        std::vector<Reading> peaks; ///< a reading without figures stands for a gap
+    };
 
     [[nodiscard]] const std::vector<Chart> &charts() const;
     [[nodiscard]] int columns() const;
     [[nodiscard]] int rows() const;
     [[nodiscard]] const Reading *shownReading() const;
-    [[nodiscard]] Peaks peaksOf(const MemberState &member, qint64 step) const;
-    void paintChart(QPainter &painter, const QRect &area, const Chart &chart,
-                    const std::vector<Peaks> &members, qint64 step) const;
-    void paintTitle(QPainter &painter, const QRect &area, const Chart &chart, double limit) const;
+    [[nodiscard]] std::vector<Reading> peaksOf(const MemberState &member, qint64 step) const;
+    [[nodiscard]] ChartScale scaleOf(const Chart &chart) const;
+    void rebuild();
+
+    [[nodiscard]] QFont smallFont() const;
+    [[nodiscard]] QRect areaOf(int chart) const;
+    [[nodiscard]] QRectF plotIn(const QRect &area) const;
+    [[nodiscard]] QString limitText(const Chart &chart, const ChartScale &scale) const;
+    void paintTitle(QPainter &painter, const QRect &area, const Chart &chart, const ChartScale &scale) const;
+    void paintScale(QPainter &painter, const QRect &area, const Chart &chart, const ChartScale &scale) const;
+    void paintLines(QPainter &painter, const QRectF &plot, const Chart &chart, const ChartScale &scale) const;
     void setCursorTime(qint64 time);
     void fitHeight();
 
     const ClusterState &m_state;
+    std::vector<Series> m_series;     // the selected member is last
+    std::vector<ChartScale> m_scales; // as charts()
     quint64 m_selected = 0;
     qint64 m_span = 5 * 60'000;
+    qint64 m_begin = 0;  // the left edge
     qint64 m_end = 0;    // the right edge, as steadyNow()
     qint64 m_cursor = 0; // 0 = none
     bool m_isPaused = false;

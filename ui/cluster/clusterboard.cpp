@@ -3,6 +3,7 @@
 
 #include "core/session/session.h"
 #include "ui/cluster/chartgrid.h"
+#include "ui/cluster/chartlegend.h"
 #include "ui/cluster/findinglist.h"
 #include "ui/cluster/membertext.h"
 #include "ui/widgets/cutlabel.h"
@@ -69,7 +70,7 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     m_metricsField->setObjectName(QStringLiteral("metricsAddresses"));
     m_metricsField->setAccessibleName(tr("Addresses of metrics"));
     m_metricsField->setPlaceholderText(
-        tr("Addresses of metrics, such as http://10.0.0.3:2381, with blanks between them; then Enter"));
+        tr("Addresses of metrics, separated by spaces, such as http://10.0.0.3:2381"));
     m_metricsField->hide();
     buildCharts(actions);
     buildLayout(actions);
@@ -103,10 +104,12 @@ void ClusterBoard::buildCharts(const ClusterActions &actions)
     span->addItem(tr("Last hour"), 60 * 60'000);
     span->addItem(tr("Last 6 hours"), ClusterMonitor::historySpan);
     tools->parts().addWidget(span);
-    m_legend = new CutLabel(tools);
-    m_legend->setObjectName(QStringLiteral("chartLegend"));
+    m_legend = new ChartLegend(m_state, tools);
+    m_shownTime = plainLabel({}, tools);
+    m_shownTime->setObjectName(QStringLiteral("chartTime"));
     tools->parts().addSpacing(8);
     tools->parts().addWidget(m_legend, 1);
+    tools->parts().addWidget(m_shownTime);
     m_charts = new ChartGrid(m_state, m_chartPanel);
     m_charts->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_charts->addActions({actions.exportCsv, actions.exportPng});
@@ -211,6 +214,7 @@ void ClusterBoard::refresh()
     if (const auto first = std::ranges::find_if(m_state.members, &MemberState::answers);
         selected() == 0 && first != m_state.members.end())
         select(first->member.id);
+    showLegend();
 
     const std::map<QUrl, Error> errors = m_monitor.metricsErrors();
     QStringList addresses;
@@ -255,12 +259,9 @@ void ClusterBoard::showVerdict(const std::vector<ClusterFinding> &findings)
 
 void ClusterBoard::showLegend()
 {
-    QStringList parts{tr("Thick blue: %1").arg(MemberText::name(m_state, selected()))};
-    if (m_state.members.size() > 1)
-        parts += tr("grey: other members");
-    if (m_charts->shownTime() != 0)
-        parts += tr("values at %1").arg(timeOfDayText(m_charts->shownTime()));
-    m_legend->setText(selected() == 0 ? QString() : parts.join(tr(" · ")));
+    m_legend->showMembers(selected());
+    const qint64 time = m_charts->shownTime();
+    m_shownTime->setText(time == 0 ? QString() : tr("values at %1").arg(timeOfDayText(time)));
 }
 
 void ClusterBoard::keyPressEvent(QKeyEvent *event)

@@ -16,6 +16,7 @@ class QLineEdit;
 namespace etcdscope {
 
 class ChartGrid;
+class ChartLegend;
 class FindingList;
 class GroupedList;
 class NoteLine;
@@ -67,7 +68,8 @@ private:
     NoteLine *m_metricsNote;
     QLineEdit *m_metricsField;
     QWidget *m_chartPanel;
-    QLabel *m_legend = nullptr;
+    ChartLegend *m_legend = nullptr;
+    QLabel *m_shownTime = nullptr;
     ChartGrid *m_charts = nullptr;
 };
 

@@ -2,7 +2,7 @@
 #include "ui/leases/leasechart.h"
 
 #include "core/base/steadytime.h"
-#include "ui/leases/leasetext.h"
+#include "ui/widgets/palette.h"
 #include "ui/workspace/storetext.h"
 
 #include <QPaintEvent>
@@ -13,9 +13,9 @@
 #include <QPolygonF>
 #include <QRect>
 #include <QRectF>
-#include <QSizeF>
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -38,7 +38,21 @@ void LeaseChart::setClock(const LeaseClock &clock)
         m_samples = clock.history();
         m_samples.push_back({now, clock.left(now)});
     }
+    setAccessibleDescription(
+        m_samples.empty() ? QString()
+                          : tr("Scale: 0 to %1, since %2").arg(timeLeftText(top()), timeOfDayText(begin())));
     update();
+}
+
+qint64 LeaseChart::begin() const
+{
+    return std::max(m_samples.front().time, m_samples.back().time - LeaseClock::historySpan);
+}
+
+qint64 LeaseChart::top() const
+{
+    const qint64 highest = std::ranges::max(m_samples, {}, &LeaseClock::Sample::left).left;
+    return std::max<qint64>(2 * highest >= m_granted ? m_granted : highest, 1'000);
 }
 
 void LeaseChart::paintEvent(QPaintEvent *)
@@ -46,33 +60,35 @@ void LeaseChart::paintEvent(QPaintEvent *)
     QPainter painter(this);
     painter.setLayoutDirection(Qt::LeftToRight); // as time goes
     const QRect area = rect().adjusted(16, 8, -16, -6);
-    const int line = fontMetrics().height() + 4;
-    const QRectF plot = area.adjusted(0, line + 2, 0, -line);
-    painter.fillRect(QRectF(plot.topLeft(), QSizeF(plot.width(), 1)), palette().midlight());
-    painter.fillRect(QRectF(plot.bottomLeft(), QSizeF(plot.width(), 1)), palette().midlight());
     painter.setPen(toneText(palette(), Tone::Muted));
     painter.drawText(area, Qt::AlignTop | Qt::AlignLeft, accessibleName());
-    painter.drawText(plot.adjusted(0, 0, 0, -2), Qt::AlignBottom | Qt::AlignLeft,
-                     tr("0 s: its keys are deleted"));
     if (m_samples.empty())
         return;
 
-    const qint64 now = m_samples.back().time;
-    const qint64 span =
-        std::min((now - m_samples.front().time) / 60'000 * 60'000 + 60'000, LeaseClock::historySpan);
-    painter.drawText(area, Qt::AlignBottom | Qt::AlignLeft | Qt::AlignAbsolute,
-                     tr("%1 ago").arg(LeaseText::roughly(span)));
-    painter.drawText(area, Qt::AlignBottom | Qt::AlignRight | Qt::AlignAbsolute, tr("now"));
+    const int line = fontMetrics().height();
+    const qint64 highest = top();
+    const QString topLabel = timeLeftText(highest);
+    const int labels = fontMetrics().horizontalAdvance(topLabel);
+    const QRectF plot = area.adjusted(labels + 8, line * 3 / 2 + 4, 0, -line - 4);
+    for (const auto &[y, label] : {std::pair{plot.top(), topLabel}, {plot.bottom(), QStringLiteral("0")}}) {
+        painter.fillRect(QRectF(plot.left(), y, plot.width(), 1), palette().midlight());
+        painter.drawText(QRectF(area.left(), y - line / 2.0, labels + 1, line), Qt::AlignRight, label);
+    }
+    const QRectF axis(plot.left(), area.top(), plot.width(), area.height());
+    painter.drawText(axis, Qt::AlignBottom | Qt::AlignLeft, timeOfDayText(begin()));
+    painter.drawText(axis, Qt::AlignBottom | Qt::AlignRight, tr("now"));
     painter.setPen(palette().color(QPalette::Text));
     if (const qint64 least = std::ranges::min(m_samples, {}, &LeaseClock::Sample::left).left; least > 0)
         painter.drawText(area, Qt::AlignTop | Qt::AlignRight, tr("lowest seen: %1").arg(timeLeftText(least)));
 
+    const qint64 first = begin();
+    const qint64 span = std::max<qint64>(m_samples.back().time - first, 1);
     QPolygonF curve;
     for (const LeaseClock::Sample &sample : m_samples)
-        curve += QPointF(plot.right() - plot.width() * double(now - sample.time) / double(span),
-                         plot.bottom() - plot.height() * double(sample.left) / double(m_granted));
+        curve += QPointF(plot.left() + plot.width() * double(sample.time - first) / double(span),
+                         plot.bottom() - plot.height() * double(sample.left) / double(highest));
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setClipRect(area);
+    painter.setClipRect(axis);
     painter.setPen(QPen(palette().color(QPalette::Link), 1.5));
     painter.drawPolyline(curve);
 }

@@ -11,7 +11,8 @@ class QPaintEvent;
 
 namespace etcdscope {
 
-/// Draws the time left of a lease over the last minutes. It shows how close the lease came to its end.
+/// Draws the time left of a lease from its first sample on, for five minutes at most. It shows how close the
+/// lease came to its end.
 class LeaseChart final : public QWidget
 {
     Q_OBJECT
@@ -26,6 +27,11 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    // These need a sample.
+    [[nodiscard]] qint64 begin() const;
+    /// The granted time, unless all samples are far below it.
+    [[nodiscard]] qint64 top() const;
+
     std::vector<LeaseClock::Sample> m_samples; // the last one is of now
     qint64 m_granted = 0;
 };

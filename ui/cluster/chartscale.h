@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clusterstate.h"
+
+namespace etcdscope {
+
+/// The vertical axis of one chart. It goes from 0 to a round number a little above the data.
+struct ChartScale
+{
+    double top = 1;
+    double limit = 0; ///< 0 = none
+    bool hasData = false;
+
+    /// `highest` is NaN without data, and `limit` is 0 or NaN without a limit. The scale reaches the limit
+    /// only when the data has reached half of it. A limit further away would flatten the lines.
+    [[nodiscard]] static ChartScale fit(Figure figure, double highest, double limit);
+    [[nodiscard]] bool showsLimit() const { return hasData && limit > 0 && limit <= top; }
+};
+
+} // namespace etcdscope
