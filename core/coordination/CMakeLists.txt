@@ -21,6 +21,8 @@ etcdscope_room(
   lockobserver.h
   observedlock.cpp
   observedlock.h
+  ttlleaderkeys.cpp
+  ttlleaderkeys.h
   USES
   base
   kubernetes

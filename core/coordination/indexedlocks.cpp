@@ -183,7 +183,7 @@ Call<LockQueue> IndexedLocks::queue(const QByteArray &name)
 
 std::unique_ptr<LockClaim> IndexedLocks::acquire(const QByteArray &name, const LockOptions &options)
 {
-    Q_ASSERT(m_recipe != LockRecipe::Kubernetes);
+    Q_ASSERT(canJoin(m_recipe));
     return m_claims.acquire(m_recipe, name, options);
 }
 

@@ -30,7 +30,7 @@ public:
     [[nodiscard]] LockRecipe recipe() const override { return m_recipe; }
     [[nodiscard]] Call<std::vector<LockQueue>> all() override;
     [[nodiscard]] Call<LockQueue> queue(const QByteArray &name) override;
-    /// Not for LockRecipe::Kubernetes, and neither is remove().
+    /// Only where canJoin(). remove() is not for LockRecipe::Kubernetes.
     [[nodiscard]] std::unique_ptr<LockClaim> acquire(const QByteArray &name,
                                                      const LockOptions &options) override;
     [[nodiscard]] Call<Position> remove(const Contender &contender) override;

@@ -167,9 +167,10 @@ void LeaseFinder::readLocks()
         m_index.visit(std::exchange(next, {}), [&](QByteArrayView key, const KeyIndex::Row &row) {
             if (--keysLeft == 0)
                 next = key.toByteArray();
-            else if (!row.lease.isKnown() && (key.startsWith(usualPrefix(LockRecipe::SingleKey))
-                                                  ? keys->size() < 2 * maxLockKeys
-                                                  : keys->size() < maxLockKeys && looksLikeLock(key)))
+            else if (!row.lease.isKnown() &&
+                     (key.startsWith(usualPrefix(LockRecipe::SingleKey)) || hasLeaderKeyName(key)
+                          ? keys->size() < 2 * maxLockKeys
+                          : keys->size() < maxLockKeys && looksLikeLock(key)))
                 keys->push_back(key.toByteArray());
             return keysLeft > 0;
         });

@@ -2,25 +2,35 @@
 #include "core/coordination/lockobserver.h"
 
 #include "core/base/steadytime.h"
+#include "core/coordination/ttlleaderkeys.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace etcdscope {
 
-LockObserver::LockObserver(Locks &locks)
+LockObserver::LockObserver(Locks &locks, KeySpace &keys)
+    : m_feed(keys.feed())
+    , m_ttlLeaderKeys(std::make_unique<TtlLeaderKeys>(keys.store(), keys.index()))
 {
     add(locks);
     if (Locks *candidacies = locks.candidacies())
         add(*candidacies);
+    add(*m_ttlLeaderKeys);
+    connect(&m_feed, &LiveFeed::stateChanged, this, [this] {
+        if (m_isStarted && !m_since.isValid())
+            m_since = m_feed.position();
+    });
 }
 
 LockObserver::LockObserver(KeySpace &keys, LeaseLocks &claims, const LeaseBoard &leases)
-    : m_keys(&keys)
+    : m_feed(keys.feed())
+    , m_keys(&keys)
     , m_claims(&claims)
     , m_leases(&leases)
 {
-    for (const LockRecipe recipe : {LockRecipe::Etcd, LockRecipe::SingleKey, LockRecipe::Kubernetes}) {
+    for (const LockRecipe recipe :
+         {LockRecipe::Etcd, LockRecipe::SingleKey, LockRecipe::Kubernetes, LockRecipe::LeaderKey}) {
         IndexedLocks &locks =
             *m_indexed.emplace_back(std::make_unique<IndexedLocks>(recipe, keys.store(), claims));
         keys.index().addListener(locks);
@@ -38,8 +48,8 @@ LockObserver::LockObserver(KeySpace &keys, LeaseLocks &claims, const LeaseBoard 
         if (!m_isStarted)
             return;
         if (!m_since.isValid())
-            m_since = m_keys->feed().position();
-        if (m_keys->feed().state() == LiveFeed::State::Live) {
+            m_since = m_feed.position();
+        if (m_feed.state() == LiveFeed::State::Live) {
             loadPrefixes();
             refresh();
         }
@@ -69,10 +79,9 @@ void LockObserver::start()
 {
     if (std::exchange(m_isStarted, true))
         return;
-    if (m_keys) {
-        m_since = m_keys->feed().position();
+    m_since = m_feed.position();
+    if (m_keys)
         loadPrefixes();
-    }
     std::ranges::for_each(boards(), &LockBoard::start);
 }
 
@@ -153,7 +162,8 @@ void LockObserver::addBoardsForPrefixes()
     });
     for (auto &one : wanted) {
         const auto covers = [&one](const Source &source) {
-            return (one.first + '/').startsWith(source.board->locks().place({}) + '/');
+            return canJoin(source.board->locks().recipe()) &&
+                   (one.first + '/').startsWith(source.board->locks().place({}) + '/');
         };
         if (std::ranges::any_of(m_sources, covers))
             continue;
@@ -209,6 +219,9 @@ QByteArray LockObserver::idOf(const Locks &locks, const QByteArray &name)
 
 QByteArray LockObserver::lockOf(const Entry &entry) const
 {
+    if (m_ttlLeaderKeys && hasLeaderKeyName(entry.key))
+        return entry.timeToLive && isLeaderName(entry.value) ? idOf(*m_ttlLeaderKeys, entry.key)
+                                                             : QByteArray();
     const QByteArray directory = entry.key.left(entry.key.lastIndexOf('/'));
     for (const LockBoard *board : boards()) {
         const Locks &locks = board->locks();
@@ -252,7 +265,9 @@ void LockObserver::merge(Source &source)
 void LockObserver::update(ObservedLock &lock, const std::vector<Contender> &contenders, bool wasRead)
 {
     const qint64 now = steadyNow();
-    lock.update(contenders, now, [this, wasRead](const Contender &contender) {
+    lock.update(contenders, now, [this, wasRead, &lock](const Contender &contender) {
+        if (lock.recipe() == LockRecipe::TtlLeaderKey) // its key may be loaded after the first reading
+            return !wasRead || !m_since.isValid() || contender.createRevision <= m_since.value;
         return m_keys ? !m_since.isValid() || contender.modRevision <= m_since.value : !wasRead;
     });
     if (lock.former.empty() || lock.former.back().leftAt != now)

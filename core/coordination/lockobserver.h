@@ -27,8 +27,9 @@ class LockObserver final : public QObject
 public:
     static constexpr size_t mostLetGo = 200;
 
-    /// For an API that can list its locks (v2). `locks` is borrowed.
-    explicit LockObserver(Locks &locks);
+    /// For an API that can list its locks (v2). Its leader keys are found among the loaded keys. Both are
+    /// borrowed, and no key is loaded yet.
+    LockObserver(Locks &locks, KeySpace &keys);
     /// For locks that are found among the loaded keys (v3). All are borrowed, and no key is loaded yet.
     LockObserver(KeySpace &keys, LeaseLocks &claims, const LeaseBoard &leases);
     ~LockObserver() override;
@@ -79,11 +80,13 @@ private:
     void addBoardsForPrefixes();
     void loadPrefixes();
 
-    // The first three are null in v2.
+    const LiveFeed &m_feed;
+    // The next three are null in v2.
     KeySpace *const m_keys = nullptr;
     LeaseLocks *const m_claims = nullptr;
     const LeaseBoard *const m_leases = nullptr;
     std::vector<std::unique_ptr<IndexedLocks>> m_indexed;
+    std::unique_ptr<Locks> m_ttlLeaderKeys; // null in v3
     std::list<Source> m_sources;
     std::map<QByteArray, ObservedLock> m_locks;
     QByteArrayList m_prefixes;

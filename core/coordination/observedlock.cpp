@@ -20,8 +20,10 @@ void ObservedLock::update(const std::vector<Contender> &contenders, qint64 now,
     queue.reserve(contenders.size());
     auto next = before.begin(); // those that stay keep their order
     for (const Contender &contender : contenders) {
-        const auto known = std::find_if(next, before.end(), [&contender](const LockTurn &turn) {
-            return turn.contender.createRevision == contender.createRevision &&
+        const auto known = std::find_if(next, before.end(), [this, &contender](const LockTurn &turn) {
+            // In v2, a renewal that compares nothing creates the key anew.
+            return (turn.contender.createRevision == contender.createRevision ||
+                    recipe() == LockRecipe::TtlLeaderKey) &&
                    turn.contender.key == contender.key && turn.contender.token == contender.token;
         });
         if (known != before.end())
@@ -50,7 +52,8 @@ void ObservedLock::update(const std::vector<Contender> &contenders, qint64 now,
     }
 
     if (recipe() != LockRecipe::Etcd)
-        isElection = recipe() == LockRecipe::Kubernetes || recipe() == LockRecipe::InOrderElection;
+        isElection = recipe() == LockRecipe::Kubernetes || isLeaderKey(recipe()) ||
+                     recipe() == LockRecipe::InOrderElection;
     else if (!contenders.empty())
         isElection = std::ranges::any_of(
             contenders, [](const Contender &one) { return !one.isForeign && !one.token.isEmpty(); });

@@ -61,7 +61,7 @@ Link::Link(Services services, const Scope &scope, QObject *parent)
                 [this] { m_leaseBoard->setRanges(m_keys.feed().ranges()); });
     }
     if (locks())
-        m_lockObserver = std::make_unique<LockObserver>(*locks());
+        m_lockObserver = std::make_unique<LockObserver>(*locks(), m_keys);
     else if (m_services.leaseLocks)
         m_lockObserver = std::make_unique<LockObserver>(m_keys, *m_services.leaseLocks, *m_leaseBoard);
 }

@@ -33,6 +33,8 @@ QByteArrayView usualPrefix(LockRecipe recipe)
 {
     switch (recipe) {
     case LockRecipe::Etcd:
+    case LockRecipe::LeaderKey:
+    case LockRecipe::TtlLeaderKey:
         break;
     case LockRecipe::SingleKey:
         return "/locks/";
@@ -60,12 +62,28 @@ bool hasShapeOf(LockRecipe recipe, QByteArrayView key, qint64 lease)
         return lease != 0 && key.startsWith(usualPrefix(recipe)) && !endsWithLease(key, lease);
     case LockRecipe::Kubernetes:
         return key.startsWith(usualPrefix(recipe));
+    case LockRecipe::LeaderKey:
+        return lease != 0 && hasLeaderKeyName(key);
+    case LockRecipe::TtlLeaderKey:
+        return hasLeaderKeyName(key);
     case LockRecipe::InOrderLock:
     case LockRecipe::InOrderElection:
         break;
     }
     const QByteArrayView name = lastPart(key);
     return !name.isEmpty() && std::ranges::all_of(name, [](char c) { return c >= '0' && c <= '9'; });
+}
+
+bool hasLeaderKeyName(QByteArrayView key)
+{
+    constexpr QByteArrayView end("/leader");
+    return key.size() > end.size() && key.endsWith(end);
+}
+
+bool isLeaderName(QByteArrayView value)
+{
+    return !value.isEmpty() && value.front() != '{' && value.front() != '[' &&
+           std::ranges::none_of(value, [](char c) { return uchar(c) < ' '; });
 }
 
 bool isUuid(QByteArrayView value)
@@ -83,6 +101,8 @@ std::optional<LockRecipe> recipeOf(QByteArrayView key, qint64 lease, QByteArrayV
         return LockRecipe::SingleKey;
     if (hasShapeOf(LockRecipe::Kubernetes, key, lease) && value.contains("Lease"))
         return LockRecipe::Kubernetes;
+    if (hasShapeOf(LockRecipe::LeaderKey, key, lease) && isLeaderName(value))
+        return LockRecipe::LeaderKey;
     return std::nullopt;
 }
 

@@ -236,7 +236,8 @@ void LeasesWorkspace::updateActions()
     }
     const QString ended = lease->hasEnded() ? tr("The lease has ended.") : QString();
     const QString noKey = m_page->currentKey().isEmpty() ? tr("Select one of its keys first.") : ended;
-    const bool isLockKey = hasShapeOf(LockRecipe::Etcd, m_page->currentKey(), lease->id);
+    const bool isLockKey = hasShapeOf(LockRecipe::Etcd, m_page->currentKey(), lease->id) ||
+                           hasLeaderKeyName(m_page->currentKey());
     for (QAction *action : {m_actions.renew, m_actions.attach, m_actions.revoke})
         ActionRegistry::setUnavailable(action, ended);
     ActionRegistry::setUnavailable(m_actions.copy, {});

@@ -54,7 +54,7 @@ AcquireSheet::AcquireSheet(WriteTarget &target, bool isElection, const std::vect
 {
     setObjectName(QStringLiteral("acquireSheet"));
     m_recipe->setObjectName(QStringLiteral("acquireRecipe"));
-    m_recipe->setAccessibleName(tr("Recipe"));
+    m_recipe->setAccessibleName(tr("Kind"));
     for (const LockBoard *one : boards) {
         const QString recipe = LockText::recipe(one->locks().recipe(), isElection);
         const QByteArray prefix = one->locks().place({});
@@ -100,7 +100,7 @@ void AcquireSheet::buildFields()
     m_patienceSeconds->setSuffix(tr(" s"));
     for (QSpinBox *box : {m_seconds, m_patienceSeconds}) // where the keyboard really is
         box->findChild<QLineEdit *>()->setAccessibleName(box->accessibleName());
-    confirmButton().setText(m_isElection ? tr("Campaign") : tr("Acquire"));
+    confirmButton().setText(m_isElection ? tr("Campaign") : tr("Take Lock"));
     for (QLineEdit *field : {m_name, m_candidate})
         connect(field, &QLineEdit::textChanged, this, &AcquireSheet::fieldsChanged);
     for (QComboBox *box : {m_recipe, m_ends, m_patience})
@@ -130,7 +130,7 @@ void AcquireSheet::buildLayout()
         add(both);
         return label;
     };
-    addField(tr("Rec&ipe"), m_recipe);
+    addField(tr("K&ind"), m_recipe);
     addField(m_isElection ? tr("&Name of the election") : tr("&Name of the lock"), m_name);
     QLabel *const candidate = addField(tr("C&andidate"), m_candidate);
     candidate->setVisible(m_isElection);
@@ -157,7 +157,7 @@ QString AcquireSheet::typed() const
 QString AcquireSheet::problem() const
 {
     if (!board())
-        return tr("Choose another recipe.");
+        return tr("Choose another kind.");
     const TypedKey name = readTypedKey(m_name->text());
     if (m_name->text().trimmed().isEmpty())
         return {}; // nothing typed yet

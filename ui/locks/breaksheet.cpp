@@ -35,10 +35,15 @@ BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Cont
                               const QString &cluster) { title().setText(question.arg(name, who, cluster)); });
 
     QStringList lines{
-        tr("This deletes the key %1 if it has not changed since.").arg(shortName(contender.key))};
-    lines += isHolder ? tr("The holder is not told and may continue as if it still had it.")
-                      : tr("The holder stays the same. The client is not told and may go on waiting.");
-    if (isHolder && lock.recipe() != LockRecipe::SingleKey)
+        tr("This deletes the key %1 unless it changes in the meantime.").arg(shortName(contender.key))};
+    if (isLeaderKey(lock.recipe()))
+        lines += tr("The leader is not stopped. What happens next depends on the program that keeps the key. "
+                    "Patroni holds a new election, which can end in a failover. For a planned change, use "
+                    "patronictl switchover.");
+    else
+        lines += isHolder ? tr("The holder is not told and may continue as if it still had the lock.")
+                          : tr("The holder stays the same. The client is not told and may go on waiting.");
+    if (isHolder && lock.recipe() != LockRecipe::SingleKey && !isLeaderKey(lock.recipe()))
         lines += lock.queue.size() > 1 ? tr("Next is %1.").arg(text.who(lock.queue[1].contender).text)
                                        : tr("Nobody is waiting.");
     QLabel *const facts = makeSentences(QStringLiteral("breakFacts"), this);
@@ -47,8 +52,8 @@ BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Cont
 
     if (contender.lease != 0) {
         auto *const other = new NoteLine(Glyph::Information, QStringLiteral("breakRevoke"), this);
-        other->setText(tr("Revoking its lease tells a client that watches its session. That also deletes all "
-                          "other keys of the lease."),
+        other->setText(tr("A client notices sooner if you revoke its lease. That also deletes all other keys "
+                          "of the lease."),
                        tr("Revoke the Lease…"));
         connect(other, &NoteLine::linkClicked, this, &BreakSheet::revocationRequested);
         add(other);

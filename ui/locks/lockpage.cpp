@@ -113,7 +113,7 @@ ListCell LockPage::cell(const QByteArray &id, int column) const
         return double(moment - m_begin) / double(now - m_begin);
     };
     constexpr double never = 2;
-    return {.toolTip = tr("Dashes: it waited. Solid: it was first."),
+    return {.toolTip = tr("Dashed: waiting. Solid: holding."),
             .tone = tone,
             .span =
                 ListCell::Span{share(turn->joinedAt), turn->heldSince != 0 ? share(turn->heldSince) : never,
@@ -145,7 +145,7 @@ void LockPage::refresh()
 
     const LockClaim *const claim = lock.claim();
     const bool isWritable = lock.recipe() != LockRecipe::Kubernetes;
-    m_join->setVisible(isWritable && !claim);
+    m_join->setVisible(canJoin(lock.recipe()) && !claim);
     m_renew->setVisible(claim);
     m_proclaim->setVisible(claim && lock.isElection && lock.recipe() == LockRecipe::Etcd);
     m_release->setVisible(claim);
@@ -169,6 +169,10 @@ void LockPage::showNotes(const ObservedLock &lock)
 
     if (lock.recipe() == LockRecipe::Kubernetes)
         m_advice->setText(tr("Kubernetes manages this object, so it is only shown here."));
+    else if (isLeaderKey(lock.recipe()))
+        m_advice->setText(
+            tr("This key names a leader and expires unless it is renewed. Patroni keeps its leader "
+               "this way, but etcd does not tell which program wrote the key."));
     else if (lock.recipe() == LockRecipe::InOrderElection)
         m_advice->setText(
             tr("Only programs that keep their candidates below /_elections take part. The old module "

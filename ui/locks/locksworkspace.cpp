@@ -196,7 +196,7 @@ void LocksWorkspace::updateRows()
     ListGroup contended{.title = tr("Others wait"), .warns = true};
     ListGroup held{.title = tr("Held")};
     ListGroup expired{.title = tr("Expired")};
-    ListGroup letGo{.title = tr("Let go while you watched"), .link = tr("Clear")};
+    ListGroup letGo{.title = tr("Released while you watched"), .link = tr("Clear")};
     const QString text = filterText();
     for (const Link *link : m_links) {
         link->lockObserver()->start();
@@ -246,13 +246,15 @@ void LocksWorkspace::explainList()
         doubts += doubtAbout(*link);
         isRead &= link->lockObserver()->isRead();
         QStringList prefixes;
-        for (const LockBoard *board : link->lockObserver()->boards())
-            prefixes += shortName(board->locks().place({}));
-        places +=
-            link->locks()
-                ? tr("v2: locks of python-etcd and elections appear here if they lie below %1.")
-                      .arg(prefixes.join(tr(", ")))
-                : tr("v3: etcdctl lock, etcdctl elect, python-etcd3 and Kubernetes leases appear here.");
+        for (const LockBoard *board : link->lockObserver()->boards()) {
+            if (canJoin(board->locks().recipe()))
+                prefixes += shortName(board->locks().place({}));
+        }
+        places += link->locks() ? tr("v2: This list shows locks of python-etcd and elections below %1, and "
+                                     "leader keys among the loaded keys.")
+                                      .arg(prefixes.join(tr(", ")))
+                                : tr("v3: This list shows locks and elections of etcdctl and python-etcd3, "
+                                     "Kubernetes leases, and leader keys such as Patroni's.");
     }
     doubts.removeAll(QString());
     doubt().setText(doubts.join(u'\n'));
@@ -261,9 +263,9 @@ void LocksWorkspace::explainList()
     else if (!isRead && doubts.isEmpty())
         nothing().setContent(tr("Loading…"), {});
     else
-        nothing().setContent(
-            doubts.isEmpty() ? tr("Nobody holds a lock of a known recipe") : tr("No lock can be seen"),
-            places.join(u'\n'), m_acquire->isEnabled() ? ActionRegistry::plainTextOf(m_acquire) : QString());
+        nothing().setContent(doubts.isEmpty() ? tr("No locks found") : tr("No locks found so far"),
+                             places.join(u'\n'),
+                             m_acquire->isEnabled() ? ActionRegistry::plainTextOf(m_acquire) : QString());
 }
 
 void LocksWorkspace::updateCells()
@@ -307,9 +309,10 @@ void LocksWorkspace::updateActions()
     m_actions.release->setText(lock->isElection   ? tr("&Resign")
                                : claim && !isHeld ? tr("&Stop Waiting")
                                                   : tr("&Release"));
-    m_actions.remove->setText(lock->isElection ? tr("Remo&ve Candidate…")
-                              : isHolder       ? tr("&Break Lock…")
-                                               : tr("Remo&ve from Queue…"));
+    m_actions.remove->setText(isLeaderKey(lock->recipe()) ? tr("Remo&ve Leader…")
+                              : lock->isElection          ? tr("Remo&ve Candidate…")
+                              : isHolder                  ? tr("&Break Lock…")
+                                                          : tr("Remo&ve from Queue…"));
 
     const auto unless = [](bool isPossible, const QString &reason) {
         return isPossible ? QString() : reason;
@@ -319,21 +322,24 @@ void LocksWorkspace::updateActions()
     const QString nobody = unless(contender, tr("Select an entry in the queue first."));
     const QString notOurs = claim ? unless(!claim->isReleasing(), tr("It is already being released."))
                                   : tr("This window neither holds nor waits for the selected lock.");
-    ActionRegistry::setUnavailable(m_actions.join, managed);
+    ActionRegistry::setUnavailable(
+        m_actions.join,
+        isLeaderKey(lock->recipe()) ? tr("Only the program that keeps this key can take part.") : managed);
     ActionRegistry::setUnavailable(m_actions.renew,
                                    claim && !claim->timeToLive() ? tr("It has no TTL.") : notOurs);
     ActionRegistry::setUnavailable(m_actions.release, notOurs);
     ActionRegistry::setUnavailable(m_actions.proclaim,
                                    unless(isHeld && lock->isElection && lock->recipe() == LockRecipe::Etcd,
                                           tr("Only the leader of a v3 election can proclaim a value.")));
-    ActionRegistry::setUnavailable(m_actions.remove,
-                                   !contender ? nobody
-                                   : contender->isForeign
-                                       ? tr("This key is no client of the lock. Look at it with Show Key.")
-                                       : managed);
+    ActionRegistry::setUnavailable(
+        m_actions.remove,
+        !contender ? nobody
+        : contender->isForeign
+            ? tr("This key does not belong to a client of the lock. Look at it with Show Key.")
+            : managed);
     ActionRegistry::setUnavailable(m_actions.copyCompare,
                                    unless(!lock->queue.empty() && lock->queue.front().contender.lease != 0,
-                                          tr("Only a held lock with a lease can fence a transaction.")));
+                                          tr("This needs a lock that is held with a lease.")));
     ActionRegistry::setUnavailable(m_actions.showKey, nobody);
     ActionRegistry::setUnavailable(
         m_actions.showLease, contender ? unless(contender->lease != 0, tr("Its key has no lease.")) : nobody);
@@ -348,8 +354,8 @@ void LocksWorkspace::askToAcquire(bool isElection, const ObservedLock *lock)
         std::ranges::copy_if(
             link->lockObserver()->boards(), std::back_inserter(boards), [isElection](const LockBoard *board) {
                 const LockRecipe recipe = board->locks().recipe();
-                return recipe == LockRecipe::Etcd || (recipe != LockRecipe::Kubernetes &&
-                                                      isElection == (recipe == LockRecipe::InOrderElection));
+                return recipe == LockRecipe::Etcd ||
+                       (canJoin(recipe) && isElection == (recipe == LockRecipe::InOrderElection));
             });
     }
     auto *const sheet = new AcquireSheet(target(), isElection, boards, lock ? lock->board : nullptr,

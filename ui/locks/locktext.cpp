@@ -39,6 +39,10 @@ QString LockText::recipe(LockRecipe recipe, bool isElection)
         return tr("v3 · lock of python-etcd3");
     case LockRecipe::Kubernetes:
         return tr("v3 · Kubernetes lease");
+    case LockRecipe::LeaderKey:
+        return tr("v3 · leader key on a lease");
+    case LockRecipe::TtlLeaderKey:
+        return tr("v2 · leader key with a TTL");
     case LockRecipe::InOrderLock:
         return tr("v2 · lock of python-etcd");
     case LockRecipe::InOrderElection:
@@ -54,7 +58,7 @@ const KnownLease *LockText::leaseOf(const Contender &contender) const
 
 bool LockText::listsWaiting() const
 {
-    return m_lock.recipe() != LockRecipe::SingleKey && m_lock.recipe() != LockRecipe::Kubernetes;
+    return m_lock.recipe() != LockRecipe::SingleKey && canJoin(m_lock.recipe());
 }
 
 bool LockText::hasExpired() const
@@ -129,7 +133,7 @@ ListCell LockText::waiting() const
     const int count = int(m_lock.queue.size()) - 1;
     if (!listsWaiting())
         return {.text = tr("not listed"),
-                .toolTip = tr("In this recipe, waiting clients leave no key."),
+                .toolTip = tr("Clients that wait for it leave no key, so they cannot be listed."),
                 .tone = Tone::Muted};
     if (count <= 0)
         return {.text = tr("nobody"), .tone = Tone::Muted};
@@ -153,10 +157,10 @@ QString LockText::standing(const LockTurn &turn) const
     if (isLapsed(turn.contender))
         return tr("has stopped renewing");
     if (turn.contender.isForeign)
-        return tr("not of this lock, but blocks it");
-    return (turn.heldSince == 0 ? tr("waits since %1")
-            : m_lock.isElection ? tr("leads since %1")
-                                : tr("holds it since %1"))
+        return tr("blocks the lock, but is not its client");
+    return (turn.heldSince == 0 ? tr("waiting since %1")
+            : m_lock.isElection ? tr("leader since %1")
+                                : tr("holder since %1"))
         .arg(since);
 }
 
@@ -183,7 +187,8 @@ QString LockText::details(const Contender &contender) const
     const QString created = formatNumber(contender.createRevision);
     if (contender.lease != 0)
         lines += tr("Created at revision %1, with the lease %2").arg(created, leaseText(contender.lease));
-    else if (m_lock.recipe() == LockRecipe::InOrderLock || m_lock.recipe() == LockRecipe::InOrderElection)
+    else if (m_lock.recipe() == LockRecipe::InOrderLock || m_lock.recipe() == LockRecipe::InOrderElection ||
+             m_lock.recipe() == LockRecipe::TtlLeaderKey)
         lines += tr("Created at index %1").arg(created);
     if (contender.renewTime != 0)
         lines += tr("Renewed at %1 by its holder's clock")
@@ -229,7 +234,7 @@ QString LockText::claim(const LockClaim &claim) const
     else if (claim.state() == LockClaim::State::Waiting && claim.ahead() == 0)
         text = isLock ? tr("This window is requesting the lock…") : tr("This window's candidate is joining…");
     else if (claim.state() == LockClaim::State::Waiting)
-        text = tr("This window is waiting, %n ahead.", nullptr, claim.ahead());
+        text = tr("This window is waiting behind %n other(s).", nullptr, claim.ahead());
     else
         return {};
     if (claim.isReleasing())

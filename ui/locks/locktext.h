@@ -38,7 +38,7 @@ public:
     /// Names a contender by its value, else by another key on its lease, else by the lease. The second line
     /// says which.
     [[nodiscard]] ListCell who(const Contender &contender) const;
-    /// "holds it since 14:21:07".
+    /// "holder since 14:21:07".
     [[nodiscard]] QString standing(const LockTurn &turn) const;
     [[nodiscard]] QString timeLeft(const LockTurn &turn) const;
     /// Its key, value, revision and lease, each on a line.
