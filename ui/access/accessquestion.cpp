@@ -49,7 +49,7 @@ AccessQuestion::AccessQuestion(const Realm &realm, QWidget *parent)
     setBackgroundRole(QPalette::Base);
     m_key->setObjectName(QStringLiteral("questionKey"));
     m_key->setFont(monospaceFont());
-    m_key->setPlaceholderText(tr("type a key; empty = every key"));
+    m_key->setPlaceholderText(tr("a key, or empty for all keys"));
     m_extent->setObjectName(QStringLiteral("questionExtent"));
     m_extent->setAccessibleName(tr("Keys that are asked about"));
     m_extent->addItems({tr("This Key"), tr("All Below It")});
@@ -139,7 +139,7 @@ void AccessQuestion::answer()
         if (!key().isEmpty())
             reasons.insert(reasons.end(), verdict.reasons.begin(), verdict.reasons.end());
     }
-    m_caveat->setText(tr("This holds once authentication is on. Now everybody may do everything."));
+    m_caveat->setText(tr("This applies once authentication is on."));
     m_caveat->setVisible(!accounts.isEnabled);
     emit answered(reasons);
 }
@@ -162,7 +162,7 @@ QString AccessQuestion::explanation(const AccessVerdict &verdict) const
         ranges.push_back(range);
     }
     if (!verdict.refused.isEmpty())
-        return tr("Through %1, but only %2")
+        return tr("Through %1, but only for %2")
             .arg(AccessText::names(roles), AccessText::ranges(verdict.allowed, 3));
     return tr("Through %1, by the permission for %2")
         .arg(AccessText::names(roles), AccessText::ranges(KeyRanges(ranges), 3));

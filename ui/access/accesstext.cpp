@@ -35,7 +35,7 @@ QString AccessText::range(const KeyRange &range)
         return tr("%1 and below").arg(begin);
     return range.extent == KeyRange::Extent::OpenEnd
                ? tr("%1 and all after it").arg(begin)
-               : tr("%1 until before %2").arg(begin, shortName(range.end));
+               : tr("%1 up to %2 (excluded)").arg(begin, shortName(range.end));
 }
 
 QString AccessText::ranges(const KeyRanges &ranges, size_t most)

@@ -13,6 +13,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/apiswitch.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
@@ -20,7 +21,6 @@
 
 #include <QAction>
 #include <QByteArrayList>
-#include <QComboBox>
 #include <QHideEvent>
 #include <QKeySequence>
 #include <QLabel>
@@ -66,7 +66,7 @@ AccessWorkspace::AccessWorkspace(Session &session, ActionRegistry &registry, QWi
     connect(&session, &Session::linkAdded, this, &AccessWorkspace::addRealm);
     connect(&session, &Session::refreshed, this, &AccessWorkspace::watchRealm);
     connect(&doubt(), &NoteLine::linkClicked, this, &Workspace::signInRequested);
-    connect(m_api, &QComboBox::currentIndexChanged, this, [this] {
+    connect(m_api, &ApiSwitch::currentIndexChanged, this, [this] {
         sheets().closeSheet();
         watchRealm();
         rowsChanged();
@@ -95,7 +95,7 @@ void AccessWorkspace::buildActions()
     m_actions = {.password =
                      addCommand("password", tr("&Change Password…"), Writes,
                                 [this] { present(AccountSheet::password(realm(), selected().name)); }),
-                 .assign = addCommand("assign", tr("&Give or Take a Role…"), Writes, assign),
+                 .assign = addCommand("assign", tr("&Give or Revoke a Role…"), Writes, assign),
                  .permit = addCommand("permit", tr("New &Permission…"), Writes,
                                       [this] { askForPermission(PermissionSheet::Purpose::Add); }),
                  .exclude = addCommand("exclude", tr("Deny &Keys…"), Writes,
@@ -131,17 +131,15 @@ void AccessWorkspace::buildHeader()
 
     auto *const choice = new FrameRow(FrameRow::Kind::Tools, this);
     choice->parts().setContentsMargins(8, 0, 8, 1);
-    m_api = new QComboBox(choice);
-    m_api->setObjectName(QStringLiteral("accessApi"));
-    m_api->setAccessibleName(tr("API"));
-    choice->parts().addWidget(m_api, 1);
+    m_api = new ApiSwitch(m_session, QStringLiteral("accessApi"), choice);
+    choice->parts().addWidget(m_api);
+    choice->parts().addStretch(1);
     addHeader(choice);
 }
 
 void AccessWorkspace::addRealm(Link *link)
 {
     Realm &added = *m_realms.emplace_back(std::make_unique<Realm>(m_session, *link));
-    m_api->addItem(added.isV3() ? tr("Users of the v3 API") : tr("Users of the v2 API"));
     m_api->parentWidget()->setVisible(m_realms.size() > 1);
     connect(&added.target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
     connect(&added.book, &AccountBook::wasRead, this, &AccessWorkspace::rowsChanged);
@@ -235,8 +233,8 @@ void AccessWorkspace::explainList()
     if (!isKnown)
         doubt().setText({});
     else if (book.error() && book.error()->mayPass())
-        doubt().setText(
-            tr("This list is of %1. %2").arg(timeOfDayText(book.readAt()), errorSentence(*book.error())));
+        doubt().setText(tr("This list was last read at %1. %2")
+                            .arg(timeOfDayText(book.readAt()), errorSentence(*book.error())));
     else if (!accounts.isComplete)
         doubt().setText(accounts.users.empty()
                             ? tr("Only users with the role root see the users.")
@@ -366,7 +364,7 @@ void AccessWorkspace::sayFailed(const AccountBook::Outcome &outcome, size_t tota
     if (outcome.isOvertaken)
         return sheets().message().showMessage(MessageBar::Severity::Warning,
                                               tr("Nothing was sent, because somebody else has changed this "
-                                                 "user or role. Read again what your change would do now."));
+                                                 "user or role. Check what your change would do now."));
     const Error &error = *outcome.error;
     QStringList sentences;
     if (outcome.done > 0)

@@ -13,7 +13,6 @@
 #include <vector>
 
 class QAction;
-class QComboBox;
 class QHideEvent;
 class QLabel;
 class QPushButton;
@@ -21,6 +20,7 @@ class QShowEvent;
 
 namespace etcdscope {
 
+class ApiSwitch;
 /// Users, roles and authentication, of one API at a time. It asks nothing while it is hidden.
 class AccessWorkspace final : public ListWorkspace
 {
@@ -61,7 +61,7 @@ private:
     QAction *m_newRole = nullptr;
     QAction *m_enable = nullptr;
     QAction *m_disable = nullptr;
-    QComboBox *m_api = nullptr;
+    ApiSwitch *m_api = nullptr;
     QLabel *m_state = nullptr;
     QPushButton *m_turnOn = nullptr;
 };

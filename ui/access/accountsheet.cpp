@@ -47,9 +47,9 @@ void AccountSheet::guardRoot(Effect &effect) const
     else if (after.isEnabled && losesRoot(rootName))
         effect.problem = tr("While authentication is on, the user root and its role root have to stay.");
     else if (after.isEnabled && losesRoot(m_realm.session.user()))
-        effect.danger = tr("This tab is signed in as %1. Afterwards only another user with the role root can "
-                           "take this back.")
-                            .arg(shortName(m_realm.session.user()));
+        effect.danger =
+            tr("This tab is signed in as %1. Afterwards only another user with the role root can undo this.")
+                .arg(shortName(m_realm.session.user()));
 }
 
 QString AccountSheet::differenceFor(const Account &account) const
@@ -87,7 +87,7 @@ QComboBox *AccountSheet::addAccounts(const Account &chosen)
 void AccountSheet::addPassword(const QString &label)
 {
     m_password = addLine(label, "accountPassword");
-    m_repeated = addLine(tr("&Once more"), "accountRepeated");
+    m_repeated = addLine(tr("&Repeat"), "accountRepeated");
     m_password->setEchoMode(QLineEdit::Password);
     m_repeated->setEchoMode(QLineEdit::Password);
 }
@@ -109,8 +109,8 @@ QString AccountSheet::otherApiWarning(const QByteArray &user) const
     if (m_realm.session.links().size() < 2 || login.user.isEmpty() ||
         (login.user.toUtf8() == user && login.password == m_password->text()))
         return {};
-    return tr("The %1 API has its own users, but this tab has one login for both. With another password than "
-              "the present one, this tab can lose its %1 keys.")
+    return tr("The %1 API has its own users, but this tab has one login for both. With a different password, "
+              "this tab can lose access to its %1 keys.")
         .arg(QLatin1String(m_realm.isV3() ? "v2" : "v3"));
 }
 
@@ -178,9 +178,8 @@ AccountSheet *AccountSheet::password(Realm &realm, const QByteArray &user)
         Effect effect{tr("Programs that use the old password are locked out at once."),
                       sheet->passwordProblem()};
         if (user == realm.session.settings().login.user.toUtf8()) {
-            effect.text +=
-                u'\n' +
-                tr("This tab goes on with the new password. A password in the keychain stays the old one.");
+            effect.text += u'\n' + tr("This tab goes on with the new password. A password saved in the "
+                                      "keychain is not updated.");
             effect.warning = sheet->otherApiWarning(user);
         }
         return effect;
@@ -217,13 +216,14 @@ AccountSheet *AccountSheet::assignment(Realm &realm, const QByteArray &user, con
         const QByteArray who = users ? users->currentData().toByteArray() : user;
         const QByteArray what = roles ? roles->currentData().toByteArray() : role;
         if (who.isEmpty() || what.isEmpty()) {
-            sheet->setWords(tr("Give or take a role in %1").arg(realm.target.text()), tr("Give Role"));
+            sheet->setWords(tr("Give or revoke a role in %1").arg(realm.target.text()), tr("Give Role"));
             return Effect{.problem = who.isEmpty() ? tr("Choose a user.") : tr("Choose a role.")};
         }
         const bool takes = seen.rolesOf(who).contains(what);
-        sheet->setWords((takes ? tr("Take the role %1 from %2 in %3?") : tr("Give the role %1 to %2 in %3?"))
-                            .arg(shortName(what), shortName(who), realm.target.text()),
-                        takes ? tr("Take Role") : tr("Give Role"), takes);
+        sheet->setWords(
+            (takes ? tr("Revoke the role %1 from %2 in %3?") : tr("Give the role %1 to %2 in %3?"))
+                .arg(shortName(what), shortName(who), realm.target.text()),
+            takes ? tr("Revoke Role") : tr("Give Role"), takes);
         changes = {{takes ? AccountVerb::RevokeRole : AccountVerb::GrantRole, who, what}};
         return Effect{sheet->differenceFor({who})};
     });

@@ -75,7 +75,7 @@ void PermissionSheet::addRangeFields()
     if (realm().isV3())
         m_extent->addItem(tr("A range of keys"));
     m_key = addLine(tr("Ke&y"), "permissionKey", printable(m_range.begin), tr("/config/"));
-    m_end = addLine(tr("&Until before"), "permissionEnd", {}, tr("empty = no end"));
+    m_end = addLine(tr("&End (excluded)"), "permissionEnd", {}, tr("no end"));
     m_key->setFont(monospaceFont());
     m_end->setFont(monospaceFont());
     m_key->selectAll();
@@ -134,7 +134,7 @@ EffectSheet::Effect PermissionSheet::exclude(AccountChanges &changes, const QByt
     const Permission denied = chosenPermission(range(), m_uses->currentIndex());
     changes = changesToExclude(realm().accounts(), role, denied);
     if (changes.empty())
-        return {.problem = tr("The role may not do this with these keys anyway.")};
+        return {.problem = tr("The role does not have this permission anyway.")};
     QStringList lines{tr("etcd has no rules that deny. These permissions do the same:")};
     KeyRanges touched;
     for (const AccountChange &change : changes) {
@@ -144,8 +144,8 @@ EffectSheet::Effect PermissionSheet::exclude(AccountChanges &changes, const QByt
                           reads || writes ? AccessText::uses(reads, writes) : tr("revoked"));
         touched = touched.with(keys);
     }
-    lines += {QString(), tr("Keys that are out: %1").arg(loadedKeys(touched.within(denied.range))),
-              tr("Keys that stay in: %1").arg(loadedKeys(touched.minus(denied.range))), QString(),
+    lines += {QString(), tr("Keys that are denied: %1").arg(loadedKeys(touched.within(denied.range))),
+              tr("Keys that stay allowed: %1").arg(loadedKeys(touched.minus(denied.range))), QString(),
               tr("etcd refuses a whole request that touches a denied key. A client that lists or watches the "
                  "folder around them will fail.")};
 

@@ -242,7 +242,7 @@ void ClusterBoard::showVerdict(const std::vector<ClusterFinding> &findings)
                        : serious > 1 ? tr("%n thing(s) need attention", nullptr, int(serious))
                        : isAsking    ? tr("Asking the members…")
                        : seesAll     ? tr("All is well")
-                                     : tr("Not everything can be seen"));
+                                     : tr("Not all members can be checked"));
 
     QStringList parts;
     if (m_state.isListed)

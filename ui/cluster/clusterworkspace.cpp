@@ -328,7 +328,7 @@ void ClusterWorkspace::updateActions()
 void ClusterWorkspace::copy(const QString &command)
 {
     QGuiApplication::clipboard()->setText(command);
-    emit messageRequested(tr("Copied for a shell"));
+    emit messageRequested(tr("Copied the commands"));
 }
 
 void ClusterWorkspace::trigger(QAction *action)
@@ -415,8 +415,8 @@ void ClusterWorkspace::sayHashes()
             MessageBar::Severity::Error,
             tr("Not every member told its hash. %1").arg(changeFailureText(*check.error)));
     message.showMessage(MessageBar::Severity::Warning,
-                        tr("The hashes need a login. Yours was not sent to %1, because only the cluster has "
-                           "named these addresses.")
+                        tr("The hashes need a login. Yours was not sent to %1, because those addresses are "
+                           "not part of this connection.")
                             .arg(QUrl::toStringList(strangers).join(tr(", "))));
     connect(message.addButton(tr("Sign In There"), QStringLiteral("hashesSignIn")), &QPushButton::clicked,
             this, [this, strangers] {
@@ -455,8 +455,9 @@ WorkspaceSpec clusterWorkspace()
             },
             .whyNot =
                 [](Session &session) {
-                    return session.firstLink()->members() ? QString()
-                                                          : ClusterWorkspace::tr("This store is no cluster.");
+                    return session.firstLink()->members()
+                               ? QString()
+                               : ClusterWorkspace::tr("This store is not a cluster.");
                 }};
 }
 

@@ -85,7 +85,7 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
                    "network between the members.")};
     case QuorumAtRisk:
         return {quorum.spare() < 0 ? tr("The quorum is in doubt.") : tr("One more failure loses the quorum."),
-                tr("%1 Bring the missing members back before any other work.").arg(running)};
+                tr("%1 Start the missing members before any other work.").arg(running)};
     case TwoVoters:
         return {tr("One more failure loses the quorum."),
                 tr("Only two members vote, and both are needed. Three voters survive one failure."),
@@ -94,12 +94,12 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
         if (finding.words.isEmpty())
             return {
                 tr("The cluster works at an older version than its members run."),
-                tr("That is so while a downgrade is enabled, and for some seconds after it was cancelled or "
+                tr("That is so while a downgrade is enabled, and for some seconds after it was disabled or "
                    "after an upgrade."),
                 Step::ShowDowngrade};
         return {tr("A downgrade to %1 is enabled.").arg(finding.words),
                 tr("Once their storage has that version, replace the members with etcd %1, one at a time. Or "
-                   "cancel the downgrade.")
+                   "disable the downgrade.")
                     .arg(finding.words),
                 Step::ShowDowngrade};
     case HashesDiffer:
@@ -190,7 +190,7 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
     if (finding.kind == Unused) {
         text.headline = tr("%1 holds %2 that it does not use.")
                             .arg(name, MemberText::figure(Figure::DatabaseSize, finding.figure));
-        text.advice = tr("Defragmenting gives the space back. The member does not answer meanwhile.");
+        text.advice = tr("Defragmenting frees the space. The member does not answer meanwhile.");
     } else if (finding.kind == NearQuota) {
         text.headline = tr("The database of %1 fills %2 of its quota.")
                             .arg(name, MemberText::figure(Figure::FailedShare, finding.figure));
@@ -278,7 +278,7 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
     case Refused:
         if (mayLackLogin)
             return {tr("%1 wants a login.").arg(name),
-                    tr("Yours was not sent to %1, because only the cluster has named this address.")
+                    tr("Yours was not sent to %1, because that address is not part of this connection.")
                         .arg(one->endpoint.toString()),
                     Step::SignInThere};
         return {tr("%1 does not tell this user its status.").arg(name),

@@ -43,8 +43,8 @@ void MemberSheet::buildFields()
 {
     using enum MemberChange::Kind;
     if (m_change.adds() || m_change.kind == Update) {
-        m_peers = addLine(tr("&Peer addresses, with commas between them"), "memberPeers",
-                          m_change.peerUrls.join(u", "), tr("https://10.0.0.6:2380"));
+        m_peers = addLine(tr("&Peer addresses"), "memberPeers", m_change.peerUrls.join(u", "),
+                          tr("https://10.0.0.6:2380"));
     }
     if (m_change.adds()) {
         m_name = addLine(tr("&Name"), "memberName", {}, tr("etcd-4"));
@@ -139,8 +139,7 @@ EffectSheet::Effect MemberSheet::effect() const
         danger = tr("The v2 API lists learners like voters, so these numbers may be wrong. Changing the "
                     "address of a learner can make it a voter.");
     else if (after.spare() < 0 && after.voters > 0 && wanted.kind != MoveLeader && wanted.kind != AddLearner)
-        danger =
-            tr("This can cost the cluster its quorum. Without a quorum, the change cannot be taken back.");
+        danger = tr("This can cost the cluster its quorum. Without a quorum, the change cannot be undone.");
     const MemberState *const changed = state.find(wanted.id);
     const bool isChecked = wanted.adds() || (wanted.kind == Remove && changed && changed->isKnownToRun() &&
                                              !changed->member.isLearner);
@@ -157,7 +156,8 @@ QString MemberSheet::addressProblem() const
         const QUrl url(text, QUrl::StrictMode);
         if ((url.scheme() != u"http" && url.scheme() != u"https") || url.host().isEmpty() ||
             url.port() <= 0 || !url.path().isEmpty() || !url.userInfo().isEmpty() || url.hasQuery())
-            return tr("An address has a scheme, a host and a port, and nothing else: https://10.0.0.6:2380");
+            return tr("An address has a scheme, a host and a port, and nothing else: https://10.0.0.6:2380. "
+                      "Separate several with commas.");
         for (const MemberState &one : m_monitor.state().members) {
             if (one.member.id != wanted.id && one.member.peerUrls.contains(text))
                 return tr("%1 already has the address %2.")

@@ -122,7 +122,7 @@ QString MemberText::quorum(const Quorum &quorum)
     const QString counts = tr("%n voter(s), %1 known to run, %2 needed.", nullptr, quorum.voters)
                                .arg(quorum.running)
                                .arg(quorum.needed());
-    return (quorum.spare() < 0    ? tr("%1 Unless more run, that is no quorum: nothing can be written.")
+    return (quorum.spare() < 0    ? tr("%1 That is no quorum, so nothing can be written unless more run.")
             : quorum.spare() == 0 ? tr("%1 No member may fail.")
                                   : tr("%1 %n member(s) may fail.", nullptr, quorum.spare()))
         .arg(counts);
@@ -154,10 +154,10 @@ QList<GroupedList::Column> MemberText::columns()
     return {{tr("Member")},
             {tr("Role"), 17},
             {tr("Version"), 9, true},
-            {title(Figure::RoundTrip), 12, true},
-            {tr("Behind"), 16},
+            {title(Figure::RoundTrip), 12, true, true},
+            {tr("Behind"), 16, false, true},
             {tr("Database")},
-            {title(Figure::LogSync), 15}};
+            {title(Figure::LogSync), 17, false, true}};
 }
 
 ListCell MemberText::role(const ClusterState &state, const MemberState &one)
@@ -183,7 +183,7 @@ ListCell MemberText::role(const ClusterState &state, const MemberState &one)
         return {.text = tr("Not reached"),
                 .second = one.answeredAt != 0
                               ? tr("for %1").arg(timeLeftText(steadyNow() - one.answeredAt + 1))
-                              : tr("its peers miss it too"),
+                              : tr("nor by the other members"),
                 .toolTip = why,
                 .tone = Tone::Error,
                 .isBold = true};

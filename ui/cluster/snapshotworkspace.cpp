@@ -6,6 +6,7 @@
 #include "ui/cluster/maintenance/spacepage.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/noteline.h"
@@ -19,7 +20,6 @@
 #include <QAction>
 #include <QDateTime>
 #include <QDir>
-#include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QToolButton>
@@ -111,16 +111,12 @@ QWidget *SnapshotWorkspace::buildFacts(QWidget *parent)
 {
     const SnapshotFacts &facts = m_link.snapshot()->facts();
     auto *const part = new QWidget(parent);
-    auto *const form = new QGridLayout(part);
-    form->setColumnStretch(1, 1);
+    auto *const form = new FormLayout(part);
     form->setContentsMargins(16, 12, 16, 12);
-    form->setHorizontalSpacing(24);
     const auto add = [part, form](const QString &title, const char *name, const QString &text) {
         QLabel *const label = makeSentences(QLatin1String(name), part);
         label->setText(text);
-        const int row = form->count() / 2;
-        form->addWidget(plainLabel(title, part), row, 0, Qt::AlignTop);
-        form->addWidget(label, row, 1, Qt::AlignTop);
+        form->addRow(plainLabel(title, part), label);
         return label;
     };
 
@@ -158,9 +154,9 @@ QString SnapshotWorkspace::checksumText() const
     case SnapshotInfo::Checksum::Checking:
         return tr("The SHA-256 is being checked…");
     case SnapshotInfo::Checksum::Fits:
-        return tr("The SHA-256 fits.");
+        return tr("The SHA-256 matches.");
     case SnapshotInfo::Checksum::Differs:
-        return tr("The SHA-256 does not fit. The file is damaged.");
+        return tr("The SHA-256 does not match. The file is damaged.");
     case SnapshotInfo::Checksum::Unreadable:
         break;
     }

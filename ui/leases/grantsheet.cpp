@@ -27,18 +27,18 @@ GrantSheet::GrantSheet(WriteTarget &target)
     m_timeToLive->lineEdit()->selectAll();
     m_id->setObjectName(QStringLiteral("grantId"));
     m_id->setFont(monospaceFont());
-    m_id->setPlaceholderText(tr("any"));
+    m_id->setPlaceholderText(tr("automatic"));
     m_keep->setObjectName(QStringLiteral("grantKeep"));
     QLabel *const problem = makeSentences(QStringLiteral("grantProblem"), this);
     addField(tr("&TTL"), m_timeToLive);
     addField(tr("&ID, hexadecimal"), m_id);
-    add(m_keep);
+    addField({}, m_keep);
     add(problem);
-    addSpace();
     setFirstFocus(*this, m_timeToLive);
 
     const auto changed = [this, problem] {
         problem->setText(objection());
+        problem->setVisible(!problem->text().isEmpty());
         check();
     };
     connect(m_timeToLive, &QComboBox::editTextChanged, this, changed);

@@ -38,16 +38,17 @@ LeasePage::LeasePage(Link &link, const LeaseActions &actions)
         note->setContentsMargins(16, 6, 12, 6);
         body().addWidget(note);
     }
-    m_whileAlive = {addButton(actions.attach), addButton(actions.renew)};
+    m_whileAlive = {addButton(actions.renew)};
     m_hold = addButton(actions.hold);
     m_letGo = addButton(actions.letGo);
     m_whileAlive += addButton(actions.revoke);
     m_putBack = addButton(actions.putBack);
     setFirstFocus(*this, m_keys);
 
-    m_keys->list().setMenuActions({actions.showKey, actions.detach});
+    m_keys->list().setMenuActions({actions.showKey, actions.attach, actions.detach});
     connect(&m_keys->list(), &GroupedList::chosen, this, &LeasePage::changed, Qt::QueuedConnection);
     connect(&m_keys->list(), &GroupedList::activated, actions.showKey, &QAction::trigger);
+    connect(m_trouble, &NoteLine::linkClicked, actions.attach, &QAction::trigger);
     connect(m_lock, &NoteLine::linkClicked, this, [this] { Workspace::lead(this, {"locks", lockId()}); });
 }
 
@@ -136,7 +137,8 @@ void LeasePage::read(const KnownLease &lease)
                                    ? tr("None of the keys that this tab has loaded ended with this lease.")
                                    : tr("Deleted with the lease. These are the last values."));
         else
-            m_trouble->setText(read->keys.empty() ? tr("No key is attached to this lease.") : QString());
+            m_trouble->setText(read->keys.empty() ? tr("No key is attached to this lease.") : QString(),
+                               m_link.leases()->countsDown() ? tr("Attach Key…") : QString());
         m_lock->setText(hasEnded || lockId().isEmpty() ? QString()
                                                        : tr("This lease belongs to a lock or an election."),
                         tr("Show in Locks"));

@@ -37,7 +37,7 @@ namespace {
 QList<GroupedList::Column> columnsOf(const Leases &leases)
 {
     if (!leases.countsDown())
-        return {{LeasesWorkspace::tr("Keys on it")}, {LeasesWorkspace::tr("Granted for"), 21}};
+        return {{LeasesWorkspace::tr("Keys on it")}, {LeasesWorkspace::tr("Granted for"), 21, false, true}};
     return {{LeasesWorkspace::tr("Keys on it")},
             {LeasesWorkspace::tr("Remaining"), 21},
             {LeasesWorkspace::tr("Kept alive by"), 21, true}};
@@ -150,7 +150,7 @@ void LeasesWorkspace::updateRows()
                                   {.title = tr("Ended while you watched"), .link = tr("Clear")},
                                   {.title = tr("Alive")}};
     if (!m_board.leases().countsDown()) {
-        groups[Ended] = {.title = tr("Only named by keys")};
+        groups[Ended] = {.title = tr("Missing from the snapshot")};
         groups[Alive].title = tr("In the snapshot");
     }
     for (const KnownLease *lease : leases)
@@ -177,7 +177,7 @@ void LeasesWorkspace::explainList()
     else if (const auto &any = error ? error : m_board.timeError())
         doubt().setText(tr("The leases and their times may be out of date. %1").arg(errorSentence(*any)));
     else if (!m_board.leases().countsDown())
-        doubt().setText(tr("A snapshot does not have the time that was left."));
+        doubt().setText(tr("A snapshot does not record how much time a lease had left."));
     else
         doubt().setText({});
 
@@ -191,7 +191,7 @@ void LeasesWorkspace::explainList()
     else if (!m_board.isListed())
         nothing().setContent(tr("Loading…"), {});
     else
-        nothing().setContent(tr("No leases"), tr("Keys that should vanish by themselves need one."),
+        nothing().setContent(tr("No leases"), tr("A lease deletes its keys when its time runs out."),
                              m_grant->isEnabled() ? ActionRegistry::plainTextOf(m_grant) : QString());
 
     qint64 alive = 0;
@@ -201,9 +201,10 @@ void LeasesWorkspace::explainList()
         asked += !lease.hasEnded() && lease.clock.granted() > 0;
     }
     if (!list().isEmpty() && m_board.leases().countsDown())
-        list().setNote(
-            Alive, asked < alive ? tr("time asked for %1 of %2").arg(formatNumber(asked), formatNumber(alive))
-                                 : QString());
+        list().setNote(Alive,
+                       asked < alive
+                           ? tr("time left known for %1 of %2").arg(formatNumber(asked), formatNumber(alive))
+                           : QString());
 }
 
 void LeasesWorkspace::updateCells()

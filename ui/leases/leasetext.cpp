@@ -65,7 +65,7 @@ QString LeaseText::left(const KnownLease &lease, const LeaseBoard &board)
     if (lease.hasEnded() && !board.leases().countsDown())
         return tr("not in the snapshot");
     if (lease.hasEnded() && !lease.isEndDated())
-        return tr("ended, not known when");
+        return tr("ended at an unknown time");
     const QString ago = roughly(now - lease.endedAt);
     switch (lease.end) {
     case KnownLease::End::Expired:
@@ -141,7 +141,7 @@ ListCell LeaseText::keeper(const KnownLease &lease, const LeaseBoard &board)
     const QString since = roughly(steadyNow() - clock.renewedAt());
     switch (clock.renewer()) {
     case LeaseClock::Renewer::Nobody:
-        return {.text = tr("nobody seen"), .second = tr("not renewed for %1").arg(since)};
+        return {.text = tr("nobody so far"), .second = tr("not renewed for %1").arg(since)};
     case LeaseClock::Renewer::ThisSession:
         return {.text = tr("nobody for %1").arg(since), .second = tr("last by this window")};
     case LeaseClock::Renewer::NewLeader:

@@ -2,6 +2,7 @@
 #include "ui/leases/putbacksheet.h"
 
 #include "ui/leases/leasekeytable.h"
+#include "ui/widgets/groupedlist.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/keytext.h"
@@ -32,7 +33,8 @@ PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &contents, q
     QLabel *const facts = makeSentences(QStringLiteral("putBackFacts"), this);
     addField(tr("&TTL"), m_timeToLive);
     add(facts);
-    addWide(m_keys);
+    add(m_keys);
+    m_keys->list().fitToRows();
     setFirstFocus(*this, m_timeToLive);
 
     const auto changed = [this, facts] {

@@ -6,6 +6,7 @@
 #include "ui/leases/leasekeytable.h"
 #include "ui/leases/leasetext.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/groupedlist.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
@@ -41,10 +42,11 @@ RevokeSheet::RevokeSheet(WriteTarget &target, Link &link, qint64 lease)
     confirmButton().setText(tr("Revoke"));
     setButtonRole(confirmButton(), ButtonRole::Danger);
     add(m_facts);
+    add(m_keys);
     add(m_owner);
     add(m_undoNote);
     add(m_confirmation);
-    addWide(m_keys);
+    m_keys->hide();
     m_keys->setDoomed();
     m_confirmation->clear();
     setFirstFocus(*this, &backButton());
@@ -72,6 +74,8 @@ void RevokeSheet::showKeys(const LeaseContents &contents)
         facts += tr("That includes %1 outside of what this tab shows.").arg(keysText(outside));
     m_facts->setText(facts.join(u' '));
     m_keys->setContents(contents);
+    m_keys->list().fitToRows();
+    m_keys->setVisible(count > 0);
     qsizetype bytes = 0;
     for (const Entry &entry : contents.entries)
         bytes += Journal::bytesFor(entry.key.size(), entry.value.size(), 0);
@@ -82,8 +86,8 @@ void RevokeSheet::showKeys(const LeaseContents &contents)
 
     const KnownLease *const lease = m_link.leaseBoard()->find(contents.id);
     if (lease && !lease->lockKey.isEmpty())
-        m_owner->setText(tr("Its owner loses its place in a lock or an election. It is told only if it "
-                            "watches its session."));
+        m_owner->setText(tr("Its owner loses its place in a lock or an election. It notices that only "
+                            "if it watches its lease."));
     else if (lease && lease->clock.renewer() == LeaseClock::Renewer::AnotherClient &&
              !lease->clock.isRunningOut())
         m_owner->setText(tr("Its owner is alive and may write the keys again. To take a server out of "
@@ -104,8 +108,8 @@ void askToRevoke(Workspace &workspace, SheetStack &sheets, WriteTarget &target, 
 {
     const auto report = [&, lease](const Result<qint64> &keys) {
         if (keys) {
-            emit workspace.messageRequested(
-                RevokeSheet::tr("Revoked the lease %1 with %2.").arg(leaseText(lease), keysText(*keys)));
+            emit workspace.messageRequested(RevokeSheet::tr("Revoked the lease %1 and deleted %2.")
+                                                .arg(leaseText(lease), keysText(*keys)));
         } else if (isDeclined(keys.error())) {
             sheets.message().showMessage(MessageBar::Severity::Information,
                                          RevokeSheet::tr("Not revoked, as you chose."));
@@ -113,8 +117,7 @@ void askToRevoke(Workspace &workspace, SheetStack &sheets, WriteTarget &target, 
             askToRevoke(workspace, sheets, target, link, lease);
             sheets.message().showMessage(
                 MessageBar::Severity::Warning,
-                RevokeSheet::tr(
-                    "Nothing was deleted: the lease has got further keys. Please look at them first."));
+                RevokeSheet::tr("Nothing was deleted: the lease has more keys now. Look at them first."));
         } else {
             const QString text =
                 keys.error().mayHaveHappened()

@@ -10,7 +10,6 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -22,14 +21,12 @@ namespace etcdscope {
 namespace {
 
 constexpr int longestTimeToLive = 1'000'000'000; // seconds; the API counts wrongly with much more
-constexpr int fieldWidth = 420;
 
 QLineEdit *makeField(const QString &name, QWidget *parent)
 {
     auto *field = new QLineEdit(parent);
     field->setObjectName(name);
     field->setFont(monospaceFont());
-    field->setMaximumWidth(fieldWidth);
     return field;
 }
 
@@ -46,7 +43,7 @@ AcquireSheet::AcquireSheet(WriteTarget &target, bool isElection, const std::vect
     , m_candidate(makeField(QStringLiteral("acquireCandidate"), this))
     , m_ends(new QComboBox(this))
     , m_seconds(new QSpinBox(this))
-    , m_renewing(new QCheckBox(tr("Keep &renewing it while this tab is open"), this))
+    , m_renewing(new QCheckBox(tr("&Renew while this tab is open"), this))
     , m_forever(makeSentences(QStringLiteral("acquireForever"), this))
     , m_patience(new QComboBox(this))
     , m_patienceSeconds(new QSpinBox(this))
@@ -55,6 +52,7 @@ AcquireSheet::AcquireSheet(WriteTarget &target, bool isElection, const std::vect
     setObjectName(QStringLiteral("acquireSheet"));
     m_recipe->setObjectName(QStringLiteral("acquireRecipe"));
     m_recipe->setAccessibleName(tr("Kind"));
+    m_recipe->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     for (const LockBoard *one : boards) {
         const QString recipe = LockText::recipe(one->locks().recipe(), isElection);
         const QByteArray prefix = one->locks().place({});
@@ -91,7 +89,7 @@ void AcquireSheet::buildFields()
     m_renewing->setChecked(true);
     m_forever->setText(tr("It stays even if Etcdscope quits or crashes. Somebody then has to break it."));
     m_patience->setObjectName(QStringLiteral("acquirePatience"));
-    m_patience->setAccessibleName(tr("If others are ahead"));
+    m_patience->setAccessibleName(tr("If occupied"));
     m_patience->addItems({tr("Wait"), tr("Give up after"), tr("Do not wait")});
     m_patienceSeconds->setObjectName(QStringLiteral("acquirePatienceSeconds"));
     m_patienceSeconds->setAccessibleName(tr("Seconds to wait"));
@@ -113,34 +111,17 @@ void AcquireSheet::buildLayout()
         title().setText(
             (m_isElection ? tr("Campaign in an election in %1") : tr("Take a lock in %1")).arg(text));
     });
-    const auto addField = [this](const QString &text, QWidget *field, QWidget *beside = nullptr) {
-        auto *const label = plainLabel(text, this);
-        label->setBuddy(field);
-        auto *const row = new QHBoxLayout;
-        row->setSpacing(8);
-        row->addWidget(field, qobject_cast<QLineEdit *>(field) ? 1 : 0);
-        if (beside)
-            row->addWidget(beside);
-        row->addStretch(qobject_cast<QLineEdit *>(field) ? 0 : 1);
-        auto *const both = new QVBoxLayout;
-        both->setContentsMargins(0, 4, 0, 0);
-        both->setSpacing(8);
-        both->addWidget(label);
-        both->addLayout(row);
-        add(both);
-        return label;
-    };
     addField(tr("K&ind"), m_recipe);
-    addField(m_isElection ? tr("&Name of the election") : tr("&Name of the lock"), m_name);
-    QLabel *const candidate = addField(tr("C&andidate"), m_candidate);
-    candidate->setVisible(m_isElection);
-    m_candidate->setVisible(m_isElection);
+    addField(tr("&Name"), m_name);
+    if (m_isElection)
+        addField(tr("C&andidate"), m_candidate);
+    else
+        m_candidate->hide();
     addField(tr("En&ds"), m_ends, m_seconds);
-    add(m_renewing);
-    add(m_forever);
-    addField(tr("If &others are ahead"), m_patience, m_patienceSeconds);
+    addField({}, m_renewing);
+    addField({}, m_forever);
+    addField(tr("If &occupied"), m_patience, m_patienceSeconds);
     add(m_problem);
-    addSpace();
 }
 
 /// Null if the user has removed its prefix meanwhile.

@@ -60,7 +60,6 @@ BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Cont
     }
     auto *const confirmation = new ConfirmationField(target, QStringLiteral("break"), this);
     add(confirmation);
-    addSpace();
     confirmation->ask(1, {});
     confirmButton().setText(isHolder && !lock.isElection ? tr("Break") : tr("Remove"));
     setButtonRole(confirmButton(), ButtonRole::Danger);

@@ -26,9 +26,11 @@ LockPage::LockPage(std::function<const ObservedLock *()> lock, const LeaseBoard 
     : ItemPage(QStringLiteral("lock"), actions.showKey, actions.all())
     , m_lock(std::move(lock))
     , m_leases(leases)
-    , m_queue(
-          new GroupedList({{tr("No."), 6}, {tr("Queue")}, {tr("Time left"), 13}, {tr("Waited, held"), 20}},
-                          GroupedList::Lines::Two, std::bind_front(&LockPage::cell, this), this))
+    , m_queue(new GroupedList({{tr("No."), 6, false, true},
+                               {tr("Queue")},
+                               {tr("Time left"), 13, false, true},
+                               {tr("Timeline"), 20}},
+                              GroupedList::Lines::Two, std::bind_front(&LockPage::cell, this), this))
     , m_claims(new NoteLine(Glyph::Locked, QStringLiteral("lockClaims"), this))
     , m_details(new NoteLine(Glyph::Keys, QStringLiteral("lockDetails"), this))
     , m_outlook(new NoteLine(Glyph::Clock, QStringLiteral("lockOutlook"), this))
@@ -146,10 +148,12 @@ void LockPage::refresh()
     const LockClaim *const claim = lock.claim();
     const bool isWritable = lock.recipe() != LockRecipe::Kubernetes;
     m_join->setVisible(canJoin(lock.recipe()) && !claim);
-    m_renew->setVisible(claim);
-    m_proclaim->setVisible(claim && lock.isElection && lock.recipe() == LockRecipe::Etcd);
+    const bool removes = isWritable && current() && !lock.board->claimOf(*current());
+    // A narrow page has room for three buttons. The menu has all actions.
+    m_renew->setVisible(claim && !removes);
+    m_proclaim->setVisible(claim && !removes && lock.isElection && lock.recipe() == LockRecipe::Etcd);
     m_release->setVisible(claim);
-    m_remove->setVisible(isWritable && current() && !lock.board->claimOf(*current()));
+    m_remove->setVisible(removes);
     showNotes(lock);
 }
 

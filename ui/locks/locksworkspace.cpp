@@ -31,15 +31,17 @@
 namespace etcdscope {
 
 LocksWorkspace::LocksWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
-    : ListWorkspace(
-          {.id = "locks",
-           .title = tr("Locks"),
-           .glyph = Glyph::Locked,
-           .filter = tr("Find a lock, an election or a holder"),
-           .unchosen = tr("No lock selected"),
-           .unchosenText = tr("Select a lock to see who holds it and who waits."),
-           .columns = {{tr("Name")}, {tr("Held by"), 21}, {tr("Held for"), 13, true}, {tr("Waiting"), 13}}},
-          session, registry, parent)
+    : ListWorkspace({.id = "locks",
+                     .title = tr("Locks"),
+                     .glyph = Glyph::Locked,
+                     .filter = tr("Find a lock, an election or a holder"),
+                     .unchosen = tr("No lock selected"),
+                     .unchosenText = tr("Select a lock to see who holds it and who waits."),
+                     .columns = {{tr("Name")},
+                                 {tr("Held by"), 21},
+                                 {tr("Held for"), 13, true, true},
+                                 {tr("Waiting"), 13, false, true}}},
+                    session, registry, parent)
     , m_leases(session.firstLink()->leaseBoard())
     , m_prefixes(new PrefixRow(this))
 {

@@ -144,6 +144,12 @@ void GroupedList::refresh()
     viewport()->update();
 }
 
+void GroupedList::fitToRows()
+{
+    constexpr int maxRows = 8;
+    setFixedHeight(fullHeight() - std::max(m_model->rowCount() - maxRows, 0) * sizeHintForRow(0));
+}
+
 int GroupedList::fullHeight() const
 {
     return header()->sizeHint().height() + m_model->rowCount() * sizeHintForRow(0);

@@ -49,6 +49,8 @@ public:
 
     /// The height at which all rows can be seen, if there are no heads.
     [[nodiscard]] int fullHeight() const;
+    /// Fixes the height to that of the present rows, for a list in a Card. More than eight rows scroll.
+    void fitToRows();
     [[nodiscard]] bool isEmpty() const { return m_model->rowCount() == 0; }
     [[nodiscard]] QByteArray current() const; ///< empty = no row
     /// Returns false if there is no such row.

@@ -171,7 +171,7 @@ void TestLocksWorkspace::nothingThereSaysSo()
     auto *nothing = part<EmptyView>("locksNothing");
     QTRY_VERIFY(nothing->isVisible());
     // It says where it looked: somebody may hold a lock of another kind.
-    QTRY_COMPARE(nothing->title(), QStringLiteral("Nobody holds a lock of a known recipe"));
+    QTRY_COMPARE(nothing->title(), QStringLiteral("No locks found"));
     QVERIFY(nothing->explanation().contains(QStringLiteral("python-etcd")));
     QVERIFY(nothing->explanation().contains(QStringLiteral("/_locks/")));
     QVERIFY(isShown("locksUnchosen"));
@@ -185,7 +185,7 @@ void TestLocksWorkspace::whatCannotBeReadSaysWhy()
     m_locks->failure = Error{.kind = ErrorKind::PermissionDenied};
     open();
     auto *nothing = part<EmptyView>("locksNothing");
-    QTRY_COMPARE(nothing->title(), QStringLiteral("No lock can be seen"));
+    QTRY_COMPARE(nothing->title(), QStringLiteral("No locks found so far"));
     QVERIFY(part<QLabel>("locksDoubt")->text().contains(QStringLiteral("not allowed")));
     m_locks->failure.reset();
     m_locks->set("a", {"1"});
@@ -205,10 +205,10 @@ void TestLocksWorkspace::theListFollowsTheStore()
     m_locks->set("aa", {"5"});
     m_locks->set("a", {});
     m_locks->set("b", {"2", "3"}, 0);
-    QTRY_COMPARE(
-        rows(list).mid(0, 5),
-        QStringLiteral("Others wait;/_locks/b|2|1 waiting;Held;/_locks/aa|5|nobody;Let go while you watched")
-            .split(u';'));
+    QTRY_COMPARE(rows(list).mid(0, 5),
+                 QStringLiteral(
+                     "Others wait;/_locks/b|2|1 waiting;Held;/_locks/aa|5|nobody;Released while you watched")
+                     .split(u';'));
     QCOMPARE(list->currentIndex().row(), 1); // the choice stays
     QCOMPARE(part<KeyLabel>("lockTitle")->text(), QStringLiteral("/_locks/b"));
     m_locks->set("b", {});
@@ -586,7 +586,7 @@ void TestLocksWorkspace::modelsHoldTheirContract()
     QTRY_COMPARE(queue->model()->index(1, 1).data().toString(), QStringLiteral("2"));
     m_locks->set("a", {});
     m_locks->set("b", {});
-    QTRY_VERIFY(rows(list).contains(u"Let go while you watched"));
+    QTRY_VERIFY(rows(list).contains(u"Released while you watched"));
     action("locks.clear")->trigger();
     QCOMPARE(list->model()->rowCount(), 3);
 }

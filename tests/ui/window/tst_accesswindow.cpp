@@ -90,16 +90,16 @@ private slots:
         addAlice();
         QVERIFY(w->trigger("access.enable") && confirmPassword("pw"));
         QVERIFY(w->trigger("access.exclude") && w->type("permissionKey", "/app/secret/"));
-        QVERIFY(w->says("accountEffect", "are out: /app/secret/x\nKeys that stay in: /app/a\n") &&
+        QVERIFY(w->says("accountEffect", "are denied: /app/secret/x\nKeys that stay allowed: /app/a\n") &&
                 w->confirm("account"));
         QVERIFY(w->type("questionKey", "/l") && w->says("mayWriteWhy", "odd would") &&
                 w->click("mayWriteGive"));
         QVERIFY(w->says("accountEffect", "~ and all after it") && w->confirm("account"));
         // etcd would keep the old permission, because another one has the same first key.
-        QVERIFY(press("odd, /k until before /n: read, write") && w->choose("permissionUses", "Read") &&
+        QVERIFY(press("odd, /k up to /n (excluded): read, write") && w->choose("permissionUses", "Read") &&
                 w->confirm("account"));
         QVERIFY(w->says("mayWrite", "no") && w->says("mayReadWhy", "Through odd"));
-        QVERIFY(cell("odd, /k until before /n: read").data(PermissionMatrix::DecidesRole).toBool());
+        QVERIFY(cell("odd, /k up to /n (excluded): read").data(PermissionMatrix::DecidesRole).toBool());
 
         for (const QByteArray key : {"/app", "/app/", "/app/a", "/app/secret", "/app/secret/x",
                                      "/app/secret0", "/k", "/l", "/n", "/w\xff\xff", "/x", "~z"}) {
@@ -180,7 +180,7 @@ private slots:
         };
         const QByteArray alice = "username='alice', password='secret-a'";
         open(settingsAt(m_server->port()));
-        QVERIFY(w->choose("accessApi", "Users of the v2"));
+        QVERIFY(w->click("accessApiV2"));
         addAlice();
         QVERIFY(w->trigger("access.enable") && confirmPassword("pw") && w->says("accessDoubt", "guest"));
         QVERIFY(mayWrite({}, "/a", "allowed") && mayWrite(alice, "/app/a", "refused") &&

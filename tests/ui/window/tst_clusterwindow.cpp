@@ -76,14 +76,14 @@ private slots:
     {
         open(settingsOf(m_cluster.at(0).endpoint()));
         QVERIFY(w->trigger("cluster.compareHashes"));
-        ETCDSCOPE_SOON(w->says("clusterMessage", "3 of 3 voters") && w->says("chartLegend", "values at"));
+        ETCDSCOPE_SOON(w->says("clusterMessage", "3 of 3 voters") && w->says("chartTime", "values at"));
         QTest::keyClick(w->part("clusterCharts"), Qt::Key_Space);
-        const QByteArray paused = w->part<QLabel>("chartLegend")->text().toUtf8();
+        const QByteArray paused = w->part<QLabel>("chartTime")->text().toUtf8();
         m_cluster.at(0).etcdctl({"put", "/key", "1"});
         ETCDSCOPE_SOON(state().members[0].history.back()[Figure::Committed] > 0);
-        QVERIFY(state().members[0].now[Figure::LogSync] > 0 && w->says("chartLegend", paused));
+        QVERIFY(state().members[0].now[Figure::LogSync] > 0 && w->says("chartTime", paused));
         QTest::keyClick(w->part("clusterCharts"), Qt::Key_Space);
-        QVERIFY(!w->says("chartLegend", paused));
+        QVERIFY(!w->says("chartTime", paused));
 
         const QTemporaryDir folder;
         for (const char *action : {"cluster.exportCsv", "cluster.exportPng"}) {

@@ -130,7 +130,7 @@ private slots:
         QVERIFY(w->row("revokeKeys", "/far/b").contains("of /far/b"));
         m_server.etcdctl({"put", "--lease=" + QByteArray::number(id, 16), "/late", "x"});
         QVERIFY(w->click("revokeConfirm"));
-        ETCDSCOPE_SOON(w->says("leasesMessage", "further keys") && w->says("revokeFacts", "4 key"));
+        ETCDSCOPE_SOON(w->says("leasesMessage", "more keys") && w->says("revokeFacts", "4 key"));
         QVERIFY(w->click("revokeConfirm"));
         ETCDSCOPE_SOON(w->row("leasesList", "revoked").contains("4 key"));
         QCOMPARE(leaseOf("/far/b"), -1);
@@ -234,7 +234,7 @@ private slots:
         QVERIFY(holder.says("\n"));
         open({"/app/"});
         QVERIFY(w->trigger("view.locks"));
-        ETCDSCOPE_SOON(w->says("locksNothing", "No lock can be seen") &&
+        ETCDSCOPE_SOON(w->says("locksNothing", "No locks found so far") &&
                        w->says("locksDoubt", "only a part"));
         QVERIFY(w->click("locksPrefixLink") && w->type("locksPrefixes", "/far/\r") &&
                 w->select("locksList", "/far/job"));

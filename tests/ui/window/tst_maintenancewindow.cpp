@@ -57,14 +57,14 @@ private slots:
                 w->click("planPhysical") && w->confirm("plan"));
         ETCDSCOPE_SOON(w->says("runTitle", "is done"));
         QVERIFY(has("4") && !has("3"));
-        for (const char *outcome : {"Done", "gone already"}) {
+        for (const char *outcome : {"Done", "Already compacted"}) {
             QVERIFY(w->trigger("maintenance.compact") && w->type("planNumber", "3") && w->confirm("plan"));
             ETCDSCOPE_SOON(w->says("runTitle", "is done") &&
                            w->row("maintenanceSteps", "revision 8").contains(outcome));
             QVERIFY(has("8") && !has("7"));
         }
         QVERIFY(w->trigger("maintenance.defragmentMember") && w->confirm("plan"));
-        ETCDSCOPE_SOON(w->says("runState", "gave back"));
+        ETCDSCOPE_SOON(w->says("runState", "freed"));
     }
 
     void theWayOutOfNoSpace()
@@ -136,7 +136,7 @@ private slots:
         QVERIFY(w->click("runStop") && w->says("runTitle", "stops after"));
         frozen->thaw();
         ETCDSCOPE_SOON(w->says("runTitle", "was stopped"));
-        QVERIFY(w->row("maintenanceSteps", "Done").contains("gave back"));
+        QVERIFY(w->row("maintenanceSteps", "Done").contains("freed"));
         QCOMPARE(order.size(), 1);
 
         QVERIFY(w->trigger("maintenance.defragment") && w->confirm("plan"));

@@ -156,8 +156,8 @@ private slots:
         ETCDSCOPE_SOON(shows(u"alice"_s) && shows(u"reader"_s));
         QVERIFY(!shows(u"$2a$"_s));
         QVERIFY(view()->showWorkspace("cluster"));
-        ETCDSCOPE_SOON(shows(u"127.0.0.1:%1"_s.arg(m_server.peerPort())) && shows(u"The SHA-256 fits."_s) &&
-                       shows(u"1 to 6."_s));
+        ETCDSCOPE_SOON(shows(u"127.0.0.1:%1"_s.arg(m_server.peerPort())) &&
+                       shows(u"The SHA-256 matches."_s) && shows(u"1 to 6."_s));
         QCOMPARE(namelessWidgets(*m_run->window) + misnamedButtons(*m_run->window), QString());
         action("maintenance.space")->trigger();
         ETCDSCOPE_SOON(shows(u"At revision 6, names and values take 28 B in 2 key"_s));

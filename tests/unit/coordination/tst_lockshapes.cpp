@@ -29,6 +29,17 @@ private slots:
         QVERIFY(!recipeOf("/locks/job", 255, "sixteen letters!"));
     }
 
+    void leaderKeysNeedALeaseAndAName()
+    {
+        QCOMPARE(recipeOf("/service/shop/leader", 255, "pg-1"), LockRecipe::LeaderKey);
+        QCOMPARE(recipeOf("/citus/shop/0/leader", 255, "pg-1"), LockRecipe::LeaderKey);
+        QVERIFY(!recipeOf("/service/shop/optime/leader", 0, "67108864"));
+        QVERIFY(!recipeOf("/service/shop/members/leader", 255, R"({"role":"replica"})"));
+        QVERIFY(!recipeOf("/service/shop/leader", 255, ""));
+        for (const char *key : {"/leader", "leader", "/team/cheerleader", "/service/leader/name"})
+            QVERIFY2(!recipeOf(key, 255, "pg-1"), key);
+    }
+
     void kubernetesLeases_data()
     {
         QTest::addColumn<QByteArray>("value");

@@ -29,7 +29,7 @@ AlarmsPage::AlarmsPage(const ClusterMonitor &monitor, const ClusterActions &acti
         if (column == 0)
             return {.text = shortName(alarm.kind), .tone = Tone::Error, .glyph = Glyph::Bell, .isBold = true};
         return {column != 1           ? effectOf(alarm.kind)
-                : alarm.memberId == 0 ? tr("not told")
+                : alarm.memberId == 0 ? tr("not known")
                                       : MemberText::name(m_cluster, alarm.memberId)};
     };
     m_list = new GroupedList({{tr("Alarm"), 18}, {tr("Member"), 24}, {tr("Effect")}}, GroupedList::Lines::One,

@@ -27,7 +27,7 @@ DowngradePage::DowngradePage(const ClusterMonitor &monitor, Maintenance &mainten
         const QByteArray version = !one.answers() ? QByteArray()
                                    : column == 1  ? one.status->version
                                                   : one.status->storageVersion;
-        return {version.isEmpty() ? tr("not told") : shortName(version)};
+        return {version.isEmpty() ? tr("not known") : shortName(version)};
     };
     m_list = new GroupedList({{tr("Member")}, {tr("Program version")}, {tr("Storage version")}},
                              GroupedList::Lines::One, cell, this);
@@ -69,7 +69,7 @@ QString DowngradePage::warning() const
 {
     return targetVersion() == "3.4"
                ? u'\n' + tr("A member of etcd 3.5 refuses to start while a downgrade is enabled. Do not "
-                            "restart one with 3.5 before you have cancelled it.")
+                            "restart one with 3.5 before you have disabled it.")
                : QString();
 }
 

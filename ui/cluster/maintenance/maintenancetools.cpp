@@ -64,7 +64,7 @@ MaintenanceTools::MaintenanceTools(Session &session, ClusterMonitor &monitor, Wr
     actions.downgrade = add("downgrade", tr("Down&grade"), Reads, [this] { showDowngrade(); });
     actions.enableDowngrade = add("enableDowngrade", tr("&Enable Downgrade…"), Writes,
                                   [this] { askToDowngrade(DowngradeAction::Enable); });
-    actions.cancelDowngrade = add("cancelDowngrade", tr("Cance&l Downgrade…"), Writes,
+    actions.cancelDowngrade = add("cancelDowngrade", tr("Disab&le Downgrade…"), Writes,
                                   [this] { askToDowngrade(DowngradeAction::Cancel); });
     actions.showWork = add("showWork", tr("Show &Progress"), Local, [this] {
         m_isUnseen = false;
@@ -108,7 +108,7 @@ void MaintenanceTools::updateActions(quint64 selected)
           {v2, unknown, {version < QVersionNumber(3, 5), tr("A downgrade needs etcd 3.5 or newer.")}});
     offer(m_actions.enableDowngrade,
           {unasked,
-           {m_downgrade && !m_downgrade->isPossible(), tr("The cluster does not take a downgrade now.")}});
+           {m_downgrade && !m_downgrade->isPossible(), tr("The cluster does not accept a downgrade now.")}});
     offer(m_actions.cancelDowngrade,
           {unasked, {m_downgrade && m_downgrade->isKnownToBeOff(), tr("No downgrade is enabled.")}});
     offer(m_actions.showWork, {{!workPage(), tr("No maintenance has run in this tab.")}});
@@ -211,7 +211,7 @@ void MaintenanceTools::saveSnapshot(const QString &path)
     }
     m_snapshot = new SnapshotPage(
         *m_session.jobs().adopt(std::make_unique<SnapshotSave>(maintenance().snapshot(), path)),
-        source.arg(m_target.text()),
+        source.arg(m_target.fullText()),
         MemberText::restoreCommands(m_state, QVersionNumber::fromString(QLatin1String(version)), path),
         m_actions);
     connect(m_snapshot, &SnapshotPage::copyRequested, this, &MaintenanceTools::copyRequested);
@@ -338,7 +338,7 @@ void MaintenanceTools::askToDowngrade(DowngradeAction action)
                          "first.") +
                       warning};
     });
-    present(sheet, enables ? tr("The downgrade is enabled") : tr("The downgrade is cancelled"),
+    present(sheet, enables ? tr("The downgrade is enabled") : tr("The downgrade is disabled"),
             [this, action, version] { return maintenance().downgrade(action, version); });
 }
 

@@ -4,6 +4,7 @@
 #include "ui/cluster/maintenance/plantext.h"
 #include "ui/cluster/membertext.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -32,17 +33,16 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Purpose
     , m_state(monitor.state())
     , m_purpose(purpose)
     , m_member(member)
-    , m_steps(PlanText::newList(m_plan, m_state, this))
+    , m_steps(PlanText::newList(m_plan, m_state, false, this))
 {
     if (purpose == Purpose::Compact) {
         setWords(tr("Compact the history of %1?").arg(target.text()), tr("Compact"), true);
         const qint64 newest = newestRevision(m_state);
         m_meaning = addChoice(tr("Kee&p"), "planMeaning",
-                              {tr("The last revisions"), tr("Everything from a revision on")});
+                              {tr("The last revisions"), tr("Everything since a revision")});
         m_number = addLine(tr("&Number"), "planNumber",
                            QString::number(newest > 0 && newest < 1'000 ? newest : 1'000));
-        m_physical =
-            addSwitch(tr("&Wait until it is removed from the databases (physical)"), "planPhysical", true);
+        m_physical = addSwitch(tr("&Wait until it is physically removed"), "planPhysical", true);
     } else if (purpose == Purpose::Recover) {
         setWords(tr("Make room in %1, and end the alarm NOSPACE?").arg(target.text()), tr("Make Room"), true);
         m_number = addLine(tr("&Revisions to keep"), "planNumber", QStringLiteral("1"));
@@ -51,7 +51,8 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Purpose
     }
     connect(addSideButton(tr("Copy as Commands"), QStringLiteral("planCopy")), &QPushButton::clicked, this,
             &PlanSheet::copyRequested);
-    showEffect([this] { return makePlan(); }, m_steps);
+    showEffect([this] { return makePlan(); });
+    add(betweenLines(m_steps));
     connect(&monitor, &ClusterMonitor::changed, this, &PlanSheet::follow);
 }
 
@@ -77,7 +78,7 @@ EffectSheet::Effect PlanSheet::makePlan()
         m_plan = {};
     } else if (m_purpose == Purpose::Compact) {
         m_plan = MaintenancePlan::compaction(position, m_physical->isChecked());
-        effect.text += tr("The files get smaller only by a defragmentation.");
+        effect.text += tr("Only defragmenting makes the files smaller.");
     } else {
         m_plan = m_number ? MaintenancePlan::recovery(m_state, position)
                           : MaintenancePlan::defragmentation(m_state, m_member);
@@ -89,6 +90,7 @@ EffectSheet::Effect PlanSheet::makePlan()
     if (m_state.leaderId == 0)
         effect.problem = tr("The cluster has no leader.");
     m_steps->setNumberedRows(m_plan.steps.size());
+    m_steps->fitToRows();
     return effect;
 }
 

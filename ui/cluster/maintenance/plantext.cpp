@@ -9,17 +9,21 @@
 
 namespace etcdscope {
 
-GroupedList *PlanText::newList(const MaintenancePlan &plan, const ClusterState &state, QWidget *parent)
+GroupedList *PlanText::newList(const MaintenancePlan &plan, const ClusterState &state, bool showsProgress,
+                               QWidget *parent)
 {
-    const auto cell = [&plan, &state](const QByteArray &id, int column) {
+    const auto cell = [&plan, &state, showsProgress](const QByteArray &id, int column) {
         if (id.toUInt() >= plan.steps.size())
             return ListCell();
         const MaintenanceStep &step = plan.steps[id.toUInt()];
-        return column == 1 ? progress(step)
-                           : ListCell{column == 0 ? name(plan, step, state) : figures(step, state)};
+        return column == 1 && showsProgress
+                   ? progress(step)
+                   : ListCell{column == 0 ? name(plan, step, state) : figures(step, state)};
     };
-    auto *const list = new GroupedList({{tr("Step")}, {tr("State"), 26}, {tr("Space")}},
-                                       GroupedList::Lines::One, cell, parent);
+    QList<GroupedList::Column> columns{{tr("Step")}, {tr("Space")}};
+    if (showsProgress)
+        columns.insert(1, GroupedList::Column{tr("State"), 26});
+    auto *const list = new GroupedList(columns, GroupedList::Lines::One, cell, parent);
     list->setObjectName(QStringLiteral("maintenanceSteps"));
     list->setAccessibleName(tr("Steps"));
     return list;
@@ -57,7 +61,7 @@ ListCell PlanText::progress(const MaintenanceStep &step)
     };
     switch (step.state) {
     case Waiting:
-        return {.text = tr("Not begun"), .tone = Tone::Muted};
+        return {.text = tr("Waiting"), .tone = Tone::Muted};
     case Checking:
         return busy(tr("Checking health, %1"));
     case Working:
@@ -67,7 +71,7 @@ ListCell PlanText::progress(const MaintenanceStep &step)
     case Done:
         return {.text = tr("Done"), .tone = Tone::Good, .glyph = Glyph::Check};
     case Skipped:
-        return {.text = step.kind == MaintenanceStep::Kind::Compact ? tr("Was gone already")
+        return {.text = step.kind == MaintenanceStep::Kind::Compact ? tr("Already compacted")
                                                                     : tr("Quota not known"),
                 .glyph = Glyph::Information};
     case Failed:
@@ -84,7 +88,7 @@ QString PlanText::figures(const MaintenanceStep &step, const ClusterState &state
         return tr("%1 is the fullest, at %2 %")
             .arg(MemberText::name(state, step.memberId), formatNumber(qint64(step.quotaShare * 100)));
     if (step.sizeAfter > 0)
-        return tr("%1 → %2, gave back %3")
+        return tr("%1 → %2, freed %3")
             .arg(formatSize(step.sizeBefore), formatSize(step.sizeAfter),
                  formatSize(std::max<qint64>(step.sizeBefore - step.sizeAfter, 0)));
     const MemberState *const one = state.find(step.memberId);

@@ -19,7 +19,7 @@ public:
     /// Makes a list with a row for each step. Both are borrowed. The owner calls
     /// GroupedList::setNumberedRows().
     [[nodiscard]] static GroupedList *newList(const MaintenancePlan &plan, const ClusterState &state,
-                                              QWidget *parent);
+                                              bool showsProgress, QWidget *parent);
     [[nodiscard]] static QString name(const MaintenancePlan &plan, const MaintenanceStep &step,
                                       const ClusterState &state);
     /// The same work for a shell, without the checks. Each command runs only if the former has succeeded.

@@ -17,7 +17,7 @@ RunPage::RunPage(MaintenanceRun &run, const ClusterState &state, const ClusterAc
     : ToolPage(QStringLiteral("run"), actions.showBoard)
     , m_run(&run)
     , m_cluster(state)
-    , m_steps(PlanText::newList(m_run->plan(), state, this))
+    , m_steps(PlanText::newList(m_run->plan(), state, true, this))
 {
     body().addWidget(m_steps);
     m_steps->setNumberedRows(m_run->plan().steps.size());
@@ -95,8 +95,8 @@ QString RunPage::explanation() const
             .arg(PlanText::name(m_run->plan(), step, m_cluster), why);
     }
     if (gained)
-        return tr("The members gave back %1.").arg(formatSize(*gained));
-    return m_run->state() == Job::State::Finished ? tr("Only a defragmentation makes the files smaller.")
+        return tr("The members freed %1.").arg(formatSize(*gained));
+    return m_run->state() == Job::State::Finished ? tr("Only defragmenting makes the files smaller.")
                                                   : tr("No member was defragmented.");
 }
 

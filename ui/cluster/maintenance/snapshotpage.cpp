@@ -47,7 +47,7 @@ void SnapshotPage::refresh()
     const bool isSaved = m_save->state() == Job::State::Finished;
     say(headline(), m_save->isActive() || isSaved
                         ? m_source + u'\n' + explanation()
-                        : explanation() + u'\n' + tr("%1 was neither made nor changed.").arg(m_save->path()));
+                        : explanation() + u'\n' + tr("Nothing was written to %1.").arg(m_save->path()));
     m_cancel->setVisible(m_save->isActive());
     m_again->setVisible(!m_save->isActive());
     m_command->setVisible(isSaved);
@@ -72,9 +72,9 @@ QString SnapshotPage::explanation() const
                    ? tr("Waiting for the member…")
                    : tr("%1 of %2, at %3/s").arg(formatSize(m_save->progress()), total, rate);
     if (m_save->isActive())
-        return tr("The checksum fits. Waiting for the disk…");
+        return tr("The checksum matches. Waiting for the disk…");
     if (m_save->state() == Job::State::Finished)
-        return tr("%1 has %2, which came at %3/s. Its SHA-256 checksum fits. The file holds every v3 key and "
+        return tr("Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and "
                   "the hashes of all passwords, so only you may read it.\n\nTo restore it, stop all members. "
                   "Run the command for each member on its host, and start it with the new data directory.")
             .arg(m_save->path(), total, rate);
@@ -87,9 +87,9 @@ QString SnapshotPage::explanation() const
                    : tr("It broke off after %1 of %2. %3")
                          .arg(formatSize(m_save->progress()), total, errorSentence(m_save->error()));
     case Damaged:
-        return tr("It arrived damaged: its SHA-256 checksum is missing or does not fit.");
+        return tr("It arrived damaged: its SHA-256 checksum is missing or does not match.");
     case DiskFull:
-        return tr("The disk is full, or takes no file this large. The snapshot needs %1.").arg(total);
+        return tr("The disk is full, or does not allow a file this large. The snapshot needs %1.").arg(total);
     case NotWritten:
         break;
     }

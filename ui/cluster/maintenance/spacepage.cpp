@@ -38,9 +38,12 @@ SpacePage::SpacePage(Link &link, QAction *back)
     , m_views(new QButtonGroup(this))
 {
     buildTools();
-    m_list = new GroupedList(
-        {{tr("Name")}, {tr("Size"), 12}, {tr("Share"), 20}, {tr("Keys"), 13}, {tr("Writes"), 15}},
-        GroupedList::Lines::One, std::bind_front(&SpacePage::cell, this), this);
+    m_list = new GroupedList({{tr("Name")},
+                              {tr("Size"), 12, false, true},
+                              {tr("Share"), 20},
+                              {tr("Keys"), 13, false, true},
+                              {tr("Writes"), 15, false, true}},
+                             GroupedList::Lines::One, std::bind_front(&SpacePage::cell, this), this);
     m_list->setObjectName(QStringLiteral("spaceList"));
     m_list->setAccessibleName(tr("What takes the space?"));
     body().addWidget(m_list, 1);
@@ -170,7 +173,7 @@ QString SpacePage::explanation() const
     if (!m_hasAllKeys)
         text += tr("Only the keys that this tab shows are counted.");
     else if (const auto &status = m_link.pulse().status(); status || m_link.snapshot())
-        text += tr("The database file has %1. It also holds older revisions, free pages and etcd's own "
+        text += tr("The database file takes %1. It also holds older revisions, free pages and etcd's own "
                    "bookkeeping.")
                     .arg(formatSize(status ? status->databaseSize : m_link.snapshot()->facts().fileSize));
     return text + u' ' + tr("Writes count from the creation of each key.");

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/base/steadytime.h"
+#include "tests/support/etcdcluster.h"
+#include "tests/support/otherclient.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/clusterfixture.h"
+#include "tests/ui/window/drivenwindow.h"
+#include "ui/cluster/chartgrid.h"
+#include "ui/cluster/chartlegend.h"
+#include "ui/cluster/chartscale.h"
+#include "ui/leases/leasechart.h"
+#include "ui/widgets/palette.h"
+
+#include <QApplication>
+#include <QColor>
+#include <QImage>
+#include <QSet>
+#include <QTest>
+
+#include <algorithm>
+#include <cmath>
+#include <initializer_list>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// The charts of Cluster and of a lease.
+class TestCharts : public QObject, private ClusterFixture
+{
+    Q_OBJECT
+
+private slots:
+    void cleanup() { w.reset(); }
+
+    void scalesAreRoundAndFitTheData()
+    {
+        constexpr double mebibyte = 1'024 * 1'024;
+        QCOMPARE(ChartScale::fit(Figure::Calls, 1'840, 0).top, 2'000);
+        QCOMPARE(ChartScale::fit(Figure::LeaderChanges, 0, 0).top, 1);
+        QCOMPARE(ChartScale::fit(Figure::Memory, 33 * mebibyte, 0).top, 40 * mebibyte);
+        QCOMPARE(ChartScale::fit(Figure::Sent, 900, 0).top, 1'024);
+        QVERIFY(std::isfinite(ChartScale::fit(Figure::Memory, qInf(), 0).top));
+        QVERIFY(!ChartScale::fit(Figure::LogSync, qQNaN(), 0.5).hasData);
+
+        const ChartScale far = ChartScale::fit(Figure::LogSync, 0.009, 0.5);
+        QCOMPARE(far.top, 0.01);
+        QVERIFY(far.limit > 0 && !far.showsLimit());
+        QVERIFY(ChartScale::fit(Figure::LogSync, 0.3, 0.5).showsLimit());
+        QCOMPARE(ChartScale::fit(Figure::LogSync, 0.9, 0.5).top, 1);
+    }
+
+    void theFirstSecondsFillTheWidth() { QVERIFY(shareWithLine({0, 5, 10, 15}) > 0.7); }
+
+    void aPauseInSamplingHasNoLine()
+    {
+        const double share = shareWithLine({0, 5, 20, 25});
+        QVERIFY2(share > 0.25 && share < 0.45, qPrintable(QString::number(share)));
+    }
+
+    void oldFiguresAreNotRecordedAgain()
+    {
+        MemberState one;
+        one.reach = MemberState::Reach::Answers;
+        one.answeredAt = 1'000;
+        one.now[Figure::RoundTrip] = 0.001;
+        Metrics metrics;
+        metrics.memory = 1'000'000;
+        one.takeMetrics(metrics, 1'000);
+        one.record(1'600, false);
+        QCOMPARE(one.history.back()[Figure::Memory], 1'000'000);
+        one.record(6'600, false); // only the status has come
+        QVERIFY(std::isnan(one.history.back()[Figure::Memory]) && one.history.back()[Figure::RoundTrip] > 0);
+        one.answeredAt = 6'000;
+        one.record(11'600, true);
+        QVERIFY(std::isnan(one.history.back()[Figure::RoundTrip]));
+    }
+
+    void chartsBeginBehindAnotherWorkspace()
+    {
+        ETCDSCOPE_NEEDS_ETCD();
+        EtcdCluster cluster;
+        QVERIFY(cluster.start());
+        open(settingsAt(cluster.at(0).port()));
+        ETCDSCOPE_SOON(std::ranges::all_of(state().members, [](const MemberState &one) {
+            return !one.history.empty() && one.history.back()[Figure::Calls] > 0;
+        }));
+        QVERIFY(!w->part("clusterCharts") && w->trigger("view.cluster") && w->select("clusterMembers", "m2"));
+        const QString charts = w->part("clusterCharts")->accessibleDescription();
+        QVERIFY2(charts.contains(u"KiB · quota 2 GiB") && charts.contains(u"limit 500 ms"),
+                 qPrintable(charts));
+        QCOMPARE(w->part("chartLegend")->accessibleDescription(), u"m1, m2 (selected), m3"_s);
+        QSet<QRgb> colours;
+        for (const MemberState &one : state().members)
+            colours +=
+                memberPen(lightPalette(), state(), one.member.id, state().members[1].member.id).color().rgb();
+        QCOMPARE(colours.size(), 3);
+    }
+
+    void theScaleOfALeaseFitsItsTime()
+    {
+        const auto scaleAt = [](qint64 secondsLeft) {
+            LeaseState lease;
+            lease.granted = 3'600;
+            lease.left = secondsLeft;
+            LeaseClock clock;
+            const qint64 now = steadyNow();
+            clock.observe(lease, now, now);
+            LeaseChart chart(nullptr);
+            chart.setClock(clock);
+            return chart.accessibleDescription().section(u',', 0, 0);
+        };
+        QCOMPARE(scaleAt(3'000), u"Scale: 0 to 1 h"_s);
+        QCOMPARE(scaleAt(120), u"Scale: 0 to 2 min"_s);
+    }
+
+private:
+    /// Draws a member that has readings at these seconds. Returns the share of a chart's width with its line.
+    static double shareWithLine(std::initializer_list<int> seconds)
+    {
+        ClusterState cluster;
+        MemberState &one = cluster.members.emplace_back();
+        one.member.id = 1;
+        const qint64 begin = steadyNow();
+        for (const qint64 second : seconds) {
+            Reading &reading = one.history.emplace_back();
+            reading.time = begin + second * 1'000;
+            reading[Figure::Calls] = 7;
+        }
+        ChartGrid charts(cluster, nullptr);
+        charts.setPalette(lightPalette());
+        charts.resize(1'600, 480);
+        charts.setSelected(1);
+        charts.advance();
+        const QImage image = charts.grab().toImage();
+        const int width = image.width() / 4;
+        int columns = 0;
+        for (int x = 0; x < width; ++x) {
+            bool isBlue = false;
+            for (int y = image.height() / 12; y < image.height() / 3; ++y)
+                isBlue |= qBlue(image.pixel(x, y)) > qRed(image.pixel(x, y)) + 100;
+            columns += int(isBlue);
+        }
+        return double(columns) / width;
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestCharts, QApplication)
+#include "tst_charts.moc"
