@@ -117,7 +117,9 @@ protected:
         QVERIFY(trigger("keys.filter"));
         QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("user"));
         look("a search");
-        QVERIFY(click("searchValues"));
+        // In a narrow field a menu stands for this button.
+        QVERIFY(
+            QMetaObject::invokeMethod(m_view->findChild<QWidget *>(QStringLiteral("searchValues")), "click"));
         look("a search in values");
         QVERIFY(click("searchClear"));
     }

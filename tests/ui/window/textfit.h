@@ -59,10 +59,10 @@ inline bool isCutOff(const QWidget &widget)
     return false;
 }
 
-/// The cells on screen that are a number and lose some of it.
+/// The cells on screen that are a long number and lose some of it.
 inline QStringList cutNumbers(const QAbstractItemView &view)
 {
-    static const QRegularExpression number(QStringLiteral("^(r |v2 )?[0-9][0-9.,]*( .?i?B)?$"));
+    static const QRegularExpression number(QStringLiteral("^(r |v2 )?[0-9]+([.,][0-9]+)+( .?i?B)?$"));
     QStringList cut;
     for (int y = 2; y < view.viewport()->height(); y += 12) {
         const QModelIndex row = view.indexAt({view.viewport()->width() / 2, y});

@@ -118,6 +118,7 @@ private slots:
         const Language language(
             QString::fromLatin1(row == "longer" || row == "mirrored" ? "en" : row.split('-')[0].constData()));
         m_size = row.endsWith("-150") ? enlargedScreen : smallScreen;
+        QCOMPARE(Sheet::tr("Cancel") != u"Cancel", row.endsWith("-150")); // the translation is there
         LongerEnglish longer;
         if (row == "longer")
             QApplication::installTranslator(&longer);
