@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
+#include "ui/changes/changetext.h"
 #include "ui/leases/leasesworkspace.h"
 
 #include <QAbstractItemView>
@@ -136,6 +137,29 @@ private slots:
         QCOMPARE(field("/old/b", "Lease"), lease);
         QVERIFY(w->select("journalList", "Undid the renaming of 3 key") && w->click("reviewUndo") && apply());
         QCOMPARE(ctl("get --prefix --keys-only /").simplified(), "/new/a /old/b /old/c");
+    }
+
+    /// A stored journal has the kind and the entries of a run, and no words.
+    void anUndoIsNamedByItsOwnEntries()
+    {
+        using enum RunTag::Kind;
+        const auto runOf = [](const RunTag &tag, bool creates) {
+            JournalRun run;
+            run.tag = tag;
+            for (const char *key : {"/a", "/b/c"})
+                run.append(creates ? JournalEntry{.key = key, .after = "1"}
+                                   : JournalEntry{.key = key, .before = Entry{.key = key}});
+            return run;
+        };
+        Journal journal;
+        journal.restore({runOf({2, Undo, 1}, false), // the run that it has undone is forgotten
+                         runOf({3, Revocation}, false), runOf({4, Undo, 3}, true),
+                         runOf({5, Undo, 4}, false)});
+        QStringList titles;
+        for (const auto &[id, run] : journal.runs())
+            titles += ChangeText::title(run, journal, '/');
+        QCOMPARE(titles.join(u'|'), u"Undid the creation of 2 key(s)|Revoked the lease of 2 key(s)|"
+                                    "Undid the deletion of 2 key(s)|Deleted 2 key(s)"_s);
     }
 
     void thePersonChoosesWhatReplacesAnEndedLease()
