@@ -65,6 +65,11 @@ public:
     } lastHome;
 };
 
+QByteArray directoryNamed(const QByteArray &name, char separator)
+{
+    return name.endsWith(separator) || isSlotPrefix(name, separator) ? name : QByteArray(name + separator);
+}
+
 qsizetype directorySize(QByteArrayView key, char separator)
 {
     const qsizetype size = lastIndexOf(key.first(std::min(key.size(), longestPrefix)), separator) + 1;

@@ -101,8 +101,28 @@ public:
 /// not become a directory here.
 inline constexpr qsizetype longestPrefix = 2'048;
 
-/// Returns the size of the name of the innermost directory that contains `key`, or that `key` names. 0 = the
-/// root.
+/// In bytes. The keys of a typed table begin with the number of its slot, see core/tables/slots.h.
+inline constexpr qsizetype slotLabelSize = 2;
+
+/// Whether a KeyIndex files `key` under a slot: it begins with a control character. Not with the separator,
+/// and not with a tab or a line break, which are more likely a slip in a name.
+[[nodiscard]] inline bool isInSlot(QByteArrayView key, char separator)
+{
+    return key.size() >= slotLabelSize && uchar(key[0]) < ' ' && key[0] != separator && key[0] != '\t' &&
+           key[0] != '\n' && key[0] != '\r';
+}
+
+/// Whether `prefix` is that of a slot's own directory.
+[[nodiscard]] inline bool isSlotPrefix(QByteArrayView prefix, char separator)
+{
+    return prefix.size() == slotLabelSize && isInSlot(prefix, separator);
+}
+
+/// Returns the prefix of the directory with this name, which may lack the separator at its end.
+[[nodiscard]] QByteArray directoryNamed(const QByteArray &name, char separator);
+
+/// Returns the size of `key` up to its last separator, which names a directory unless the key is in a slot.
+/// 0 = the root.
 [[nodiscard]] qsizetype directorySize(QByteArrayView key, char separator);
 
 /// How much of a batch of changes has been applied.
@@ -121,6 +141,8 @@ struct ChangesPlace
 /// - An empty segment is a row with the label `/`.
 /// - All labels from the root to a row, joined together, are the key. Nothing is normalised.
 /// - After longestPrefix bytes, a key is not split any further.
+/// - The key of a typed table is split once, after its slot: see isInSlot(). The rest is binary, so a
+///   separator in it is a byte like any other.
 ///
 /// Complexity: counts O(1); row to data O(log n), or O(1) for neighbours of the last row read; key to row
 /// O(depth * log n). Insertion and removal move at most one block of some hundred rows.
@@ -131,7 +153,7 @@ class KeyIndex final
 public:
     struct Row
     {
-        QByteArrayView label; ///< a directory's label ends with the separator; valid until the next change
+        QByteArrayView label; ///< a directory's ends with the separator, or is a slot; valid until a change
         DirectoryId directory = noDirectory; ///< the directory of this row; noDirectory for a key
         qint64 modRevision = 0;              ///< only for keys
         qint64 version = 0;

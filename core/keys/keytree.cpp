@@ -8,6 +8,10 @@ namespace etcdscope {
 
 KeyPiece keyPiece(QByteArrayView key, qsizetype from, char separator)
 {
+    if (isInSlot(key, separator)) {
+        return from == 0 ? KeyPiece{key.first(slotLabelSize), slotLabelSize, true}
+                         : KeyPiece{key.sliced(from), key.size(), false};
+    }
     const qsizetype searchFrom = from == 0 ? 1 : from;
     const qsizetype searchTo = std::min(key.size(), longestPrefix);
     if (searchFrom < searchTo) {

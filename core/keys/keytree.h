@@ -20,7 +20,8 @@ struct KeyPiece
 };
 
 /// Returns the part of `key` that starts at `from`. It ends after the next separator. Two separators do not
-/// end a part: one at the very start of the key, and one after longestPrefix bytes.
+/// end a part: one at the very start of the key, and one after longestPrefix bytes. A key in a slot has two
+/// parts, the slot and the rest.
 [[nodiscard]] KeyPiece keyPiece(QByteArrayView key, qsizetype from, char separator);
 
 /// The position of a row: the number of its block in the directory, and the number of the row in the block.

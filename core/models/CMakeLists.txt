@@ -6,6 +6,7 @@ etcdscope_room(
   keytreemodel.cpp
   keytreemodel.h
   keytreemodeldata.cpp
+  keytreemodelstaged.cpp
   operationlogmodel.cpp
   operationlogmodel.h
   searchresults.cpp

@@ -35,7 +35,8 @@ DirectoryId KeyTreeModel::directoryAt(const QModelIndex &index) const
         return rootDirectory;
     const RowRef row = rowAt(index);
     if (row != m_lastParent) {
-        m_lastDirectory = m_index.row(row).directory;
+        const StagedRow *const staged = stagedRow(row);
+        m_lastDirectory = staged ? staged->directory : m_index.row(row).directory;
         m_lastParent = row;
     }
     return m_lastDirectory;
@@ -44,8 +45,12 @@ DirectoryId KeyTreeModel::directoryAt(const QModelIndex &index) const
 bool KeyTreeModel::holdsOneDirectory(const QModelIndex &index) const
 {
     const DirectoryId directory = index.isValid() ? directoryAt(index) : noDirectory;
-    return directory != noDirectory && m_index.rowCount(directory) == 1 && !m_index.isPartial(directory) &&
-           m_index.row(directory, 0).isDirectory() && !m_index.row(rowAt(index)).isExplicit;
+    if (directory == noDirectory || allRows(directory) != 1)
+        return false;
+    if (const StagedRow *const only = stagedRow({directory, 0}))
+        return isStaged(directory) && only->isDirectory;
+    return !m_index.isPartial(directory) && m_index.row(directory, 0).isDirectory() &&
+           !m_index.row(rowAt(index)).isExplicit;
 }
 
 QModelIndex KeyTreeModel::indexOfRow(RowRef row, int column) const
@@ -55,6 +60,10 @@ QModelIndex KeyTreeModel::indexOfRow(RowRef row, int column) const
 
 QModelIndex KeyTreeModel::indexOfDirectory(DirectoryId directory) const
 {
+    if (isStaged(directory)) {
+        const StagedDirectory &staged = m_stagedDirectories.at(directory);
+        return indexOfRow(findStaged(staged.parent, staged.prefix).value_or(RowRef()));
+    }
     return directory == rootDirectory ? QModelIndex() : indexOfRow(m_index.rowOf(directory));
 }
 
@@ -63,7 +72,7 @@ QModelIndex KeyTreeModel::index(int row, int column, const QModelIndex &parent) 
     if (row < 0 || column < 0 || column >= ColumnCount || parent.column() > 0)
         return {};
     const DirectoryId directory = directoryAt(parent);
-    if (directory == noDirectory || !isExposed(directory) || row >= m_index.rowCount(directory))
+    if (directory == noDirectory || !isExposed(directory) || row >= allRows(directory))
         return {};
     return indexOfRow({directory, row}, column);
 }
@@ -78,7 +87,7 @@ QModelIndex KeyTreeModel::sibling(int row, int column, const QModelIndex &index)
     if (!index.isValid() || row < 0 || column < 0 || column >= ColumnCount)
         return {};
     const DirectoryId directory = rowAt(index).directory;
-    return row < m_index.rowCount(directory) ? indexOfRow({directory, row}, column) : QModelIndex();
+    return row < allRows(directory) ? indexOfRow({directory, row}, column) : QModelIndex();
 }
 
 int KeyTreeModel::rowCount(const QModelIndex &parent) const
@@ -86,7 +95,7 @@ int KeyTreeModel::rowCount(const QModelIndex &parent) const
     if (parent.column() > 0)
         return 0;
     const DirectoryId directory = directoryAt(parent);
-    return directory != noDirectory && isExposed(directory) ? m_index.rowCount(directory) : 0;
+    return directory != noDirectory && isExposed(directory) ? allRows(directory) : 0;
 }
 
 int KeyTreeModel::columnCount(const QModelIndex &) const
@@ -97,8 +106,8 @@ int KeyTreeModel::columnCount(const QModelIndex &) const
 bool KeyTreeModel::hasChildren(const QModelIndex &parent) const
 {
     if (!parent.isValid())
-        return m_index.rowCount(rootDirectory) > 0;
-    return parent.column() == NameColumn && m_index.row(rowAt(parent)).isDirectory();
+        return allRows(rootDirectory) > 0;
+    return parent.column() == NameColumn && directoryAt(parent) != noDirectory;
 }
 
 Qt::ItemFlags KeyTreeModel::flags(const QModelIndex &index) const
@@ -106,14 +115,25 @@ Qt::ItemFlags KeyTreeModel::flags(const QModelIndex &index) const
     if (!index.isValid())
         return Qt::NoItemFlags;
     Qt::ItemFlags flags = Qt::ItemIsEnabled | Qt::ItemIsSelectable;
-    flags.setFlag(Qt::ItemNeverHasChildren, !m_index.row(rowAt(index)).isDirectory());
+    flags.setFlag(Qt::ItemNeverHasChildren, directoryAt(index) == noDirectory);
     return flags;
+}
+
+QString KeyTreeModel::typedName(RowRef at) const
+{
+    if (!m_slotNames)
+        return {};
+    const StagedRow *const staged = stagedRow(at);
+    const QByteArray key = staged ? staged->key : m_index.key(at);
+    return isInSlot(key, m_index.separator()) ? m_slotNames(key, at.directory == rootDirectory) : QString();
 }
 
 // --- exposing ---
 
 bool KeyTreeModel::isExposed(DirectoryId directory) const
 {
+    if (const auto staged = m_stagedDirectories.find(directory); staged != m_stagedDirectories.end())
+        directory = staged->second.stored;
     return directory < m_exposed.size() && m_exposed[directory];
 }
 
@@ -133,7 +153,7 @@ void KeyTreeModel::expose(DirectoryId directory)
 {
     if (isExposed(directory))
         return;
-    const int rows = m_index.rowCount(directory);
+    const int rows = allRows(directory);
     if (rows > 0)
         beginInsertRows(indexOfDirectory(directory), 0, rows - 1);
     m_exposed.resize(std::max(m_exposed.size(), size_t(directory) + 1));
@@ -154,7 +174,7 @@ QModelIndex KeyTreeModel::indexOf(QByteArrayView key)
 {
     const std::optional<RowRef> row = m_index.find(key);
     if (!row)
-        return {};
+        return indexOfStaged(key, false);
     exposeUpTo(row->directory);
     return indexOfRow(*row);
 }
@@ -162,7 +182,9 @@ QModelIndex KeyTreeModel::indexOf(QByteArrayView key)
 QModelIndex KeyTreeModel::indexOfDirectory(QByteArrayView prefix)
 {
     const std::optional<DirectoryId> directory = m_index.findDirectory(prefix);
-    if (!directory || *directory == rootDirectory)
+    if (!directory)
+        return indexOfStaged(prefix, true);
+    if (*directory == rootDirectory)
         return {};
     exposeUpTo(m_index.rowOf(*directory).directory);
     return indexOfDirectory(*directory);
@@ -171,6 +193,8 @@ QModelIndex KeyTreeModel::indexOfDirectory(QByteArrayView prefix)
 QModelIndex KeyTreeModel::findByLabelPrefix(const QModelIndex &start, QByteArrayView labelPrefix) const
 {
     const RowRef from = rowAt(start);
+    if (isStaged(from.directory))
+        return {};
     const auto search = [&](QByteArrayView prefix) -> QModelIndex {
         const auto matches = [&](int row) {
             return row >= 0 && row < m_index.rowCount(from.directory) &&
@@ -192,6 +216,11 @@ QModelIndex KeyTreeModel::findByLabelPrefix(const QModelIndex &start, QByteArray
 void KeyTreeModel::setVisibleRows(std::optional<std::vector<VisibleRange>> ranges)
 {
     m_visible = std::move(ranges);
+    if (m_visible && !m_stagedRows.empty()) { // whoever reads these ranges asks the index
+        for (VisibleRange &range : *m_visible)
+            range.last = std::min(range.last, storedRows(range.directory) - 1);
+        std::erase_if(*m_visible, [](const VisibleRange &range) { return range.first > range.last; });
+    }
     if (m_details)
         m_details->look();
 }
@@ -365,6 +394,7 @@ void KeyTreeModel::directoryRemoved(DirectoryId directory)
     m_lastParent = {};
     if (directory < m_exposed.size())
         m_exposed[directory] = false;
+    forgetStagedIn(directory);
     if (m_visible)
         std::erase_if(*m_visible,
                       [directory](const VisibleRange &range) { return range.directory == directory; });
@@ -379,6 +409,9 @@ void KeyTreeModel::reset()
 {
     m_lastParent = {};
     m_exposed.assign(1, true);
+    m_stagedRows.clear();
+    m_stagedDirectories.clear();
+    m_stagedFor.reset();
     if (m_visible)
         m_visible->clear();
     if (m_details)

@@ -10,6 +10,7 @@
 #include <limits>
 #include <optional>
 #include <span>
+#include <unordered_map>
 #include <vector>
 
 namespace etcdscope {
@@ -24,6 +25,9 @@ class Stage;
 /// The rows of a directory are exposed by fetchMore() or indexOf(). Before that, canFetchMore() is true,
 /// rowCount() is 0, and the index changes the rows without telling the view. The root is always exposed. An
 /// exposed directory stays exposed until it is removed, and persistent indexes in it follow every change.
+///
+/// A key that the stage will create has a row too, behind the stored rows of its directory, and so has a
+/// directory that only such keys are in. The index knows nothing of these rows, so they count nowhere.
 ///
 /// The model has no words and no icons. The view sets header texts with setHeaderData() and formats numbers.
 class KeyTreeModel final : public QAbstractItemModel, private KeyIndexObserver
@@ -76,6 +80,8 @@ public:
     /// Returns the index of a row. The row must exist, and its directory must be exposed.
     [[nodiscard]] QModelIndex indexOfRow(RowRef row, int column = NameColumn) const;
     [[nodiscard]] bool isExposed(DirectoryId directory) const;
+    /// How many rows of `parent` are of the index. Staged rows follow them.
+    [[nodiscard]] int storedRowCount(const QModelIndex &parent) const;
     /// Returns the index of the key, and exposes the directories above it. Invalid if there is no such key.
     [[nodiscard]] QModelIndex indexOf(QByteArrayView key);
     /// Returns the index of the directory with this full prefix, and exposes the directories above it.
@@ -103,7 +109,13 @@ public:
     void setRecentSince(qint64 revision);
     [[nodiscard]] qint64 recentSince() const { return m_recentSince; }
     /// What is staged for a key, or for keys in a directory.
-    enum Staged { NotStaged, StagedWrite, StagedDeletion };
+    enum Staged {
+        NotStaged,
+        StagedWrite,
+        StagedDeletion,
+        StagedCreation, ///< the row is not stored; only the stage has it
+    };
+    static constexpr size_t maxStagedKeys = 2'000; ///< further new keys have no row
     [[nodiscard]] static Staged stagedIn(const Stage &stage, const QByteArray &key, bool isDirectory);
     /// Sets the function that answers MarkRole.
     void setMarks(std::function<QString(const QByteArray &key, bool isDirectory)> marks)
@@ -112,6 +124,15 @@ public:
     }
     /// Sets the stage that answers StagedRole. It is borrowed. Repaint the view when the stage changes.
     void setStage(const Stage *stage) { m_stage = stage; }
+    /// Gives rows to the new keys of the stage. Call it when the stage has changed.
+    void readStage();
+    /// Fits these rows to the index. Call it after the index has changed; it is cheap when nothing is to do.
+    void updateStagedRows();
+    /// Sets the function that names a slot, and the keys in it. It gets the slot's prefix, or the full key.
+    void setSlotNames(std::function<QString(const QByteArray &key, bool isDirectory)> names)
+    {
+        m_slotNames = std::move(names);
+    }
     /// Sets the function that answers DraftRole for a full key.
     void setDraftTest(std::function<bool(const QByteArray &key)> hasDraft);
     /// Sets the function that answers DraftRole for the full prefix of a directory.
@@ -157,6 +178,35 @@ private:
     [[nodiscard]] qint64 expires(RowRef at) const;
     [[nodiscard]] QVariant valueFact(RowRef at, int role) const;
     [[nodiscard]] QVariant cell(RowRef at, const KeyIndex::Row &row, int column) const;
+    /// Empty unless the row is a slot or in one.
+    [[nodiscard]] QString typedName(RowRef at) const;
+
+    // --- rows of staged keys (keytreemodelstaged.cpp) ---
+    struct StagedRow
+    {
+        QByteArray key; ///< for a directory, its prefix
+        bool isDirectory = false;
+        DirectoryId directory = noDirectory;
+    };
+    struct StagedDirectory
+    {
+        DirectoryId parent = noDirectory;
+        DirectoryId stored = noDirectory; ///< the nearest directory above it that the index has
+        QByteArray prefix;
+    };
+    using StagedRows = std::vector<StagedRow>; // in byte order
+    static constexpr DirectoryId firstStagedDirectory = 0x8000'0000;
+
+    [[nodiscard]] static bool isStaged(DirectoryId directory) { return directory >= firstStagedDirectory; }
+    [[nodiscard]] int storedRows(DirectoryId directory) const;
+    [[nodiscard]] int allRows(DirectoryId directory) const;
+    /// Null for a row of the index.
+    [[nodiscard]] const StagedRow *stagedRow(RowRef at) const;
+    [[nodiscard]] std::optional<RowRef> findStaged(DirectoryId directory, QByteArrayView key) const;
+    [[nodiscard]] QModelIndex indexOfStaged(QByteArrayView key, bool isDirectory);
+    [[nodiscard]] QVariant stagedData(const QModelIndex &index, const StagedRow &row, int role) const;
+    void setStagedRows(DirectoryId directory, const StagedRows &wanted);
+    void forgetStagedIn(DirectoryId directory);
 
     KeyIndex &m_index;
     std::vector<bool> m_exposed; ///< by DirectoryId
@@ -166,6 +216,12 @@ private:
     std::function<bool(const QByteArray &)> m_hasDraftBelow;
     std::function<QString(const QByteArray &, bool)> m_marks;
     const Stage *m_stage = nullptr;
+    std::function<QString(const QByteArray &, bool)> m_slotNames;
+    StagedRows m_newKeys; ///< of the stage, whether or not the index has them
+    std::optional<quint64> m_stagedFor; ///< the KeyIndex::keySet() that m_stagedRows fit
+    std::unordered_map<DirectoryId, StagedRows> m_stagedRows;
+    std::unordered_map<DirectoryId, StagedDirectory> m_stagedDirectories;
+    DirectoryId m_nextStagedDirectory = firstStagedDirectory;
     RowDetails *m_details = nullptr;
     std::array<QVariant, ColumnCount> m_headers;
 

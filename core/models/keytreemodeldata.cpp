@@ -64,6 +64,8 @@ QVariant KeyTreeModel::cell(RowRef at, const KeyIndex::Row &row, int column) con
 {
     switch (column) {
     case NameColumn:
+        if (const QString typed = typedName(at); !typed.isEmpty())
+            return typed;
         return name(row);
     case ValueColumn:
         return row.isDirectory() ? QVariant() : valueFact(at, ValueRole);
@@ -87,6 +89,8 @@ QVariant KeyTreeModel::data(const QModelIndex &index, int role) const
     if (!index.isValid())
         return {};
     const RowRef at = rowAt(index);
+    if (const StagedRow *const staged = stagedRow(at))
+        return stagedData(index, *staged, role);
     const KeyIndex::Row row = m_index.row(at);
     switch (role) {
     case Qt::DisplayRole:

@@ -120,6 +120,8 @@ QByteArrayList slotsOf(const KeyIndex &index)
 
 qint64 leastRowsOfSlot(const KeyIndex &index, const QByteArray &slot)
 {
+    if (const auto directory = index.findDirectory(slot))
+        return index.keyCount(*directory);
     return std::max(0, index.lowerBound(rootDirectory, prefixSuccessor(slot)) -
                            index.lowerBound(rootDirectory, slot));
 }

@@ -97,6 +97,8 @@ void tst_KeyIndex::splitsKeysIntoRows_data()
     QTest::newRow("separator last") << QByteArray("a/") << text({"a/ (1)", "  \"\" @1"});
     QTest::newRow("no bytes") << QByteArray("") << QStringLiteral("\"\" @1");
     QTest::newRow("not UTF-8") << QByteArray("\xff\xfe/\x80") << text({"\\xff\\xfe/ (1)", "  \\x80 @1"});
+    QTest::newRow("typed") << QByteArray("\0\7a/b", 5) << text({"\\x00\\x07 (1)", "  a/b @1"});
+    QTest::newRow("tab first") << QByteArray("\ta/b") << text({"\\x09a/ (1)", "  b @1"});
     QTest::newRow("zero bytes") << QByteArray("a\0b/\0", 5) << text({"a\\x00b/ (1)", "  \\x00 @1"});
 }
 

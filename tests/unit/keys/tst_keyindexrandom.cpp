@@ -35,6 +35,8 @@ struct Model
 /// The directories above a key, worked out anew: `a/b/c` has `a/` and `a/b/`; `/a/b` has `/a/`.
 std::vector<QByteArray> directoriesOf(const QByteArray &key)
 {
+    if (key.size() >= 2 && key[0] == '\x01') // a slot
+        return {key.first(2)};
     std::vector<QByteArray> found;
     for (qsizetype i = 1; i < std::min(key.size(), longestPrefix); ++i) {
         if (key[i] == '/')
@@ -106,7 +108,7 @@ QByteArray tst_KeyIndexRandom::randomKey()
         return odd[pick(int(odd.size()))];
     }
     case 1: { // any bytes of a tiny alphabet
-        QByteArray key;
+        QByteArray key(!m_withDirectories && pick(3) == 0 ? "\x01" : "");
         for (int i = pick(9); i > 0; --i)
             key.append("/a-\xff"[pick(4)]);
         return key;
