@@ -276,7 +276,7 @@ private:
             if (isDirectory) {
                 record.version = m_tree.createDirectory(place.id);
                 m_directories.push_back({record.directory(), place.prefixSize + qsizetype(label.size()),
- startsSlot(label, place)});
+                                         startsSlot(label, place)});
             } else {
                 const quint64 step = m_in.takeNumber();
                 record.modRevision = qint64(revision += step >> 1 ^ -(step & 1));
@@ -372,9 +372,11 @@ void gatherSlots(KeyTree &tree, char separator)
         return;
     EntryBatch typed;
     KeyCursor cursor(tree, separator);
-    for (cursor.seek({}); !cursor.isAtEnd() && QByteArrayView(cursor.key()).compare(" ") < 0; cursor.advance()) {
+    for (cursor.seek({}); !cursor.isAtEnd() && QByteArrayView(cursor.key()).compare(" ") < 0;
+         cursor.advance()) {
         if (const KeyRecord &one = cursor.record(); !one.isDirectory)
-            typed.append(cursor.key(), {}, {.modRevision = one.modRevision, .version = one.version, .lease = one.lease});
+            typed.append(cursor.key(), {},
+                         {.modRevision = one.modRevision, .version = one.version, .lease = one.lease});
     }
     const std::vector<DirectoryId> gone = tree.below(rootDirectory, 0, rows - 1);
     tree.removeRows(rootDirectory, 0, rows - 1);

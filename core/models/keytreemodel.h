@@ -217,7 +217,7 @@ private:
     std::function<QString(const QByteArray &, bool)> m_marks;
     const Stage *m_stage = nullptr;
     std::function<QString(const QByteArray &, bool)> m_slotNames;
-    StagedRows m_newKeys; ///< of the stage, whether or not the index has them
+    StagedRows m_newKeys;               ///< of the stage, whether or not the index has them
     std::optional<quint64> m_stagedFor; ///< the KeyIndex::keySet() that m_stagedRows fit
     std::unordered_map<DirectoryId, StagedRows> m_stagedRows;
     std::unordered_map<DirectoryId, StagedDirectory> m_stagedDirectories;

@@ -79,13 +79,15 @@ QVariant KeyTreeModel::stagedData(const QModelIndex &index, const StagedRow &row
         if (!change || change->write.wanted != Write::Wanted::Value)
             return {};
         const QByteArray &bytes = change->write.value;
-        return fact == SizeRole ? QVariant(qlonglong(bytes.size())) : QVariant(bytes.left(ValuePreviews::keptBytes));
+        return fact == SizeRole ? QVariant(qlonglong(bytes.size()))
+                                : QVariant(bytes.left(ValuePreviews::keptBytes));
     };
     const auto label = [&]() -> QString {
         if (QString typed = typedName(rowAt(index)); !typed.isEmpty())
             return typed;
         const QByteArray own = row.key.mid(index.parent().data(KeyBytesRole).toByteArray().size());
-        return own.size() == (row.isDirectory ? 1 : 0) ? QStringLiteral("\"\"") + printable(own) : printable(own);
+        return own.size() == (row.isDirectory ? 1 : 0) ? QStringLiteral("\"\"") + printable(own)
+                                                       : printable(own);
     };
     switch (role) {
     case Qt::DisplayRole:
@@ -104,7 +106,8 @@ QVariant KeyTreeModel::stagedData(const QModelIndex &index, const StagedRow &row
     case StagedRole:
         return int(StagedCreation);
     case DraftRole:
-        return row.isDirectory ? m_hasDraftBelow && m_hasDraftBelow(row.key) : m_hasDraft && m_hasDraft(row.key);
+        return row.isDirectory ? m_hasDraftBelow && m_hasDraftBelow(row.key)
+                               : m_hasDraft && m_hasDraft(row.key);
     case ValueRole:
     case SizeRole:
         return value(role);
@@ -212,12 +215,14 @@ void KeyTreeModel::setStagedRows(DirectoryId directory, const StagedRows &wanted
             continue;
         if (isShown)
             beginInsertRows(indexOfDirectory(directory), stored + int(first), stored + int(end) - 1);
-        rows.insert(rows.begin() + qptrdiff(first), wanted.begin() + qptrdiff(first), wanted.begin() + qptrdiff(end));
+        rows.insert(rows.begin() + qptrdiff(first), wanted.begin() + qptrdiff(first),
+                    wanted.begin() + qptrdiff(end));
         for (; first < end; ++first) {
             if (!rows[first].isDirectory)
                 continue;
             rows[first].directory = m_nextStagedDirectory++;
-            const DirectoryId above = isStaged(directory) ? m_stagedDirectories.at(directory).stored : directory;
+            const DirectoryId above =
+                isStaged(directory) ? m_stagedDirectories.at(directory).stored : directory;
             m_stagedDirectories[rows[first].directory] = {directory, above, rows[first].key};
         }
         m_lastParent = {};

@@ -91,7 +91,7 @@ class Text:
 
     def revert(self):
         if self.value != self.saved:
-            self.me.clicks("Revert")
+            self.me.clicks("Discard")
             self.me.clicks("Value as text")
             self.value = self.saved
 

@@ -110,7 +110,7 @@ def copy_a_key_with_its_button(me):
     me.has("one", "1")
     me.opens("one")
     me.has("two", "2")
-    me.clicks("Copy")
+    me.clicks("Copy Key", "button")
     me.opens("two")
     me.presses("ctrl+l", "ctrl+a", "ctrl+v", "Return")
     me.sees_value("1")

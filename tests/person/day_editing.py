@@ -135,13 +135,13 @@ def type_the_old_text_again(me):
     me.expects("flag", "true")
 
 
-def put_an_edit_aside_and_bring_it_back(me):
+def discard_an_edit_and_undo_that(me):
     me.has("colour", "green")
     me.opens("colour")
     me.replaces_all("brown")
-    me.clicks("Revert")
+    me.clicks("Discard")
     me.sees_value("green")
-    me.clicks("Bring It Back")
+    me.clicks("Undo")
     me.sees_value("brown")
     me.saves()
     me.expects("colour", "brown")
@@ -152,7 +152,7 @@ def look_before_saving_and_go_back(me):
     me.opens("speed")
     me.replaces_all("200")
     me.presses("ctrl+s")
-    me.clicks("Back to the Editor")
+    me.clicks("Back")
     me.expects_on_server("speed", "100")
     me.presses("ctrl+End", "BackSpace")
     me.types("5")

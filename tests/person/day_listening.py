@@ -35,7 +35,7 @@ def hear_key_value_and_conflict(me):
             me.presses("shift+Tab")
             orca.says(words)
         me.clicks("Take Theirs")
-        orca.says("*Your edit was put aside.*")
+        orca.says("*Your edit was discarded.*")
 
 
 def hear_what_changes_by_itself(me):

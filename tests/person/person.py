@@ -321,10 +321,10 @@ class Person:
         if not anyway:
             return self.confirms_save()
         self.clicks("Save to *", "button")
-        wait_until(lambda: self.window.is_saved() or self.window.find("Save Anyway to *", "button"),
+        wait_until(lambda: self.window.is_saved() or self.window.find("Save Anyway", "button"),
                    "the edit is neither saved nor asked about")
         if not self.window.is_saved():
-            self.clicks("Save Anyway to *", "button")
+            self.clicks("Save Anyway", "button")
         self.is_saved()
 
     def confirms_save(self):

@@ -9,6 +9,7 @@ etcdscope_room(
   bulk/deletesheet.h
   bulk/renamesheet.cpp
   bulk/renamesheet.h
+  bulk/samplerows.h
   history/keyhistorypage.cpp
   history/keyhistorypage.h
   history/pasttree.cpp
@@ -63,6 +64,7 @@ etcdscope_room(
   key/newkeypage.h
   key/savesheet.cpp
   key/savesheet.h
+  key/targetname.h
   key/timetolivepanel.cpp
   key/timetolivepanel.h
   keyactions.cpp
@@ -102,6 +104,8 @@ etcdscope_room(
   search/searchnote.h
   search/searchtext.cpp
   search/searchtext.h
+  search/switchbutton.cpp
+  search/switchbutton.h
   tree/directoryopener.cpp
   tree/directoryopener.h
   tree/hiddenkeys.cpp
@@ -133,6 +137,8 @@ etcdscope_room(
   tree/restoredtree.h
   tree/selectedkeys.cpp
   tree/selectedkeys.h
+  tree/slotnames.cpp
+  tree/slotnames.h
   tree/treeplace.cpp
   tree/treeplace.h
   USES

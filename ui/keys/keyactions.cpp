@@ -39,11 +39,12 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     save = add(workspace, "keys.save", tr("&Save…"), Effect::Writes, {ctrl(Qt::Key_S)});
     stage = add(workspace, "keys.stage", tr("Sta&ge"), Effect::Local,
                 {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S)});
-    revert = add(workspace, "keys.revert", tr("Re&vert Edit"), Effect::Local);
+    revert = add(workspace, "keys.revert", tr("Discard &Edit"), Effect::Local);
 
     section = MenuSection::ChangeKey;
     rename = add(lists, "keys.rename", tr("&Rename…"), Effect::Writes, {QKeySequence(Qt::Key_F2)});
     duplicate = add(lists, "keys.duplicate", tr("D&uplicate…"), Effect::Writes);
+    setTimeToLive = add(workspace, "keys.setTimeToLive", tr("Set &TTL…"), Effect::Writes);
     remove = add(lists, "keys.delete", tr("&Delete…"), Effect::Writes, {QKeySequence(Qt::Key_Delete)});
 
     section = MenuSection::Time;
@@ -104,6 +105,7 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
 
     section = MenuSection::Find;
     filter = add(workspace, "keys.filter", tr("&Search Keys"), Effect::Local, {ctrl(Qt::Key_F)});
+    searchValues = add(workspace, "keys.searchValues", tr("Search &in Values"), Effect::Reads);
     goTo = add(workspace, "keys.goto", tr("&Go to Key…"), Effect::Reads, {ctrl(Qt::Key_L)});
     places =
         add(workspace, "keys.places", tr("Favourites and Recent &Keys…"), Effect::Local, {ctrl(Qt::Key_E)});
@@ -120,10 +122,15 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     typedTables = add(workspace, "keys.typedTables", tr("T&yped Tables"), Effect::Reads);
     if (!m_features.binaryKeysAndValues)
         ActionRegistry::setUnavailable(typedTables, tr("The v2 API has no binary keys."));
+    schema = add(workspace, "keys.schema", tr("Schema and Key Pattern…"), Effect::Local);
     values = add(workspace, "keys.values", tr("Values in the &List"), Effect::Reads);
     values->setCheckable(true);
     values->setChecked(true);
     values->setProperty("remembered", true);
+    fitNames = add(workspace, "keys.fitNames", tr("Fit the Key Column"), Effect::Local);
+    fitNames->setCheckable(true);
+    fitNames->setChecked(true);
+    fitNames->setProperty("remembered", true);
 
     section = MenuSection::Viewers;
     for (const ValueViewer &viewer : valueViewers()) {
@@ -167,7 +174,10 @@ void KeyActions::updateAvailability()
     const KeyTarget &target = m_target;
     const QString nothing = target.kind == KeyTarget::Kind::None ? tr("No key is selected.") : QString();
     const QString notKey = target.isDirectory() ? tr("This is a folder, not a key.") : nothing;
-    const QString gone = target.isGoing ? tr("This key was deleted.") : QString();
+    const QString gone = target.isGoing ? tr("This key was deleted.")
+                         : target.isStaged && !m_hasSeveral
+                             ? tr("This is only staged. Apply or discard it in Changes.")
+                             : QString();
     const bool hasNul = target.bytes.contains('\0');
     const QString notThis = m_hasSeveral       ? QString() // the others can be copied
                             : notKey.isEmpty() ? gone
@@ -191,7 +201,7 @@ void KeyActions::updateAvailability()
     ActionRegistry::setUnavailable(copyPut, noCommand.isEmpty() ? notThis : noCommand);
     ActionRegistry::setUnavailable(copyRemove, noCommand);
     const QString noPast = m_features.history ? QString() : tr("The v2 API keeps no old values.");
-    ActionRegistry::setUnavailable(history, target.isDirectory() ? noPast : nothing);
+    ActionRegistry::setUnavailable(history, target.isStaged ? gone : target.isDirectory() ? noPast : nothing);
     ActionRegistry::setUnavailable(travel, noPast);
     ActionRegistry::setUnavailable(watch,
                                    m_features.changes ? nothing : tr("Nothing changes in a snapshot."));

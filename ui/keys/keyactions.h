@@ -57,6 +57,10 @@ public:
     QAction *newKey;
     QAction *newKeyHere;
     QAction *newDirectory;
+    QAction *searchValues;
+    QAction *schema;
+    QAction *fitNames; ///< of the View menu; checked while the tree chooses the width of the names
+    QAction *setTimeToLive;
     QAction *remove;
     QAction *rename;
     QAction *duplicate;

@@ -21,6 +21,7 @@
 #include "ui/keys/tree/keytreedelegate.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/keys/tree/loadline.h"
+#include "ui/keys/tree/slotnames.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
@@ -38,6 +39,7 @@
 #include <QTreeView>
 #include <QVBoxLayout>
 
+#include <functional>
 #include <utility>
 
 namespace etcdscope {
@@ -71,6 +73,8 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
     nameColumns(*m_model, features, environmentLabel(environment));
     nameColumns(*m_found, features, environmentLabel(environment));
     m_model->setDraftTest([&drafts = keys.drafts()](const QByteArray &key) { return drafts.contains(key); });
+    m_model->setSlotNames(std::bind_front(&SlotNames::name, new SlotNames(keys, m_model)));
+    connect(&keys.preferences(), &Preferences::changed, m_tree->viewport(), qOverload<>(&QWidget::update));
     sizeColumns(*m_tree, m_tree->header(), features);
     QHeaderView *const found = m_results->names().header();
     sizeColumns(m_results->names(), found, features);
@@ -200,7 +204,10 @@ void KeyBrowser::connectFeed()
         m_results->updateRows();
     });
     m_model->setStage(&m_keys.stage());
+    m_model->readStage();
     connect(&m_keys.stage(), &Stage::changed, this, [this] {
+        changeStagedRows(&KeyTreeModel::readStage);
+        updatePage();
         tree().viewport()->update();
         m_results->updateRows();
     });
@@ -208,12 +215,25 @@ void KeyBrowser::connectFeed()
     m_purge.setInterval(goingTime);
     connect(&m_purge, &QTimer::timeout, this, [this] {
         m_keys.index().purge();
+        changeStagedRows(&KeyTreeModel::updateStagedRows);
         updatePage();
     });
 }
 
+/// The user stays on a new key when it is written and its staged row gives way to the stored one.
+void KeyBrowser::changeStagedRows(void (KeyTreeModel::*change)())
+{
+    const KeyTarget before = m_tree->currentTarget();
+    (m_model->*change)();
+    if (before.isStaged && m_tree->currentTarget().kind == KeyTarget::Kind::None && before.isKey())
+        await(before.bytes);
+    if (!m_awaited.isEmpty() && !m_search->isActive() && m_model->indexOf(m_awaited).isValid())
+        reveal(QByteArray(m_awaited));
+}
+
 void KeyBrowser::applied()
 {
+    changeStagedRows(&KeyTreeModel::updateStagedRows);
     if (m_keys.feed().recentSince().isValid())
         m_model->setRecentSince(m_keys.feed().recentSince().value);
     if (m_keys.index().goingCount() > 0 && !m_purge.isActive())
@@ -253,7 +273,10 @@ void KeyBrowser::updatePage()
 {
     const bool isSearch = m_search->isActive();
     const bool isServer = isSearch && m_found->source() == SearchResults::Source::Server;
-    const bool treeIsEmpty = m_keys.index().rowCount(rootDirectory) == 0;
+    // Staged rows must not hide why no keys are loaded.
+    const bool showsStaged = !isSearch && m_keys.feed().state() == LiveFeed::State::Live;
+    const bool treeIsEmpty =
+        (showsStaged ? m_model->rowCount() : m_keys.index().rowCount(rootDirectory)) == 0;
     const bool mayFindValues =
         m_search->searchesValues() &&
         (!m_values->matches().empty() || m_values->state() == ValueSearch::State::Reading);
@@ -303,8 +326,7 @@ void KeyBrowser::updateHeads()
 /// The prefix of the folder with this name, which may lack the separator at its end.
 std::optional<QByteArray> KeyBrowser::folderNamed(const QByteArray &name) const
 {
-    const char separator = m_keys.index().separator();
-    const QByteArray prefix = name.endsWith(separator) ? name : name + separator;
+    const QByteArray prefix = directoryNamed(name, m_keys.index().separator());
     return m_keys.index().findDirectory(prefix) ? std::optional(prefix) : std::nullopt;
 }
 

@@ -109,6 +109,7 @@ private:
     void buildLayout();
     void connectSearch();
     void connectFeed();
+    void changeStagedRows(void (KeyTreeModel::*change)());
     void applied();
     void updatePage();
     void updateHeads();

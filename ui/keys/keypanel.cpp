@@ -118,6 +118,7 @@ void KeyPanel::showHistory()
     if (!m_history) {
         m_history = new KeyHistoryPage(m_key, m_target, this);
         m_stack->addWidget(m_history);
+        connect(m_history, &KeyHistoryPage::noted, this, &KeyPanel::noted);
         connect(m_history, &KeyHistoryPage::left, this, [this] {
             showKey();
             focusValue();

@@ -159,6 +159,7 @@ void KeySpaceView::connectParts()
     };
     connect(&m_keys.feed(), &LiveFeed::applied, this, scheduleUpdate);
     connect(&m_keys.feed(), &LiveFeed::progressed, this, scheduleUpdate);
+    connect(&m_keys.stage(), &Stage::changed, this, scheduleUpdate);
 }
 
 /// What the tree has beside the keys.
@@ -172,7 +173,7 @@ void KeySpaceView::showDetails()
     });
     // What could not be read while the connection was lost.
     connect(&m_keys.feed(), &LiveFeed::stateChanged, model.details(), &RowDetails::look);
-    new KeyColumns(tree(), features(), *m_actions->values);
+    new KeyColumns(tree(), features(), *m_actions->values, m_actions->fitNames);
 }
 
 void KeySpaceView::rightsChanged()
@@ -203,6 +204,7 @@ void KeySpaceView::takeLayout(const KeySpaceView &other)
 {
     m_parts->splitter().restoreState(other.m_parts->splitter().saveState());
     tree().header()->restoreState(other.tree().header()->saveState());
+    m_actions->fitNames->setChecked(other.m_actions->fitNames->isChecked());
     m_actions->values->setChecked(other.m_actions->values->isChecked());
 }
 
@@ -305,8 +307,7 @@ void KeySpaceView::showHistory(const QByteArray &key)
 
 void KeySpaceView::openTyped(const QByteArray &key, bool exactly)
 {
-    const char separator = m_keys.index().separator();
-    const QByteArray folder = key.endsWith(separator) ? key : key + separator;
+    const QByteArray folder = directoryNamed(key, m_keys.index().separator());
     if (!exactly && !isDirectory(folder) && !m_keys.index().find(key) && m_browser->openFolder(folder)) {
         targetChanged(currentTarget()); // also when it was current already
         focusList();
@@ -323,8 +324,7 @@ void KeySpaceView::openFolderInstead()
     const QByteArray &key = m_openKey->key();
     if (m_openKey->state() != OpenKey::State::Absent || m_openKey->hasValue())
         return;
-    const char separator = m_keys.index().separator();
-    const QByteArray folder = key.endsWith(separator) ? key : key + separator;
+    const QByteArray folder = directoryNamed(key, m_keys.index().separator());
     if (!m_keys.index().findDirectory(folder))
         return;
     if (isDirectory(folder)) {

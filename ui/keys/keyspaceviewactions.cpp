@@ -33,6 +33,16 @@ void KeySpaceView::connectActions()
         m_panel->page().startSave();
     });
     on(m_actions->stage, [this] { m_panel->page().stage(); });
+    on(m_actions->setTimeToLive, [this] {
+        m_parts->turnToPage();
+        m_panel->showKey();
+        m_panel->page().editTimeToLive();
+    });
+    on(m_actions->searchValues, [this] {
+        m_parts->turnToList();
+        m_browser->focusFilter();
+        m_browser->search().searchValuesToo();
+    });
     on(m_actions->revert, [this] { m_panel->page().revert(); });
     on(m_actions->goTo, [this] {
         m_parts->turnToList();
@@ -161,12 +171,12 @@ void KeySpaceView::startRename(bool duplicate)
 
 void KeySpaceView::showTable(const QByteArray &prefix, bool isSlot)
 {
-    if (isSlot) { // it has no row in the tree
+    if (m_browser->openFolder(prefix)) {
+        targetChanged(currentTarget());
+    } else if (isSlot) { // an empty one has no row in the tree
         m_browser->reveal(prefix);
         targetChanged({});
         m_panel->showSlot(prefix);
-    } else if (m_browser->openFolder(prefix)) {
-        targetChanged(currentTarget());
     } else {
         m_browser->reveal(prefix);
         targetChanged(

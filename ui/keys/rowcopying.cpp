@@ -43,10 +43,9 @@ RowCopying::RowCopying(const KeyActions &actions, KeyCopier &copier, const KeyBr
 QByteArrayList RowCopying::keysToCopy(bool alsoDirectories)
 {
     constexpr int mostCopied = 10'000; // rows
-    const qint64 count = m_browser.isElsewhere() ? 1 : m_browser.selection().rows;
-    if (count <= 1)
+    if (m_browser.isElsewhere() || m_browser.selectedRows(2).size() <= 1)
         return {m_current().bytes};
-    if (count > mostCopied) {
+    if (m_browser.selection().rows > mostCopied) {
         emit refused(tr("Nothing was copied: the limit is %1 rows").arg(formatNumber(mostCopied)));
         return {};
     }

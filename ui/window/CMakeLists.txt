@@ -11,6 +11,8 @@ etcdscope_room(
   closingclaims.h
   commandpalette.cpp
   commandpalette.h
+  paletteterms.cpp
+  paletteterms.h
   connectingpage.cpp
   connectingpage.h
   endpointlearning.cpp

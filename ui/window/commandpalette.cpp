@@ -4,6 +4,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/window/paletteterms.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAction>
@@ -156,16 +157,26 @@ CommandPalette::Group CommandPalette::matchingActions() const
         bool isDisabled;
         int rank;
         QAction *action;
+        QString term; // by which it was found, if not by its name
     };
+    const QHash<QByteArray, QStringList> allTerms = paletteTerms();
     std::vector<Match> matches;
     for (QAction *action : m_actions) {
         if (!action)
             continue;
         QString name = ActionRegistry::fullTextOf(action);
-        if (!hasWords(ActionRegistry::groupOf(action) + u' ' + name, typed))
+        const QString words = ActionRegistry::groupOf(action) + u' ' + name;
+        if (hasWords(words, typed)) {
+            name.remove(u'…');
+            matches.push_back(
+                {!action->isEnabled(), typed.isEmpty() ? 0 : matchRank(name, typed), action, {}});
             continue;
-        name.remove(u'…');
-        matches.push_back({!action->isEnabled(), typed.isEmpty() ? 0 : matchRank(name, typed), action});
+        }
+        const QStringList terms = allTerms.value(ActionRegistry::idOf(action));
+        const auto term = std::ranges::find_if(
+            terms, [&](const QString &one) { return hasWords(words + u' ' + one, typed); });
+        if (term != terms.end()) // a name that has the words fits better
+            matches.push_back({!action->isEnabled(), std::max(matchRank(*term, typed), 3), action, *term});
     }
     // What cannot be done is worth knowing, but after all that can.
     std::ranges::stable_sort(matches, {},
@@ -173,7 +184,9 @@ CommandPalette::Group CommandPalette::matchingActions() const
     Group group{.rank = matches.empty() ? 0 : matches.front().rank, .title = tr("Commands"), .rows = {}};
     for (const Match &match : matches) {
         const QAction *action = match.action;
-        const QString text = ActionRegistry::fullTextOf(action);
+        const QString own = ActionRegistry::fullTextOf(action);
+        const QString text =
+            match.term.isEmpty() ? own : tr("%1 · %2", "a command, and what it is for").arg(own, match.term);
         const QString reason = ActionRegistry::reasonOf(action);
         const QString shown = action->isEnabled() ? text
                               : reason.isEmpty()  ? tr("%1 (not available now)").arg(text)

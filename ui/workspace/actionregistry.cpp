@@ -177,7 +177,7 @@ QString ActionRegistry::plainTextOf(const QAction *action)
 QString ActionRegistry::fullTextOf(const QAction *action)
 {
     const QString submenu = submenuTitleOf(action);
-    return submenu.isEmpty() || sectionOf(action) == MenuSection::Other
+    return !needsSubmenuTitle(sectionOf(action))
                ? plainTextOf(action)
                : tr("%1: %2", "submenu and entry").arg(withoutMnemonic(submenu), plainTextOf(action));
 }

@@ -62,7 +62,7 @@ public:
 
     /// Returns the text without its mnemonic.
     [[nodiscard]] static QString plainTextOf(const QAction *action);
-    /// The same with the title of the submenu, if the action is in one: "Copy As: JSON".
+    /// The same with the title of the submenu, if the text needs it: "Copy As: JSON".
     [[nodiscard]] static QString fullTextOf(const QAction *action);
 
     /// Disables an action. The reason is shown in its tooltip, status tip and in the palette, and when the

@@ -43,8 +43,14 @@ QString submenuTitleOf(const QAction *action)
         return Menus::tr("&Theme");
     case MenuSection::CopyKeyAs:
         return Menus::tr("Copy &As");
+    case MenuSection::Time:
+        return Menus::tr("History, &Watch and Compare");
+    case MenuSection::ValueFile:
     case MenuSection::Transfer:
-        return Menus::tr("Export, Import and Copy");
+        return Menus::tr("&Files and Transfer");
+    case MenuSection::Folders:
+    case MenuSection::Reading:
+        return Menus::tr("Folders and &Loading");
     case MenuSection::LockAgain:
         return Menus::tr("Read-Only When &Idle");
     case MenuSection::Other:
@@ -52,6 +58,12 @@ QString submenuTitleOf(const QAction *action)
     default:
         return {};
     }
+}
+
+bool needsSubmenuTitle(MenuSection section)
+{
+    return section == MenuSection::Viewers || section == MenuSection::Theme ||
+           section == MenuSection::CopyKeyAs || section == MenuSection::LockAgain;
 }
 
 void fillMenu(QMenu &menu, QList<QAction *> actions)
@@ -76,13 +88,15 @@ void fillMenu(QMenu &menu, QList<QAction *> actions)
         }
         QMenu *&submenu = submenus[title];
         if (!submenu) {
-            if (section && *section < MenuSection::Other &&
-                ActionRegistry::sectionOf(action) == MenuSection::Other)
+            const MenuSection own = ActionRegistry::sectionOf(action);
+            if (section && *section < own && (own == MenuSection::Time || own == MenuSection::Other))
                 menu.addSeparator();
             submenu = menu.addMenu(title);
             submenu->setToolTipsVisible(true);
-            section = ActionRegistry::sectionOf(action);
+        } else if (section != ActionRegistry::sectionOf(action)) {
+            submenu->addSeparator();
         }
+        section = ActionRegistry::sectionOf(action);
         submenu->addAction(action);
     }
 }

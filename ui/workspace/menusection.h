@@ -33,12 +33,12 @@ enum class MenuSection {
     NewKey,
     SaveKey,
     ChangeKey,
-    Time,
     CopyKey,
     CopyKeyAs, ///< a submenu
-    ValueFile,
+    Time,      ///< a submenu
+    ValueFile, ///< a submenu, with the next
     Transfer,
-    Folders,
+    Folders, ///< a submenu, with the next
     Reading,
     // Cluster
     Connection,
@@ -59,6 +59,9 @@ enum class MenuSection {
 
 /// Returns the title of the submenu in which the action is, with mnemonic; empty if it is in none.
 [[nodiscard]] QString submenuTitleOf(const QAction *action);
+
+/// Whether the entries of the section make sense only with the title of their submenu: "Copy As: JSON".
+[[nodiscard]] bool needsSubmenuTitle(MenuSection section);
 
 /// Puts these actions into the menu, in the order of their sections and with lines between. A submenu belongs
 /// to the section above it. Removes what was in the menu before.

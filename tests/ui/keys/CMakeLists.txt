@@ -38,6 +38,7 @@ etcdscope_test_classes(
   keywords
   largevalues
   searchresults
+  treerows
   valuereader
   valuesearch
   LABELS

@@ -145,7 +145,7 @@ void TestKeysWorkspace::savingShowsTheDifferenceAndComparesTheRevision()
 {
     f->select("/app/a");
     f->replaceText(QStringLiteral("alpine"));
-    QCOMPARE(f->footer(), QStringLiteral("3 bytes changed, unsaved, based on revision 2"));
+    QCOMPARE(f->footer(), QStringLiteral("Not saved: 3 bytes changed"));
     f->press(Qt::Key_S, Qt::ControlModifier);
     QTRY_VERIFY(f->find<QPushButton>("saveConfirm")->isEnabled());
     QVERIFY(f->isShown("saveSheet"));
@@ -159,7 +159,8 @@ void TestKeysWorkspace::savingShowsTheDifferenceAndComparesTheRevision()
     QCOMPARE(condition.target, Condition::Target::ModRevision);
     QCOMPARE(condition.number, 2);
     QTRY_VERIFY(f->facts().startsWith(QLatin1String("version 2 ")));
-    QVERIFY(f->footer().startsWith(QLatin1String("Saved at revision ")));
+    QVERIFY(f->messages.last().startsWith(QLatin1String("Saved at revision ")));
+    QCOMPARE(f->footer(), QString()); // it is said once
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("alpine"));
     QVERIFY(!f->message()->isVisible());
 }
@@ -244,7 +245,7 @@ void TestKeysWorkspace::aDraftSurvivesASelectionChangeAndIsMarked()
     QCOMPARE(f->workspace->unsavedCount(), 1);
     f->select("/app/a");
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("mine"));
-    QVERIFY(f->footer().endsWith(QLatin1String("unsaved, based on revision 2")));
+    QVERIFY(f->footer().startsWith(QLatin1String("Not saved: ")));
 }
 
 void TestKeysWorkspace::aDraftSurvivesAWatchEvent()
@@ -379,14 +380,16 @@ void TestKeysWorkspace::anUnansweredSaveIsNotCalledDone()
     QTRY_VERIFY(!f->keys->drafts().contains("/app/a"));
     QVERIFY(!f->message()->isVisible());
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("mine"));
-    QVERIFY(f->footer().startsWith(QLatin1String("Saved at revision ")));
+    QVERIFY(f->messages.last().startsWith(QLatin1String("Saved at revision ")));
+    QCOMPARE(f->footer(), QString()); // it is said once
 
     // The same with a write that did happen: found by reading.
     f->replaceText(QStringLiteral("mine again"));
     f->store->failNextCommit({.kind = ErrorKind::Network, .fate = RequestFate::MaybeSent}, true);
     f->saveByKeyboard();
     QTRY_VERIFY(!f->keys->drafts().contains("/app/a"));
-    QVERIFY(f->footer().startsWith(QLatin1String("Saved at revision ")));
+    QVERIFY(f->messages.last().startsWith(QLatin1String("Saved at revision ")));
+    QCOMPARE(f->footer(), QString()); // it is said once
 }
 
 void TestKeysWorkspace::aFailedReadCanBeTriedAgain()

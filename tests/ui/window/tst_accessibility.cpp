@@ -78,7 +78,7 @@ private slots:
         ctl("put /app/port 9");
         QVERIFY(hears("Warning: Somebody else changed this key"));
         QVERIFY(trigger("keys.save") && hears(": 9.") && hears("Mine: 231."));
-        QVERIFY(click("conflictReload") && hears("Your edit was put aside."));
+        QVERIFY(click("conflictReload") && hears("Your edit was discarded."));
         ctl("del /app/port");
         QVERIFY(hears("This key was deleted"));
         goTo("/app/users/");

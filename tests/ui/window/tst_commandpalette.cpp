@@ -57,6 +57,7 @@ private slots:
     void cleanup();
     void showsTextGroupAndShortcut();
     void wordsNarrowInAnyOrder();
+    void featuresAreFoundByTheirUsualNames();
     void itsModelKeepsTheRulesOfModels();
     void enterRunsTheSelectedAction();
     void arrowsMoveTheSelection();
@@ -128,6 +129,17 @@ QStringList TestCommandPalette::column(int column) const
     for (int row = 0; row < m_list->model()->rowCount(); ++row)
         texts += m_list->model()->index(row, column).data().toString();
     return texts;
+}
+
+void TestCommandPalette::featuresAreFoundByTheirUsualNames()
+{
+    m_registry->add(m_window.get(), {.id = "cluster.readLocally", .text = QStringLiteral("Read Alone")});
+    m_registry->add(m_window.get(), {.id = "cluster.showMember", .text = QStringLiteral("Show Member")});
+    open();
+    m_field->setText(QStringLiteral("quorum read"));
+    QCOMPARE(column(0), QStringList{QStringLiteral("Read Alone · quorum reads")});
+    m_field->setText(QStringLiteral("statistics"));
+    QCOMPARE(column(0), QStringList{QStringLiteral("Show Member · statistics")});
 }
 
 void TestCommandPalette::showsTextGroupAndShortcut()

@@ -76,7 +76,7 @@ private slots:
             w->says("historyFacts",
                     "3 in the cluster · 1 kept on this computer · 1 gone · compacted before r 4") &&
             textOf("historyRows").contains("- five\n+ four"));
-        QVERIFY(w->choose("historyOther", "against version 3"));
+        QVERIFY(w->choose("historyOther", "Compare with version 3"));
         ETCDSCOPE_SOON(textOf("historyRows").contains("- three\n+ four"));
         QTest::keyClick(w->part("versionSlider"), Qt::Key_Left);
         ETCDSCOPE_SOON(w->says("historyTitle", "by you"));
@@ -118,7 +118,7 @@ private slots:
         writeOthers(distance);
         Workspace::lead(w->view->workspace("keys"),
                         {.workspace = "keys", .item = "/many/", .revision = 13, .isFolder = true});
-        ETCDSCOPE_SOON(w->says("restoreTitle", "changes 3 key") && past() &&
+        ETCDSCOPE_SOON(w->says("restoreTitle", "of 3 changed key") && past() &&
                        past()->keys().feed().isComplete());
         QByteArray listed;
         past()->keys().index().visit({}, [&listed](QByteArrayView key, const KeyIndex::Row &) {
@@ -159,9 +159,9 @@ private slots:
         QVERIFY(undone.isEmpty());
         ctl("compact 4");
         ETCDSCOPE_SOON(w->says("travelMessage", "3 has been compacted") && w->says("travelTitle", "r 4") &&
-                       w->says("restoreTitle", "2 key") && w->says("restoreStage", "1 Key"));
+                       w->says("restoreTitle", "1 of 2 changed key") && w->says("restoreStage", "1 Key"));
         QTest::keyClick(w->part("revisionSlider"), Qt::Key_End);
-        ETCDSCOPE_SOON(w->says("restoreTitle", "nothing"));
+        ETCDSCOPE_SOON(w->says("restoreTitle", "No key has changed"));
         QVERIFY(w->click("travelBack") && w->part("valueText"));
     }
 

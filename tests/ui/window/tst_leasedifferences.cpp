@@ -29,7 +29,7 @@ private slots:
         ctl("put /a/leased --ignore-value");
         open();
         travelTo(then);
-        QVERIFY(tells("restoreTitle", "changes 3 key"));
+        QVERIFY(tells("restoreTitle", "of 3 changed key"));
         QVERIFY(w->row("restoreTable", "/a/permanent").contains("loses its lease"));
         QVERIFY(w->click("restoreStage") && apply());
         QCOMPARE(field("/a/permanent", "Lease"), 0);

@@ -107,7 +107,7 @@ void TestSavingLargeValues::load(const QByteArray &value)
     QCOMPARE(file.write(value), value.size());
     file.close();
     find<ValueFiles>("valueFiles")->load(file.fileName());
-    QTRY_VERIFY_WITH_TIMEOUT(footer().contains(QStringLiteral("unsaved")), 10'000);
+    QTRY_VERIFY_WITH_TIMEOUT(footer().contains(QStringLiteral("Not saved")), 10'000);
     QTRY_VERIFY_WITH_TIMEOUT(!text()->isLoading(), 30'000);
 }
 
@@ -125,13 +125,13 @@ void TestSavingLargeValues::tenMebibytesAreSavedOverGrpc()
     QByteArray value = tenMebibytes();
     load(value);
     save();
-    QTRY_VERIFY_WITH_TIMEOUT(footer().contains(QStringLiteral("Saved at revision")), 20'000);
+    QTRY_VERIFY_WITH_TIMEOUT(footer().isEmpty(), 20'000);
     QVERIFY(stored() == value);
     // And an edit of it by hand.
     text()->setFocus();
     QTest::keyClicks(text(), QStringLiteral("typed "));
     save();
-    QTRY_VERIFY_WITH_TIMEOUT(footer().contains(QStringLiteral("Saved at revision")), 20'000);
+    QTRY_VERIFY_WITH_TIMEOUT(footer().isEmpty(), 20'000);
     QVERIFY(stored() == "typed " + value);
 }
 
@@ -141,10 +141,10 @@ void TestSavingLargeValues::aConflictOfALargeValueIsMerged()
     const QByteArray value = tenMebibytes().first(1'900'000); // etcdctl sends up to 2 MiB
     load(value);
     save();
-    QTRY_VERIFY_WITH_TIMEOUT(footer().contains(QStringLiteral("Saved at revision")), 20'000);
+    QTRY_VERIFY_WITH_TIMEOUT(footer().isEmpty(), 20'000);
     text()->setFocus();
     QTest::keyClicks(text(), QStringLiteral("mine "));
-    QTRY_VERIFY_WITH_TIMEOUT(footer().contains(QStringLiteral("unsaved")), 10'000);
+    QTRY_VERIFY_WITH_TIMEOUT(footer().contains(QStringLiteral("Not saved")), 10'000);
     m_server->etcdctl({"put", "/app/key"}, value + "theirs");
     QTRY_VERIFY_WITH_TIMEOUT(isShown("keyMessage"), 20'000);
 
@@ -160,7 +160,7 @@ void TestSavingLargeValues::aConflictOfALargeValueIsMerged()
     find<QPushButton>("conflictMergeBoth")->click();
     QTRY_VERIFY_WITH_TIMEOUT(!text()->isLoading(), 30'000);
     save();
-    QTRY_VERIFY_WITH_TIMEOUT(footer().contains(QStringLiteral("Saved at revision")), 20'000);
+    QTRY_VERIFY_WITH_TIMEOUT(footer().isEmpty(), 20'000);
     QVERIFY(stored() == "mine " + value + "theirs");
 }
 
@@ -174,14 +174,14 @@ void TestSavingLargeValues::whatTheServerRefusesIsKept()
     const QString message = find<MessageBar>("keyMessage")->text();
     QVERIFY2(message.contains(QStringLiteral("larger than the cluster allows")), qPrintable(message));
     QVERIFY2(message.contains(QStringLiteral("max-request-bytes")), qPrintable(message));
-    QVERIFY(footer().contains(QStringLiteral("unsaved")));
+    QVERIFY(footer().contains(QStringLiteral("Not saved")));
     QVERIFY(text()->bytes() == value);
     QCOMPARE(stored(), QByteArray("small"));
     // What is small enough then is saved from here.
     text()->selectAll();
     QTest::keyClicks(text(), QStringLiteral("short"));
     save();
-    QTRY_VERIFY_WITH_TIMEOUT(footer().contains(QStringLiteral("Saved at revision")), 20'000);
+    QTRY_VERIFY_WITH_TIMEOUT(footer().isEmpty(), 20'000);
     QCOMPARE(stored(), QByteArray("short"));
 }
 

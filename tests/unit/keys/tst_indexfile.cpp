@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/indexfile.h"
 #include "core/keys/keyindex.h"
+#include "core/keys/keytree.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>
@@ -97,6 +98,25 @@ private slots:
         index.setContents(image->contents);
         QVERIFY(allOf(index) == before);
         QCOMPARE(index.newestChange().key, newest);
+    }
+
+    void typedKeysOfVersion2AreFiledUnderTheirSlot()
+    {
+        KeyIndex index;
+        const IndexImage old = imageOf(index);
+        const auto row = [](QByteArrayView label) {
+            return NewKeyRow{label, {.modRevision = 5, .version = 1}};
+        };
+        const std::vector rows{row("\1\2a"), row("\1\2b"), row("plain")};
+        old.contents.tree->insertRows(rootDirectory, {}, rows);
+        QVERIFY(writeIndexFile(m_path, old));
+        QVERIFY(!readIndexFile(m_path)); // version 3 has no such rows
+        QFile file(m_path);
+        QVERIFY(file.open(QIODevice::ReadWrite) && file.write("etcdscope key names 2\n") > 0 && file.flush());
+        const Result<IndexImage> image = readIndexFile(m_path);
+        QVERIFY(image);
+        index.setContents(image->contents);
+        QCOMPARE(allOf(index), QByteArray("3{\1\2 0 0 0\n2{a 5 1 0\nb 5 1 0\n}plain 5 1 0\n}"));
     }
 
     void everyDamageIsNoticed()

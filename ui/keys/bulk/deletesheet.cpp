@@ -4,6 +4,7 @@
 #include "core/base/printable.h"
 #include "core/edit/bulk/bulkdelete.h"
 #include "ui/keys/bulk/bulktext.h"
+#include "ui/keys/bulk/samplerows.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
@@ -55,7 +56,7 @@ DeleteSheet::DeleteSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     add(m_message);
     add(m_boundary);
     add(m_progress);
-    addWide(betweenLines(m_sample));
+    add(betweenLines(m_sample));
     add(m_whole);
     add(m_facts);
     add(m_undoNote);
@@ -89,7 +90,7 @@ void DeleteSheet::read()
     connect(m_preview.get(), &BulkPreview::progressed, this, &DeleteSheet::showProgress);
     connect(m_preview.get(), &BulkPreview::finished, this, &DeleteSheet::showPlan);
     m_message->dismiss();
-    m_sample->setRows({});
+    showKeySample(*m_sample, {});
     m_facts->clear();
     m_undoNote->expect(0);
     m_whole->hide();
@@ -168,7 +169,7 @@ void DeleteSheet::showPlan()
         rows.append({.text = tr("… and %1 more").arg(keysText(plan->size() - sampleSize)),
                      .gutter = {},
                      .kind = RowKind::Heading});
-    m_sample->setRows(rows);
+    showKeySample(*m_sample, rows);
     m_facts->setText(factsText());
     m_undoNote->expect(m_preview->bytesInJournal());
     m_whole->setVisible(!m_runner.features().transactions && plan->directories() > 0);

@@ -3,7 +3,9 @@
 
 #include "core/base/printable.h"
 #include "ui/keys/bulk/bulktext.h"
+#include "ui/keys/bulk/samplerows.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
@@ -65,15 +67,13 @@ RenameSheet::RenameSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     m_skip->setObjectName(QStringLiteral("renameSkip"));
     m_consent->setObjectName(QStringLiteral("renameConsent"));
 
-    auto *const field = new QHBoxLayout;
-    field->setSpacing(8);
-    field->addWidget(m_nameLabel);
-    field->addWidget(m_name, 1);
+    auto *const field = new FormLayout;
+    field->addRow(m_nameLabel, m_name);
     add(m_message);
     add(field);
     add(m_problem);
     add(m_progress);
-    addWide(betweenLines(m_sample));
+    add(betweenLines(m_sample));
     add(m_facts);
     add(m_undoNote);
     add(m_skip);
@@ -133,7 +133,7 @@ QString RenameSheet::suggestion() const
     if (!m_selection.isOne())
         return printable(m_selection.parts.empty() ? QByteArray() : m_selection.parts.front().parent);
     QByteArray name = m_selection.only.bytes;
-    if (m_kind == BulkKind::Duplicate)
+    if (m_kind == BulkKind::Duplicate && !isSlotPrefix(name, m_separator))
         name = m_selection.only.isDirectory() ? name.chopped(1) + "-copy" + m_separator : name + "-copy";
     return printable(name);
 }
@@ -206,8 +206,8 @@ QByteArray RenameSheet::typedName(QString *problem) const
     }
     QByteArray name = typed.bytes;
     const bool isDirectory = !m_selection.isOne() || m_selection.only.isDirectory();
-    if (isDirectory && !name.endsWith(m_separator))
-        name += m_separator; // `/new` for a directory means `/new/`, never `/newkey`
+    if (isDirectory)
+        name = directoryNamed(name, m_separator); // `/new` for a directory means `/new/`, never `/newkey`
     const bool same = m_selection.isOne() ? name == m_selection.only.bytes
                                           : std::ranges::all_of(m_selection.parts, [&](const BulkPart &part) {
                                                 return part.parent == name;
@@ -327,7 +327,7 @@ void RenameSheet::showSample()
         row(i, RowKind::Added, QStringLiteral("+"));
     if (plan)
         more(qint64(plan->size()) - sampleSize);
-    m_sample->setRows(rows);
+    showKeySample(*m_sample, rows);
 }
 
 void RenameSheet::showFacts()
@@ -349,7 +349,7 @@ void RenameSheet::showFacts()
         if (plan->hasUnknownLeases())
             facts += tr("Keys with a lease keep it.");
         else if (plan->leasedKeys() > 0)
-            facts += tr("With a lease: %1. They keep it.").arg(keysText(plan->leasedKeys()));
+            facts += tr("%Ln key(s) with a lease will keep it.", nullptr, int(plan->leasedKeys()));
         if (m_lookedUp && m_targets->steps() == 1)
             facts += tr("All keys are written in one step.");
         else if (!m_lookedUp && m_mapping && !m_targets)
@@ -359,7 +359,7 @@ void RenameSheet::showFacts()
     m_undoNote->expect(isReady() ? m_preview->bytesInJournal() : 0);
     const qint64 occupied = m_lookedUp ? qint64(m_targets->occupied().size()) : 0;
     const int steps = m_lookedUp ? m_targets->steps() : 0;
-    m_skip->setText(tr("&Skip %1 whose new names already exist").arg(keysText(occupied)));
+    m_skip->setText(tr("&Skip %Ln key(s) whose new name is taken", nullptr, int(occupied)));
     m_skip->setVisible(occupied > 0);
     m_consent->setText(isReady() && m_preview->fitsJournal()
                            ? tr("Run in %n step(s). &Other clients may see a partial result.", nullptr, steps)

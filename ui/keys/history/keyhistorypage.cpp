@@ -59,10 +59,13 @@ KeyHistoryPage::KeyHistoryPage(OpenKey &key, WriteTarget &target, QWidget *paren
     , m_other(new QComboBox(this))
     , m_leaseEffect(new NoteLine(Glyph::Information, QStringLiteral("historyLeaseEffect"), this))
     , m_effect(new CutLabel(this))
-    , m_copy(
-          newButton(tr("Copy Value"), "historyCopy",
-                    [this] { QGuiApplication::clipboard()->setText(QString::fromUtf8(*chosen()->value)); }))
-    , m_travel(newButton(tr("All Keys Then"), "historyTravel",
+    , m_copy(newButton(
+          tr("Copy Value"), "historyCopy",
+          [this] {
+              QGuiApplication::clipboard()->setText(QString::fromUtf8(*chosen()->value));
+              emit noted(tr("Value of %1 copied").arg(positionText(m_key.features(), chosen()->revision)));
+          }))
+    , m_travel(newButton(tr("Keys at This Revision"), "historyTravel",
                          [this] {
                              Workspace::lead(
                                  this,
@@ -193,11 +196,11 @@ void KeyHistoryPage::showVersions(const std::vector<Entry> &stored, qint64 oldes
     m_slider->setOldest(m_key.features().history && !m_history->isCut() ? oldest : 1);
     if (!m_other->view()->isVisible()) {
         m_other->clear();
-        m_other->addItem(tr("against now"), withNow);
-        m_other->addItem(tr("against previous"), withPrevious);
+        m_other->addItem(tr("Compare with now"), withNow);
+        m_other->addItem(tr("Compare with previous"), withPrevious);
         for (auto one = m_versions.rbegin(); one != m_versions.rend(); ++one) {
             if (one->revision > 0)
-                m_other->addItem(tr("against %1")
+                m_other->addItem(tr("Compare with %1")
                                      .arg(one->version > 0 && one->source == KeyVersion::Source::Store
                                               ? VersionSlider::nameOf(*one)
                                               : positionText(m_key.features(), one->revision)),
@@ -230,7 +233,7 @@ void KeyHistoryPage::showSummary()
     if (!m_key.features().history)
         notes += tr("The v2 API keeps no old values. These are the ones that this program has kept.");
     else if (m_history->isCut())
-        notes += tr("Only the newest versions were read. All Keys Then leads further back.");
+        notes += tr("Only the newest versions were read. For older ones, use “Keys at This Revision”.");
     else if (m_versions.size() == 1 && m_versions.front().version == 1)
         notes += tr("Never changed since r %1.").arg(formatNumber(m_versions.front().revision));
     if (m_history->mayMissLives())
@@ -322,30 +325,47 @@ void KeyHistoryPage::updateButtons()
     const QString objection = !isRead                     ? QString()
                               : !m_key.features().changes ? unchangeableText()
                               : !m_key.mayWrite()         ? tr("This user may not write this key.")
-                              : m_key.draft()             ? tr("Save or revert your edit first.")
+                              : m_key.draft()             ? tr("Save or discard your edit first.")
                               : now && now->value == one->value && !hasOtherLease()
                                   ? tr("The key has this value now.")
                                   : QString();
     m_stage->setEnabled(isRead && objection.isEmpty());
     m_restore->setEnabled(m_stage->isEnabled() && m_target.refusal().isEmpty());
     m_restore->setToolTip(plainToolTip(m_target.refusal()));
-    m_effect->setText(!m_stage->isEnabled() ? objection
-                      : now                 ? tr("Restoring writes a new version.")
-                                            : tr("Restoring creates the key again."));
-    m_leaseEffect->setText(!m_stage->isEnabled() ? QString()
-                           : !one->lease.isKnown()
-                               ? tr("Only the value is restored: the lease of that time is not known.")
-                           : !hasOtherLease() ? QString()
-                           : one->lease == 0  ? tr("Restoring removes the lease: the key had none then.")
-                                              : tr("Restoring puts the key on its lease of that time, %1.")
-                                                   .arg(leaseText(one->lease.stored())));
+    m_effectText = (!m_stage->isEnabled() ? objection
+                    : now                 ? tr("Restoring writes a new version.")
+                                          : tr("Restoring creates the key again."));
+    m_leaseText =
+        (!m_stage->isEnabled()   ? QString()
+         : !one->lease.isKnown() ? tr("Only the value is restored: the lease of that time is not known.")
+         : !hasOtherLease()      ? QString()
+         : one->lease == 0       ? tr("Restoring removes the lease: the key had none then.")
+                                 : tr("Restoring attaches the key to the lease it had then, %1.")
+                                 .arg(leaseText(one->lease.stored())));
+    placeEffect();
     const bool isText =
         isRead && QString::fromUtf8(*one->value).toUtf8() == one->value && !one->value->contains('\0');
     m_copy->setEnabled(isText);
     m_copy->setToolTip(plainToolTip(
-        isRead && !isText ? tr("This value is no text. Copy it from the Hex view.") : QString()));
+        isRead && !isText ? tr("This value is not text. Copy it from the Hex view.") : QString()));
     m_other->setVisible(one && !one->isDeletion); // a deletion shows what it deleted
     m_travel->setEnabled(one && one->source == KeyVersion::Source::Store);
+}
+
+/// The sentence stands beside the buttons if it fits there, and else above them.
+void KeyHistoryPage::placeEffect()
+{
+    int room = width() - 32;
+    for (const QPushButton *button : {m_copy, m_stage, m_restore})
+        room -= button->sizeHint().width() + 8;
+    const bool fits = fontMetrics().horizontalAdvance(m_effectText) <= room;
+    m_effect->setText(fits ? m_effectText : QString());
+    m_leaseEffect->setText(fits ? m_leaseText : QString(m_effectText + u' ' + m_leaseText).trimmed());
+}
+
+void KeyHistoryPage::resizeEvent(QResizeEvent *)
+{
+    placeEffect();
 }
 
 bool KeyHistoryPage::hasOtherLease() const

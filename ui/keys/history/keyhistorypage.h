@@ -42,11 +42,14 @@ public:
     void present();
 
 signals:
+    /// For the status line.
+    void noted(const QString &text);
     void left();
     /// The chosen value has become the draft of the key. It is to be saved, or staged.
     void restoreRequested(bool stages);
 
 protected:
+    void resizeEvent(QResizeEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void showEvent(QShowEvent *event) override;
 
@@ -62,6 +65,7 @@ private:
     [[nodiscard]] QString titleOf(const KeyVersion &version) const;
     [[nodiscard]] const KeyVersion *chosen() const;
     void updateButtons();
+    void placeEffect();
     /// Whether the chosen version is known to have another lease than the key has now.
     [[nodiscard]] bool hasOtherLease() const;
     void restore(bool stages);
@@ -84,6 +88,8 @@ private:
     QPushButton *m_restore;
     Call<ReadResult> m_reading;
     QTimer m_again;
+    QString m_effectText; // of restoring, or why it is not possible
+    QString m_leaseText;
 };
 
 } // namespace etcdscope

@@ -7,6 +7,7 @@
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtable.h"
@@ -64,7 +65,7 @@ RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
     auto *const promise = new CutLabel(this);
     promise->setText(m_present.store().features().changes
-                         ? tr("Staged first: you see everything once more before it is written.")
+                         ? tr("Nothing is written until you apply it in Changes.")
                          : unchangeableText());
     buttons->parts().addWidget(promise, 1);
     buttons->parts().addWidget(m_stage);
@@ -106,9 +107,8 @@ void RestorePanel::setTree(PastTree *tree)
             [this](const KeyTarget &target) { showKey(target.isKey() ? target.bytes : QByteArray()); });
     connect(browser, &KeyBrowser::keyActivated, this, &RestorePanel::showKey);
     connect(browser, &KeyBrowser::keyTyped, this, [this, browser](const QByteArray &key) {
-        const char separator = m_present.index().separator();
         if (m_tree->keys().index().find(key) ||
-            !browser->openFolder(key.endsWith(separator) ? key : key + separator)) {
+            !browser->openFolder(directoryNamed(key, m_present.index().separator()))) {
             browser->reveal(key);
             showKey(key);
         }
@@ -122,15 +122,13 @@ void RestorePanel::showChanges(const Result<StagedChanges> &changes)
         m_title->setText(tr("Not compared"));
         return emit noted(
             changes.error().kind == ErrorKind::TooLarge
-                ? tr("Too much differs from now to compare it at once. Choose a later revision, or History "
-                     "at a smaller folder.")
+                ? tr("Too many keys have changed to compare them at once. Choose a later revision, or open "
+                     "the history of a smaller folder.")
                 : tr("The keys could not be compared with now. %1").arg(errorText(changes.error())));
     }
     m_model->setChanges(*changes);
-    m_title->setText(!m_present.store().features().changes
-                         ? tr("Changed since: %1").arg(keysText(changes->size()))
-                     : changes->isEmpty() ? tr("Restoring changes nothing")
-                                          : tr("Restoring changes %1").arg(keysText(changes->size())));
+    if (changes->isEmpty())
+        m_title->setText(tr("No key has changed since"));
     showKey(m_key.isEmpty() && !changes->isEmpty() ? changes->first()->write.key : m_key);
 }
 
@@ -143,12 +141,12 @@ void RestorePanel::showKey(const QByteArray &key)
         if (const int row = int(placeOf(m_model->changes(), key)); m_table->currentIndex().row() != row)
             m_table->setCurrentIndex(m_model->index(row, 0));
         const qint64 leaseNow = write.expected ? write.expected->lease.stored() : 0;
-        const QString title =
-            !write.valueAfter() || write.leaseAfter() == leaseNow
-                ? tr("%1 · what restoring changes").arg(shortName(key))
-            : write.leaseAfter() == 0
-                ? tr("%1 · restoring removes its lease").arg(shortName(key))
-                : tr("%1 · restoring puts it on lease %2").arg(shortName(key), leaseText(write.leaseAfter()));
+        const QString title = !write.valueAfter() || write.leaseAfter() == leaseNow
+                                  ? tr("%1 · what restoring changes").arg(shortName(key))
+                              : write.leaseAfter() == 0
+                                  ? tr("%1 · restoring removes its lease").arg(shortName(key))
+                                  : tr("%1 · restoring attaches it to lease %2")
+                                        .arg(shortName(key), leaseText(write.leaseAfter()));
         return m_view->present(title, write.expected ? std::optional(write.expected->value) : std::nullopt,
                                write.valueAfter());
     }
@@ -181,6 +179,11 @@ void RestorePanel::tickSelected()
 void RestorePanel::countTicks()
 {
     const int ticked = int(m_model->ticked().size());
+    if (m_model->rowCount() > 0)
+        m_title->setText(m_present.store().features().changes
+                             ? tr("Restore %1 of %Ln changed key(s)", nullptr, m_model->rowCount())
+                                   .arg(formatNumber(ticked))
+                             : tr("Changed since: %1").arg(keysText(m_model->rowCount())));
     m_all->setChecked(ticked > 0 && ticked == m_model->rowCount());
     m_all->setEnabled(m_model->rowCount() > 0);
     m_selected->setEnabled(m_model->rowCount() > 0);
@@ -195,7 +198,7 @@ void RestorePanel::stage()
         [this](const SharedChange &change) { return bool(m_present.stage().find(change->write.key)); });
     m_present.stage().add(changes);
     if (leftOut > 0)
-        emit noted(tr("Staged: %1. Left out, because a change is staged already: %2.")
+        emit noted(tr("Staged %1. Skipped %2 with another staged change.")
                        .arg(keysText(changes.size()), keysText(leftOut)));
     else
         Workspace::lead(this, {"changes", {}, m_present.store().api()});

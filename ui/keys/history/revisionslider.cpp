@@ -2,6 +2,7 @@
 #include "ui/keys/history/revisionslider.h"
 
 #include "ui/widgets/format.h"
+#include "ui/widgets/palette.h"
 
 #include <QPaintEvent>
 #include <QPainter>
@@ -59,7 +60,7 @@ void RevisionSlider::paintEvent(QPaintEvent *)
     painter.setPen(toneText(palette(), Tone::Muted));
     if (m_seesChanges)
         painter.drawText(rect().adjusted(0, 2, -12, 0), Qt::AlignTop | Qt::AlignRight,
-                         tr("bars: only changes seen since connecting"));
+                         tr("Bars show the changes since you connected"));
     const int handle = xOf(revision());
     std::map<int, int> bars;
     int most = 1;

@@ -86,7 +86,7 @@ void ConflictSheet::present(const Draft &mine, const std::optional<Entry> &their
                            "is kept but not saved.")
                             .arg(base, their));
     m_reload->setText(theirs ? tr("Take Theirs") : tr("Keep It Deleted"));
-    m_reload->setToolTip(tr("Puts your edit aside. You can bring it back."));
+    m_reload->setToolTip(tr("Discards your edit. You can undo that."));
     m_mergeByHand->setVisible(theirs.has_value());
     m_mergeBoth->setVisible(false);
     m_sides->present(mine, theirs, encoding);

@@ -29,11 +29,10 @@ DeleteKeySheet::DeleteKeySheet(KeySpace &keys, WriteTarget &target, QWidget *par
     confirmButton().setText(tr("Delete"));
     add(m_facts);
     add(m_undoNote);
-    addSpace();
     connect(m_stage, &QPushButton::clicked, this, [this] {
         if (m_keys.stage().put({Write::remove(*m_entry)}) > 0)
-            return m_facts->setText(tr("Not staged: another key is staged to get this name. Delete this key "
-                                       "now, or leave that renaming out."));
+            return m_facts->setText(tr("Not staged: a staged renaming gives this name to another key. "
+                                       "Discard it in Changes, or delete this key now."));
         emit cancelled();
     });
     connect(&target, &WriteTarget::textChanged, this, &DeleteKeySheet::showTitle);
@@ -77,11 +76,10 @@ void DeleteKeySheet::offer(const std::optional<Entry> &entry)
     m_stage->setEnabled(entry.has_value());
     m_objection.clear();
     QStringList facts{
-        entry
-            ? tr("Its value has %2 and was written at %1. If somebody changes it first, nothing is deleted.")
-                  .arg(positionText(m_keys.store().features(), entry->modRevision),
-                       formatSize(entry->value.size()))
-            : unreadText()};
+        entry ? tr("Its value (%2) was written at %1. If somebody changes it first, nothing is deleted.")
+                    .arg(positionText(m_keys.store().features(), entry->modRevision),
+                         formatSize(entry->value.size()))
+              : unreadText()};
     if (m_keys.drafts().contains(m_key))
         facts += tr("Your unsaved edit is kept.");
     m_facts->setText(facts.join(QLatin1Char('\n')));

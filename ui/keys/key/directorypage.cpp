@@ -73,6 +73,7 @@ DirectoryPage::DirectoryPage(KeySpace &keys, const KeyActions &actions, WriteTar
     layout->addWidget(m_contents);
     connect(m_header, &KeyHeader::menuRequested, this,
             [this, &actions](const QPoint &place) { actions.makeMenu(this)->popup(place); });
+    connect(m_header, &KeyHeader::copyRequested, actions.copyKey, &QAction::trigger);
     connect(m_timeToLive, &TimeToLivePanel::written, this, &DirectoryPage::read);
 }
 

@@ -60,7 +60,7 @@ ExpiryPanel::ExpiryPanel(WriteTarget &target, QWidget *parent)
     m_refresh->setObjectName(QStringLiteral("timeToLiveRefresh"));
     m_refresh->setToolTip(tr("Restarts the TTL without notifying watchers"));
     m_stage->setObjectName(QStringLiteral("timeToLiveStage"));
-    m_stage->setToolTip(tr("Collects a new or removed TTL in Changes instead of writing it"));
+    m_stage->setToolTip(tr("Stages the change of the TTL instead of writing it"));
     m_keep->setObjectName(QStringLiteral("timeToLiveKeep"));
     m_keep->setToolTip(tr("Refreshes after each third of the TTL until you open something else"));
     m_message->setObjectName(QStringLiteral("timeToLiveMessage"));
@@ -189,6 +189,12 @@ void ExpiryPanel::check()
 bool ExpiryPanel::stages() const
 {
     return m_stage->isChecked();
+}
+
+void ExpiryPanel::focusField()
+{
+    field().setFocus(Qt::OtherFocusReason);
+    field().lineEdit()->selectAll();
 }
 
 } // namespace etcdscope

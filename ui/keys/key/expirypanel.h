@@ -27,6 +27,10 @@ class ExpiryPanel : public QWidget
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ExpiryPanel)
 
+public:
+    /// Gives the focus to the time to live, selected.
+    void focusField();
+
 signals:
     /// Something was written, or may have been: the key is to be read again.
     void written();

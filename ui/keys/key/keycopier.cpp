@@ -14,6 +14,7 @@
 #include "core/values/valuedecoder.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -74,8 +75,9 @@ void KeyCopier::copyKeys(const QByteArrayList &keys)
     if (keys.size() == 1) {
         const QString text = printable(keys.first());
         putOnClipboard(keys.first(), text);
-        emit noted(text.toUtf8() == keys.first() ? tr("Key copied")
-                                                 : tr("Key copied, with \\xNN for special bytes"));
+        emit noted((text.toUtf8() == keys.first() ? tr("Key copied: %1")
+                                                  : tr("Key copied, with \\xNN for special bytes: %1"))
+                       .arg(shortName(keys.first())));
         return;
     }
     QStringList lines;
@@ -241,7 +243,8 @@ void KeyCopier::copyRevisions(const QByteArrayList &keys)
         QStringList lines;
         for (const Entry &entry : entries)
             lines += QString::number(entry.modRevision);
-        put(lines, lines.size() == 1 ? tr("%1 copied").arg(lines.first())
+        const QString one = m_store.features().history ? tr("Revision copied: %1") : tr("Index copied: %1");
+        put(lines, lines.size() == 1 ? one.arg(lines.first())
                                      : tr("%1 numbers copied").arg(formatNumber(lines.size())));
     });
 }

@@ -12,7 +12,6 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/storetext.h"
-#include "ui/workspace/workspace.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -42,27 +41,17 @@ KeyFooter::KeyFooter(const OpenKey &key, const ValueEditor &editor, const KeyAct
     , m_key(key)
     , m_editor(editor)
     , m_note(new CutLabel(this))
-    , m_undo(new QPushButton(tr("Undo"), this))
 {
     setObjectName(QStringLiteral("keyFooter"));
     m_note->setObjectName(QStringLiteral("keyNote"));
-    auto *const revert = new QPushButton(tr("Revert"), this);
+    auto *const revert = new QPushButton(tr("Discard"), this);
     revert->setObjectName(QStringLiteral("revertButton"));
     auto *const save = new QPushButton(tr("Save…"), this);
     save->setObjectName(QStringLiteral("saveButton"));
     setButtonRole(*save, ButtonRole::Main);
     auto *const stage = new QPushButton(tr("Stage"), this);
     stage->setObjectName(QStringLiteral("stageButton"));
-    m_undo->setObjectName(QStringLiteral("keyUndo"));
-    m_undo->setFocusPolicy(Qt::TabFocus);
-    setButtonRole(*m_undo, ButtonRole::Link);
-    connect(m_undo, &QPushButton::clicked, this, [this] {
-        const quint64 run = m_run;
-        sayPassing({});
-        Workspace::lead(this, {"changes", {}, m_key.keys().store().api(), run});
-    });
     parts().addWidget(m_note, 1);
-    parts().addWidget(m_undo);
     parts().addWidget(revert);
     parts().addWidget(stage);
     parts().addWidget(save);
@@ -71,10 +60,6 @@ KeyFooter::KeyFooter(const OpenKey &key, const ValueEditor &editor, const KeyAct
     follow(*stage, *actions.stage);
     follow(*save, *actions.save);
 
-    connect(&key.keys().journal(), &Journal::added, this, [this](quint64 run) {
-        if (m_run != 0 && run > m_run)
-            sayPassing({});
-    });
     m_passingTime.setSingleShot(true);
     m_passingTime.setInterval(passingTime);
     connect(&m_passingTime, &QTimer::timeout, this, [this] {
@@ -96,9 +81,8 @@ void KeyFooter::follow(QPushButton &button, QAction &action)
     update();
 }
 
-void KeyFooter::sayPassing(const QString &text, quint64 run)
+void KeyFooter::sayPassing(const QString &text)
 {
-    m_run = run;
     m_passing = text;
     m_passingTime.start();
     updateNote();
@@ -107,7 +91,6 @@ void KeyFooter::sayPassing(const QString &text, quint64 run)
 void KeyFooter::updateNote()
 {
     m_note->setText(noteText());
-    m_undo->setVisible(m_run != 0 && !m_passing.isEmpty() && !m_key.draft());
     m_note->setToolTip(plainToolTip(m_note->text()));
     m_note->setContentsMargins(m_key.draft() || m_editor.isBlocked() ? 2 * draftDotSize + 2 : 0, 0, 0, 0);
     update();
@@ -143,12 +126,9 @@ QString KeyFooter::noteText()
         return tr("This user may not write this key");
     if (!draft)
         return m_passing;
-    const QString bytes = changedText(*draft);
     if (!m_key.mayWrite())
-        return tr("%1, unsaved. This user may not write this key").arg(bytes);
-    if (draft->base.modRevision == 0)
-        return tr("%1, unsaved, a new key").arg(bytes);
-    return tr("%1, unsaved, based on %2").arg(bytes, positionText(m_key.features(), draft->base.modRevision));
+        return tr("Not saved: this user may not write this key");
+    return draft->base.modRevision == 0 ? tr("Not saved: new key") : changedText(*draft);
 }
 
 QString KeyFooter::changedText(const Draft &draft)
@@ -160,8 +140,9 @@ QString KeyFooter::changedText(const Draft &draft)
         m_changed = changedBytes(m_measuredBase, m_measured);
     }
     if (m_editor.isHolding() && m_changed == 0)
-        return tr("Edited"); // counted when typing pauses
-    return m_changed == 1 ? tr("1 byte changed") : tr("%1 bytes changed").arg(formatNumber(m_changed));
+        return tr("Not saved"); // counted when typing pauses
+    return m_changed == 1 ? tr("Not saved: 1 byte changed")
+                          : tr("Not saved: %1 bytes changed").arg(formatNumber(m_changed));
 }
 
 } // namespace etcdscope

@@ -18,7 +18,7 @@ class ValueEditor;
 struct Draft;
 
 /// The row below a value. It says what is unsaved, or what just happened to the key, and has the buttons to
-/// revert, to stage and to save. Owned by the key page.
+/// discard, to stage and to save. Owned by the key page.
 class KeyFooter final : public FrameRow
 {
     Q_OBJECT
@@ -29,9 +29,8 @@ public:
     KeyFooter(const OpenKey &key, const ValueEditor &editor, const KeyActions &actions,
               QWidget *parent = nullptr);
 
-    /// Says for four seconds what just happened. An unsaved edit hides this note. `run` is the write that the
-    /// footer offers to undo; 0 = none.
-    void sayPassing(const QString &text, quint64 run = 0);
+    /// Says for four seconds what just happened. An unsaved edit hides this note.
+    void sayPassing(const QString &text);
     /// Forgets the passing note; the next updateNote() shows that.
     void forgetPassing() { m_passing.clear(); }
     /// Shows the state of the key and its draft. The page calls this when either changes.
@@ -53,8 +52,6 @@ private:
     QByteArray m_measured;
     qsizetype m_changed = 0;
     CutLabel *m_note;
-    QPushButton *m_undo;
-    quint64 m_run = 0;
 };
 
 } // namespace etcdscope

@@ -24,10 +24,10 @@ public:
     KeyFormat(OpenKey &key, ValueEditor &editor, QAction &showTable, QWidget *parent);
 
     [[nodiscard]] Encoding encoding() const;
-
-private:
+    /// Opens the dialog for the schema, and for the keys that it applies to.
     void editRule();
 
+private:
     OpenKey &m_key;
     ValueEditor &m_editor;
 };

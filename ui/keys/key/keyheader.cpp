@@ -30,11 +30,11 @@ KeyHeader::KeyHeader(char separator, QWidget *parent)
     title.setPointSizeF(title.pointSizeF() * 10 / 9);
     m_key->setFont(title);
     m_copy->setObjectName(QStringLiteral("copyKeyButton"));
-    m_copy->setText(tr("Copy"));
-    m_copy->setToolTip(tr("Copy"));
-    m_copy->setAccessibleName(tr("Copy"));
+    m_copy->setText(tr("Copy Key"));
+    m_copy->setToolTip(tr("Copies the name of the key. Its value is under Copy As."));
+    m_copy->setAccessibleName(m_copy->text());
     m_copy->setIcon(glyphIcon(Glyph::Copy));
-    connect(m_copy, &QToolButton::clicked, m_key, &KeyLabel::copy);
+    connect(m_copy, &QToolButton::clicked, this, &KeyHeader::copyRequested);
     auto *const more = new QToolButton(this);
     more->setObjectName(QStringLiteral("keyMore"));
     more->setToolTip(tr("More actions for the key"));

@@ -38,6 +38,7 @@ public:
     QToolButton *addHeadButton(QAction *action);
 
 signals:
+    void copyRequested();
     /// The user wants to see what else can be done with the key.
     void menuRequested(const QPoint &globalPosition);
 

@@ -132,7 +132,7 @@ void KeyMessages::say(const Message &message)
                 ? tr("This key expired. Your edit is kept, and you can create the key again.")
                 : tr("Somebody else deleted this key. Your edit is kept, and you can create the key again."));
         offer(tr("Create Again"), "createAgainButton", &KeyMessages::createAgainRequested);
-        offer(tr("Put My Edit Aside"), "putAsideButton", &KeyMessages::putAsideRequested);
+        offer(tr("Discard My Edit"), "putAsideButton", &KeyMessages::putAsideRequested);
         break;
     case Topic::None:
     case Topic::Passing:
@@ -173,8 +173,8 @@ void KeyMessages::sayUnknown(const WriteOutcome &outcome)
 void KeyMessages::sayPutAside()
 {
     m_shown = {Topic::Passing, 0};
-    m_bar.showMessage(MessageBar::Severity::Information, tr("Your edit was put aside."));
-    offer(tr("Bring It Back"), "bringBackButton", &KeyMessages::bringBackRequested);
+    m_bar.showMessage(MessageBar::Severity::Information, tr("Your edit was discarded."));
+    offer(tr("Undo"), "bringBackButton", &KeyMessages::bringBackRequested);
 }
 
 void KeyMessages::sayNotDeleted()

@@ -80,6 +80,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     m_header->setFeatures(key.features());
     connect(m_header, &KeyHeader::menuRequested, this,
             [this](const QPoint &place) { m_actions.makeMenu(this)->popup(place); });
+    connect(m_header, &KeyHeader::copyRequested, actions.copyKey, &QAction::trigger);
     if (key.features().timeToLive) {
         m_timeToLive = new TimeToLivePanel(key.keys(), target, this);
         layout->addWidget(m_timeToLive);
@@ -97,6 +98,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     m_lock = new LockNote(link.lockObserver(), this);
     layout->addWidget(m_lock);
     m_format = new KeyFormat(key, *m_editor, *actions.table, this);
+    connect(actions.schema, &QAction::triggered, m_format, &KeyFormat::editRule);
     layout->addWidget(m_format);
     layout->addWidget(new ChangeNote(key, this));
     auto *const stale = new NoteLine(Glyph::Warning, QStringLiteral("keyStale"), this);
@@ -276,6 +278,7 @@ void KeyPage::showFacts()
     else if (state == OpenKey::State::Absent)
         words = m_key.hasExpired() ? tr("expired", "of a key that is gone")
                 : m_key.wasDeleted() || (m_key.draft() && !m_key.staged()) ? tr("deleted")
+                : m_key.staged()                                           ? tr("new key, not written yet")
                                                                            : tr("does not exist");
     else if (state == OpenKey::State::Failed)
         words = tr("not loaded");
@@ -328,12 +331,7 @@ void KeyPage::written(const WriteOutcome &outcome)
         return;
     switch (outcome.kind) {
     case WriteOutcome::Kind::Done:
-        backToEditor();
-        m_footer->sayPassing(
-            m_key.state() == OpenKey::State::Absent
-                ? tr("Deleted at %1").arg(positionText(m_key.features(), outcome.position.value))
-                : tr("Saved at %1").arg(positionText(m_key.features(), outcome.position.value)),
-            outcome.run);
+        backToEditor(); // the status line says it, and offers Undo
         break;
     case WriteOutcome::Kind::Conflict:
         m_key.forgetTrouble(); // what is left of it is that the edit was overtaken
@@ -375,6 +373,14 @@ void KeyPage::stage()
     m_body->setCurrentIndex(EditorPage);
     focusValue();
     m_key.stage();
+}
+
+void KeyPage::editTimeToLive()
+{
+    if (m_lease)
+        m_lease->open();
+    else if (m_timeToLive)
+        m_timeToLive->focusField();
 }
 
 void KeyPage::confirmSave()
@@ -508,9 +514,13 @@ void KeyPage::updateActions()
     const QString noValue = m_body->currentIndex() == EditorPage ? QString() : tr("No value is open.");
     const QString writing = m_key.isWriting() ? tr("The key is being saved.") : QString();
     ActionRegistry::setUnavailable(m_actions.loadFile, noValue.isEmpty() ? writing : noValue);
+    ActionRegistry::setUnavailableIf(
+        m_actions.setTimeToLive,
+        {{!m_lease && !m_timeToLive, unchangeableText()}, {!m_key.current(), tr("No value is open.")}});
     if (!m_key.features().changes)
         ActionRegistry::setUnavailable(m_actions.loadFile, unchangeableText());
-    for (QAction *action : {m_actions.saveFile, m_actions.find, m_actions.findNext, m_actions.findPrevious})
+    for (QAction *action :
+         {m_actions.schema, m_actions.saveFile, m_actions.find, m_actions.findNext, m_actions.findPrevious})
         ActionRegistry::setUnavailable(action, noValue);
 }
 

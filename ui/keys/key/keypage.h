@@ -46,6 +46,8 @@ public:
     void startSave();
     void stage();
     void revert();
+    /// Gives the focus to the field for the key's TTL.
+    void editTimeToLive();
     /// Hands the keystrokes that the editor holds back to the open key. Call this before another key opens.
     void flush();
     void focusValue();

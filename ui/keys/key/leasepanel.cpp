@@ -43,7 +43,7 @@ LeasePanel::LeasePanel(Link &link, WriteTarget &target, QWidget *parent)
     setButtonRole(*m_show, ButtonRole::Link);
     m_scope->setObjectName(QStringLiteral("leaseScope"));
     m_scope->setAccessibleName(tr("Keys to change"));
-    m_scope->addItems({tr("Change this key alone"), tr("Change all its keys")});
+    m_scope->addItems({tr("Only this key"), tr("All keys of the lease")});
     m_scope->setMinimumWidth(m_scope->sizeHint().width() + 8);
     auto *const row = new QHBoxLayout;
     row->setSpacing(8);
@@ -52,18 +52,20 @@ LeasePanel::LeasePanel(Link &link, WriteTarget &target, QWidget *parent)
     row->addWidget(m_show);
     addRow(row);
 
-    connect(m_opener, &QPushButton::clicked, this, [this] {
-        m_isOpened = true;
-        arrange();
-        field().setFocus(Qt::OtherFocusReason);
-        field().lineEdit()->selectAll();
-    });
+    connect(m_opener, &QPushButton::clicked, this, &LeasePanel::open);
     connect(m_show, &QPushButton::clicked, this, [this] {
         Workspace::lead(this, {"leases", QByteArray::number(lease())});
     });
     connect(&m_board, &LeaseBoard::changed, this, &LeasePanel::tick);
     connect(&target, &WriteTarget::changed, this, &LeasePanel::arrange);
     arrange();
+}
+
+void LeasePanel::open()
+{
+    m_isOpened = true;
+    arrange();
+    focusField();
 }
 
 QWidget *LeasePanel::opener() const
@@ -166,8 +168,8 @@ void LeasePanel::write(Act act)
         return refresh();
     if (recipeOf(m_entry->key, lease(), m_entry->value))
         return message().showMessage(MessageBar::Severity::Warning,
-                                     tr("Nothing was written. Without its holder's lease, this key would no "
-                                        "longer end with its holder."));
+                                     tr("Nothing was written. This key is a lock, and must keep its holder's "
+                                        "lease to expire with it."));
     if (act == Act::Set && m_board.leases().isKeptAlive(lease()))
         return message().showMessage(
             MessageBar::Severity::Warning,

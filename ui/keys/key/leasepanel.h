@@ -35,6 +35,8 @@ public:
     void setEntry(const QByteArray &key, const std::optional<Entry> &entry);
     /// A link that shows the panel. The owner gives it a place.
     [[nodiscard]] QWidget *opener() const;
+    /// Shows the panel also for a key without a lease, with the focus in its field.
+    void open();
 
 private:
     void write(Act act) override;

@@ -3,10 +3,12 @@
 
 #include "core/base/printable.h"
 #include "core/edit/stage/stage.h"
+#include "ui/keys/key/targetname.h"
 #include "ui/values/valueeditor.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
@@ -22,7 +24,6 @@
 
 #include <QAction>
 #include <QComboBox>
-#include <QFormLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
@@ -57,7 +58,9 @@ NewKeyPage::NewKeyPage(KeyWriter &writer, Stage &stage, WriteTarget &target, con
     , m_create(new QPushButton(this))
 {
     setObjectName(QStringLiteral("newKeyPage"));
-    target.showText(this, [this](const QString &text) { m_create->setText(tr("Create in %1").arg(text)); });
+    target.showText(this, [this](const QString &) {
+        m_create->setText(tr("Create in %1").arg(nameOnButton(m_target, fontMetrics())));
+    });
     m_message->setObjectName(QStringLiteral("newKeyMessage"));
     m_title->setObjectName(QStringLiteral("newKeyTitle"));
     QFont large = m_title->font();
@@ -101,9 +104,7 @@ NewKeyPage::NewKeyPage(KeyWriter &writer, Stage &stage, WriteTarget &target, con
     m_cancel->setAutoDefault(false);
     m_value->openValue({}, textViewer);
 
-    auto *const form = new QFormLayout;
-    form->setContentsMargins(0, 0, 0, 0);
-    form->setSpacing(8);
+    auto *const form = new FormLayout;
     if (m_make->count() > 1)
         form->addRow(tr("T&ype:"), m_make);
     form->addRow(m_keyLabel, m_key);
@@ -191,8 +192,9 @@ void NewKeyPage::suggest(const QByteArray &key, Make make)
         const QString wanted = printable(key);
         if (m_key->text().startsWith(wanted))
             return;
-        m_message->showMessage(MessageBar::Severity::Information,
-                               tr("This is the key you began earlier. You asked for “%1”.").arg(wanted));
+        m_message->showMessage(
+            MessageBar::Severity::Information,
+            tr("You began this key earlier and have not created it. Name it “%1” instead?").arg(wanted));
         connect(m_message->addButton(tr("Use That Name"), QStringLiteral("useNameButton")),
                 &QPushButton::clicked, this, [this, wanted] {
                     m_message->dismiss();

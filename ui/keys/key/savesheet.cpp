@@ -4,6 +4,7 @@
 #include "core/base/onworker.h"
 #include "core/edit/journal.h"
 #include "core/values/valuetext.h"
+#include "ui/keys/key/targetname.h"
 #include "ui/values/decodingtext.h"
 #include "ui/widgets/diffrows.h"
 #include "ui/widgets/diffview.h"
@@ -47,13 +48,14 @@ SaveSheet::SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent)
     m_damage->setClosable(false);
     addWide(m_stack);
     connect(addStageButton(QStringLiteral("save")), &QPushButton::clicked, this, &SaveSheet::staged);
-    backButton().setText(tr("Back to the Editor"));
+    backButton().setText(tr("Back"));
     target.showText(this, [this](const QString &) { nameButton(); });
 }
 
 void SaveSheet::nameButton()
 {
-    confirmButton().setText((m_isWarned ? tr("Save Anyway to %1") : tr("Save to %1")).arg(target().text()));
+    confirmButton().setText(m_isWarned ? tr("Save Anyway")
+                                       : tr("Save to %1").arg(nameOnButton(target(), fontMetrics())));
     confirmButton().setAccessibleName(confirmButton().text());
     setButtonRole(confirmButton(), m_isWarned ? ButtonRole::Danger : ButtonRole::Main);
 }
@@ -93,7 +95,7 @@ void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreF
             const auto &[difference, rows, damage] = compared;
             if (damage)
                 m_damage->showMessage(MessageBar::Severity::Warning,
-                                      tr("%1, counted in the stored value. Saving it takes a second click.")
+                                      tr("%1, counted in the stored value. Click twice to save it anyway.")
                                           .arg(DecodingText::damage(*damage)));
             m_difference->setDifference(difference, rows);
             m_stack->setCurrentIndex(1);

@@ -79,7 +79,7 @@ void TimeToLivePanel::write(Act act)
         act == Act::Remove ? TimeToLive::none() : TimeToLive::of(seconds.value_or(0));
     if (stages() && act != Act::Refresh) {
         const qint64 leftOut = m_keys.stage().put({Write::setTimeToLive(*m_entry, timeToLive)});
-        return say(leftOut > 0 ? tr("Not staged: leave out its deletion in Changes first") : tr("Staged"));
+        return say(leftOut > 0 ? tr("Not staged: its deletion is staged already") : tr("Staged"));
     }
     KeyWriter &writer = m_keys.writer();
     m_writing =

@@ -7,10 +7,10 @@
 #include "core/models/searchresults.h"
 #include "ui/keys/search/searchnote.h"
 #include "ui/keys/search/searchtext.h"
+#include "ui/keys/search/switchbutton.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/glyphs.h"
-#include "ui/widgets/keyhint.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/storetext.h"
@@ -19,17 +19,14 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QMenu>
-#include <QPainter>
 #include <QSignalBlocker>
-#include <QStyleOptionFrame>
 #include <QToolButton>
 #include <QToolTip>
 
 namespace etcdscope {
 
 namespace {
-constexpr int lensSide = 14;
-constexpr int leastWidthForModes = 320;
+constexpr int leastWidthForModes = 350;
 } // namespace
 
 SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueSearch &values, QWidget *parent)
@@ -39,22 +36,22 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueSearch &values, 
     , m_valueSearch(values)
     , m_note(new SearchNote(parent))
     , m_field(new FilterField(this))
-    , m_hint(new KeyHint(
-          QKeySequence(QKeyCombination(Qt::CTRL, Qt::Key_F)).toString(QKeySequence::NativeText), this))
+    , m_controls(new QWidget(this))
 {
     setObjectName(QStringLiteral("searchBar"));
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_field->setObjectName(QStringLiteral("keyFilter"));
     m_field->setPlaceholderText(tr("Search, or type a full key"));
     m_field->setAccessibleName(m_field->placeholderText());
-    m_field->setFrame(false);
-    m_field->setClearButtonEnabled(false);
     m_field->installEventFilter(this);
-    auto *const line = new QHBoxLayout(this);
-    line->setContentsMargins(lensSide + 10, 2, 3, 2);
+    m_field->showFindShortcut();
+    m_field->setControls(m_controls);
+    auto *const whole = new QHBoxLayout(this);
+    whole->setContentsMargins(0, 0, 0, 0);
+    whole->addWidget(m_field);
+    auto *const line = new QHBoxLayout(m_controls);
+    line->setContentsMargins(0, 0, 0, 0);
     line->setSpacing(2);
-    line->addWidget(m_field, 1);
-    line->addWidget(m_hint);
     buildModes();
     for (QToolButton *button : {m_case, m_expression, m_fuzzy, m_values, m_modeMenu, m_clear})
         line->addWidget(button);
@@ -92,8 +89,9 @@ void SearchBar::buildModes()
                            "searchExpression");
     m_fuzzy = addMode(tr("≈", "sign on a button: fuzzy search"), tr("Fuzzy"),
                       tr("Finds the letters in this order, even with others between them"), "searchFuzzy");
-    m_values = addMode(tr("in values", "on a button: search in values too"), tr("In values"),
-                       tr("Also searches the values. This loads them from the cluster."), "searchValues");
+    m_values =
+        addMode(tr("in values", "on a button: search in values too"), tr("In values"),
+                tr("Also searches the values. This loads them from the cluster."), "searchValues", true);
     m_values->setProperty("remembered", false); // it reads much
     m_modeMenu = addMode(QStringLiteral("▾"), tr("Search options"), tr("Case, expressions and values"),
                          "searchOptions");
@@ -142,9 +140,9 @@ void SearchBar::showModeMenu()
 }
 
 QToolButton *SearchBar::addMode(const QString &sign, const QString &name, const QString &help,
-                                const char *objectName)
+                                const char *objectName, bool isSwitch)
 {
-    auto *const button = new QToolButton(this);
+    QToolButton *const button = isSwitch ? new SwitchButton(m_controls) : new QToolButton(m_controls);
     button->setObjectName(QLatin1String(objectName));
     button->setText(sign);
     button->setCheckable(true);
@@ -372,14 +370,12 @@ bool SearchBar::handleKey(const QKeyEvent &event)
 void SearchBar::updateLook()
 {
     const bool isUsed = !m_field->text().isEmpty() || isAncestorOf(QApplication::focusWidget());
-    m_hint->setVisible(!isUsed);
     const bool hasRoom = width() >= leastWidthForModes;
     for (QToolButton *button : {m_case, m_expression, m_fuzzy})
         button->setVisible(isUsed && (hasRoom || button->isChecked()));
     m_values->setVisible(isUsed && hasRoom); // the results show whether it is on
     m_modeMenu->setVisible(isUsed && !hasRoom);
     m_clear->setVisible(!m_field->text().isEmpty());
-    update();
 }
 
 void SearchBar::resizeEvent(QResizeEvent *event)
@@ -391,21 +387,6 @@ void SearchBar::resizeEvent(QResizeEvent *event)
 QSize SearchBar::sizeHint() const
 {
     return {280, fieldHeight(fontMetrics())};
-}
-
-void SearchBar::paintEvent(QPaintEvent *)
-{
-    QPainter painter(this);
-    QStyleOptionFrame frame;
-    frame.initFrom(this);
-    frame.lineWidth = 1;
-    frame.state.setFlag(QStyle::State_HasFocus, m_field->hasFocus());
-    frame.state |= QStyle::State_Sunken;
-    style()->drawPrimitive(QStyle::PE_PanelLineEdit, &frame, &painter, this);
-    paintGlyph(painter,
-               QStyle::visualRect(layoutDirection(), rect(),
-                                  QRect(8, (height() - lensSide) / 2, lensSide, lensSide)),
-               Glyph::Search, toneText(palette(), Tone::Muted));
 }
 
 } // namespace etcdscope

@@ -13,7 +13,6 @@ class QToolButton;
 namespace etcdscope {
 
 class FilterField;
-class KeyHint;
 class KeySpace;
 class SearchNote;
 class SearchResults;
@@ -75,14 +74,13 @@ signals:
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
-    void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
     void buildModes();
     void showModeMenu();
     QToolButton *addMode(const QString &sign, const QString &name, const QString &help,
-                         const char *objectName);
+                         const char *objectName, bool isSwitch = false);
     [[nodiscard]] bool handleKey(const QKeyEvent &event);
     [[nodiscard]] QByteArray serverPrefix() const;
     void startSearch();
@@ -98,7 +96,7 @@ private:
     std::optional<QString> m_address; // what focusAddress() put into the field
     SearchNote *m_note;
     FilterField *m_field;
-    KeyHint *m_hint;
+    QWidget *m_controls; // inside the field
     QToolButton *m_case = nullptr;
     QToolButton *m_expression = nullptr;
     QToolButton *m_fuzzy = nullptr;

@@ -51,7 +51,8 @@ void DirectoryOpener::readTowards(const QByteArray &key)
         m_keys.feed().demandLoader().readError())
         return;
     const KeyIndex &index = m_keys.index();
-    for (qsizetype end = directorySize(key, index.separator()); end > 0;
+    const bool isTyped = isInSlot(key, index.separator());
+    for (qsizetype end = isTyped ? slotLabelSize : directorySize(key, index.separator()); end > 0;
          end = key.lastIndexOf(index.separator(), end - 2) + 1) {
         const auto directory = index.findDirectory(key.first(end));
         if (directory && index.isPartial(*directory)) {

@@ -3,6 +3,7 @@
 
 #include "core/keys/rowdetails.h"
 #include "core/models/keytreemodel.h"
+#include "ui/keys/tree/keytreedelegate.h"
 #include "ui/keys/tree/keytreeview.h"
 
 #include <QAction>
@@ -11,6 +12,7 @@
 #include <QHeaderView>
 #include <QMenu>
 
+#include <algorithm>
 #include <array>
 
 namespace etcdscope {
@@ -25,7 +27,6 @@ constexpr int valueWidth = 28;
 constexpr int sizeWidth = 10;
 constexpr int expiresWidth = 10;
 constexpr int numberWidth = 11;
-constexpr int sharedWidth = 110; // of the whole tree
 
 int digit(const QAbstractItemView &view)
 {
@@ -69,11 +70,12 @@ void sizeColumns(const QAbstractItemView &view, QHeaderView *header, const Store
     header->setSectionHidden(KeyTreeModel::LeaseColumn, !features.leases);
 }
 
-KeyColumns::KeyColumns(KeyTreeView &tree, const StoreFeatures &features, QAction &values)
+KeyColumns::KeyColumns(KeyTreeView &tree, const StoreFeatures &features, QAction &values, QAction *fitNames)
     : QObject(&tree)
     , m_tree(tree)
     , m_header(*tree.header())
     , m_values(values)
+    , m_fitNames(fitNames ? *fitNames : *new QAction(tr("Fit the Key Column"), this))
     , m_hasVersions(features.history)
     , m_hasLeases(features.leases)
     , m_hasTimes(features.changes)
@@ -87,6 +89,19 @@ KeyColumns::KeyColumns(KeyTreeView &tree, const StoreFeatures &features, QAction
     connect(&m_header, &QWidget::customContextMenuRequested, this, &KeyColumns::showMenu);
     connect(&values, &QAction::toggled, this, &KeyColumns::update);
     connect(tree.keys().details(), &RowDetails::rested, this, &KeyColumns::update);
+    if (!fitNames) {
+        m_fitNames.setCheckable(true);
+        m_fitNames.setChecked(true);
+    }
+    connect(&m_fitNames, &QAction::triggered, this, &KeyColumns::update);
+    connect(&tree, &KeyTreeView::collapsed, this, [this] { m_widestName = 0; });
+    connect(&m_header, &QHeaderView::sectionResized, this, [this](int column) {
+        const bool isDragged = m_header.cursor().shape() == Qt::SplitHCursor &&
+                               QApplication::mouseButtons().testFlag(Qt::LeftButton);
+        if (column == KeyTreeModel::NameColumn && isDragged && m_header.underMouse() &&
+            m_header.sectionResizeMode(column) == QHeaderView::Interactive)
+            m_fitNames.setChecked(false);
+    });
     tree.viewport()->installEventFilter(this);
     update();
 }
@@ -120,20 +135,65 @@ void KeyColumns::update()
     };
     show(KeyTreeModel::ValueColumn, showsValues);
     show(KeyTreeModel::SizeColumn, showsValues);
-    // In a very wide tree the values share the room with the keys.
-    const auto mode = m_tree.viewport()->width() > sharedWidth * digit(m_tree) ? QHeaderView::Stretch
-                                                                               : QHeaderView::Interactive;
-    if (m_header.sectionResizeMode(KeyTreeModel::ValueColumn) != mode) {
-        m_header.setSectionResizeMode(KeyTreeModel::ValueColumn, mode);
-        if (mode == QHeaderView::Interactive)
-            m_header.resizeSection(KeyTreeModel::ValueColumn, valueWidth * digit(m_tree));
-    }
     show(KeyTreeModel::ExpiresColumn, m_hasTimes && details.hasExpiring());
     // The state of the head may have been taken from another API, see KeySpaceView::takeLayout().
     if (!m_hasVersions)
         show(KeyTreeModel::VersionColumn, false);
     if (!m_hasLeases)
         show(KeyTreeModel::LeaseColumn, false);
+    measure();
+    shareWidth(showsValues);
+}
+
+/// Only widens, so that the columns stand still while the user scrolls.
+void KeyColumns::measure()
+{
+    const QFontMetrics names = m_tree.fontMetrics();
+    const QFontMetrics words(QApplication::font(&m_tree));
+    const int padding = 3 * digit(m_tree);
+    for (QModelIndex row = m_tree.indexAt({0, 0}).siblingAtColumn(KeyTreeModel::NameColumn);
+         row.isValid() && m_tree.visualRect(row).top() < m_tree.viewport()->height();
+         row = m_tree.indexBelow(row)) {
+        const QString name = m_tree.namesBefore(row) + row.data().toString();
+        const int indentation =
+            m_header.sectionSize(KeyTreeModel::NameColumn) - m_tree.visualRect(row).width();
+        m_widestName = std::max(m_widestName,
+                                indentation + names.horizontalAdvance(name.left(300)) +
+                                    words.horizontalAdvance(KeyTreeDelegate::textBehindName(row)) + padding);
+        for (const int column : {KeyTreeModel::VersionColumn, KeyTreeModel::RevisionColumn}) {
+            if (m_header.isSectionHidden(column))
+                continue;
+            const int width =
+                words.horizontalAdvance(KeyTreeDelegate::cellText(row.siblingAtColumn(column))) + padding;
+            if (width > m_header.sectionSize(column))
+                m_header.resizeSection(column, width);
+        }
+    }
+}
+
+/// The names get the width that they need, and the values the rest.
+void KeyColumns::shareWidth(bool showsValues)
+{
+    constexpr int names = KeyTreeModel::NameColumn;
+    const auto setMode = [this](int column, QHeaderView::ResizeMode mode) {
+        if (m_header.sectionResizeMode(column) != mode)
+            m_header.setSectionResizeMode(column, mode);
+    };
+    if (m_header.sectionResizeMode(names) == QHeaderView::Interactive &&
+        m_header.sectionSize(names) != m_givenWidth)
+        m_chosenWidth = m_header.sectionSize(names); // dragged, or restored from last time
+    setMode(names, showsValues ? QHeaderView::Interactive : QHeaderView::Stretch);
+    setMode(KeyTreeModel::ValueColumn, QHeaderView::Stretch);
+    if (!showsValues)
+        return;
+    const int unit = digit(m_tree);
+    int room = m_tree.viewport()->width();
+    for (int column = KeyTreeModel::SizeColumn; column < KeyTreeModel::ColumnCount; ++column)
+        room -= m_header.sectionSize(column); // 0 if it is hidden
+    if (m_fitNames.isChecked() || m_chosenWidth == 0)
+        m_chosenWidth = std::max(std::min(m_widestName, room - valueWidth * unit), leastKeyWidth * unit);
+    m_givenWidth = std::min(m_chosenWidth, room - m_header.minimumSectionSize());
+    m_header.resizeSection(names, m_givenWidth);
 }
 
 void KeyColumns::showMenu(const QPoint &place)
@@ -142,6 +202,7 @@ void KeyColumns::showMenu(const QPoint &place)
     menu->setObjectName(QStringLiteral("columnMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addAction(&m_values);
+    menu->addAction(&m_fitNames);
     menu->addSeparator();
     const auto offer = [this, menu](int column) {
         QAction *const action =

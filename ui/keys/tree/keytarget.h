@@ -16,6 +16,7 @@ struct KeyTarget
     qint64 count = 0;        ///< keys below a directory
     bool isGoing = false;    ///< deleted, still shown
     bool isExplicit = false; ///< a directory that exists by itself
+    bool isStaged = false;   ///< only the stage has it
 
     friend bool operator==(const KeyTarget &, const KeyTarget &) = default;
     [[nodiscard]] bool isKey() const { return kind == Kind::Key; }

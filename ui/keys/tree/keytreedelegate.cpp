@@ -118,8 +118,6 @@ QString lockMark(const QModelIndex &index)
 QColor behindName(const QStyleOptionViewItem &item)
 {
     const bool isSelected = item.state & QStyle::State_Selected;
-    if (isSelected && item.state & QStyle::State_Active)
-        return item.palette.color(QPalette::Active, QPalette::HighlightedText);
     return toneText(item.palette, Tone::Muted, isSelected ? QPalette::Highlight : QPalette::Base);
 }
 
@@ -188,8 +186,11 @@ void KeyTreeDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
             option->decorationPosition = QStyleOptionViewItem::Right;
         }
     }
-    if (index.data(KeyTreeModel::StagedRole).toInt() == KeyTreeModel::StagedDeletion)
+    const int staged = index.data(KeyTreeModel::StagedRole).toInt();
+    if (staged == KeyTreeModel::StagedDeletion)
         option->font.setStrikeOut(true);
+    if (staged == KeyTreeModel::StagedCreation)
+        option->font.setItalic(true);
     if (isGoing) {
         option->font.setStrikeOut(true);
         option->palette.setColor(QPalette::Text, toneText(option->palette, Tone::Muted));
@@ -198,13 +199,26 @@ void KeyTreeDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
         option->font.setBold(true);
         option->backgroundBrush = toneBackground(option->palette, Tone::Recent);
     }
+    option->palette.setColor(QPalette::HighlightedText, option->palette.color(QPalette::Text));
+}
+
+QString KeyTreeDelegate::textBehindName(const QModelIndex &index)
+{
+    const int staged = index.data(KeyTreeModel::StagedRole).toInt();
+    if (staged == KeyTreeModel::StagedCreation)
+        return tr("new, staged");
+    const QVariant count = index.data(KeyTreeModel::CountRole);
+    QString behind = count.isValid() ? formatNumber(count.toLongLong()) : lockMark(index);
+    if (staged != KeyTreeModel::NotStaged)
+        behind = behind.isEmpty() ? tr("staged") : tr("%1 · staged changes").arg(behind);
+    if (const QString mark = index.data(KeyTreeModel::MarkRole).toString(); !mark.isEmpty())
+        behind = behind.isEmpty() ? mark : tr("%1 · %2").arg(behind, mark);
+    return behind;
 }
 
 void KeyTreeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                             const QModelIndex &index) const
 {
-    const QVariant count =
-        index.column() == KeyTreeModel::NameColumn ? index.data(KeyTreeModel::CountRole) : QVariant();
     QStyleOptionViewItem item = option;
     initStyleOption(&item, index);
     const auto *const tree = qobject_cast<const KeyTreeView *>(item.widget);
@@ -213,15 +227,7 @@ void KeyTreeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
     const bool isOpen = option.state & QStyle::State_Open; // the key itself is to be seen then
     const bool hasDraft = item.features & QStyleOptionViewItem::HasDecoration && !isOpen;
     item.features.setFlag(QStyleOptionViewItem::HasDecoration, false);
-    QString behind = count.isValid() ? formatNumber(count.toLongLong()) : lockMark(index);
-    if (index.column() == KeyTreeModel::NameColumn &&
-        index.data(KeyTreeModel::StagedRole).toInt() != KeyTreeModel::NotStaged)
-        behind = behind.isEmpty() ? tr("staged") : tr("%1 · staged changes").arg(behind);
-    if (const QString mark = index.column() == KeyTreeModel::NameColumn
-                                 ? index.data(KeyTreeModel::MarkRole).toString()
-                                 : QString();
-        !mark.isEmpty())
-        behind = behind.isEmpty() ? mark : tr("%1 · %2").arg(behind, mark);
+    const QString behind = index.column() == KeyTreeModel::NameColumn ? textBehindName(index) : QString();
     if (behind.isEmpty() && !hasDraft && before.isEmpty())
         (item.widget ? item.widget->style() : QApplication::style())
             ->drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
@@ -244,13 +250,12 @@ void KeyTreeDelegate::paintClock(QPainter &painter, const QStyleOptionViewItem &
         free.setRight(text.right() - width);
     if (free.width() < clockSize)
         return;
-    const bool isBright = item.state & QStyle::State_Selected && item.state & QStyle::State_Active;
     const QRectF area = QStyle::alignedRect(item.direction, Qt::AlignRight | Qt::AlignVCenter,
                                             QSize(clockSize, clockSize), free);
     const QPointF centre = area.center();
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(item.palette.color(isBright ? QPalette::HighlightedText : QPalette::Text), 1.1));
+    painter.setPen(QPen(item.palette.color(QPalette::Text), 1.1));
     painter.drawEllipse(area.adjusted(0.5, 0.5, -0.5, -0.5));
     painter.drawPolyline(QPolygonF({centre - QPointF(0, 2.5), centre, centre + QPointF(2, 1)}));
     painter.restore();
@@ -284,13 +289,12 @@ void KeyTreeDelegate::paintName(QPainter &painter, QStyleOptionViewItem &item, c
     painter.save();
     painter.setClipRect(item.rect, Qt::IntersectClip);
     if (isInParts) {
-        const bool isBright = item.state & QStyle::State_Selected && item.state & QStyle::State_Active;
         const QRect both = place(item.rect.left() + margin, metrics.horizontalAdvance(whole));
         const int width = metrics.horizontalAdvance(before);
         painter.setFont(item.font);
         painter.setPen(behindName(item));
         drawInOwnDirection(painter, both, Qt::AlignVCenter | Qt::AlignLeft | Qt::AlignAbsolute, before);
-        painter.setPen(item.palette.color(isBright ? QPalette::HighlightedText : QPalette::Text));
+        painter.setPen(item.palette.color(QPalette::Text));
         drawInOwnDirection(painter, both.adjusted(width, 0, 1, 0),
                            Qt::AlignVCenter | Qt::AlignLeft | Qt::AlignAbsolute, name);
     }
@@ -300,9 +304,7 @@ void KeyTreeDelegate::paintName(QPainter &painter, QStyleOptionViewItem &item, c
         drawInOwnDirection(painter, place(left, countWidth - gap), Qt::AlignCenter, count);
     }
     if (hasDraft) {
-        const bool isBright = item.state & QStyle::State_Selected && item.state & QStyle::State_Active;
-        item.icon.paint(&painter, place(left + countWidth, dotSize), Qt::AlignCenter,
-                        isBright ? QIcon::Selected : QIcon::Normal);
+        item.icon.paint(&painter, place(left + countWidth, dotSize));
     }
     painter.restore();
 }
@@ -325,10 +327,7 @@ const QIcon &KeyTreeDelegate::draftIcon(const QStyleOptionViewItem &option) cons
         painter.end();
         return pixmap;
     };
-    m_draftIcon = QIcon();
-    m_draftIcon.addPixmap(dot(option.palette.color(QPalette::Link)));
-    m_draftIcon.addPixmap(dot(option.palette.color(QPalette::Active, QPalette::HighlightedText)),
-                          QIcon::Selected);
+    m_draftIcon = QIcon(dot(option.palette.color(QPalette::Link)));
     return m_draftIcon;
 }
 
@@ -336,6 +335,9 @@ QString KeyTreeDelegate::stateText(const QModelIndex &index)
 {
     QStringList parts;
     const bool isDirectory = index.data(KeyTreeModel::IsDirectoryRole).toBool();
+    if (index.data(KeyTreeModel::StagedRole).toInt() == KeyTreeModel::StagedCreation)
+        return isDirectory ? tr("new folder, staged and not written yet")
+                           : tr("new key, staged and not written yet");
     if (isDirectory) {
         const qint64 count = index.data(KeyTreeModel::CountRole).toLongLong();
         parts += count == 1 ? tr("folder with 1 key") : tr("folder with %1 keys").arg(formatNumber(count));

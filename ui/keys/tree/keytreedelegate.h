@@ -26,6 +26,8 @@ public:
 
     /// What the row is and what goes on with it, in words; empty when nothing does.
     [[nodiscard]] static QString stateText(const QModelIndex &index);
+    /// The count and the marks that stand behind the name of a row.
+    [[nodiscard]] static QString textBehindName(const QModelIndex &index);
     /// What a cell shows.
     [[nodiscard]] static QString cellText(const QModelIndex &index);
 

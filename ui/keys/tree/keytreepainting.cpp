@@ -9,7 +9,7 @@
 #include <QPaintEvent>
 #include <QPainter>
 #include <QStyle>
-#include <QStyleOptionFocusRect>
+#include <QStyleOptionViewItem>
 
 namespace etcdscope {
 
@@ -20,7 +20,6 @@ struct KeyTreeView::Row
     QRect area; // as wide as the viewport
     bool isSelected;
     bool isHovered;
-    bool isCurrent;
 };
 
 void KeyTreeView::paintEvent(QPaintEvent *event)
@@ -28,7 +27,6 @@ void KeyTreeView::paintEvent(QPaintEvent *event)
     QPainter painter(viewport());
     const int last = std::min(lineAt(event->rect().bottom()), lineCount() - 1);
     const int hovered = m_hover ? lineAt(m_hover->y()) : -1;
-    const int current = hasFocus() ? lineOf(currentIndex()) : -1;
     for (int line = lineAt(event->rect().top()); line <= last; ++line) {
         const QModelIndex index = indexOnLine(line);
         if (!m_tick.isActive() && index.data(KeyTreeModel::ExpiresRole).toLongLong() != 0)
@@ -37,8 +35,7 @@ void KeyTreeView::paintEvent(QPaintEvent *event)
                            .level = levelOf(index),
                            .area = QRect(0, topOfLine(line), viewport()->width(), m_rowHeight),
                            .isSelected = m_selection->holds(m_model.rowAt(index)),
-                           .isHovered = line == hovered,
-                           .isCurrent = line == current});
+                           .isHovered = line == hovered});
     }
 }
 
@@ -108,18 +105,6 @@ void KeyTreeView::paintRow(QPainter &painter, const Row &row) const
         if (area.width() > 0)
             itemDelegate()->paint(&painter, option, cell);
     }
-
-    if (!row.isCurrent)
-        return;
-    QStyleOptionFocusRect focus;
-    focus.QStyleOption::operator=(option);
-    focus.state = plain | QStyle::State_KeyboardFocusChange;
-    focus.backgroundColor = option.palette.color(row.isSelected ? QPalette::Highlight : QPalette::Window);
-    const int left = showsWholeRow ? 0 : edge + (row.level + 1) * indentation;
-    focus.rect = style()->visualRect(
-        layoutDirection(), viewport()->rect(),
-        QRect(left - m_header->offset(), row.area.top(), m_header->length() - left, row.area.height()));
-    style()->drawPrimitive(QStyle::PE_FrameFocusRect, &focus, &painter, this);
 }
 
 /// From the row's own sign outwards, as far as there is room.

@@ -194,6 +194,7 @@ KeyTarget KeyTreeView::targetAt(const QModelIndex &index) const
     target.count = index.data(KeyTreeModel::CountRole).toLongLong();
     target.isGoing = index.data(KeyTreeModel::GoingRole).toBool();
     target.isExplicit = index.data(KeyTreeModel::IsExplicitRole).toBool();
+    target.isStaged = index.data(KeyTreeModel::StagedRole).toInt() == KeyTreeModel::StagedCreation;
     return target;
 }
 

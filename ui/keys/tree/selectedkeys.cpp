@@ -22,7 +22,8 @@ KeyTarget targetOf(const QModelIndex &index)
             .bytes = index.data(KeyTreeModel::KeyBytesRole).toByteArray(),
             .count = index.data(KeyTreeModel::CountRole).toLongLong(),
             .isGoing = index.data(KeyTreeModel::GoingRole).toBool(),
-            .isExplicit = index.data(KeyTreeModel::IsExplicitRole).toBool()};
+            .isExplicit = index.data(KeyTreeModel::IsExplicitRole).toBool(),
+            .isStaged = index.data(KeyTreeModel::StagedRole).toInt() == KeyTreeModel::StagedCreation};
 }
 
 BulkPart partOf(const KeyTarget &target, char separator)
@@ -35,7 +36,7 @@ BulkPart partOf(const KeyTarget &target, char separator)
 
 SelectedKeys selectionOf(const KeyTarget &target, char separator)
 {
-    if (target.kind == KeyTarget::Kind::None)
+    if (target.kind == KeyTarget::Kind::None || target.isStaged)
         return {};
     return {.parts = {partOf(target, separator)}, .rows = 1, .only = target};
 }
@@ -76,14 +77,18 @@ SelectedKeys selectionOf(const QItemSelection &selection, char separator)
         if (!range.isValid() || range.left() > KeyTreeModel::NameColumn)
             continue; // rows are selected whole
         const QModelIndex first = range.model()->index(range.top(), KeyTreeModel::NameColumn, range.parent());
-        const QModelIndex last = first.siblingAtRow(range.bottom());
-        const int rows = range.height();
+        const auto &model = static_cast<const KeyTreeModel &>(*range.model());
+        const int bottom = std::min(range.bottom(), model.storedRowCount(range.parent()) - 1);
+        const QModelIndex last = first.siblingAtRow(bottom);
+        const int rows = bottom - range.top() + 1;
+        if (rows < 1)
+            continue;
         result.rows += rows;
         if (rows == 1) {
             result.only = targetOf(first);
             result.parts.push_back(partOf(result.only, separator));
         } else if (!range.parent().isValid() && rows <= mostRowsOfRoot) {
-            for (int row = range.top(); row <= range.bottom(); ++row)
+            for (int row = range.top(); row <= bottom; ++row)
                 result.parts.push_back(partOf(targetOf(first.siblingAtRow(row)), separator));
         } else {
             const KeyTarget from = targetOf(first);

@@ -13,7 +13,7 @@ class QItemSelection;
 
 namespace etcdscope {
 
-/// The rows that are selected, as ranges of keys.
+/// The rows that are selected, as ranges of keys. Rows that only the stage has are left out.
 struct SelectedKeys
 {
     std::vector<BulkPart> parts;
