@@ -192,6 +192,18 @@ private slots:
         }
     }
 
+    void revokingAsksInACompactCard()
+    {
+        leaseWithKeys(m_server, 600, {"/card/a", "/card/b"});
+        QVERIFY(w->trigger("view.leases") && w->select("leasesList", "/card/a") &&
+                w->trigger("leases.revoke") && w->select("revokeKeys", "/card/b"));
+        const auto topOf = [this](const char *name) {
+            return w->part(name)->mapTo(&w->window, QPoint()).y();
+        };
+        ETCDSCOPE_SOON(topOf("revokeKeys") > topOf("revokeTitle") &&
+                       topOf("revokeConfirm") - topOf("revokeTitle") < w->window.height() / 3);
+    }
+
     void aDoubleClickConfirmsNothing()
     {
         OtherClient holder(m_server, "lock /job");
