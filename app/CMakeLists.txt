@@ -40,6 +40,12 @@ add_library(
   tabconnections.h
   theme.cpp
   theme.h
+  tour/samplewriter.cpp
+  tour/samplewriter.h
+  tour/tourstop.cpp
+  tour/tourstop.h
+  tour/troublemenu.cpp
+  tour/troublemenu.h
   workoffer.cpp
   workoffer.h
   workshelf.cpp

@@ -11,6 +11,7 @@
 #include "app/tabconnections.h"
 #include "app/workshelf.h"
 #include "core/net/etcdlink.h"
+#include "core/playground/playgroundfolder.h"
 #include "core/session/session.h"
 #include "ui/access/accessworkspace.h"
 #include "ui/changes/changesworkspace.h"
@@ -26,6 +27,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/window/linkprompt.h"
 #include "ui/window/mainwindow.h"
+#include "ui/window/restoredpage.h"
 #include "ui/window/sessionview.h"
 #include "ui/window/startpage.h"
 
@@ -33,6 +35,7 @@
 #include <QDir>
 #include <QSettings>
 #include <QTextStream>
+#include <QThreadPool>
 
 #include <algorithm>
 #include <chrono>
@@ -113,6 +116,7 @@ Application::~Application()
 
 void Application::start()
 {
+    QThreadPool::globalInstance()->start([] { PlaygroundFolder::removeStale(); }); // left by a crash
     if (!m_commandLine.screenshot.isEmpty()) {
         QTimer::singleShot(screenshotPatience + std::chrono::seconds(m_commandLine.screenshotDelay), this,
                            [this] {
@@ -389,10 +393,8 @@ void Application::playgroundReady(std::unique_ptr<Session> &session)
     if (m_restore)
         m_restore->leaveOut(m_playgroundView); // its cluster ends with this program
     if (!m_commandLine.key)
-        connect(m_playground.get(), &PlaygroundLauncher::filled, m_playgroundView, [view = m_playgroundView] {
-            view->restoreWorkspaces(
-                {{QStringLiteral("keys"), KeysWorkspace::stateAt(PlaygroundLauncher::welcomeKey)}});
-        });
+        m_playgroundView->restoreWorkspaces({{QStringLiteral("keys"), KeysWorkspace::stateAt(welcomeKey)}});
+    m_playground->prepareTab(*m_window, *m_playgroundView);
 }
 
 void Application::playgroundFailed(const QString &text, const QString &details)
@@ -437,7 +439,7 @@ std::unique_ptr<Session> Application::makeSession(SessionSettings settings) cons
 
 SessionView *Application::showSession(std::unique_ptr<Session> session, SessionView *replaced)
 {
-    const bool isKept = !m_stateFolder.isEmpty() && !session->snapshot();
+    const bool isKept = !m_stateFolder.isEmpty() && !session->snapshot() && !session->settings().isTemporary;
     // The cache reads its file while the view is made.
     const IndexCache *const cache = isKept ? m_caches->provide(*session) : nullptr;
     RestoredPage *const page = m_restore ? m_restore->pageFor(session->settings()) : nullptr;
@@ -452,10 +454,7 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
     m_tabs->follow(view);
     connect(view, &SessionView::snapshotRequested, m_snapshots.get(), &SnapshotOpener::open);
     if (!m_firstShown && m_commandLine.opensSession()) {
-        const bool waits = m_commandLine.playground;
-        auto *arrival = new Arrival(*view, m_commandLine, waits);
-        if (waits)
-            connect(m_playground.get(), &PlaygroundLauncher::filled, arrival, &Arrival::release);
+        auto *arrival = new Arrival(*view, m_commandLine);
         emit arriving(*view, *arrival);
         if (!m_commandLine.screenshot.isEmpty())
             connect(arrival, &Arrival::arrived, this, [this] {

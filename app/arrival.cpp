@@ -17,9 +17,6 @@ namespace {
 // A view reads a value some moments after its key was selected, and paints it after that.
 constexpr std::chrono::milliseconds quietTime(400);
 
-// What was just written is lit up for a moment; a picture shall not show that of all keys.
-constexpr std::chrono::milliseconds fadeTime(2000);
-
 bool goesOnForEver(const Operation &operation)
 {
     return operation.method.contains("Watch") || operation.method.endsWith("LeaseTimeToLive");
@@ -27,13 +24,12 @@ bool goesOnForEver(const Operation &operation)
 
 } // namespace
 
-Arrival::Arrival(SessionView &view, const CommandLine &commandLine, bool waits)
+Arrival::Arrival(SessionView &view, const CommandLine &commandLine)
     : QObject(&view)
     , m_view(view)
     , m_expand(commandLine.expand)
     , m_expandChildren(commandLine.expandChildren)
     , m_key(commandLine.key)
-    , m_waits(waits)
 {
     m_quiet.setSingleShot(true);
     connect(&m_quiet, &QTimer::timeout, this, [this] {
@@ -47,15 +43,6 @@ Arrival::Arrival(SessionView &view, const CommandLine &commandLine, bool waits)
     connect(&session, &Session::linkAdded, this, &Arrival::followKeys);
     connect(&session, &Session::statusChanged, this, &Arrival::proceed);
     followSession(); // a snapshot is open already
-}
-
-void Arrival::release(Position position)
-{
-    m_needed = position;
-    QTimer::singleShot(fadeTime, this, [this] {
-        m_waits = false;
-        proceed();
-    });
 }
 
 void Arrival::followSession()
@@ -80,7 +67,7 @@ bool Arrival::isThere() const
         return false;
     const LiveFeed &first = session.firstLink()->keys().feed();
     const LiveFeed::State last = session.links().back()->keys().feed().state();
-    return first.state() == LiveFeed::State::Live && first.position() >= m_needed &&
+    return first.state() == LiveFeed::State::Live &&
            (last == LiveFeed::State::Live || last == LiveFeed::State::Failed);
 }
 
@@ -103,7 +90,7 @@ void Arrival::proceed()
     Link *const first = m_view.session().firstLink();
     // Later it would take the selection away from somebody who has begun to work.
     const bool showsKeptKeys = m_key && first && first->keys().feed().isFromCache();
-    if (m_done || m_waits || !(isThere() || showsKeptKeys))
+    if (m_done || !(isThere() || showsKeptKeys))
         return;
     auto *const keys = qobject_cast<KeysWorkspace *>(m_view.workspace("keys"));
     if (!isThere())

@@ -26,12 +26,8 @@ class Arrival final : public QObject
     Q_DISABLE_COPY_MOVE(Arrival)
 
 public:
-    /// `view` becomes the parent. If `waits` is true, nothing happens before release().
-    Arrival(SessionView &view, const CommandLine &commandLine, bool waits);
-
-    /// Call this when data that the session should show has been written. The arrival waits until the session
-    /// shows the data of `position`.
-    void release(Position position);
+    /// `view` becomes the parent.
+    Arrival(SessionView &view, const CommandLine &commandLine);
 
 signals:
     /// Emitted once, when everything is on screen and no request is running.
@@ -50,8 +46,6 @@ private:
     const QList<QByteArray> m_expand;
     const QList<QByteArray> m_expandChildren;
     std::optional<QByteArray> m_key; // until it is opened
-    bool m_waits;
-    Position m_needed;
     bool m_done = false;
     bool m_arrived = false;
     QSet<quint64> m_underWay; // running requests, except watches, which never end

@@ -11,12 +11,16 @@ etcdscope_room(
   playground.h
   playgroundfolder.cpp
   playgroundfolder.h
+  playgroundmember.cpp
+  playgroundmember.h
   oddkeys.cpp
   oddkeys.h
   sampledata.cpp
   sampledata.h
   samplefiles.cpp
   samplefiles.h
+  sampleobjects.cpp
+  sampleobjects.h
   sampleservices.cpp
   sampleservices.h
   sampleticks.cpp

@@ -13,9 +13,10 @@ constexpr qsizetype longest = 8192; // of an answer; etcd's is below 300 bytes
 
 } // namespace
 
-HealthProbe::HealthProbe(quint16 port, QObject *parent)
+HealthProbe::HealthProbe(quint16 port, Port kind, QObject *parent)
     : QObject(parent)
     , m_port(port)
+    , m_kind(kind)
     , m_socket(this)
     , m_timer(this)
 {
@@ -54,14 +55,16 @@ void HealthProbe::ask()
 
 void HealthProbe::sendRequest()
 {
-    m_socket.write("GET /health HTTP/1.1\r\nHost: 127.0.0.1:" + QByteArray::number(m_port) +
+    const QByteArray path = m_kind == Port::Client ? "/health" : "/version";
+    m_socket.write("GET " + path + " HTTP/1.1\r\nHost: 127.0.0.1:" + QByteArray::number(m_port) +
                    "\r\nConnection: close\r\n\r\n");
 }
 
 void HealthProbe::readAnswer()
 {
     m_answer += m_socket.read(longest - m_answer.size());
-    const bool isHealthy = m_answer.startsWith("HTTP/1.1 200") && m_answer.contains("\"health\":\"true\"");
+    const bool isHealthy = m_answer.startsWith("HTTP/1.1 200") &&
+                           (m_kind == Port::Peer || m_answer.contains("\"health\":\"true\""));
     if (!isHealthy)
         return;
     stop();

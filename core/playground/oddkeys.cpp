@@ -24,14 +24,11 @@ QByteArray longKey()
 std::vector<SampleKey> oddKeys()
 {
     return {
-        {"a", "both a key and a folder\n"},
-        {"a-b", "sorts between a and a/\n"},
-        {"a/", "a key that ends in a slash\n"},
-        {"a/b", "a key below another key\n"},
-        {"no-slash-in-front", "keys do not have to start with a slash\n"},
-        {"readme", "not below /odd, because it has no slash\n"},
-        {"/", "only the separator\n"},
-        {"//two//slashes", "two slashes in a row\n"},
+        {"/odd/a", "both a key and a folder\n"},
+        {"/odd/a-b", "sorts between a and a/\n"},
+        {"/odd/a/", "a key that ends in a slash\n"},
+        {"/odd/a/b", "a key below another key\n"},
+        {"/odd//two//slashes", "two slashes in a row\n"},
         {"/odd/empty//segment", "a folder with an empty name\n"},
         {"/odd/trailing", "not the same key as /odd/trailing/\n"},
         {"/odd/trailing/", "not the same key as /odd/trailing\n"},
@@ -60,7 +57,7 @@ std::vector<SampleKey> oddKeys()
         {"/odd/upper", "lower case\n"},
         {"/odd/UPPER", "upper case, a different key\n"},
         {longKey(), "the key has 4,096 bytes\n"},
-        {"\x7f\xff", "almost the last possible key\n"},
+        {"/odd/\xff\xff", "almost the last possible key of this folder\n"},
     };
 }
 

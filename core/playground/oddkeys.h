@@ -5,7 +5,8 @@
 
 namespace etcdscope {
 
-/// Returns keys that often cause trouble in programs. The value of each key says what is odd about it.
+/// Returns keys below /odd/ that often cause trouble in programs. The value of each key says what is odd
+/// about it.
 [[nodiscard]] std::vector<SampleKey> oddKeys();
 
 } // namespace etcdscope

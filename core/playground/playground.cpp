@@ -1,59 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/playground/playground.h"
 
-#include "core/base/childprocess.h"
 #include "core/playground/etcdprogram.h"
 #include "core/playground/healthprobe.h"
 #include "core/playground/loopbackports.h"
 #include "core/playground/playgroundfolder.h"
+#include "core/playground/playgroundmember.h"
 
+#include <QDir>
 #include <QFile>
 #include <QPointer>
-#include <QProcess>
+#include <QRegularExpression>
+#include <QStorageInfo>
+
+#include <algorithm>
 
 namespace etcdscope {
 
 namespace {
 
-constexpr int startTime = 30'000;  // milliseconds until it must be healthy; a slow disk takes its time
-constexpr int stopTime = 3'000;    // for a polite end
-constexpr int disposeTime = 2'000; // for the end of a killed process
-constexpr int launchAttempts = 3;  // another program may take the free ports first
+constexpr int startTime = 30'000; // milliseconds until it must be healthy; a slow disk takes its time
+constexpr int stopTime = 3'000;   // for the end of the killed members
+constexpr int launchAttempts = 3; // another program may take the free ports first
 
-QString logFile(const PlaygroundFolder &folder)
+/// In bytes; -1 = unknown.
+qint64 availableMemory()
 {
-    return folder.path() + QStringLiteral("/etcd.log");
-}
-
-QByteArray lastWords(const PlaygroundFolder &folder)
-{
-    QFile file(logFile(folder));
+    QFile file(QStringLiteral("/proc/meminfo"));
     if (!file.open(QIODevice::ReadOnly))
-        return {};
-    file.seek(qMax<qint64>(0, file.size() - 1000));
-    return file.readAll().trimmed();
-}
-
-QStringList commandLine(const PlaygroundFolder &folder, quint16 clientPort, quint16 peerPort)
-{
-    const QString client = QStringLiteral("http://127.0.0.1:%1").arg(clientPort);
-    const QString peer = QStringLiteral("http://127.0.0.1:%1").arg(peerPort);
-    return {
-        QStringLiteral("--name=playground"),
-        QStringLiteral("--data-dir=") + folder.path() + QStringLiteral("/data"),
-        QStringLiteral("--listen-client-urls=") + client,
-        QStringLiteral("--advertise-client-urls=") + client,
-        QStringLiteral("--listen-peer-urls=") + peer,
-        QStringLiteral("--initial-advertise-peer-urls=") + peer,
-        QStringLiteral("--initial-cluster=playground=") + peer,
-        QStringLiteral("--quota-backend-bytes=%1").arg(256 * 1024 * 1024),
-        // Something changes in it every second, for days if nobody closes the window.
-        QStringLiteral("--auto-compaction-mode=revision"),
-        QStringLiteral("--auto-compaction-retention=10000"),
-        QStringLiteral("--logger=zap"),
-        QStringLiteral("--log-outputs=stderr"),
-        QStringLiteral("--log-level=error"),
-    };
+        return -1;
+    const auto found = QRegularExpression(QStringLiteral(R"(MemAvailable:\s*(\d+) kB)"))
+                           .match(QString::fromLatin1(file.readAll()));
+    return found.hasMatch() ? found.captured(1).toLongLong() * 1024 : -1;
 }
 
 } // namespace
@@ -66,8 +44,6 @@ Playground::Playground(QObject *parent)
     connect(&m_patience, &QTimer::timeout, this, [this] {
         if (m_state == State::Starting)
             fail(QStringLiteral("etcd did not become healthy within %1 s").arg(startTime / 1000));
-        else if (m_process)
-            m_process->kill();
         else
             becomeStopped();
     });
@@ -78,9 +54,23 @@ Playground::~Playground()
     dispose();
 }
 
-QUrl Playground::endpoint() const
+int Playground::affordableMembers()
 {
-    return m_state == State::Running ? QUrl(QStringLiteral("http://127.0.0.1:%1").arg(m_port)) : QUrl();
+    // Each member reserves 122 MiB for its write-ahead log. A full quota takes up to 200 MiB more, on disk
+    // and in memory.
+    constexpr qint64 needed = qint64(1) << 30;
+    const auto isShort = [](qint64 bytes) { return bytes >= 0 && bytes < needed; };
+    return isShort(availableMemory()) || isShort(QStorageInfo(QDir::tempPath()).bytesAvailable()) ? 1 : 3;
+}
+
+QList<const PlaygroundMember *> Playground::members() const
+{
+    QList<const PlaygroundMember *> all;
+    if (m_state != State::Stopping) {
+        for (const auto &member : m_members)
+            all += member.get();
+    }
+    return all;
 }
 
 QString Playground::folder() const
@@ -88,15 +78,11 @@ QString Playground::folder() const
     return m_folder ? m_folder->path() : QString();
 }
 
-qint64 Playground::processId() const
-{
-    return m_process ? m_process->processId() : 0;
-}
-
-void Playground::start()
+void Playground::start(int members)
 {
     if (m_state != State::Stopped)
         return;
+    m_wantedMembers = members;
     m_attempt = 0;
     m_patience.start(startTime);
     QMetaObject::invokeMethod(
@@ -112,84 +98,124 @@ void Playground::start()
 void Playground::launch()
 {
     ++m_attempt;
-    const QString program = findEtcd();
-    if (program.isEmpty())
+    m_members.clear();
+    m_program = findEtcd();
+    if (m_program.isEmpty())
         return fail(QStringLiteral("etcd was not found on PATH"));
     PlaygroundFolder::removeStale();
     m_folder = std::make_unique<PlaygroundFolder>();
     if (!m_folder->isValid())
         return fail(QStringLiteral("no temporary folder could be made"));
-    const std::vector<quint16> ports = freeLoopbackPorts(2);
+    const std::vector<quint16> ports = freeLoopbackPorts(2 * m_wantedMembers);
     if (ports.empty())
         return fail(QStringLiteral("no free port was found on 127.0.0.1"));
 
-    m_port = ports[0];
-    m_process = std::make_unique<QProcess>();
-    m_process->setProcessChannelMode(QProcess::MergedChannels);
-    m_process->setStandardOutputFile(logFile(*m_folder), QIODevice::Append);
-    m_process->setStandardInputFile(QProcess::nullDevice());
-    m_process->setProcessEnvironment(etcdEnvironment());
-    dieWithThisProgram(*m_process);
-    // Queued, so that this object's own signals never come from inside the process or the probe, and whoever
-    // hears them may delete everything. By then they may be the wrong ones.
-    const auto of = [this](const QProcess *process) { return process == m_process.get(); };
-    connect(
-        m_process.get(), &QProcess::finished, this,
-        [this, of, process = m_process.get()] {
-            if (of(process))
-                processEnded();
-        },
-        Qt::QueuedConnection);
-    connect(
-        m_process.get(), &QProcess::errorOccurred, this,
-        [this, of, process = m_process.get()](QProcess::ProcessError error) {
-            if (of(process) && error == QProcess::FailedToStart)
-                fail(process->errorString());
-        },
-        Qt::QueuedConnection);
-    m_process->start(program, commandLine(*m_folder, ports[0], ports[1]));
+    for (size_t i = 0; i < size_t(m_wantedMembers); ++i) {
+        m_members.push_back(std::make_unique<PlaygroundMember>(
+            QStringLiteral("etcd-%1").arg(i + 1), m_folder->path(), ports[2 * i], ports[2 * i + 1]));
+        // Queued, so that this object's own signals never come from inside a member or the probe, and whoever
+        // hears them may delete everything.
+        connect(
+            m_members.back().get(), &PlaygroundMember::ended, this,
+            [this, member = QPointer<PlaygroundMember>(m_members.back().get())] {
+                if (member)
+                    noteEnd(*member);
+            },
+            Qt::QueuedConnection);
+    }
+    takeStep(0);
+}
 
-    m_probe = std::make_unique<HealthProbe>(m_port);
+void Playground::startMember(PlaygroundMember &member)
+{
+    QStringList cluster;
+    for (const auto &one : m_members)
+        cluster += one->name() + u'=' + one->peerUrl().toString();
+    member.start(m_program, cluster.join(u','));
+}
+
+/// First each member is started, then each is asked for its health. A new member asks the others about the
+/// cluster, and waits a second for each that listens but does not answer yet. So members that start one after
+/// the other are ready two seconds earlier than members that start together.
+void Playground::takeStep(size_t step)
+{
+    if (step == 2 * m_members.size()) {
+        m_patience.stop();
+        m_probe.reset();
+        if (setState(State::Running))
+            emit started();
+        return;
+    }
+    PlaygroundMember &member = *m_members[step % m_members.size()];
+    if (step < m_members.size()) {
+        startMember(member);
+        m_probe = std::make_unique<HealthProbe>(quint16(member.peerUrl().port()), HealthProbe::Port::Peer);
+    } else {
+        m_probe = std::make_unique<HealthProbe>(quint16(member.endpoint().port()), HealthProbe::Port::Client);
+    }
     connect(
         m_probe.get(), &HealthProbe::healthy, this,
-        [this, probe = m_probe.get()] {
-            if (probe == m_probe.get())
-                becomeRunning();
+        [this, step, probe = QPointer<HealthProbe>(m_probe.get())] {
+            if (probe)
+                takeStep(step + 1);
         },
         Qt::QueuedConnection);
     m_probe->start();
 }
 
-void Playground::becomeRunning()
+void Playground::stopMember(const PlaygroundMember &member)
 {
-    m_patience.stop();
-    m_probe.reset();
-    if (setState(State::Running))
-        emit started(endpoint());
+    for (const auto &one : m_members) {
+        if (one.get() == &member)
+            one->kill();
+    }
 }
 
-void Playground::processEnded()
+void Playground::startMembers()
 {
-    if (m_state == State::Stopping)
-        return becomeStopped();
-    const QByteArray words = lastWords(*m_folder);
-    if (m_state == State::Starting && m_attempt < launchAttempts && words.contains("address already in use"))
-        return launch();
-    fail(QStringLiteral("etcd ended by itself: %1").arg(QString::fromUtf8(words)));
+    for (const auto &member : m_members) {
+        if (m_state == State::Running && !member->isRunning())
+            startMember(*member);
+    }
 }
 
+bool Playground::isAnyRunning() const
+{
+    return std::ranges::any_of(m_members, [](const auto &member) { return member->isRunning(); });
+}
+
+void Playground::noteEnd(const PlaygroundMember &member)
+{
+    if (m_state == State::Stopping) {
+        if (!isAnyRunning())
+            becomeStopped();
+        return;
+    }
+    const QString words = member.lastWords();
+    if (m_state == State::Starting) {
+        if (m_attempt < launchAttempts && words.contains(QLatin1String("address already in use")))
+            return launch();
+        if (m_wantedMembers > 1) {
+            m_wantedMembers = 1;
+            return launch();
+        }
+    } else if (isAnyRunning() ||
+               std::ranges::any_of(m_members, [](const auto &one) { return one->wasKilled(); })) {
+        emit memberEnded(member);
+        return;
+    }
+    fail(QStringLiteral("etcd ended by itself: %1").arg(words));
+}
+
+/// Nothing is worth a clean end, and a leader would first spend seconds on handing over.
 void Playground::stop()
 {
     if (m_state == State::Stopped || m_state == State::Stopping)
         return;
     m_probe.reset();
-    if (m_process && m_process->state() != QProcess::NotRunning) {
-        m_patience.start(stopTime);
-        m_process->terminate();
-    } else {
-        m_process.reset(); // an end still on its way is forgotten
-        m_patience.start(0);
-    }
+    m_patience.start(isAnyRunning() ? stopTime : 0);
+    for (const auto &member : m_members)
+        member->kill();
     setState(State::Stopping);
 }
 
@@ -223,14 +249,9 @@ void Playground::dispose()
 {
     m_patience.stop();
     m_probe.reset();
-    if (m_process) {
-        m_process->disconnect(this);
-        if (m_process->state() != QProcess::NotRunning) {
-            m_process->kill();
-            m_process->waitForFinished(disposeTime);
-        }
-        m_process.reset();
-    }
+    for (const auto &member : m_members)
+        member->kill(); // all at once, before the first is waited for
+    m_members.clear();
     m_folder.reset();
 }
 

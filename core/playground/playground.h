@@ -3,26 +3,27 @@
 
 #include "core/base/error.h"
 
+#include <QList>
 #include <QObject>
 #include <QTimer>
 #include <QUrl>
 
 #include <memory>
-
-class QProcess;
+#include <vector>
 
 namespace etcdscope {
 
 class HealthProbe;
 class PlaygroundFolder;
+class PlaygroundMember;
 
-/// A private etcd for trying things out: one member on free loopback ports, with its data in a temporary
-/// folder. Destroying the Playground ends etcd and removes the folder. etcd also ends if this program crashes
-/// (see dieWithThisProgram()), and the next start() removes the folder.
+/// A private etcd cluster for trying things out, on free loopback ports, with its data in a temporary folder.
+/// Destroying the Playground ends the members and removes the folder. The members also end if this program
+/// crashes (see dieWithThisProgram()), and the next start() removes the folder.
 ///
-/// Starting takes about a second. All signals but stateChanged() are emitted from the event loop, and their
-/// slots may delete this object. The Playground starts empty. Others write the sample data (sampledata.h)
-/// through the store, like any other keys.
+/// Starting takes about half a second. All signals but stateChanged() are emitted from the event loop, and
+/// their slots may delete this object. The Playground starts empty. Others write the sample data
+/// (sampledata.h) through the store, like any other keys.
 class Playground final : public QObject
 {
     Q_OBJECT
@@ -38,44 +39,56 @@ public:
     Q_ENUM(State)
 
     explicit Playground(QObject *parent = nullptr);
-    /// Kills etcd and removes the folder. Blocks for some milliseconds, at worst two seconds.
+    /// Kills the members and removes the folder. Blocks for some milliseconds, at worst for seconds.
     ~Playground() override;
 
-    /// Starts etcd. Ends with started() or failed(). Does nothing unless the state is Stopped.
-    void start();
+    /// Returns 3, or 1 if this computer has little free memory or little room in its temporary folder.
+    [[nodiscard]] static int affordableMembers();
 
-    /// Asks etcd to end, and kills it after three seconds. Ends with stopped(). Does nothing if the state is
-    /// Stopped.
+    /// Starts this many members, or one if several cannot be started. Ends with started() or failed(). Does
+    /// nothing unless the state is Stopped.
+    void start(int members = 1);
+    /// Kills the members. Ends with stopped(). Does nothing if the state is Stopped.
     void stop();
 
+    /// Kills one of members(), and keeps its data. memberEnded() follows.
+    void stopMember(const PlaygroundMember &member);
+    /// While Running, starts the members again that have ended.
+    void startMembers();
+
     [[nodiscard]] State state() const { return m_state; }
-    [[nodiscard]] QUrl endpoint() const;    ///< http://127.0.0.1:port while Running, otherwise empty
-    [[nodiscard]] QString folder() const;   ///< empty while Stopped
-    [[nodiscard]] qint64 processId() const; ///< of etcd; 0 when it is not running
+    /// All members, also those that have ended; none unless Starting or Running.
+    [[nodiscard]] QList<const PlaygroundMember *> members() const;
+    [[nodiscard]] QString folder() const; ///< empty while Stopped
 
 signals:
     void stateChanged(etcdscope::Playground::State state);
-    void started(const QUrl &endpoint);
-    /// etcd could not be started, or has ended by itself. The error is of kind Local, and its detail has
-    /// etcd's last output. The state is Stopped, and the folder is removed.
+    void started();
+    /// A member has ended while the state is Running, by stopMember() or by itself.
+    void memberEnded(const etcdscope::PlaygroundMember &member);
+    /// etcd could not be started, or all members have ended by themselves. The error is of kind Local, and
+    /// its detail has etcd's last output. The state is Stopped, and the folder is removed.
     void failed(const etcdscope::Error &error);
     void stopped();
 
 private:
     bool setState(State state);
     void launch();
-    void becomeRunning();
+    void startMember(PlaygroundMember &member);
+    void takeStep(size_t step);
     void becomeStopped();
-    void processEnded();
+    void noteEnd(const PlaygroundMember &member);
+    [[nodiscard]] bool isAnyRunning() const;
     void fail(const QString &detail);
     void dispose();
 
     State m_state = State::Stopped;
+    QString m_program;
     std::unique_ptr<PlaygroundFolder> m_folder;
-    std::unique_ptr<QProcess> m_process;
+    std::vector<std::unique_ptr<PlaygroundMember>> m_members;
     std::unique_ptr<HealthProbe> m_probe;
     QTimer m_patience;
-    quint16 m_port = 0;
+    int m_wantedMembers = 1;
     int m_attempt = 0;
 };
 

@@ -41,6 +41,7 @@ struct SessionSettings
     QUuid profile = {};        ///< null = opened by its address, without a profile
     bool isFromOthers = false; ///< as Profile::isFromOthers
     bool loadsKeys = true;     ///< false = opening only asks for the status of the cluster
+    bool isTemporary = false;  ///< the cluster is deleted when the session ends, so nothing of it is kept
 };
 
 } // namespace etcdscope

@@ -126,6 +126,8 @@ ClosingLoss ClosingLoss::of(const QList<SessionView *> &views)
 {
     ClosingLoss loss;
     for (SessionView *view : views) {
+        if (view->session().settings().isTemporary)
+            continue; // saving or releasing would keep nothing
         int unsaved = 0;
         int claims = 0;
         int leases = 0;

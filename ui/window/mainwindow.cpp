@@ -20,6 +20,7 @@
 
 #include <QActionGroup>
 #include <QApplication>
+#include <QBoxLayout>
 #include <QCloseEvent>
 #include <QMenuBar>
 #include <QScreen>
@@ -49,7 +50,8 @@ MainWindow::MainWindow(QSettings &settings, std::vector<WorkspaceSpec> workspace
     , m_settings(settings)
     , m_workspaces(std::move(workspaces))
     , m_tabs(new SessionTabs(this))
-    , m_lock(new LockButton(m_tabs))
+    , m_corner(new QWidget(m_tabs))
+    , m_lock(new LockButton(m_corner))
     , m_palette(nullptr)
 {
     installAccessibility();
@@ -236,9 +238,22 @@ void MainWindow::buildTabs()
     m_tabs->setDocumentMode(true);
     m_tabs->setMovable(true);
     m_tabs->setElideMode(Qt::ElideMiddle);
-    m_tabs->setCornerWidget(m_lock, Qt::TopRightCorner);
+    auto *const corner = new QHBoxLayout(m_corner);
+    corner->setContentsMargins(0, 0, 0, 0);
+    corner->addWidget(m_lock);
+    m_tabs->setCornerWidget(m_corner, Qt::TopRightCorner);
     setCentralWidget(m_tabs);
     connect(m_tabs, &QTabWidget::currentChanged, this, &MainWindow::tabChanged);
+}
+
+void MainWindow::addCornerButton(QWidget &button, const SessionView &view)
+{
+    static_cast<QBoxLayout *>(m_corner->layout())->insertWidget(0, &button);
+    setTabOrder(m_lock, &button);
+    setTabOrder(&button, m_lock);
+    const auto follow = [this, &button, shown = &view] { button.setVisible(currentSession() == shown); };
+    connect(this, &MainWindow::tabsChanged, &button, follow);
+    follow();
 }
 
 void MainWindow::requestPlayground()

@@ -66,6 +66,8 @@ public:
     [[nodiscard]] SessionView *currentSession() const;
     [[nodiscard]] QList<SessionView *> sessions() const;
     void bringToFront(SessionView *view);
+    /// Shows `button` beside the tabs while `view` is in front. The window becomes its parent.
+    void addCornerButton(QWidget &button, const SessionView &view);
     /// Lets the command palette find these things too. `finder` is borrowed and must outlive the window.
     void addFinder(Finder *finder) { m_finders.append(finder); }
     /// Asks the user whether unsaved edits may be lost, operations ended and locks released. Calls `proceed`
@@ -139,6 +141,7 @@ private:
     const std::vector<WorkspaceSpec> m_workspaces;
     ActionRegistry m_actions;
     SessionTabs *m_tabs;
+    QWidget *m_corner;  // beside the tabs
     LockButton *m_lock; // for the session in front
     CommandPalette *m_palette;
     QList<Finder *> m_finders;

@@ -235,6 +235,7 @@ void SessionView::setKept(bool kept)
     m_connecting->setEditable(kept);
     ActionRegistry::setUnavailableIf(
         m_keep, {{m_session->snapshot() != nullptr, tr("A snapshot cannot be saved as a connection.")},
+                 {m_session->settings().isTemporary, tr("The playground ends with its tab.")},
                  {kept, tr("This connection is already saved.")}});
     updateNow();
 }

@@ -85,6 +85,8 @@ protected:
     void putOddOnes() const
     {
         put(oddKeys());
+        for (const char *key : {"a", "a-b", "a/", "a/b", "/", "//two//slashes", "\x7f\xff"})
+            put({{key, "at the top"}});
         QByteArray everyByte;
         for (int byte = 0; byte < 256; ++byte)
             everyByte += char(byte);

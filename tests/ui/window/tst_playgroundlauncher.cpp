@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/playgroundlauncher.h"
+#include "core/playground/playgroundmember.h"
 #include "core/session/session.h"
 #include "tests/support/etcdserver.h"
 
@@ -28,6 +29,12 @@ bool runs(qint64 process)
     return ::kill(pid_t(process), 0) == 0;
 }
 
+qint64 etcdOf(const PlaygroundLauncher &launcher)
+{
+    const QList<const PlaygroundMember *> members = launcher.playground().members();
+    return members.isEmpty() ? 0 : members.first()->processId();
+}
+
 } // namespace
 
 void TestPlaygroundLauncher::saysHowToGetAnEtcd()
@@ -36,7 +43,7 @@ void TestPlaygroundLauncher::saysHowToGetAnEtcd()
     qputenv("PATH", "/nowhere");
     PlaygroundLauncher launcher;
     QSignalSpy failed(&launcher, &PlaygroundLauncher::failed);
-    launcher.start();
+    launcher.start(1);
     qputenv("PATH", path);
     QCOMPARE(failed.size(), 1);
     QVERIFY(failed[0][0].toString().contains(QStringLiteral("etcd-server")));
@@ -46,23 +53,26 @@ void TestPlaygroundLauncher::saysHowToGetAnEtcd()
 void TestPlaygroundLauncher::fillsAndLivesAndEndsWithItsSession()
 {
     PlaygroundLauncher launcher;
-    QSignalSpy filled(&launcher, &PlaygroundLauncher::filled);
     QSignalSpy failed(&launcher, &PlaygroundLauncher::failed);
     std::unique_ptr<Session> session;
     connect(&launcher, &PlaygroundLauncher::ready, this,
             [&session](std::unique_ptr<Session> &offered) { session = std::move(offered); });
-    launcher.start();
+    launcher.start(1);
     QVERIFY(launcher.isStarting());
     QTRY_VERIFY_WITH_TIMEOUT(session, 20'000);
-    const qint64 etcd = launcher.etcdProcess();
+    const qint64 etcd = etcdOf(launcher);
     QVERIFY(etcd > 0 && runs(etcd));
     session->open();
-    QTRY_COMPARE_WITH_TIMEOUT(filled.size(), 1, 20'000);
-    KeyIndex &index = session->firstLink()->keys().index();
-    const Position position = filled[0][0].value<Position>();
-    QTRY_VERIFY(session->firstLink()->keys().feed().position() >= position);
-    QVERIFY(index.keyCount() > 5000);
-    QVERIFY(index.find("/welcome.txt"));
+    QTRY_VERIFY_WITH_TIMEOUT(
+        session->firstLink() && session->firstLink()->keys().feed().state() == LiveFeed::State::Live, 20'000);
+    KeySpace &keys = session->firstLink()->keys();
+    const Position position = keys.feed().position();
+    QVERIFY(keys.index().keyCount() > 5000);
+    QByteArray welcome;
+    const auto reading = keys.store().get(welcomeKey).then(this, [&welcome](const Result<ReadResult> &read) {
+        welcome = read && read->entry ? read->entry->value : QByteArray();
+    });
+    QTRY_VERIFY(welcome.contains("only one member"));
     QTRY_VERIFY(session->firstLink()->keys().feed().position() > position); // something changes every second
     session.reset();
     QTRY_VERIFY(!runs(etcd));
@@ -75,9 +85,9 @@ void TestPlaygroundLauncher::cancelGivesUpSilently()
     QSignalSpy failed(&launcher, &PlaygroundLauncher::failed);
     bool isReady = false;
     connect(&launcher, &PlaygroundLauncher::ready, this, [&isReady] { isReady = true; });
-    launcher.start();
-    QTRY_VERIFY(launcher.etcdProcess() > 0);
-    const qint64 etcd = launcher.etcdProcess();
+    launcher.start(1);
+    QTRY_VERIFY(etcdOf(launcher) > 0);
+    const qint64 etcd = etcdOf(launcher);
     launcher.cancel();
     QTRY_VERIFY(!runs(etcd));
     QVERIFY(!isReady);
@@ -88,8 +98,8 @@ void TestPlaygroundLauncher::sessionNobodyTakesEndsIt()
 {
     PlaygroundLauncher launcher;
     qint64 etcd = 0;
-    connect(&launcher, &PlaygroundLauncher::ready, this, [&] { etcd = launcher.etcdProcess(); });
-    launcher.start();
+    connect(&launcher, &PlaygroundLauncher::ready, this, [&] { etcd = etcdOf(launcher); });
+    launcher.start(1);
     QTRY_VERIFY_WITH_TIMEOUT(etcd > 0, 20'000);
     QTRY_VERIFY(!runs(etcd));
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/childprocess.h"
 #include "core/playground/etcdprogram.h"
+#include "core/playground/healthprobe.h"
 #include "core/playground/playground.h"
 #include "core/playground/playgroundfolder.h"
+#include "core/playground/playgroundmember.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"
@@ -17,6 +19,7 @@
 #include <QTcpSocket>
 #include <QTest>
 
+#include <algorithm>
 #include <csignal>
 #include <memory>
 
@@ -40,6 +43,8 @@ private slots:
     void withoutEtcdOnPathItFails();
     void brokenEtcdFailsWithItsWords();
     void etcdThatDiesIsReported();
+    void oneMemberIfSeveralCannotStart();
+    void memberThatDiesLeavesTheOthersAndComesBack();
     void optionsFromTheEnvironmentDoNotReachIt();
     void mayBeDeletedInItsSlots();
     void diesWithAKilledOwner();
@@ -63,6 +68,11 @@ bool isAlive(qint64 process)
         return false;
     const QByteArray line = status.readAll();
     return line.mid(line.lastIndexOf(')') + 2, 1) != "Z";
+}
+
+qint64 firstProcess(const Playground &playground)
+{
+    return playground.members().isEmpty() ? 0 : playground.members().first()->processId();
 }
 
 } // namespace
@@ -111,10 +121,9 @@ void TestPlayground::startsAndItsEndpointAnswers()
     QTRY_COMPARE_WITH_TIMEOUT(started.size(), 1, startTime);
     QCOMPARE(playground.state(), Playground::State::Running);
     QCOMPARE(states.size(), 2);
-    const QUrl endpoint = playground.endpoint();
-    QCOMPARE(started.first().first().toUrl(), endpoint);
+    const QUrl endpoint = playground.members().first()->endpoint();
     QCOMPARE(endpoint.host(), QStringLiteral("127.0.0.1"));
-    QVERIFY(isAlive(playground.processId()));
+    QVERIFY(isAlive(firstProcess(playground)));
 
     QTcpSocket socket;
     socket.connectToHost(QHostAddress::LocalHost, quint16(endpoint.port()));
@@ -150,11 +159,11 @@ void TestPlayground::stopEndsEtcdAndRemovesTheFolder()
     playground.stop();
     playground.start();
     QTRY_COMPARE_WITH_TIMEOUT(started.size(), 1, startTime);
-    const qint64 process = playground.processId();
+    const qint64 process = firstProcess(playground);
     playground.stop();
     playground.stop();
     QCOMPARE(playground.state(), Playground::State::Stopping);
-    QCOMPARE(playground.endpoint(), QUrl());
+    QVERIFY(playground.members().isEmpty());
     QTRY_COMPARE_WITH_TIMEOUT(stopped.size(), 1, 10'000);
     QCOMPARE(playground.state(), Playground::State::Stopped);
     QVERIFY(!isAlive(process));
@@ -169,8 +178,8 @@ void TestPlayground::stopWhileStarting()
     QSignalSpy started(&playground, &Playground::started);
     QSignalSpy stopped(&playground, &Playground::stopped);
     playground.start();
-    QTRY_VERIFY(playground.processId() > 0);
-    const qint64 process = playground.processId();
+    QTRY_VERIFY(firstProcess(playground) > 0);
+    const qint64 process = firstProcess(playground);
     playground.stop();
     QTRY_COMPARE_WITH_TIMEOUT(stopped.size(), 1, 10'000);
     QCOMPARE(started.size(), 0);
@@ -216,7 +225,7 @@ void TestPlayground::destructionEndsEtcdAndRemovesTheFolder()
     QSignalSpy started(playground.get(), &Playground::started);
     playground->start();
     QTRY_COMPARE_WITH_TIMEOUT(started.size(), 1, startTime);
-    const qint64 process = playground->processId();
+    const qint64 process = firstProcess(*playground);
     QElapsedTimer clock;
     clock.start();
     playground.reset();
@@ -264,10 +273,54 @@ void TestPlayground::etcdThatDiesIsReported()
     QSignalSpy failed(&playground, &Playground::failed);
     playground.start();
     QTRY_COMPARE_WITH_TIMEOUT(started.size(), 1, startTime);
-    ::kill(pid_t(playground.processId()), SIGKILL);
+    ::kill(pid_t(firstProcess(playground)), SIGKILL);
     QTRY_COMPARE(failed.size(), 1);
     QCOMPARE(playground.state(), Playground::State::Stopped);
     QCOMPARE(folders(), QStringList());
+}
+
+void TestPlayground::oneMemberIfSeveralCannotStart()
+{
+    ETCDSCOPE_NEEDS_ETCD();
+    const QTemporaryDir programs;
+    QFile program(programs.filePath(QStringLiteral("etcd")));
+    QVERIFY(program.open(QIODevice::WriteOnly));
+    program.write("#!/bin/sh\n[ \"$1\" = --name=etcd-1 ] || exit 1\nexec '" + QFile::encodeName(findEtcd()) +
+                  "' \"$@\"\n");
+    program.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    program.close();
+    qputenv("PATH", QByteArray(QFile::encodeName(programs.path()) + ':' + m_path));
+    Playground playground;
+    playground.start(3);
+    QTRY_COMPARE_WITH_TIMEOUT(playground.state(), Playground::State::Running, startTime);
+    QCOMPARE(playground.members().size(), 1);
+    QCOMPARE(folders().size(), 1);
+}
+
+void TestPlayground::memberThatDiesLeavesTheOthersAndComesBack()
+{
+    ETCDSCOPE_NEEDS_ETCD();
+    Playground playground;
+    QString ended;
+    connect(&playground, &Playground::memberEnded, this,
+            [&ended](const PlaygroundMember &member) { ended = member.name(); });
+    QElapsedTimer clock;
+    clock.start();
+    playground.start(3);
+    QTRY_COMPARE_WITH_TIMEOUT(playground.state(), Playground::State::Running, startTime);
+    reportTime("start three members", clock.elapsed(), 1'500);
+    QCOMPARE(playground.members().size(), 3);
+    const PlaygroundMember &member = *playground.members().last();
+    ::kill(pid_t(member.processId()), SIGKILL);
+    QTRY_COMPARE(ended, member.name());
+    QCOMPARE(playground.state(), Playground::State::Running);
+    QVERIFY(!member.isRunning() && !member.wasKilled());
+
+    playground.startMembers();
+    HealthProbe probe(quint16(member.endpoint().port()), HealthProbe::Port::Client);
+    QSignalSpy healthy(&probe, &HealthProbe::healthy);
+    probe.start();
+    QTRY_COMPARE_WITH_TIMEOUT(healthy.size(), 1, startTime);
 }
 
 void TestPlayground::optionsFromTheEnvironmentDoNotReachIt()
@@ -318,15 +371,18 @@ void TestPlayground::diesWithAKilledOwner()
     owner.start(QStringLiteral(PLAYGROUND_OWNER), QStringList());
     QTRY_VERIFY_WITH_TIMEOUT(owner.canReadLine(), startTime);
     const QByteArrayList words = owner.readLine().trimmed().split(' ');
-    QCOMPARE(words.size(), 2);
-    const qint64 etcd = words[0].toLongLong();
-    const QString folder = QString::fromUtf8(words[1]);
-    QVERIFY(isAlive(etcd));
+    QCOMPARE(words.size(), 4);
+    const auto alive = [&words] {
+        return int(std::ranges::count_if(words.first(3),
+                                         [](const QByteArray &id) { return isAlive(id.toLongLong()); }));
+    };
+    const QString folder = QString::fromUtf8(words.last());
+    QCOMPARE(alive(), 3);
     QVERIFY(QFileInfo::exists(folder));
     QCOMPARE(PlaygroundFolder::removeStale(), 0); // its owner lives
 
     ::kill(pid_t(owner.processId()), SIGKILL);
-    QTRY_VERIFY(!isAlive(etcd));
+    QTRY_COMPARE(alive(), 0);
     QTRY_COMPARE(owner.state(), QProcess::NotRunning);
     QCOMPARE(PlaygroundFolder::removeStale(), 1);
     QVERIFY(!QFileInfo::exists(folder));

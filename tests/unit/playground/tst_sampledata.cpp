@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/playground/oddkeys.h"
 #include "core/playground/sampledata.h"
 #include "core/playground/sampleservices.h"
 #include "core/playground/sampleticks.h"
@@ -24,6 +25,7 @@ private slots:
     void holdsEveryKind_data();
     void holdsEveryKind();
     void flatDirectoryHasFiveThousandKeys();
+    void odditiesKeepToTheirFolder();
     void leasesAreFew();
     void ticksAreTheSameEveryTimeAndNameNoKeyTwice();
     void ticksLeaveNoHeapBehind();
@@ -106,10 +108,13 @@ void TestSampleData::holdsEveryKind_data()
     row("Kubernetes", "/registry/configmaps/shop/storefront", QByteArray("k8s\0", 4));
     row("all bytes", "/binary/all-256-bytes", QByteArray("\0\1\2\3", 4));
     row("empty value", "/binary/empty", "");
-    row("no leading slash", "no-slash-in-front", "");
-    row("key and directory", "a", "");
-    row("in the directory", "a/b", "");
-    row("doubled slash", "//two//slashes", "");
+    row("Latin-1", "/binary/menu.latin1.txt", "Tee des Tages: Gr\xfcner Drache, 4 Euro\n");
+    row("certificate", "/config/security/shop.crt", "-----BEGIN CERTIFICATE-----");
+    row("JWT", "/config/security/checkout.jwt", "eyJ");
+    row("Secret", "/registry/secrets/shop/database", QByteArray("k8s\0\n", 5));
+    row("key and directory", "/odd/a", "");
+    row("in the directory", "/odd/a/b", "");
+    row("doubled slash", "/odd//two//slashes", "");
     row("empty segment", "/odd/empty//segment", "");
     row("NUL", QByteArray("/odd/nul\0in the middle", 22), "");
     row("not UTF-8", "/odd/not-utf8/\xff\xfe\x80", "");
@@ -133,6 +138,11 @@ void TestSampleData::flatDirectoryHasFiveThousandKeys()
     QCOMPARE(below(keys, "/metrics/series/"), seriesCount);
     QCOMPARE(below(keys, "/services/"), serviceInstances);
     QVERIFY(std::ranges::any_of(keys, [](const SampleKey &key) { return key.key.size() == 4096; }));
+}
+
+void TestSampleData::odditiesKeepToTheirFolder()
+{
+    QCOMPARE(below(oddKeys(), "/odd/"), qsizetype(oddKeys().size()));
 }
 
 void TestSampleData::leasesAreFew()

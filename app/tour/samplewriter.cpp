@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/tour/samplewriter.h"
+
+#include "core/base/foreachcall.h"
+#include "core/playground/sampleticks.h"
+#include "core/store/lockrecipe.h"
+
+#include <QSet>
+
+#include <chrono>
+#include <functional>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+using WriterSteps = std::vector<std::function<Call<void>()>>;
+
+constexpr std::chrono::seconds tickInterval(1);
+constexpr std::chrono::seconds clientInterval(5);
+constexpr int fillAttempts = 5; // a busy computer may cause an election
+constexpr size_t batchesAtOnce = 8;
+
+// Well below what etcd takes in one request, so that one write does not hold up the others.
+constexpr qsizetype batchBytes = 256 * 1024;
+
+} // namespace
+
+SampleWriter::SampleWriter(const EndpointSet &endpoints, const std::vector<TourStop> &stops)
+    : m_session({.name = {}, .endpoints = endpoints, .keepWork = false, .loadsKeys = false})
+{
+    for (const TourStop &stop : stops) {
+        m_keys.insert(m_keys.end(), stop.keys.begin(), stop.keys.end());
+        m_v2Keys.insert(m_v2Keys.end(), stop.v2Keys.begin(), stop.v2Keys.end());
+        m_accounts.insert(m_accounts.end(), stop.accounts.begin(), stop.accounts.end());
+        for (const SampleClient &client : stop.clients)
+            m_clients.push_back({client});
+    }
+    m_tick.setInterval(tickInterval);
+    connect(&m_tick, &QTimer::timeout, this, &SampleWriter::tick);
+    m_clientTurn.setInterval(clientInterval);
+    connect(&m_clientTurn, &QTimer::timeout, this, [this] {
+        if (!m_runningClients.isActive())
+            m_runningClients =
+                runClients().then(this, [](const Result<void> &) {}); // the next turn tries again
+    });
+    for (const auto signal : {&Session::opened, &Session::statusChanged})
+        connect(&m_session, signal, this, &SampleWriter::startFilling, Qt::QueuedConnection);
+    m_session.open();
+}
+
+SampleWriter::~SampleWriter()
+{
+    m_session.disconnect(this);
+}
+
+/// Waits until it is known whether the server has the v2 API.
+void SampleWriter::startFilling()
+{
+    if (m_session.firstLink() && !m_session.isLookingForMore() && !std::exchange(m_hasStarted, true))
+        fill(1);
+}
+
+void SampleWriter::fill(int attempt)
+{
+    const WriterSteps lanes{
+        [this] {
+            return inSequence(this, {[this] { return grantFor(m_keys); }, [this] { return writeKeys(); }});
+        },
+        [this] { return writeV2Keys(); }, [this] { return writeAccounts(); },
+        [this] { return runClients(); }};
+    m_writing = forEachCall(lanes.size(), lanes.size(), this, [lanes](size_t lane) { return lanes[lane](); });
+    m_writing.then(this, [this, attempt](const Result<void> &written) {
+        if (written) {
+            m_keys = {};
+            m_tick.start();
+            m_clientTurn.start();
+            tick();
+            emit filled();
+        } else if (written.error().mayPass() && attempt < fillAttempts) {
+            QTimer::singleShot(tickInterval, this, [this, attempt] { fill(attempt + 1); });
+        } else {
+            emit failed(written.error());
+        }
+    });
+}
+
+Call<void> SampleWriter::grantFor(const std::vector<SampleKey> &samples)
+{
+    QSet<int> durations;
+    WriterSteps grants;
+    for (const SampleKey &sample : samples) {
+        const int seconds = sample.leaseSeconds;
+        if (seconds == 0 || durations.contains(seconds) || !m_leases.value(seconds).ends.hasExpired())
+            continue;
+        durations.insert(seconds);
+        grants.emplace_back([this, seconds] {
+            return withoutValue(link().leases()->grant(seconds), [this, seconds](const LeaseState &lease) {
+                m_leases.insert(seconds, {lease.id, QDeadlineTimer((seconds - 1) * 1000)});
+            });
+        });
+    }
+    return inSequence(this, grants);
+}
+
+/// Round n writes version n of each key. The batches of one round are sent side by side.
+Call<void> SampleWriter::writeKeys()
+{
+    const auto maxSteps = size_t(link().keys().store().features().transactionLimit);
+    std::vector<std::vector<Transaction>> rounds;
+    QHash<QByteArray, size_t> versions;
+    qsizetype bytes = 0;
+    for (const SampleKey &sample : m_keys) {
+        const size_t round = versions[sample.key]++;
+        if (round == rounds.size())
+            rounds.emplace_back();
+        std::vector<Transaction> &batches = rounds[round];
+        if (batches.empty() || batches.back().success.size() == maxSteps || bytes >= batchBytes) {
+            batches.emplace_back();
+            bytes = 0;
+        }
+        batches.back().success.push_back(putStep(sample));
+        bytes += sample.key.size() + sample.value.size();
+    }
+    const size_t count = rounds.size();
+    return forEachCall(count, 1, this, [this, rounds = std::move(rounds)](size_t round) {
+        return forEachCall(rounds[round].size(), batchesAtOnce, this,
+                           [this, batches = rounds[round]](size_t batch) {
+                               return withoutValue(link().keys().store().commit(batches[batch]));
+                           });
+    });
+}
+
+Call<void> SampleWriter::writeV2Keys()
+{
+    Link *const v2 = m_session.links().back();
+    return forEachCall(v2->api() == Api::V2 ? m_v2Keys.size() : 0, 1, this, [this, v2](size_t index) {
+        Transaction put;
+        put.success.emplace_back(PutStep{
+            .key = m_v2Keys[index].key, .value = m_v2Keys[index].value, .timeToLive = TimeToLive::none()});
+        return withoutValue(v2->keys().store().commit(put));
+    });
+}
+
+Call<void> SampleWriter::writeAccounts()
+{
+    return forEachCall(m_accounts.size(), 1, this, [this](size_t index) {
+        return link().access()->change(m_accounts[index]).transform([](const Result<void> &changed) {
+            // An earlier attempt may have come this far.
+            return !changed && changed.error().kind == ErrorKind::AlreadyExists ? Result<void>() : changed;
+        });
+    });
+}
+
+/// A client that has just found its lease gone sits out this turn, so that another one takes its keys.
+Call<void> SampleWriter::runClients()
+{
+    return forEachCall(m_clients.size(), 1, this, [this](size_t index) {
+        Client &client = m_clients[index];
+        return inSequence(this, {[this, &client] { return keepLease(client); },
+                                 [this, &client] { return createKeys(client); }});
+    });
+}
+
+Call<void> SampleWriter::keepLease(Client &client)
+{
+    Leases &leases = *link().leases();
+    if (client.lease == 0)
+        return withoutValue(leases.grant(client.sample.leaseSeconds),
+                            [&client](const LeaseState &lease) { client.lease = lease.id; });
+    return leases.renew(client.lease).transform([&client](const Result<LeaseState> &renewed) -> Result<void> {
+        if (!renewed && renewed.error().kind != ErrorKind::NotFound)
+            return renewed.error();
+        if (!renewed)
+            client.lease = 0;
+        return {};
+    });
+}
+
+Call<void> SampleWriter::createKeys(const Client &client)
+{
+    return forEachCall(
+        client.lease == 0 ? 0 : client.sample.keys.size(), 1, this, [this, &client](size_t index) {
+            const SampleClient::Key &sample = client.sample.keys[index];
+            const QByteArray key = sample.isQueue ? etcdLockKey(sample.name, client.lease) : sample.name;
+            Transaction create;
+            create.conditions.push_back(Condition::absent(key));
+            create.success.emplace_back(
+                PutStep{.key = key, .value = sample.value, .lease = LeaseChoice::attach(client.lease)});
+            // A full cluster refuses this, but the other clients still have to renew their leases.
+            return link().keys().store().commit(create).transform(
+                [](const Result<TransactionResult> &created) {
+                    return created || created.error().kind == ErrorKind::NoSpace
+                               ? Result<void>()
+                               : Result<void>(created.error());
+                });
+        });
+}
+
+void SampleWriter::tick()
+{
+    if (m_writing.isActive())
+        return; // etcd is slow or away; what it missed is not made up for
+    const SampleTick now = sampleTick(m_second);
+    const auto commit = [this, now] {
+        Transaction change;
+        for (const SampleKey &put : now.puts)
+            change.success.push_back(putStep(put));
+        for (const QByteArray &key : now.deletes)
+            change.success.emplace_back(RemoveStep{.range = KeyRange::single(key)});
+        return withoutValue(link().keys().store().commit(change));
+    };
+    m_writing = inSequence(this, {[this, now] { return grantFor(now.puts); }, commit});
+    m_writing.then(this, [this](const Result<void> &written) {
+        if (written) {
+            ++m_second;
+            emit ticked();
+        } else if (written.error().kind == ErrorKind::NotFound) { // the user has revoked a lease
+            m_leases.clear();
+        } else if (written.error().kind == ErrorKind::Unauthenticated && m_session.user().isEmpty()) {
+            // The user has turned authentication on.
+            m_session.setLogin(
+                {.user = QString::fromLatin1(rootName), .password = QLatin1String(samplePassword)});
+        }
+    });
+}
+
+Step SampleWriter::putStep(const SampleKey &sample) const
+{
+    const qint64 lease = m_leases.value(sample.leaseSeconds).id;
+    return PutStep{.key = sample.key,
+                   .value = sample.value,
+                   .lease = lease ? LeaseChoice::attach(lease) : LeaseChoice::detach()};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/tour/tourstop.h"
+#include "core/base/call.h"
+#include "core/net/endpointset.h"
+#include "core/session/session.h"
+
+#include <QDeadlineTimer>
+#include <QHash>
+#include <QObject>
+#include <QTimer>
+
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+/// Writes everything that the playground writes: the data of the tour, a few changes every second, and the
+/// keys of the sample clients. It has a session of its own. So the user's tab logs none of these requests,
+/// and its read-only switch does not stop them. Destroying the writer ends all of it.
+class SampleWriter final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(SampleWriter)
+
+public:
+    /// Starts at once. filled() or failed() follows.
+    SampleWriter(const EndpointSet &endpoints, const std::vector<TourStop> &stops);
+    ~SampleWriter() override;
+
+    /// For other requests that are not the user's. Only after filled().
+    [[nodiscard]] Link &link() const { return *m_session.firstLink(); }
+
+signals:
+    /// The data of all stops is written.
+    void filled();
+    void failed(const etcdscope::Error &error);
+    /// The cluster has taken the changes of a second.
+    void ticked();
+
+private:
+    struct Client
+    {
+        SampleClient sample;
+        qint64 lease = 0; ///< 0 = none
+    };
+    struct SharedLease
+    {
+        qint64 id = 0;
+        QDeadlineTimer ends;
+    };
+
+    void startFilling();
+    void fill(int attempt);
+    [[nodiscard]] Call<void> grantFor(const std::vector<SampleKey> &samples);
+    [[nodiscard]] Call<void> writeKeys();
+    [[nodiscard]] Call<void> writeV2Keys();
+    [[nodiscard]] Call<void> writeAccounts();
+    [[nodiscard]] Call<void> runClients();
+    [[nodiscard]] Call<void> keepLease(Client &client);
+    [[nodiscard]] Call<void> createKeys(const Client &client);
+    void tick();
+    [[nodiscard]] Step putStep(const SampleKey &sample) const;
+
+    Session m_session;
+    std::vector<SampleKey> m_keys;
+    std::vector<SampleKey> m_v2Keys;
+    AccountChanges m_accounts;
+    std::vector<Client> m_clients;
+    QHash<int, SharedLease> m_leases; // by SampleKey::leaseSeconds
+    bool m_hasStarted = false;
+    qint64 m_second = 0;
+    QTimer m_tick;
+    QTimer m_clientTurn;
+    Call<void> m_writing;
+    Call<void> m_runningClients;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/tour/tourstop.h"
+
+#include "core/base/chained.h"
+#include "core/session/link.h"
+#include "ui/watch/watchworkspace.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+struct Tour
+{
+    Q_DECLARE_TR_FUNCTIONS(Tour)
+};
+
+TourStop keysStop()
+{
+    std::vector<SampleKey> keys = sampleData();
+    SampleKey &limits = *std::ranges::find(keys, QByteArray("/config/payments/limits.json"), &SampleKey::key);
+    const SampleKey newest = limits;
+    const SampleKey older{limits.key, limits.value.replace("\"refundDays\": 30", "\"refundDays\": 14")};
+    limits.value.replace("\"perDay\": 10000.00", "\"perDay\": 5000.00");
+    keys.insert(keys.end(), {older, newest});
+    return {.workspace = "keys",
+            .title = Tour::tr("Keys"),
+            .hint = Tour::tr("Open /config/payments/limits.json. Change a number and\n"
+                             "press Ctrl+S. Ctrl+H shows the older versions."),
+            .keys = std::move(keys),
+            .v2Keys = {{"/old-shop/motto", "Tea first"},
+                       {"/old-shop/database/host", "db.shop.example"},
+                       {"/old-shop/database/port", "5432"}}};
+}
+
+TourStop watchStop()
+{
+    return {.workspace = "watch",
+            .title = Tour::tr("Watch"),
+            .hint = Tour::tr("A watch on /live/ is running. Select an event to see\n"
+                             "what has changed."),
+            .prepare = [](Workspace &workspace, Link &link) {
+                static_cast<WatchWorkspace &>(workspace).watch(link, {.range = KeyRange::prefix("/live/")});
+            }};
+}
+
+/// Two database servers, as Patroni keeps them.
+TourStop leasesStop()
+{
+    const auto server = [](const QByteArray &name) {
+        return SampleClient{
+            30,
+            {{"/service/shop-db/members/" + name,
+              R"({"conn_url":"postgres://)" + name + R"(.shop.example:5432/postgres","state":"running"})"},
+             {"/service/shop-db/leader", name}}};
+    };
+    return {.workspace = "leases",
+            .title = Tour::tr("Leases"),
+            .hint = Tour::tr("Revoke the lease of /service/shop-db/leader. Within\n"
+                             "seconds, the other database server takes over."),
+            .keys = {{"/service/shop-db/config", R"({"ttl":30,"loop_wait":5,"retry_timeout":10})"},
+                     {"/service/shop-db/initialize", "7342118906512384021"}},
+            .clients = {server("db-1"), server("db-2")}};
+}
+
+TourStop locksStop()
+{
+    const SampleClient reporter{60, {{.name = "/locks/nightly-report", .isQueue = true}}};
+    const auto candidate = [](const QByteArray &name) {
+        return SampleClient{60, {{.name = "/elections/checkout", .value = name, .isQueue = true}}};
+    };
+    return {.workspace = "locks",
+            .title = Tour::tr("Locks"),
+            .hint = Tour::tr("Break the lock /locks/nightly-report. The next client\n"
+                             "in the queue gets it."),
+            .clients = {reporter, reporter, reporter, candidate("checkout-2"), candidate("checkout-1")}};
+}
+
+TourStop changesStop()
+{
+    const auto stage = [](Workspace &workspace, Link &link) {
+        KeySpace &keys = link.keys();
+        letFinish(keys.store().get("/config/features/new-checkout.json"), &workspace,
+                  [&keys](const Result<ReadResult> &read) {
+                      if (!read || !read->entry)
+                          return;
+                      const QByteArray value =
+                          QByteArray(read->entry->value).replace("\"percent\":25", "\"percent\":50");
+                      keys.stage().restore({sharedChange({.write = Write::save(*read->entry, value)})});
+                  });
+    };
+    return {.workspace = "changes",
+            .title = Tour::tr("Changes"),
+            .hint = Tour::tr("One change is staged. Apply it, then undo it."),
+            .prepare = stage};
+}
+
+TourStop clusterStop()
+{
+    return {.workspace = "cluster",
+            .title = Tour::tr("Cluster"),
+            .hint = Tour::tr("Click Cause Trouble at the top right. Stop the leader or\n"
+                             "fill the quota, then practise the recovery.")};
+}
+
+TourStop accessStop()
+{
+    using enum AccountChange::Kind;
+    AccountChanges changes;
+    const auto addUser = [&changes](const QByteArray &user, const QByteArray &role) {
+        changes.push_back({.kind = AddRole, .role = role});
+        changes.push_back({.kind = AddUser, .user = user, .password = QLatin1String(samplePassword)});
+        changes.push_back({.kind = GrantRole, .user = user, .role = role});
+    };
+    addUser(rootName, rootName);
+    for (const auto &[user, role, prefix, writes] :
+         {std::tuple{"alice", "payments", "/config/payments/", true},
+          std::tuple{"bruno", "shop", "/config/shop/", true},
+          std::tuple{"chiyo", "audit", "/config/", false}}) {
+        addUser(user, role);
+        changes.push_back(
+            {.kind = SetPermission, .role = role, .permission = {KeyRange::prefix(prefix), true, writes}});
+    }
+    return {.workspace = "access",
+            .title = Tour::tr("Access"),
+            .hint = Tour::tr("Select alice, and see what she may do to /config/shop/.\n"
+                             "The password of every user is “%1”.")
+                        .arg(QLatin1String(samplePassword)),
+            .accounts = std::move(changes)};
+}
+
+TourStop transferStop()
+{
+    return {.workspace = "transfer",
+            .title = Tour::tr("Transfer"),
+            .hint = Tour::tr("Under Differences, compare /config/features/ with\n"
+                             "/staging/features/."),
+            .keys = {{"/staging/features/answer", "42"},
+                     {"/staging/features/free-samples", "true"},
+                     {"/staging/features/gift-wrap", "true"},
+                     {"/staging/features/maintenance-mode", "true"},
+                     {"/staging/features/new-checkout.json",
+                      R"({"enabled":true,"percent":100,"owner":"till","since":"2024-02-12"})"}}};
+}
+
+TourStop logStop()
+{
+    return {.workspace = "log",
+            .title = Tour::tr("Log"),
+            .hint = Tour::tr("Select one of your requests, and copy it as a command.")};
+}
+
+} // namespace
+
+std::vector<TourStop> tourStops()
+{
+    return {keysStop(),    watchStop(),  leasesStop(),   locksStop(), changesStop(),
+            clusterStop(), accessStop(), transferStop(), logStop()};
+}
+
+QString welcomeText(const std::vector<TourStop> &stops, int members)
+{
+    QString text = Tour::tr("Welcome to the playground.\n"
+                            "\n"
+                            "This is a real etcd cluster on your computer. Break what\n"
+                            "you like: closing the tab deletes it.\n");
+    if (members == 1)
+        text += Tour::tr("It has only one member, because this computer has too\n"
+                         "little free memory or disk space for three.\n");
+    for (const TourStop &stop : stops)
+        text += u'\n' + stop.title + QString(u'\n' + stop.hint).replace(u'\n', QLatin1String("\n  ")) + u'\n';
+    return text + u'\n' +
+           Tour::tr("More to see in the keys of the tea shop Kettle & Fox:\n"
+                    "  /config     many formats, a certificate and a JWT\n"
+                    "  /binary     an image, and other values that are not text\n"
+                    "  /services   select a folder to see it as a table\n"
+                    "  /metrics    a folder with 5,000 keys\n"
+                    "  /registry   Kubernetes objects, with a Secret\n"
+                    "  /odd        unusual names\n"
+                    "The first rows of the tree are a typed table and its index.\n");
+}
+
+} // namespace etcdscope

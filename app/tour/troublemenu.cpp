@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/tour/troublemenu.h"
+
+#include "app/tour/samplewriter.h"
+#include "core/base/foreachcall.h"
+#include "core/playground/playground.h"
+#include "core/playground/playgroundmember.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/window/mainwindow.h"
+#include "ui/window/messagestack.h"
+#include "ui/window/sessionview.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/errortext.h"
+
+#include <QAction>
+#include <QMenu>
+#include <QStringList>
+#include <QToolButton>
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+// Topics of messages.
+constexpr char leaderTopic[] = "playground.leader";
+constexpr char membersTopic[] = "playground.members";
+constexpr char quotaTopic[] = "playground.quota";
+
+constexpr char ballastKey[] = "/reports/ballast";
+constexpr qsizetype ballastBytes = 1024 * 1024;
+
+} // namespace
+
+TroubleMenu::TroubleMenu(MainWindow &window, SessionView &view, Playground &playground, SampleWriter &writer)
+    : m_view(view)
+    , m_playground(playground)
+    , m_writer(writer)
+{
+    using Effect = ActionRegistry::Effect;
+    const auto add = [&](const char *id, const QString &text, Effect effect, void (TroubleMenu::*act)()) {
+        QAction *const action = window.actions().add(
+            &view, {.id = id, .text = text, .group = tr("Cause Trouble"), .effect = effect});
+        connect(action, &QAction::triggered, this, act);
+        return action;
+    };
+    m_stopLeader =
+        add("playground.stopLeader", tr("Stop the &Leader"), Effect::Writes, &TroubleMenu::stopLeader);
+    m_startMembers = add("playground.startMembers", tr("&Start Stopped Members"), Effect::Local,
+                         &TroubleMenu::startMembers);
+    m_fillQuota = add("playground.fillQuota", tr("Fill the &Quota"), Effect::Writes, &TroubleMenu::fillQuota);
+    addButton(window);
+    connect(&playground, &Playground::memberEnded, this, &TroubleMenu::showEnded);
+    connect(&playground, &Playground::stateChanged, this, &TroubleMenu::updateActions);
+    connect(&writer, &SampleWriter::ticked, this, [this] {
+        m_view.messages().dismiss(leaderTopic);
+        if (std::exchange(m_isFull, false))
+            m_view.messages().dismiss(quotaTopic);
+        updateActions();
+    });
+    updateActions();
+    emit view.actionsChanged();
+}
+
+TroubleMenu::~TroubleMenu()
+{
+    delete m_button;
+}
+
+void TroubleMenu::addButton(MainWindow &window)
+{
+    m_button = new QToolButton;
+    m_button->setObjectName(QStringLiteral("playground.trouble"));
+    m_button->setText(tr("Cause Trouble"));
+    m_button->setAccessibleName(m_button->text());
+    m_button->setToolTip(tr("Breaks the playground, so that you can practise the recovery"));
+    m_button->setIcon(glyphIcon(Glyph::Playground));
+    m_button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_button->setAutoRaise(true);
+    m_button->setFocusPolicy(Qt::TabFocus);
+    m_button->setPopupMode(QToolButton::InstantPopup);
+    auto *const menu = new QMenu(m_button);
+    menu->setAccessibleName(m_button->text());
+    menu->setToolTipsVisible(true); // they say why something is not available
+    menu->addActions({m_stopLeader, m_startMembers, m_fillQuota});
+    m_button->setMenu(menu);
+    window.addCornerButton(*m_button, m_view);
+}
+
+/// Each member is asked about itself, because the others may still name a leader that is gone.
+void TroubleMenu::stopLeader()
+{
+    const QList<const PlaygroundMember *> members = m_playground.members();
+    const auto leader = std::make_shared<QPointer<const PlaygroundMember>>();
+    const auto ask = [this, members, leader](size_t index) {
+        const QPointer<const PlaygroundMember> member = members[qsizetype(index)];
+        if (!member->isRunning())
+            return answered<void>({});
+        return m_writer.link()
+            .maintenance()
+            ->status(member->endpoint())
+            .transform([member, leader](const Result<MemberStatus> &status) {
+                if (status && status->leaderId == status->memberId)
+                    *leader = member;
+                return Result<void>();
+            });
+    };
+    m_findingLeader = forEachCall(size_t(members.size()), size_t(members.size()), this, ask);
+    m_findingLeader.then(this, [this, leader](const Result<void> &) {
+        if (*leader)
+            m_playground.stopMember(**leader);
+        else
+            m_view.messages().show(leaderTopic,
+                                   {.severity = MessageBar::Severity::Warning,
+                                    .text = tr("No member was stopped: none says that it leads.")});
+        updateActions();
+    });
+    updateActions();
+}
+
+void TroubleMenu::showEnded(const PlaygroundMember &member)
+{
+    QStringList stopped;
+    for (const PlaygroundMember *one : m_playground.members()) {
+        if (!one->isRunning())
+            stopped += one->name();
+    }
+    updateActions();
+    if (stopped.isEmpty())
+        return;
+    m_view.messages().show(membersTopic,
+                           {.severity = MessageBar::Severity::Warning,
+                            .text = !member.wasKilled() ? tr("%1 has ended by itself.").arg(member.name())
+                                    : stopped.size() == 1
+                                        ? tr("You have stopped the leader, %1.").arg(member.name())
+                                        : tr("These members are stopped: %1.").arg(stopped.join(u", ")),
+                            .details = member.wasKilled() ? QString() : member.lastWords(),
+                            .buttons = {{tr("Start Again"), QStringLiteral("playground.startAgain"),
+                                         [action = m_startMembers] { action->trigger(); }}}});
+}
+
+void TroubleMenu::startMembers()
+{
+    m_playground.startMembers();
+    m_view.messages().dismiss(membersTopic);
+    m_view.messages().dismiss(leaderTopic);
+    updateActions();
+}
+
+/// One key is overwritten again and again. So its history fills the database, and compaction and
+/// defragmentation are enough to make room.
+void TroubleMenu::fillQuota()
+{
+    Transaction put;
+    put.success.emplace_back(
+        PutStep{.key = ballastKey, .value = QByteArray(ballastBytes, '\0'), .lease = LeaseChoice::detach()});
+    const auto write = [this, put](size_t) {
+        return m_writer.link().keys().store().commit(put).transform(
+            [](const Result<TransactionResult> &written) {
+                // The load may cause an election.
+                return written || written.error().mayHaveHappened() ? Result<void>()
+                                                                    : Result<void>(written.error());
+            });
+    };
+    // Twice the quota, because etcd learns the size of its database with a delay.
+    m_filling = forEachCall(size_t(2 * PlaygroundMember::quota / ballastBytes), 1, this, write);
+    m_filling.then(this, [this](const Result<void> &outcome) { showFilled(outcome); });
+    m_view.messages().show(quotaTopic, {.text = tr("Filling the database…")});
+    updateActions();
+}
+
+void TroubleMenu::showFilled(const Result<void> &outcome)
+{
+    m_isFull = !outcome && outcome.error().kind == ErrorKind::NoSpace;
+    if (m_isFull) {
+        m_view.messages().show(
+            quotaTopic,
+            {.severity = MessageBar::Severity::Warning,
+             .text = tr("Old versions of %1 have filled the quota.").arg(QLatin1String(ballastKey)),
+             .buttons = {{tr("Show What Helps"), QStringLiteral("playground.showFindings"),
+                          [view = &m_view] { view->showFindings(); }}}});
+    } else {
+        m_view.messages().show(
+            quotaTopic,
+            {.severity = MessageBar::Severity::Error,
+             .text = outcome ? tr("The quota was not reached. Try again.")
+                             : tr("The quota could not be filled. %1").arg(errorText(outcome.error())),
+             .details = outcome ? QString() : outcome.error().toString()});
+    }
+    updateActions();
+}
+
+void TroubleMenu::updateActions()
+{
+    const QList<const PlaygroundMember *> members = m_playground.members();
+    const auto running = std::ranges::count_if(members, &PlaygroundMember::isRunning);
+    const std::pair isGone{members.isEmpty(), tr("The playground's etcd has stopped.")};
+    const std::pair hasNoQuorum{2 * running <= members.size(), tr("Start the stopped members first.")};
+    const std::pair isFilling{m_filling.isActive(), tr("Filling the database…")};
+    ActionRegistry::setUnavailableIf(
+        m_stopLeader,
+        {isGone, hasNoQuorum, isFilling, {m_findingLeader.isActive(), tr("Looking for the leader…")}});
+    ActionRegistry::setUnavailableIf(m_startMembers,
+                                     {isGone, {running == members.size(), tr("All members are running.")}});
+    ActionRegistry::setUnavailableIf(
+        m_fillQuota, {isGone, hasNoQuorum, isFilling, {m_isFull, tr("The quota is full already.")}});
+}
+
+} // namespace etcdscope

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QObject>
+#include <QProcess>
+#include <QString>
+#include <QUrl>
+
+namespace etcdscope {
+
+/// One etcd process of a Playground, which owns it. Destroying the member kills the process and waits for its
+/// end, at worst two seconds.
+class PlaygroundMember final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(PlaygroundMember)
+
+public:
+    /// The most bytes of the database. It is small, so that it can be filled in a few seconds.
+    static constexpr qint64 quota = 64 * 1024 * 1024;
+
+    /// The member keeps its data and its log in `folder`, under its name.
+    PlaygroundMember(QString name, const QString &folder, quint16 clientPort, quint16 peerPort);
+    ~PlaygroundMember() override;
+
+    /// `cluster` is etcd's --initial-cluster. A member that has run before goes on with its data.
+    void start(const QString &program, const QString &cluster);
+    /// Ends the process as a crash would. ended() follows.
+    void kill();
+
+    [[nodiscard]] const QString &name() const { return m_name; }
+    [[nodiscard]] const QUrl &endpoint() const { return m_endpoint; }
+    [[nodiscard]] const QUrl &peerUrl() const { return m_peerUrl; }
+    /// True from start() until the process has ended.
+    [[nodiscard]] bool isRunning() const { return m_process.state() != QProcess::NotRunning; }
+    /// Whether kill() was called after the last start().
+    [[nodiscard]] bool wasKilled() const { return m_wasKilled; }
+    [[nodiscard]] qint64 processId() const { return m_process.processId(); } ///< 0 when it is not running
+    /// The end of etcd's output, or why the program could not be started.
+    [[nodiscard]] QString lastWords() const;
+
+signals:
+    /// The process has ended, or could not be started. A slot must not delete the member.
+    void ended();
+
+private:
+    const QString m_name;
+    const QString m_dataFolder;
+    const QString m_logFile;
+    const QUrl m_endpoint;
+    const QUrl m_peerUrl;
+    QProcess m_process;
+    bool m_wasKilled = false;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/tour/tourstop.h"
+#include "core/preferences/preferences.h"
+#include "core/session/session.h"
+#include "core/tables/slots.h"
+#include "tests/support/etcdserver.h"
+#include "tests/support/timing.h"
+#include "tests/ui/window/programrun.h"
+#include "ui/watch/watchworkspace.h"
+#include "ui/window/sessionview.h"
+
+#include <QAbstractButton>
+#include <QAction>
+#include <QApplication>
+#include <QDir>
+#include <QDirIterator>
+#include <QElapsedTimer>
+#include <QFile>
+#include <QPointer>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// All functions use the same playground, because three members take their time.
+class TestTour : public QObject
+{
+    Q_OBJECT
+
+    static constexpr int patience = 60'000;
+
+private slots:
+    void initTestCase()
+    {
+        QVERIFY(QDir(m_temporary.path()).mkdir(u"etcdscope-playground-0-killed"_s));
+        qputenv("TMPDIR", QFile::encodeName(m_temporary.path()));
+        m_run = std::make_unique<ProgramRun>(m_state);
+    }
+
+    void startRemovesWhatAKilledProgramLeft() { QTRY_COMPARE(playgroundFolders(), QStringList()); }
+
+    void opensWithAStopForEachWorkspace()
+    {
+        QVERIFY(!m_run->window->findChild<QObject *>(u"playground.trouble"_s));
+        QElapsedTimer clock;
+        clock.start();
+        emit m_run->window->playgroundRequested();
+        QTRY_VERIFY_WITH_TIMEOUT(m_run->window->currentSession(), patience);
+        m_view = m_run->window->currentSession();
+        connect(&m_view->session().network(), &NetworkAccess::operationStarted, this,
+                [this](const Operation &operation) { m_loggedWrites += operation.mutates ? 1 : 0; });
+        QTRY_VERIFY_WITH_TIMEOUT(m_view->session().firstLink() && keys().index().find(welcomeKey), patience);
+        reportTime("open the playground", clock.elapsed(), 3'000);
+
+        const std::vector<TourStop> stops = tourStops();
+        QTRY_COMPARE_WITH_TIMEOUT(size_t(m_view->workspaces().size()), stops.size(), patience);
+        const QString welcome = QString::fromUtf8(read(welcomeKey).value);
+        for (const TourStop &stop : stops) {
+            QVERIFY(m_view->workspace(stop.workspace));
+            QVERIFY(welcome.contains(m_view->workspace(stop.workspace)->title() + u"\n  "_s +
+                                     stop.hint.first(10)));
+        }
+        QCOMPARE(answerOf(link().members()->list())->size(), size_t(3));
+    }
+
+    void watchRunsAndTheWriterIsNotLogged()
+    {
+        const auto *watch = qobject_cast<WatchWorkspace *>(m_view->workspace("watch"));
+        QTRY_VERIFY_WITH_TIMEOUT(watch->log().end() > 5, patience);
+        QCOMPARE(m_loggedWrites, 0);
+    }
+
+    void hasWhatTheHintsName()
+    {
+        QTRY_COMPARE(m_view->workspace("changes")->badge(), 1);
+        const Entry limits = read("/config/payments/limits.json");
+        QVERIFY(limits.version >= 3 && limits.value.contains("\"refundDays\": 30"));
+        QCOMPARE(keysBelow("/locks/nightly-report/"), 3);
+        QCOMPARE(keysBelow("/elections/checkout/"), 2);
+        QCOMPARE(answerOf(link().access()->read({}))->rolesOf("alice"), QByteArrayList{"payments"});
+        const auto indexes = answerOf(findIndexes(keys()));
+        QVERIFY(indexes->size() == 1 && indexes->first().field);
+        if (EtcdServer::hasV2())
+            QTRY_VERIFY(m_view->session().links().back()->keys().index().find("/old-shop/motto"));
+    }
+
+    void anotherServerTakesOverARevokedLease()
+    {
+        const QByteArray key = "/service/shop-db/leader";
+        const Entry leader = read(key);
+        QCOMPARE(leader.value, "db-1");
+        QVERIFY(answerOf(link().leases()->revoke(leader.lease.idIfKnown())).ok());
+        QTRY_COMPARE_WITH_TIMEOUT(read(key).value, "db-2", patience);
+    }
+
+    void troubleIsOfferedInThisTabAlone()
+    {
+        QVERIFY(visible("playground.trouble"));
+        m_run->window->showStartPage();
+        QVERIFY(!visible("playground.trouble"));
+        m_run->window->bringToFront(m_view);
+        QVERIFY(visible("playground.trouble"));
+    }
+
+    void leaderStopsAndComesBack()
+    {
+        QVERIFY(!action("playground.startMembers")->isEnabled());
+        QTRY_VERIFY_WITH_TIMEOUT(leader() != 0, patience);
+        const quint64 former = leader();
+        action("playground.stopLeader")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(m_run->said().contains(u"You have stopped the leader"), patience);
+        QTRY_VERIFY_WITH_TIMEOUT(leader() != 0 && leader() != former, patience);
+        QCOMPARE(answering(), 2);
+        QVERIFY(click("playground.startAgain"));
+        QTRY_COMPARE_WITH_TIMEOUT(answering(), 3, patience);
+        QVERIFY(!m_run->said().contains(u"stopped"));
+    }
+
+    void adviceEndsTheFullQuota()
+    {
+        action("playground.fillQuota")->trigger();
+        QVERIFY(click("playground.showFindings"));
+        QTRY_VERIFY_WITH_TIMEOUT(!answerOf(link().maintenance()->alarms())->empty(), patience);
+        QTRY_VERIFY_WITH_TIMEOUT(m_view->summary().alert.isAlarm, patience);
+        QTRY_VERIFY_WITH_TIMEOUT(action("maintenance.recover")->isEnabled(), patience);
+        action("maintenance.recover")->trigger();
+        QVERIFY(click("planConfirm"));
+        QTRY_VERIFY_WITH_TIMEOUT(action("playground.fillQuota")->isEnabled(), patience);
+        QVERIFY(answerOf(link().maintenance()->alarms())->empty());
+        QVERIFY(!m_run->said().contains(u"filled the quota"));
+    }
+
+    void closesWithoutAQuestionAndLeavesNothing()
+    {
+        keys().preferences().setFavourite(welcomeKey, true);
+        QCOMPARE(playgroundFolders().size(), 1);
+        m_run->window->findChild<QAction *>(u"file.closeTab"_s)->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(!m_view, patience);
+        QVERIFY(!m_run->window->findChild<QObject *>(u"playground.trouble"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(playgroundFolders(), QStringList(), patience);
+        m_run.reset();
+        for (QDirIterator files(m_state.path(), QDir::Files, QDirIterator::Subdirectories);
+             files.hasNext();) {
+            QFile file(files.next());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            const QByteArray bytes = file.readAll();
+            QVERIFY2(!file.fileName().contains(u"address-") && !bytes.contains("127.0.0.1") &&
+                         !bytes.contains("/live/"),
+                     qPrintable(file.fileName()));
+        }
+    }
+
+    void cleanupTestCase() { m_run.reset(); }
+
+private:
+    template<class T> Result<T> answerOf(Call<T> call)
+    {
+        std::optional<Result<T>> answer;
+        call.then(this, [&answer](const Result<T> &result) { answer = result; });
+        if (!QTest::qWaitFor([&answer] { return answer.has_value(); }, patience))
+            return Error::local(u"no answer"_s);
+        return *answer;
+    }
+
+    [[nodiscard]] Link &link() const { return *m_view->session().firstLink(); }
+    [[nodiscard]] KeySpace &keys() const { return link().keys(); }
+
+    Entry read(const QByteArray &key)
+    {
+        const Result<ReadResult> answer = answerOf(keys().store().get(key));
+        return answer ? answer->entry.value_or(Entry()) : Entry();
+    }
+
+    int keysBelow(const QByteArray &prefix)
+    {
+        Transaction reading;
+        reading.success.emplace_back(ReadStep{.range = KeyRange::prefix(prefix)});
+        const Result<TransactionResult> answer = answerOf(keys().store().commit(reading));
+        return answer ? int(answer->steps.front().entries.size()) : -1;
+    }
+
+    quint64 leader()
+    {
+        const Result<MemberStatus> status = answerOf(link().maintenance()->status());
+        return status ? status->leaderId : 0;
+    }
+
+    int answering()
+    {
+        return int(
+            std::ranges::count_if(m_view->session().settings().endpoints.urls(), [this](const QUrl &url) {
+                return answerOf(link().maintenance()->status(url)).ok();
+            }));
+    }
+
+    [[nodiscard]] QAction *action(const char *id) const
+    {
+        return m_view->findChild<QAction *>(QLatin1String(id));
+    }
+
+    [[nodiscard]] QAbstractButton *visible(const char *name) const
+    {
+        const auto all = m_run->window->findChildren<QAbstractButton *>(QLatin1String(name));
+        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
+        return found == all.end() ? nullptr : *found;
+    }
+
+    [[nodiscard]] bool click(const char *name) const
+    {
+        const bool isThere =
+            QTest::qWaitFor([&] { return visible(name) && visible(name)->isEnabled(); }, patience);
+        if (isThere)
+            visible(name)->click();
+        return isThere;
+    }
+
+    [[nodiscard]] QStringList playgroundFolders() const
+    {
+        return QDir(m_temporary.path()).entryList({u"etcdscope-playground-*"_s}, QDir::Dirs);
+    }
+
+    QTemporaryDir m_temporary;
+    QTemporaryDir m_state;
+    std::unique_ptr<ProgramRun> m_run;
+    QPointer<SessionView> m_view;
+    int m_loggedWrites = 0; // transactions of the tab that change keys
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestTour, QApplication)
+#include "tst_tour.moc"
