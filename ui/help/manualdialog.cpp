@@ -32,6 +32,8 @@ ManualDialog::ManualDialog(const QString &path, QWidget *parent)
     m_search->setObjectName(QStringLiteral("manual.search"));
     m_search->setAccessibleName(tr("Search the manual"));
     m_search->setPlaceholderText(tr("Search the manual"));
+    m_search->showFindShortcut();
+    m_chapters->setFrameShape(QFrame::NoFrame);
     m_chapters->setObjectName(QStringLiteral("manual.chapters"));
     m_chapters->setAccessibleName(tr("Chapters"));
     m_page->setObjectName(QStringLiteral("manual.page"));

@@ -5,6 +5,7 @@
 #include "core/models/operationlogmodel.h"
 #include "ui/log/operationtext.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/listhabits.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
@@ -52,7 +53,7 @@ QVariant LogFilterModel::data(const QModelIndex &index, int role) const
         return plainToolTip(toolTip(index).toString());
     case Qt::TextAlignmentRole:
         if (index.column() == Column::Revision || index.column() == Column::Duration)
-            return QVariant(Qt::AlignRight | Qt::AlignVCenter);
+            return numberAlignment;
         return {};
     case Qt::FontRole:
         return index.column() == Column::Key ? QVariant(monospaceFont()) : QVariant();
@@ -73,7 +74,7 @@ QVariant LogFilterModel::headerData(int section, Qt::Orientation orientation, in
         return {};
     if (role == Qt::TextAlignmentRole) {
         const bool number = section == Column::Revision || section == Column::Duration;
-        return QVariant((number ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+        return number ? numberAlignment : int(Qt::AlignLeft) | int(Qt::AlignVCenter);
     }
     if (role != Qt::DisplayRole)
         return {};

@@ -5,6 +5,7 @@
 #include "ui/log/logfiltermodel.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/listhabits.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/workspace.h"
@@ -83,6 +84,7 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
     m_filter->setAccessibleName(tr("Filter requests"));
     m_filter->setPlaceholderText(tr("Filter requests"));
     m_filter->setMaximumWidth(320);
+    m_filter->showFindShortcut();
     connect(m_filter, &QLineEdit::textChanged, m_filtered, &LogFilterModel::setText);
     connect(m_filter, &FilterField::listRequested, this, &LogPanel::focusFirst);
     connect(m_filter, &FilterField::left, this, &LogPanel::focusFirst);
@@ -197,6 +199,7 @@ void LogPanel::buildTable()
     columns->resizeSection(OperationLogModel::Revision, width(QStringLiteral("10,000,000")));
     columns->resizeSection(OperationLogModel::Duration, width(QStringLiteral("1,000 ms x")));
     columns->resizeSection(OperationLogModel::Result, width(QStringLiteral("refused: read-only xx")));
+    keepNumbersWhole(*m_table, *columns);
 
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
         updateDetails();
