@@ -9,6 +9,14 @@ add_library(
   cacheshelf.h
   commandline.cpp
   commandline.h
+  filekind.cpp
+  filekind.h
+  fileopener.cpp
+  fileopener.h
+  healthchecks.cpp
+  healthchecks.h
+  healthstore.cpp
+  healthstore.h
   language.cpp
   language.h
   measure/keyspart.h
@@ -30,12 +38,14 @@ add_library(
   program.h
   programdialogs.cpp
   programdialogs.h
+  recentfiles.cpp
+  recentfiles.h
   rememberedtabs.cpp
   rememberedtabs.h
   sessionrestore.cpp
   sessionrestore.h
-  snapshotopener.cpp
-  snapshotopener.h
+  startlist.cpp
+  startlist.h
   tabconnections.cpp
   tabconnections.h
   theme.cpp
@@ -46,6 +56,8 @@ add_library(
   tour/tourstop.h
   tour/troublemenu.cpp
   tour/troublemenu.h
+  waitingwork.cpp
+  waitingwork.h
   workoffer.cpp
   workoffer.h
   workshelf.cpp
@@ -65,6 +77,7 @@ target_link_libraries(
           etcdscope_tunnel
           etcdscope_profiles
           etcdscope_session
+          etcdscope_diagnosis
           etcdscope_keychain
           etcdscope_playground
           etcdscope_models

@@ -3,15 +3,17 @@
 
 #include "app/arrival.h"
 #include "app/cacheshelf.h"
+#include "app/fileopener.h"
 #include "app/playgroundlauncher.h"
 #include "app/profileservices.h"
 #include "app/programdialogs.h"
 #include "app/sessionrestore.h"
-#include "app/snapshotopener.h"
+#include "app/startlist.h"
 #include "app/tabconnections.h"
 #include "app/workshelf.h"
 #include "core/net/etcdlink.h"
 #include "core/playground/playgroundfolder.h"
+#include "core/profiles/profileimport.h"
 #include "core/session/session.h"
 #include "ui/access/accessworkspace.h"
 #include "ui/changes/changesworkspace.h"
@@ -48,8 +50,6 @@ namespace {
 
 constexpr std::chrono::seconds screenshotPatience(30);
 constexpr std::chrono::milliseconds startPageTime(300);
-constexpr QLatin1String recentSetting("start/recentAddresses");
-constexpr int mostRecent = 4;
 
 void complain(const QString &text)
 {
@@ -93,10 +93,8 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     connect(m_window.get(), &MainWindow::themeChosen, this, &Application::chooseTheme);
     if (!m_stateFolder.isEmpty())
         m_caches = new CacheShelf(m_stateFolder, m_profiles->store, this);
-    m_snapshots = std::make_unique<SnapshotOpener>(*m_window);
-    connect(m_window.get(), &MainWindow::fileRequested, m_snapshots.get(), &SnapshotOpener::ask);
-    connect(m_snapshots.get(), &SnapshotOpener::ready, this, &Application::snapshotReady);
-    connect(m_snapshots.get(), &SnapshotOpener::failed, this, &Application::snapshotFailed);
+    buildFiles();
+    buildStartList();
     if (!m_stateFolder.isEmpty() && !(m_commandLine.opensSession() && m_commandLine.runsAnErrand())) {
         m_restore = std::make_unique<SessionRestore>(
             *m_window, QDir(m_stateFolder).filePath(QStringLiteral("tabs.json")));
@@ -105,9 +103,31 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     }
 }
 
+void Application::buildFiles()
+{
+    m_files = std::make_unique<FileOpener>(*m_window, m_profiles->connections);
+    connect(m_files.get(), &FileOpener::ready, this, &Application::snapshotReady);
+    connect(m_files.get(), &FileOpener::failed, this, &Application::fileFailed);
+    if (!m_commandLine.screenshot.isEmpty())
+        connect(m_files.get(), &FileOpener::offered, this,
+                [this] { QTimer::singleShot(startPageTime, this, &Application::takeScreenshot); });
+}
+
+void Application::buildStartList()
+{
+    m_startList = std::make_unique<StartList>(m_profiles->connections, m_settings, m_stateFolder);
+    StartList *const list = m_startList.get();
+    connect(m_files.get(), &FileOpener::opened, list, &StartList::rememberFile);
+    connect(list, &StartList::fileRequested, m_files.get(), &FileOpener::open);
+    connect(list, &StartList::connectionRequested, this, &Application::showConnection);
+    connect(list, &StartList::addressRequested, this, [this](const Profile &way) { openUnsaved(way, {}); });
+    connect(list, &StartList::viewRequested, m_window.get(), &MainWindow::bringToFront);
+}
+
 Application::~Application()
 {
-    m_snapshots.reset();
+    m_startList.reset();
+    m_files.reset();
     m_restore.reset();
     m_tabs.reset();
     m_dialogs.reset();
@@ -126,8 +146,12 @@ void Application::start()
     }
     if (m_restore && m_commandLine.opensSession())
         m_restore->startAside();
-    if (!m_commandLine.snapshot.isEmpty()) {
-        m_snapshots->open(m_commandLine.snapshot); // the worker reads while the window comes up
+    if (!m_commandLine.snapshot.isEmpty() || !m_commandLine.file.isEmpty()) {
+        // The worker reads while the window comes up.
+        if (m_commandLine.file.isEmpty())
+            m_files->openSnapshot(m_commandLine.snapshot);
+        else
+            m_files->open(m_commandLine.file);
         return m_window->show();
     }
     m_window->show();
@@ -144,7 +168,7 @@ void Application::start()
             m_window->showStartPage();
         openAutomatically();
         if (!m_commandLine.link.isEmpty())
-            askLink();
+            askLink(m_commandLine.link);
         if (!m_commandLine.screenshot.isEmpty())
             QTimer::singleShot(startPageTime, this, &Application::takeScreenshot);
     }
@@ -164,27 +188,17 @@ void Application::openEndpoints(const EndpointSet &endpoints, const QList<QUrl> 
         settings.transport = m_commandLine.transport;
         settings.loadMode = m_commandLine.loadMode;
     }
-    SessionView *view = openByAddress(std::move(settings));
-    connect(&view->session(), &Session::opened, this,
-            [this, session = &view->session()] { rememberAddress(*session); });
+    m_startList->rememberAddress(openByAddress(std::move(settings))->session());
 }
 
-/// Only what worked: an address with a typing error is no help the next time.
-void Application::rememberAddress(const Session &session)
+void Application::openUnsaved(const Profile &way, const std::optional<QString> &password)
 {
-    QStringList addresses;
-    const auto urls = session.settings().endpoints.urls();
-    for (const QUrl &url : urls)
-        addresses += url.toString();
-    if (const QString used = session.endpointInUse().toString(); !addresses.contains(used))
-        addresses = {used}; // the older port
-    const QString address = addresses.join(u',');
-    QStringList recent = m_settings.value(recentSetting).toStringList();
-    recent.removeAll(address);
-    recent.prepend(address);
-    m_settings.setValue(recentSetting, recent.mid(0, mostRecent));
-    if (StartPage *page = m_window->startPage())
-        page->setRecent(recent.mid(0, mostRecent));
+    ProfileSecrets known;
+    known.password = password;
+    m_profiles->connections.prepareUnsaved(way, known, m_window.get(), [this](SessionSettings settings) {
+        settings.separator = m_dialogs->settings().separator;
+        m_startList->rememberAddress(openByAddress(std::move(settings))->session());
+    });
 }
 
 /// Whichever way one comes to production, it is treated as such.
@@ -197,6 +211,7 @@ SessionView *Application::openByAddress(SessionSettings settings)
         settings.keepWork = settings.keepWork && production->keepWork;
     }
     SessionView *view = showSession(makeSession(std::move(settings)));
+    m_startList->follow(*view);
     if (production)
         view->showInformation(tr("This address belongs to the production connection “%1”. This session is "
                                  "treated as production, too.")
@@ -216,16 +231,16 @@ void Application::openRemembered(const RememberedTab &tab)
         openByAddress(std::move(*settings));
     else
         m_window->showStartPage()->showProblem(
-            tr("%1 could not be reopened because its saved address is damaged. Enter the address below.",
+            tr("%1 could not be reopened because its saved address is damaged. Enter the address again.",
                "a tab of an earlier run")
-                .arg(tab.name),
+                .arg(tab.title()),
             settings.error().detail);
 }
 
-void Application::askLink()
+void Application::askLink(const QString &text)
 {
     EtcdLink::Fault fault{};
-    const auto link = EtcdLink::parse(m_commandLine.link, &fault);
+    const auto link = EtcdLink::parse(text, &fault);
     if (!link) {
         m_window->showStartPage()->showProblem(LinkPrompt::refusal(fault));
         return;
@@ -300,6 +315,7 @@ void Application::openSettings(const SessionSettings &settings)
     });
     SessionView *const replaced = isAwaited || failing == views.end() ? nullptr : *failing;
     SessionView *view = showSession(makeSession(settings), replaced);
+    m_startList->follow(*view);
     if (replaced)
         m_window->bringToFront(view);
 }
@@ -308,7 +324,7 @@ void Application::replaceSession(SessionView *view, const SessionSettings &setti
 {
     m_window->confirmLoss({view}, [this, view = QPointer<SessionView>(view), settings] {
         if (view)
-            showSession(makeSession(settings), view);
+            m_startList->follow(*showSession(makeSession(settings), view));
     });
 }
 
@@ -347,16 +363,11 @@ void Application::fillStartPage(StartPage *page)
     };
     connect(m_dialogs.get(), &ProgramDialogs::settingsChanged, connections, takeSettings);
     takeSettings();
-    const QString closed = QStringLiteral("connections/closedFolders");
-    connections->setClosedFolders(m_settings.value(closed).toStringList());
-    connect(connections, &ConnectionsPage::closedFoldersChanged, this,
-            [this, connections, closed] { m_settings.setValue(closed, connections->closedFolders()); });
-    page->setConnections(connections, [connections] {
-        if (!connections->isEmpty())
-            connections->focusFirst();
-        return !connections->isEmpty();
-    });
-    page->setRecent(m_settings.value(recentSetting).toStringList());
+    m_startList->fill(*connections);
+    page->setConnections(connections);
+    connect(page, &StartPage::linkRequested, this, &Application::askLink);
+    connect(page, &StartPage::commandRequested, this,
+            [this](const ProfileImport &read) { openUnsaved(read.profile, read.password); });
     // Said once; it stays until it is closed.
     const QString problem = std::exchange(m_loadProblem, QString());
     if (!problem.isEmpty())
@@ -413,10 +424,10 @@ void Application::snapshotReady(std::unique_ptr<Session> &session)
 {
     SessionView *view = showSession(std::move(session));
     if (m_restore)
-        m_restore->leaveOut(view); // nothing of a snapshot is kept, not even the names of its keys
+        m_restore->leaveOut(view); // nothing in a snapshot is kept, not even the names of its keys
 }
 
-void Application::snapshotFailed(const QString &text, const QString &details)
+void Application::fileFailed(const QString &text, const QString &details)
 {
     showProblem(text, details);
     failErrand(text, details);
@@ -452,7 +463,7 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
     if (cache)
         CacheShelf::tellOf(*cache, *view);
     m_tabs->follow(view);
-    connect(view, &SessionView::snapshotRequested, m_snapshots.get(), &SnapshotOpener::open);
+    connect(view, &SessionView::snapshotRequested, m_files.get(), &FileOpener::openSnapshot);
     if (!m_firstShown && m_commandLine.opensSession()) {
         auto *arrival = new Arrival(*view, m_commandLine);
         emit arriving(*view, *arrival);

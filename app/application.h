@@ -24,7 +24,8 @@ class ProgramDialogs;
 class Session;
 class SessionRestore;
 class SessionView;
-class SnapshotOpener;
+class FileOpener;
+class StartList;
 struct EtcdLink;
 struct RememberedTab;
 class StartPage;
@@ -58,8 +59,8 @@ signals:
 private:
     void openEndpoints(const EndpointSet &endpoints, const QList<QUrl> &older);
     void openRemembered(const RememberedTab &tab);
-    void rememberAddress(const Session &session);
-    void askLink();
+    void openUnsaved(const Profile &way, const std::optional<QString> &password);
+    void askLink(const QString &text);
     void openLink(const EtcdLink &link);
     SessionView *openByAddress(SessionSettings settings);
     void openNamed(const QString &name);
@@ -70,13 +71,15 @@ private:
     void tellOfConnections(const QString &text, const QString &details);
     void failErrand(const QString &text, const QString &details);
     void tellOfTabs(const QString &details);
+    void buildFiles();
+    void buildStartList();
     void fillStartPage(StartPage *page);
     void openPlayground();
     void cancelPlayground();
     void playgroundReady(std::unique_ptr<Session> &session);
     void playgroundFailed(const QString &text, const QString &details);
     void snapshotReady(std::unique_ptr<Session> &session);
-    void snapshotFailed(const QString &text, const QString &details);
+    void fileFailed(const QString &text, const QString &details);
     [[nodiscard]] std::unique_ptr<Session> makeSession(SessionSettings settings) const;
     /// Shows the session in a new tab, or in place of `replaced`.
     SessionView *showSession(std::unique_ptr<Session> session, SessionView *replaced = nullptr);
@@ -95,7 +98,8 @@ private:
     std::unique_ptr<TabConnections> m_tabs;
     std::unique_ptr<SessionRestore> m_restore; // null = tabs are neither saved nor restored
     std::unique_ptr<PlaygroundLauncher> m_playground;
-    std::unique_ptr<SnapshotOpener> m_snapshots;
+    std::unique_ptr<FileOpener> m_files;
+    std::unique_ptr<StartList> m_startList;
     QPointer<SessionView> m_playgroundView;
     QString m_loadProblem;          // from loading the connections; still to be shown
     CacheShelf *m_caches = nullptr; // null without a folder for state

@@ -10,6 +10,7 @@
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QRegularExpression>
+#include <QUrl>
 
 #include <array>
 #include <utility>
@@ -244,6 +245,18 @@ void readPlace(const QCommandLineParser &parser, const Options &options, Command
         refusal.addValue(options.load, load, CommandLineText::tr("must be everything or on-demand"));
 }
 
+/// The name of an option that makes no sense for a file; empty if none is given.
+QString firstOptionOfClusters(const QCommandLineParser &parser, const Options &options)
+{
+    for (const QCommandLineOption *option :
+         {&options.endpoint, &options.profile, &options.playground, &options.prefix, &options.load,
+          &options.api, &options.transport, &options.basePath, &options.versionPrefix}) {
+        if (parser.isSet(*option))
+            return option->names().constLast();
+    }
+    return {};
+}
+
 void readSnapshot(const QCommandLineParser &parser, const Options &options, CommandLine &line,
                   Refusal &refusal)
 {
@@ -252,15 +265,26 @@ void readSnapshot(const QCommandLineParser &parser, const Options &options, Comm
     line.snapshot = parser.value(options.snapshot);
     if (line.snapshot.isEmpty())
         refusal.add(CommandLineText::tr("--snapshot needs the name of a file."));
-    for (const QCommandLineOption *option :
-         {&options.endpoint, &options.profile, &options.playground, &options.prefix, &options.load,
-          &options.api, &options.transport, &options.basePath, &options.versionPrefix}) {
-        if (parser.isSet(*option))
-            refusal.add(CommandLineText::tr("--snapshot cannot be used together with --%1.")
-                            .arg(option->names().constLast()));
-    }
+    if (const QString other = firstOptionOfClusters(parser, options); !other.isEmpty())
+        refusal.add(CommandLineText::tr("--snapshot cannot be used together with --%1.").arg(other));
     if (!parser.positionalArguments().isEmpty())
         refusal.add(CommandLineText::tr("--snapshot opens one file, and takes no other argument."));
+}
+
+void readFileArgument(const QCommandLineParser &parser, const Options &options, CommandLine &line,
+                      Refusal &refusal)
+{
+    const QStringList rest = parser.positionalArguments();
+    if (rest.isEmpty() || EtcdLink::isLink(rest.first()))
+        return;
+    // A desktop passes a file as a URL.
+    line.file = rest.first().startsWith(u"file://") ? QUrl(rest.first()).toLocalFile() : rest.first();
+    if (!QFileInfo::exists(line.file))
+        refusal.add(CommandLineText::tr("Neither a link nor a file that exists: %1").arg(rest.first()));
+    else if (rest.size() > 1)
+        refusal.add(CommandLineText::tr("Only one file can be opened."));
+    else if (const QString other = firstOptionOfClusters(parser, options); !other.isEmpty())
+        refusal.add(CommandLineText::tr("A file cannot be used together with --%1.").arg(other));
 }
 
 void readLooks(const QCommandLineParser &parser, const Options &options, CommandLine &line, Refusal &refusal)
@@ -320,12 +344,10 @@ void readMeasuring(const QCommandLineParser &parser, const Options &options, Com
 void readLink(const QCommandLineParser &parser, CommandLine &line, Refusal &refusal)
 {
     const QStringList rest = parser.positionalArguments();
-    if (rest.isEmpty())
+    if (rest.isEmpty() || !EtcdLink::isLink(rest.first()))
         return;
     // What a link may carry by mistake is not repeated.
-    if (!EtcdLink::isLink(rest.first()))
-        refusal.add(CommandLineText::tr("Unexpected argument: %1").arg(rest.first()));
-    else if (rest.size() > 1)
+    if (rest.size() > 1)
         refusal.add(CommandLineText::tr("Only one link can be opened."));
     else if (line.opensSession() || line.runsAnErrand())
         refusal.add(CommandLineText::tr("A link cannot be used together with --endpoint, --playground, "
@@ -371,7 +393,11 @@ ParsedCommandLine parseCommandLine(const QStringList &arguments, const QString &
         QStringLiteral("link"),
         CommandLineText::tr(
             "etcd://host:port/key, or etcds:// for TLS. Asks first, then opens it read-only."),
-        QStringLiteral("[link]"));
+        QStringLiteral("[link |"));
+    parser.addPositionalArgument(
+        QStringLiteral("file"),
+        CommandLineText::tr("A snapshot, a data directory, an export, a recording or a file of connections."),
+        QStringLiteral("file]"));
 
     ParsedCommandLine parsed;
     const auto refuse = [&parsed, &program](const QString &why) {
@@ -398,6 +424,7 @@ ParsedCommandLine parseCommandLine(const QStringList &arguments, const QString &
     readPlace(parser, options, parsed.commandLine, refusal);
     readApi(parser, options, parsed.commandLine, refusal);
     readSnapshot(parser, options, parsed.commandLine, refusal);
+    readFileArgument(parser, options, parsed.commandLine, refusal);
     readLooks(parser, options, parsed.commandLine, refusal);
     readOutputs(parser, options, parsed.commandLine, refusal);
     readMeasuring(parser, options, parsed.commandLine, refusal);

@@ -29,6 +29,7 @@ struct CommandLine
     QString profile; ///< name of a saved connection; empty = not given
     bool playground = false;
     QString snapshot;                 ///< file to open; empty = not given
+    QString file;                     ///< file or folder of any kind to open; empty = not given
     QString link;                     ///< etcd:// or etcds://, not parsed yet; empty = not given
     std::optional<ThemeChoice> theme; ///< std::nullopt = as saved
     Transport transport = Transport::Auto;
@@ -47,7 +48,8 @@ struct CommandLine
 
     [[nodiscard]] bool opensSession() const
     {
-        return playground || !snapshot.isEmpty() || !profile.isEmpty() || !endpoints.isEmpty();
+        return playground || !snapshot.isEmpty() || !file.isEmpty() || !profile.isEmpty() ||
+               !endpoints.isEmpty();
     }
     /// Whether the program only writes a file and then ends.
     [[nodiscard]] bool runsAnErrand() const { return !screenshot.isEmpty() || !measure.isEmpty(); }

@@ -74,6 +74,11 @@ QJsonObject objectOf(const RememberedTab &tab)
     };
     if (tab.tunnel.isSet())
         object.insert(QStringLiteral("tunnel"), tunnelToJson(tab.tunnel));
+    if (tab.tls.isSet()) {
+        Profile holder;
+        holder.tls = tab.tls;
+        object.insert(QStringLiteral("tls"), profileToJson(holder).value(u"tls"));
+    }
     if (!tab.profile.isNull())
         object.insert(QStringLiteral("profile"), tab.profile.toString());
     return object;
@@ -98,6 +103,7 @@ RememberedTab tabIn(const QJsonObject &object)
     tab.separator = char(at("separator").toInt('/'));
     tab.transport = choiceIn(at("transport"), Transport::Gateway);
     tab.tunnel = tunnelFromJson(at("tunnel"));
+    tab.tls = profileFromJson({{QStringLiteral("tls"), at("tls").toObject()}}).tls;
     tab.loadMode = choiceIn(at("loadMode"), LoadMode::OnDemand);
     tab.readOnly = at("readOnly").toBool(true); // what is missing is read with care
     tab.keepWork = at("keepWork").toBool(false);
@@ -110,6 +116,15 @@ RememberedTab tabIn(const QJsonObject &object)
 }
 
 } // namespace
+
+QString RememberedTab::title() const
+{
+    if (!name.isEmpty())
+        return name;
+    const auto url = EndpointSet::parseOne(endpoints.value(0));
+    const QString address = url ? QString::fromUtf8(EndpointSet::hostAndPort(*url)) : endpoints.value(0);
+    return tunnel.isSet() ? QStringLiteral("%1 (%2)").arg(address, tunnel.farEnd()) : address;
+}
 
 bool RememberedTab::isOf(const SessionSettings &settings) const
 {
@@ -138,6 +153,7 @@ Result<SessionSettings> RememberedTab::settings() const
     settings.separator = separator;
     settings.transport = transport;
     settings.tunnel = tunnel;
+    settings.tls = tls;
     settings.loadMode = loadMode;
     settings.environment = environment;
     settings.readOnly = readOnly;

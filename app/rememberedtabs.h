@@ -28,12 +28,15 @@ struct RememberedTab
     char separator = '/';
     Transport transport = Transport::Auto;
     TunnelSettings tunnel;
+    TlsSettings tls; ///< only without a profile
     LoadMode loadMode = LoadMode::Everything;
     bool readOnly = false;
     bool keepWork = true;
     bool isFromOthers = false; ///< as Profile::isFromOthers
     QJsonObject workspaces;    ///< the states of the workspaces by their ids, see Workspace::saveState()
 
+    /// The name, or else the address, as Session::name() will have it.
+    [[nodiscard]] QString title() const;
     /// Whether a session with these settings belongs to this tab.
     [[nodiscard]] bool isOf(const SessionSettings &settings) const;
     /// Returns the settings for a tab without a profile. An error of kind Local when an endpoint or a path is

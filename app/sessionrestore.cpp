@@ -31,16 +31,6 @@ QString writeFile(const QString &path, const QByteArray &json)
     return written ? QString() : QStringLiteral("%1: %2").arg(path, written.error().detail);
 }
 
-/// As Session::name() will have it.
-QString titleOf(const RememberedTab &tab)
-{
-    if (!tab.name.isEmpty())
-        return tab.name;
-    const auto url = EndpointSet::parseOne(tab.endpoints.value(0));
-    const QString address = url ? QString::fromUtf8(EndpointSet::hostAndPort(*url)) : tab.endpoints.value(0);
-    return tab.tunnel.isSet() ? QStringLiteral("%1 (%2)").arg(address, tab.tunnel.farEnd()) : address;
-}
-
 } // namespace
 
 SessionRestore::SessionRestore(MainWindow &window, const QString &path)
@@ -143,7 +133,7 @@ void SessionRestore::restoreCrashed(QList<RememberedTab> &tabs)
 
 void SessionRestore::addPage(const RememberedTab &tab)
 {
-    RestoredPage *page = m_window.addRestored(titleOf(tab), tab.environment);
+    RestoredPage *page = m_window.addRestored(tab.title(), tab.environment);
     m_pages.insert(page, tab);
     connect(page, &QObject::destroyed, this, [this, page] {
         m_pages.remove(page);
@@ -226,6 +216,8 @@ RememberedTab SessionRestore::tabOf(SessionView &view)
     tab.separator = settings.separator;
     tab.transport = settings.transport;
     tab.tunnel = settings.tunnel;
+    if (settings.profile.isNull())
+        tab.tls = settings.tls;
     tab.loadMode = settings.loadMode;
     tab.readOnly = settings.readOnly || session.isReadOnly();
     tab.keepWork = settings.keepWork;

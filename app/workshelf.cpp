@@ -148,14 +148,12 @@ void WorkShelf::tellOfSettled(const Journal &journal, quint64 run)
     m_view.messages().show(
         "interrupted",
         {.text =
-             !written
-                 ? tr("A change was interrupted last time. Its keys were read: there is nothing to undo.")
+             !written ? tr("A change was interrupted last time. A check of its keys found nothing to undo.")
              : written->summary().hasUnknown
                  ? tr("A change was interrupted last time. For some keys it is not known whether they were "
                       "written. Their former values are in “What I changed”.")
-                 : tr("A change was interrupted last time. Its keys were read, and what it wrote can be "
-                      "undone "
-                      "in “What I changed”.")});
+                 : tr("A change was interrupted last time. What it wrote can be undone in “What I "
+                      "changed”.")});
 }
 
 /// Once, and not before the cluster answers whose edits they are.
@@ -184,12 +182,12 @@ void WorkShelf::askAbout(const SavedWork &left, const QString &path)
     setPlainText(*question,
                  tr("%n unsaved edit(s) from an earlier session with %1 found.", nullptr, int(keys.size()))
                      .arg(m_view.session().name()),
-                 tr("%1\n\nThis session does not keep edits on disk. Restore the edits to save them to the "
-                    "cluster, or delete them.")
+                 tr("%1\n\nThis session does not keep edits on disk. Continue editing to save them to the "
+                    "cluster, or discard them.")
                      .arg(namesOf(keys)));
-    QPushButton *const restore = question->addButton(tr("Restore"), QMessageBox::AcceptRole);
+    QPushButton *const restore = question->addButton(tr("Continue Editing"), QMessageBox::AcceptRole);
     restore->setObjectName(QStringLiteral("keptEdits.restore"));
-    QPushButton *const remove = question->addButton(tr("Delete"), QMessageBox::DestructiveRole);
+    QPushButton *const remove = question->addButton(tr("Discard"), QMessageBox::DestructiveRole);
     setButtonRole(*remove, ButtonRole::Danger);
     remove->setObjectName(QStringLiteral("keptEdits.delete"));
     QPushButton *const later = question->addButton(tr("Decide Later"), QMessageBox::RejectRole);
@@ -223,19 +221,19 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
         if (keys.isEmpty())
             return;
         m_view.showInformation(
-            tr("%n unsaved edit(s) restored: %1", nullptr, int(keys.size())).arg(namesOf(keys)));
+            tr("%n unsaved edit(s) from last time: %1", nullptr, int(keys.size())).arg(namesOf(keys)));
     });
     connect(&keeper, &WorkKeeper::failed, this, [this](const QString &detail) {
-        m_view.showProblem(tr("Unsaved edits could not be saved to disk or restored. Do not close this "
-                              "window before you save them."),
+        m_view.showProblem(tr("Unsaved edits cannot be kept on disk or read from there. Save them to the "
+                              "cluster before you close this window."),
                            detail);
     });
     connect(&keeper, &WorkKeeper::undoNotKept, this, [this](const QString &detail) {
-        m_view.messages().show(
-            "undo", {.severity = MessageBar::Severity::Warning,
-                     .text = tr("The former values of a change could not be kept on disk. The change "
-                                "went on, and may only be undoable until this tab is closed."),
-                     .details = detail});
+        m_view.messages().show("undo",
+                               {.severity = MessageBar::Severity::Warning,
+                                .text = tr("The old values could not be kept on disk. The change went ahead, "
+                                           "but Undo may only work until you close this tab."),
+                                .details = detail});
     });
     const auto noteOrigin = [&keeper, &session = m_view.session()] {
         const QByteArray user = session.user();

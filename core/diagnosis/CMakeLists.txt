@@ -9,12 +9,17 @@ etcdscope_room(
   endpointtest.h
   endpointtestport.cpp
   endpointtestv2.cpp
+  healthcheck.cpp
+  healthcheck.h
+  knownhealth.cpp
+  knownhealth.h
   USES
   base
   net
   rpc
   v3
   v2
+  cluster
   tunnel
   session
   LIBRARIES

@@ -10,6 +10,7 @@ etcdscope_room(
   connectionsecrets.cpp
   connectionspage.cpp
   connectionspage.h
+  connectionspagelayout.cpp
   endpointsgroup.cpp
   endpointsgroup.h
   environmentchip.cpp
@@ -26,16 +27,17 @@ etcdscope_room(
   networkgroup.h
   profiledelegate.cpp
   profiledelegate.h
-  profiledetails.cpp
-  profiledetails.h
   profileform.cpp
   profileform.h
   profiletext.cpp
   profiletext.h
   profiletree.cpp
   profiletree.h
+  profiletreelayout.cpp
   profiletreemodel.cpp
   profiletreemodel.h
+  rowstatus.cpp
+  rowstatus.h
   secretinquiry.cpp
   secretinquiry.h
   secretdialog.cpp

@@ -8,7 +8,8 @@ namespace etcdscope {
 
 using Keeping = Profile::SecretKeeping;
 
-AuthenticationGroup::AuthenticationGroup(bool isNew, QWidget *parent)
+AuthenticationGroup::AuthenticationGroup(bool isNew, const std::function<void(FormLayout &)> &addFirstRows,
+                                         QWidget *parent)
     : FormGroup(parent)
     , m_isNew(isNew)
     , m_user(named(new QLineEdit(this), "form.user", tr("User")))
@@ -19,14 +20,14 @@ AuthenticationGroup::AuthenticationGroup(bool isNew, QWidget *parent)
     , m_keepingNote(new FieldNote(m_keeping))
 {
     m_user->setPlaceholderText(tr("None"));
-    m_userNote->explain(
-        tr("Leave empty to sign in with the client certificate, if the cluster supports it."));
+    m_userNote->explain(tr("Leave empty if the cluster has no users, or knows you by a client certificate."));
     m_password->setEchoMode(QLineEdit::Password);
     m_keeping->addItem(tr("In the keychain"), int(Keeping::Keychain));
     m_keeping->addItem(tr("In memory until you quit"), int(Keeping::ThisRun));
     m_keeping->addItem(tr("Do not save, always ask"), int(Keeping::AskEachTime));
 
     auto *layout = new FormLayout(this);
+    addFirstRows(*layout);
     layout->addRow(tr("&User:"), m_user);
     layout->addRow(QString(), m_userNote);
     layout->addRow(tr("&Password:"), m_password);
@@ -43,7 +44,7 @@ AuthenticationGroup::AuthenticationGroup(bool isNew, QWidget *parent)
 
 QString AuthenticationGroup::title() const
 {
-    return tr("Authentication");
+    return tr("Basics");
 }
 
 void AuthenticationGroup::present(const Profile &profile)

@@ -3,6 +3,8 @@
 
 #include "ui/connections/formgroup.h"
 
+#include <functional>
+
 class QComboBox;
 class QLineEdit;
 
@@ -16,7 +18,9 @@ class AuthenticationGroup final : public FormGroup
     Q_DISABLE_COPY_MOVE(AuthenticationGroup)
 
 public:
-    explicit AuthenticationGroup(bool isNew, QWidget *parent = nullptr);
+    /// This is the first page of the form. `addFirstRows` puts fields of other groups above the user.
+    AuthenticationGroup(bool isNew, const std::function<void(FormLayout &)> &addFirstRows,
+                        QWidget *parent = nullptr);
 
     [[nodiscard]] QString title() const override;
     void present(const Profile &profile) override;

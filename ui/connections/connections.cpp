@@ -34,8 +34,8 @@ Connections::Connections(ProfileStore &store, SecretKeeper &secrets, QSettings *
     });
     connect(&store, &ProfileStore::othersChanged, this, &Connections::tellOfOthers);
     connect(&store, &ProfileStore::setAside, this, [this](const QString &path) {
-        emit problemFound(tr("Another program damaged the connections file. It was restored, and the damaged "
-                             "file was saved as %1.")
+        emit problemFound(tr("Another program damaged the connections file. It was written again, and the "
+                             "damaged file was saved as %1.")
                               .arg(QDir::toNativeSeparators(path)),
                           {});
     });
@@ -78,6 +78,36 @@ void Connections::prepare(const QUuid &id, const ProfileSecrets &known, QWidget 
             [this, proceed](const Profile &asked, const ProfileSecrets &secrets) {
                 resolve(asked, secrets, proceed);
             });
+}
+
+void Connections::prepareUnsaved(Profile profile, const ProfileSecrets &known, QWidget *window,
+                                 const std::function<void(const SessionSettings &)> &proceed)
+{
+    profile.id = {};
+    profile.secretKeeping = Profile::SecretKeeping::AskEachTime;
+    inquire(profile, known, SecretDialog::Purpose::Open, window,
+            [this, proceed](const Profile &asked, const ProfileSecrets &secrets) {
+                resolve(asked, secrets, proceed);
+            });
+}
+
+void Connections::prepareQuietly(const Profile &profile,
+                                 const std::function<void(const SessionSettings &)> &proceed,
+                                 const std::function<void(const QString &)> &refuse)
+{
+    if (profile.tunnel.isSet())
+        return refuse(tr("it needs a tunnel"));
+    Profile inMemory = profile;
+    if (profile.secretKeeping == Profile::SecretKeeping::Keychain)
+        inMemory.secretKeeping = Profile::SecretKeeping::ThisRun;
+    auto *inquiry = new SecretInquiry(m_secrets, inMemory, {}, SecretDialog::Purpose::Open, true, nullptr);
+    inquiry->setParent(this);
+    connect(inquiry, &SecretInquiry::found, this,
+            [this, profile, proceed, refuse](const ProfileSecrets &secrets) {
+                resolve(profile, secrets, proceed, refuse);
+            });
+    connect(inquiry, &SecretInquiry::missed, this, [refuse] { refuse(tr("it needs a password")); });
+    inquiry->start();
 }
 
 ProfileForm *Connections::create(const Profile &filled, QWidget *window)
@@ -192,21 +222,24 @@ void Connections::forgetRemoved()
 }
 
 void Connections::resolve(const Profile &profile, const ProfileSecrets &secrets,
-                          const std::function<void(const SessionSettings &)> &proceed)
+                          const std::function<void(const SessionSettings &)> &proceed,
+                          const std::function<void(const QString &)> &refuse)
 {
     if (profile.srv.domain.isEmpty()) {
-        settle(profile, secrets, proceed);
+        settle(profile, secrets, proceed, refuse);
         return;
     }
     std::erase_if(m_lookUps, [](const auto &call) { return !call.isActive(); });
     const SrvScheme scheme = srvSchemeOf(profile);
     auto call = lookUpSrvEndpoints(m_resolver, profile.srv.domain, profile.srv.serviceName, scheme,
                                    profile.connectTimeout);
-    call.then(this, [this, profile, secrets, proceed, scheme](const Result<SrvEndpoints> &found) {
+    call.then(this, [this, profile, secrets, proceed, refuse, scheme](const Result<SrvEndpoints> &found) {
         Profile whole = profile;
         if (found)
             whole.endpoints += found->endpoints;
         else if (whole.endpoints.isEmpty()) {
+            if (refuse)
+                return refuse(errorSentence(found.error()));
             QString text = tr("The endpoints of %1 could not be found. %2", "a connection, why")
                                .arg(profileTitle(profile), errorSentence(found.error()));
             if (scheme == SrvScheme::AsNamed && found.error().kind != ErrorKind::NotFound)
@@ -215,15 +248,18 @@ void Connections::resolve(const Profile &profile, const ProfileSecrets &secrets,
             emit problemFound(text, {});
             return;
         }
-        settle(whole, secrets, proceed);
+        settle(whole, secrets, proceed, refuse);
     });
     m_lookUps.push_back(std::move(call));
 }
 
 void Connections::settle(const Profile &profile, const ProfileSecrets &secrets,
-                         const std::function<void(const SessionSettings &)> &proceed)
+                         const std::function<void(const SessionSettings &)> &proceed,
+                         const std::function<void(const QString &)> &refuse)
 {
     auto settings = sessionSettings(profile);
+    if (!settings && refuse)
+        return refuse(errorSentence(settings.error()));
     if (!settings) {
         emit problemFound(tr("%1 cannot be opened. %2", "a connection, why")
                               .arg(profileTitle(profile), errorSentence(settings.error())),
@@ -276,7 +312,7 @@ void Connections::showTest(const SessionSettings &settings, const Profile &profi
     sheet->open();
 }
 
-void Connections::import(QWidget *window)
+ImportDialog *Connections::import(QWidget *window)
 {
     auto *sheet = new ImportDialog(ImportDialog::Purpose::Connections, window);
     connect(sheet, &ImportDialog::profileRead, this,
@@ -293,6 +329,7 @@ void Connections::import(QWidget *window)
             sheet->showProblem(errorSentence(imported.error()));
     });
     sheet->open();
+    return sheet;
 }
 
 } // namespace etcdscope

@@ -16,6 +16,7 @@ class QSettings;
 
 namespace etcdscope {
 
+class ImportDialog;
 class ProfileForm;
 
 /// Everything that the user can do with saved connections: create, edit, remove, test and open them. Other
@@ -42,6 +43,13 @@ public:
     /// end `proceed` is called instead of emitting a signal; it is never called if the user cancels.
     void prepare(const QUuid &id, const ProfileSecrets &known, QWidget *window,
                  const std::function<void(const SessionSettings &)> &proceed);
+    /// Like prepare(), for a connection that is not saved. The secrets that the user types are not kept.
+    void prepareUnsaved(Profile profile, const ProfileSecrets &known, QWidget *window,
+                        const std::function<void(const SessionSettings &)> &proceed);
+    /// Like prepare(), but nothing may ask the user: no dialog, no keychain, which may be locked, and no
+    /// tunnel. Calls one of the two functions. `refuse` gets the reason, to follow "Not checked: ".
+    void prepareQuietly(const Profile &profile, const std::function<void(const SessionSettings &)> &proceed,
+                        const std::function<void(const QString &)> &refuse);
     /// Shows the form for a new connection, with the values of `filled`.
     ProfileForm *create(const Profile &filled, QWidget *window);
     void edit(const QUuid &id, QWidget *window);
@@ -57,7 +65,7 @@ public:
     void askSecret(SecretKind kind, const SessionSettings &settings, QWidget *window,
                    const std::function<void(const QString &)> &entered);
     /// Lets the user import connections from addresses, flags, variables or a file.
-    void import(QWidget *window);
+    ImportDialog *import(QWidget *window);
 
     /// Removes connections, and folders with their contents.
     void remove(const QList<QUuid> &ids, const QList<QStringList> &folders);
@@ -111,11 +119,14 @@ private:
     void testProfile(const Profile &profile, const ProfileSecrets &typed, QWidget *window, ProfileForm *form);
     void showTest(const SessionSettings &settings, const Profile &profile, QWidget *window,
                   ProfileForm *form);
-    /// Makes the settings for a session. Asks DNS first, if the profile has an SRV domain.
+    /// Makes the settings for a session. Asks DNS first, if the profile has an SRV domain. A problem goes to
+    /// `refuse`, or without that to problemFound().
     void resolve(const Profile &profile, const ProfileSecrets &secrets,
-                 const std::function<void(const SessionSettings &)> &proceed);
+                 const std::function<void(const SessionSettings &)> &proceed,
+                 const std::function<void(const QString &)> &refuse = {});
     void settle(const Profile &profile, const ProfileSecrets &secrets,
-                const std::function<void(const SessionSettings &)> &proceed);
+                const std::function<void(const SessionSettings &)> &proceed,
+                const std::function<void(const QString &)> &refuse);
 
     ProfileStore &m_store;
     SecretKeeper &m_secrets;

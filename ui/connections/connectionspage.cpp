@@ -3,27 +3,26 @@
 
 #include "core/base/wholefile.h"
 #include "ui/connections/connections.h"
-#include "ui/connections/profiledetails.h"
 #include "ui/connections/profiletext.h"
 #include "ui/connections/profiletree.h"
 #include "ui/connections/profiletreemodel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/menusection.h"
 
-#include <QBoxLayout>
 #include <QFileDialog>
+#include <QLabel>
 #include <QMenu>
 #include <QMessageBox>
 #include <QPushButton>
-#include <QSplitter>
 #include <QStackedWidget>
-#include <QToolButton>
+
+#include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -40,8 +39,9 @@ ConnectionsPage::ConnectionsPage(Connections &connections, ActionRegistry &actio
     setObjectName(QStringLiteral("connections"));
     m_message->setObjectName(QStringLiteral("connections.message"));
     m_search->setObjectName(QStringLiteral("connections.search"));
-    m_search->setAccessibleName(tr("Search connections"));
-    m_search->setPlaceholderText(tr("Search by name, folder, address, environment or user"));
+    m_search->setAccessibleName(tr("Find a connection"));
+    m_search->setPlaceholderText(m_search->accessibleName());
+    m_search->setToolTip(tr("Search by name, folder, address, environment or user"));
     buildActions(actions);
     buildLayout(actions);
 
@@ -51,13 +51,15 @@ ConnectionsPage::ConnectionsPage(Connections &connections, ActionRegistry &actio
     connect(m_tree, &ProfileTree::opened, this,
             [this](const QUuid &id) { m_connections.open(id, window()); });
     connect(m_tree, &ProfileTree::selectionMoved, this, &ConnectionsPage::selectionMoved);
-    connect(m_tree, &QWidget::customContextMenuRequested, this, &ConnectionsPage::showMenu);
-    connect(m_empty, &EmptyView::activated, this, [this] {
-        if (m_search->text().isEmpty())
-            m_create->trigger();
-        else
-            m_search->clear();
+    connect(m_tree, &ProfileTree::recentOpened, this, &ConnectionsPage::recentOpened);
+    connect(m_tree, &ProfileTree::workOpened, this, &ConnectionsPage::workOpened);
+    connect(m_tree, &ProfileTree::typed, this, [this](const QString &text) {
+        m_search->setFocus();
+        m_search->setText(m_search->text() + text);
     });
+    connect(m_tree, &QWidget::customContextMenuRequested, this,
+            [this](const QPoint &place) { showMenu(m_tree->viewport()->mapToGlobal(place)); });
+    connect(m_empty, &EmptyView::activated, m_search, &QLineEdit::clear);
     connect(
         m_model, &ProfileTreeModel::moveRequested, this,
         [this](const QList<QUuid> &profiles, const QList<QStringList> &folders, const QStringList &into,
@@ -91,10 +93,7 @@ ConnectionsPage::ConnectionsPage(Connections &connections, ActionRegistry &actio
     connect(&store, &ProfileStore::listChanged, this, &ConnectionsPage::reload);
     connect(&store, &ProfileStore::profileChanged, this, &ConnectionsPage::reload);
     connect(&connections, &Connections::kept, m_tree, qOverload<const QUuid &>(&ProfileTree::select));
-    connect(&connections, &Connections::problemFound, this,
-            [this](const QString &text, const QString &details) {
-                m_message->showMessage(MessageBar::Severity::Error, text, details);
-            });
+    connect(&connections, &Connections::problemFound, this, &ConnectionsPage::showProblem);
     connect(&connections, &Connections::noted, this, [this](const QString &text) {
         if (!m_message->isVisibleTo(this)) // else there is something that matters more, or can be undone
             m_message->showMessage(MessageBar::Severity::Information, text);
@@ -124,13 +123,19 @@ void ConnectionsPage::buildActions(ActionRegistry &actions)
     using Effect = ActionRegistry::Effect;
     m_open = add("open", tr("&Open"), {}, Effect::Reads);
     m_test = add("test", tr("&Test"), {QKeySequence(Qt::CTRL | Qt::Key_T)}, Effect::Reads);
+    m_check = add("check", tr("Check &Health"), {}, Effect::Reads);
+    m_checkAll = add("checkAll", tr("Check &All"), {QKeySequence(Qt::Key_F5)}, Effect::Reads);
+    m_find = add("find", tr("Find a Connection"), {QKeySequence(QKeySequence::Find)});
+    m_showWork = add("showWork", tr("Show Unsaved &Work"), {}, Effect::Reads);
     section = MenuSection::ChangeConnection;
+    m_discardWork = add("discardWork", tr("Di&scard Unsaved Work…"), {});
+    m_forget = add("forget", tr("&Remove from List"), {});
     m_edit = add("edit", tr("&Edit…"), {QKeySequence(Qt::Key_F4)});
     m_rename = add("rename", tr("Rena&me"), {QKeySequence(Qt::Key_F2)});
     m_clone = add("clone", tr("&Clone"), {QKeySequence(Qt::CTRL | Qt::Key_D)});
     m_delete = add("delete", tr("&Delete"), {QKeySequence(Qt::Key_Delete)});
     section = MenuSection::NewConnection;
-    m_create = add("create", tr("&New Connection"), {QKeySequence(Qt::CTRL | Qt::Key_N)});
+    m_create = add("create", tr("&New Connection…"), {QKeySequence(Qt::CTRL | Qt::Key_N)});
     m_newFolder = add("newFolder", tr("New &Folder"), {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_N)});
     section = MenuSection::MoveConnections;
     m_import = add("import", tr("&Import…"), {});
@@ -139,7 +144,22 @@ void ConnectionsPage::buildActions(ActionRegistry &actions)
     connect(m_open, &QAction::triggered, page, &ConnectionsPage::open);
     connect(m_edit, &QAction::triggered, page, [this] { m_connections.edit(one(), window()); });
     connect(m_test, &QAction::triggered, page, [this] { m_connections.test(one(), window()); });
-    connect(m_rename, &QAction::triggered, page, [this] { m_tree->edit(m_tree->currentIndex()); });
+    connect(m_check, &QAction::triggered, page, [this] { emit checkRequested(one()); });
+    connect(m_checkAll, &QAction::triggered, page, &ConnectionsPage::checkAllRequested);
+    connect(m_find, &QAction::triggered, page, [this] {
+        m_search->setFocus();
+        m_search->selectAll();
+    });
+    connect(m_showWork, &QAction::triggered, page,
+            [this] { emit workOpened(m_model->idAt(m_tree->currentIndex())); });
+    connect(m_discardWork, &QAction::triggered, page, &ConnectionsPage::confirmDiscard);
+    connect(m_forget, &QAction::triggered, page, [this] {
+        const QStringList ids = m_tree->selectedRecent();
+        for (const QString &id : ids)
+            emit recentRemoved(id);
+    });
+    connect(m_rename, &QAction::triggered, page,
+            [this] { m_tree->edit(m_tree->currentIndex().siblingAtColumn(0)); });
     connect(m_clone, &QAction::triggered, page, [this] {
         ProfileStore &store = m_connections.store();
         if (const auto profile = store.profile(one()))
@@ -158,54 +178,36 @@ void ConnectionsPage::buildActions(ActionRegistry &actions)
     connect(m_export, &QAction::triggered, page, &ConnectionsPage::exportSelected);
 }
 
-void ConnectionsPage::buildLayout(ActionRegistry &actions)
-{
-    auto *head = new FrameRow(FrameRow::Kind::Head, this);
-    head->parts().setContentsMargins(8, 0, 8, 1);
-    head->parts().addWidget(m_search, 1);
-    for (QAction *action : {m_create, m_newFolder, m_import, m_export}) {
-        auto *button = new QToolButton(this);
-        action->setIconText(ActionRegistry::plainTextOf(action));
-        button->setDefaultAction(action);
-        button->setObjectName(QStringLiteral("connections.button.") + action->objectName());
-        button->setAccessibleName(ActionRegistry::plainTextOf(action));
-        button->setFocusPolicy(Qt::StrongFocus);
-        button->setAutoRaise(true);
-        head->parts().addWidget(button);
-    }
-    m_details = new ProfileDetails({m_open, m_edit, m_test, m_clone, m_delete}, this);
-    m_details->setSizePolicy(QSizePolicy::Preferred,
-                             QSizePolicy::Ignored); // or the window outgrows a small screen
-    m_tree->setContextMenuPolicy(Qt::CustomContextMenu);
-    auto *split = new QSplitter(Qt::Horizontal, this);
-    split->setObjectName(QStringLiteral("connections.splitter"));
-    split->setChildrenCollapsible(false);
-    split->addWidget(m_tree);
-    split->addWidget(m_details);
-    split->setStretchFactor(0, 5);
-    split->setStretchFactor(1, 4);
-    m_stack->addWidget(split);
-    m_stack->addWidget(m_empty);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_message);
-    layout->addWidget(head);
-    auto *reason = new MessageBar(this);
-    reason->setObjectName(QStringLiteral("connections.reason"));
-    layout->addWidget(reason);
-    actions.explainIn(this, reason);
-    layout->addWidget(m_stack, 1);
-}
-
 void ConnectionsPage::focusFirst()
 {
-    m_search->setFocus();
+    (m_stack->currentWidget() == m_empty ? static_cast<QWidget *>(m_search) : m_tree)->setFocus();
 }
 
 bool ConnectionsPage::isEmpty() const
 {
-    return m_connections.store().profiles().isEmpty() && m_connections.store().folders().isEmpty();
+    return m_connections.store().profiles().isEmpty() && m_connections.store().folders().isEmpty() &&
+           !m_model->hasRecent();
+}
+
+void ConnectionsPage::setRecent(const QList<RecentItem> &items)
+{
+    const bool wasEmpty = isEmpty();
+    m_model->setRecent(items);
+    showContent();
+    if (const QModelIndex first = m_model->bestMatch(); wasEmpty && first.isValid())
+        m_tree->select(first);
+}
+
+void ConnectionsPage::setStatuses(const QHash<QString, RowStatus> &statuses)
+{
+    m_model->setStatuses(statuses);
+    m_summary->setText(healthSummary(statuses.values()));
+    selectionMoved();
+}
+
+void ConnectionsPage::showProblem(const QString &text, const QString &details)
+{
+    m_message->showMessage(MessageBar::Severity::Error, text, details);
 }
 
 QStringList ConnectionsPage::closedFolders() const
@@ -221,75 +223,99 @@ void ConnectionsPage::setClosedFolders(const QStringList &folders)
 void ConnectionsPage::reload()
 {
     m_model->setProfiles(m_connections.store().profiles(), m_connections.store().folders());
-    filter(m_search->text());
+    showContent();
 }
 
 void ConnectionsPage::filter(const QString &text)
 {
     m_model->setFilter(text);
-    const bool nothing = m_model->rowCount() == 0;
-    if (nothing && text.isEmpty())
-        m_empty->setContent(tr("No connections yet"),
-                            tr("Save a connection to find it here again, or open an address below."),
-                            tr("&New Connection"));
-    else if (nothing)
-        m_empty->setContent(tr("No matches"), tr("No connection matches “%1”.").arg(text), tr("&Show All"));
-    m_stack->setCurrentIndex(nothing ? 1 : 0);
-    m_search->setEnabled(!nothing || !text.isEmpty());
-    ActionRegistry::setUnavailable(m_export, isEmpty() ? tr("There are no connections yet.") : QString());
-    if (m_model->isFiltered() && !nothing && m_search->hasFocus())
+    m_empty->setContent(tr("No matches"), tr("No connection matches “%1”.").arg(text), tr("&Show All"));
+    showContent();
+    if (m_model->isFiltered() && m_model->rowCount() > 0)
         m_tree->select(m_model->bestMatch());
+}
+
+void ConnectionsPage::showContent()
+{
+    const bool hasNothing = isEmpty();
+    m_list->setVisible(!hasNothing);
+    m_links->setVisible(hasNothing);
+    m_stack->setCurrentIndex(m_model->isFiltered() && m_model->rowCount() == 0 ? 1 : 0);
+    const QString none = tr("There are no connections yet.");
+    const ProfileStore &store = m_connections.store();
+    ActionRegistry::setUnavailableIf(m_find, {{hasNothing, none}});
+    ActionRegistry::setUnavailableIf(m_checkAll, {{store.profiles().isEmpty(), none}});
+    ActionRegistry::setUnavailableIf(m_export,
+                                     {{store.profiles().isEmpty() && store.folders().isEmpty(), none}});
     selectionMoved();
+    emit contentChanged();
 }
 
 void ConnectionsPage::selectionMoved()
 {
-    const QList<QUuid> profiles = m_tree->selectedProfiles();
-    const QList<QStringList> folders = m_tree->selectedFolders();
-    const bool single = profiles.size() == 1 && folders.isEmpty();
-    const QString nothing = profiles.isEmpty() && folders.isEmpty() ? tr("Nothing is selected.") : QString();
-    const QString notForFolders = profiles.isEmpty() ? tr("This is a folder, not a connection.") : QString();
-    const QString notOne = tr("Select only one connection.");
-    const auto unless = [&](bool possible, const QString &why) {
-        return possible ? QString() : nothing.isEmpty() ? why : nothing;
-    };
-    ActionRegistry::setUnavailable(m_open, unless(!profiles.isEmpty(), notForFolders));
-    for (QAction *action : {m_edit, m_test, m_clone})
-        ActionRegistry::setUnavailable(action, unless(single, profiles.isEmpty() ? notForFolders : notOne));
-    ActionRegistry::setUnavailable(m_rename, unless(profiles.size() + folders.size() == 1, notOne));
-    ActionRegistry::setUnavailable(m_delete, nothing);
-    if (!m_details)
-        return;
-    if (single) {
-        if (const auto profile = m_connections.store().profile(profiles.first()))
-            m_details->showProfile(*profile);
-    } else if (profiles.isEmpty() && folders.size() == 1) {
-        const QModelIndex folder = m_model->indexOfFolder(folders.first());
-        m_details->showText(folders.first().last(), folder.data(ProfileTreeModel::PlaceRole).toString());
-    } else if (profiles.isEmpty() && folders.isEmpty()) {
-        m_details->showText(tr("Nothing selected"), tr("Select a connection to see its details."));
-    } else {
-        m_details->showText(
-            tr("%n selected", "connections and folders", int(profiles.size() + folders.size())),
-            tr("You can open, move or delete them together."));
-    }
+    const qsizetype profiles = m_tree->selectedProfiles().size();
+    const qsizetype folders = m_tree->selectedFolders().size();
+    const QStringList recent = m_tree->selectedRecent();
+    const qsizetype all = profiles + folders + recent.size();
+    using Reason = std::pair<bool, QString>;
+    const Reason nothing{all == 0, tr("Nothing is selected.")};
+    const Reason folder{all == folders, tr("This is a folder, not a connection.")};
+    const Reason unsaved{!recent.isEmpty(), tr("This is not a saved connection.")};
+    const Reason several{all > 1, tr("Select only one connection.")};
+    ActionRegistry::setUnavailableIf(m_open, {nothing, folder});
+    for (QAction *action : {m_edit, m_test, m_check, m_clone})
+        ActionRegistry::setUnavailableIf(action, {nothing, folder, unsaved, several});
+    ActionRegistry::setUnavailableIf(m_rename, {nothing, unsaved, several});
+    ActionRegistry::setUnavailableIf(m_delete, {nothing, unsaved});
+    const bool hasWork = !m_model->statusAt(m_tree->currentIndex()).work.isEmpty();
+    for (QAction *action : {m_showWork, m_discardWork})
+        ActionRegistry::setUnavailableIf(
+            action, {nothing, several, {!hasWork, tr("No unsaved work is waiting here.")}});
+    const bool keepsWork = std::ranges::any_of(recent, [this](const QString &id) {
+        return !m_model->statusAt(m_model->indexOfRecent(id)).work.isEmpty();
+    });
+    ActionRegistry::setUnavailableIf(m_forget, {{recent.isEmpty(), tr("Select a recent address or file.")},
+                                                {keepsWork, tr("Save or discard the unsaved work first.")}});
 }
 
-void ConnectionsPage::showMenu(const QPoint &place)
+void ConnectionsPage::showMenu(const QPoint &globalPlace)
 {
+    QList<QAction *> actions{m_open,  m_test,   m_check,  m_edit,     m_rename,
+                             m_clone, m_delete, m_create, m_newFolder};
+    if (!m_tree->selectedRecent().isEmpty())
+        actions = {m_open, m_forget};
+    if (m_showWork->isEnabled())
+        actions << m_showWork << m_discardWork;
     auto *menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    fillMenu(*menu, {m_open, m_test, m_edit, m_rename, m_clone, m_delete, m_create, m_newFolder, m_import,
-                     m_export});
-    menu->popup(m_tree->viewport()->mapToGlobal(place));
+    fillMenu(*menu, actions);
+    menu->popup(globalPlace);
 }
 
 void ConnectionsPage::open()
 {
     m_message->dismiss();
-    const QList<QUuid> ids = selected();
-    for (const QUuid &id : ids)
-        m_connections.open(id, window());
+    m_tree->openSelected();
+}
+
+void ConnectionsPage::confirmDiscard()
+{
+    const QModelIndex row = m_tree->currentIndex().siblingAtColumn(0);
+    auto *box =
+        new QMessageBox(QMessageBox::Question, tr("Discard Unsaved Work"), {}, QMessageBox::NoButton, this);
+    box->setObjectName(QStringLiteral("connections.discardQuestion"));
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    setPlainText(*box, tr("Discard the unsaved work for %1?").arg(row.data().toString()),
+                 m_model->statusAt(row).work.join(u'\n') + QLatin1String("\n\n") +
+                     tr("The cluster is not changed. This cannot be undone."));
+    QPushButton *go = box->addButton(tr("&Discard"), QMessageBox::DestructiveRole);
+    setButtonRole(*go, ButtonRole::Danger);
+    go->setObjectName(QStringLiteral("connections.discard"));
+    QPushButton *stay = box->addButton(QMessageBox::Cancel);
+    box->setDefaultButton(stay);
+    box->setEscapeButton(stay);
+    connect(go, &QPushButton::clicked, this, [this, id = m_model->idAt(row)] { emit workDiscarded(id); });
+    box->open();
 }
 
 void ConnectionsPage::createFolder()

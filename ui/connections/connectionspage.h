@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/connections/rowstatus.h"
+
+#include <QHash>
 #include <QList>
 #include <QStringList>
 #include <QUuid>
 #include <QWidget>
 
 class QAction;
+class QLabel;
 class QStackedWidget;
 
 namespace etcdscope {
@@ -16,12 +20,12 @@ class Connections;
 class EmptyView;
 class FilterField;
 class MessageBar;
-class ProfileDetails;
 class ProfileTree;
 class ProfileTreeModel;
 
-/// The list of saved connections, with a search field and the details of the selected one. Typing searches,
-/// Enter opens.
+/// The list of saved connections, clusters opened by address and recent files, with a search field. Typing
+/// searches, Enter opens. While it is empty, there are only links to create and to import a connection.
+/// Rows are named by the ids of ProfileTreeModel::idAt().
 class ConnectionsPage final : public QWidget
 {
     Q_OBJECT
@@ -33,6 +37,11 @@ public:
 
     void focusFirst();
     [[nodiscard]] bool isEmpty() const;
+    /// The actions whose shortcuts should also work in the widgets around this page.
+    [[nodiscard]] QList<QAction *> outerActions() const { return {m_create, m_find, m_checkAll}; }
+    void setRecent(const QList<RecentItem> &items);
+    void setStatuses(const QHash<QString, RowStatus> &statuses);
+    void showProblem(const QString &text, const QString &details = {});
     /// The closed folders, to be saved and restored.
     [[nodiscard]] QStringList closedFolders() const;
     void setClosedFolders(const QStringList &folders);
@@ -41,14 +50,29 @@ public:
 
 signals:
     void closedFoldersChanged();
+    /// isEmpty() may have changed.
+    void contentChanged();
+    void checkAllRequested();
+    /// The user wants this connection checked, even if that needs a password or a tunnel.
+    void checkRequested(const QUuid &id);
+    void recentOpened(const QString &id);
+    void recentRemoved(const QString &id);
+    void workOpened(const QString &id);
+    /// The user has confirmed it.
+    void workDiscarded(const QString &id);
 
 private:
     void buildActions(ActionRegistry &actions);
     void buildLayout(ActionRegistry &actions);
+    [[nodiscard]] QWidget *buildHead();
+    [[nodiscard]] QWidget *buildLinks();
+    [[nodiscard]] QWidget *buildRowButtons();
     void reload();
+    void showContent();
+    void confirmDiscard();
     void filter(const QString &text);
     void selectionMoved();
-    void showMenu(const QPoint &place);
+    void showMenu(const QPoint &globalPlace);
     void open();
     void createFolder();
     void confirmRemoval();
@@ -66,10 +90,18 @@ private:
     QStackedWidget *m_stack;
     EmptyView *m_empty;
     ProfileTree *m_tree;
-    ProfileDetails *m_details = nullptr;
+    QWidget *m_list = nullptr;  // with its head
+    QWidget *m_links = nullptr; // in its place
+    QLabel *m_summary = nullptr;
     QAction *m_open = nullptr;
     QAction *m_edit = nullptr;
     QAction *m_test = nullptr;
+    QAction *m_check = nullptr;
+    QAction *m_checkAll = nullptr;
+    QAction *m_find = nullptr;
+    QAction *m_showWork = nullptr;
+    QAction *m_discardWork = nullptr;
+    QAction *m_forget = nullptr;
     QAction *m_rename = nullptr;
     QAction *m_clone = nullptr;
     QAction *m_delete = nullptr;

@@ -52,7 +52,7 @@ EndpointsGroup::EndpointsGroup(QWidget *parent)
     , m_layout(new FormLayout(this))
     , m_endpoints(
           named(new AddressField([this](const ProfileImport &read) { emit addressesPasted(read); }, this),
-                "form.endpoints", tr("Endpoints")))
+                "form.endpoints", tr("Address")))
     , m_endpointsNote(new FieldNote(m_endpoints))
     , m_domain(named(new QLineEdit(this), "form.domain", tr("SRV domain")))
     , m_service(named(new QLineEdit(this), "form.service", tr("Service name")))
@@ -69,7 +69,7 @@ EndpointsGroup::EndpointsGroup(QWidget *parent)
     m_endpoints->setTabChangesFocus(true);
     m_endpoints->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_endpoints->setPlaceholderText(QStringLiteral("https://10.0.0.4:2379\nhttps://10.0.0.5:2379"));
-    m_endpoints->setFixedHeight(QFontMetrics(m_endpoints->font()).lineSpacing() * 5 + 12);
+    m_endpoints->setFixedHeight(QFontMetrics(m_endpoints->font()).lineSpacing() * 3 + 12);
     m_domain->setPlaceholderText(QStringLiteral("example.com"));
     m_service->setPlaceholderText(tr("None"));
     m_basePath->setPlaceholderText(QStringLiteral("/"));
@@ -80,12 +80,10 @@ EndpointsGroup::EndpointsGroup(QWidget *parent)
     m_api->addItem(tr("Detect automatically"), int(Profile::ApiChoice::Auto));
     m_api->addItem(tr("v3"), int(Profile::ApiChoice::V3));
     m_api->addItem(tr("v2"), int(Profile::ApiChoice::V2));
-    m_redirects->addItem(tr("Only to the endpoints above"), int(Redirects::SameEndpoints));
+    m_redirects->addItem(tr("Only to this connection's addresses"), int(Redirects::SameEndpoints));
     m_redirects->addItem(tr("Never"), int(Redirects::Refuse));
     m_redirects->addItem(tr("To any host, without the password"), int(Redirects::Follow));
 
-    m_layout->addRow(tr("&Endpoints:"), m_endpoints);
-    m_layout->addRow(QString(), m_endpointsNote);
     m_layout->addRow(tr("SRV &domain:"), m_domain);
     m_layout->addRow(tr("&Service name:"), m_service);
     m_layout->addRow(tr("E&ncrypted:"), m_srvScheme);
@@ -107,7 +105,7 @@ EndpointsGroup::EndpointsGroup(QWidget *parent)
 
 QString EndpointsGroup::title() const
 {
-    return tr("Endpoints");
+    return tr("DNS and API");
 }
 
 void EndpointsGroup::present(const Profile &profile)
@@ -142,7 +140,7 @@ QString EndpointsGroup::problem() const
     if (const QString wrong = addressProblem(); !wrong.isEmpty())
         return wrong;
     if (addresses().isEmpty() && m_domain->text().trimmed().isEmpty())
-        return tr("Enter an endpoint or an SRV domain.");
+        return tr("Enter an address, or an SRV domain under “DNS and API”.");
     for (const QLineEdit *field : {m_basePath, m_versionPrefix}) {
         if (const QString wrong = pathProblem(*field); !wrong.isEmpty())
             return wrong;
@@ -150,9 +148,21 @@ QString EndpointsGroup::problem() const
     return {};
 }
 
+QWidget *EndpointsGroup::wrongFieldElsewhere() const
+{
+    const bool isMissing = addresses().isEmpty() && m_domain->text().trimmed().isEmpty();
+    return isMissing || !addressProblem().isEmpty() ? m_endpoints : nullptr;
+}
+
 void EndpointsGroup::focusFirst()
 {
-    m_endpoints->setFocus();
+    (pathProblem(*m_basePath).isEmpty() ? m_domain : m_basePath)->setFocus();
+}
+
+void EndpointsGroup::addAddressesTo(FormLayout &layout)
+{
+    layout.addRow(tr("&Address:"), m_endpoints);
+    layout.addRow(QString(), m_endpointsNote);
 }
 
 QStringList EndpointsGroup::addresses() const

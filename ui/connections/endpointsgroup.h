@@ -25,7 +25,11 @@ public:
     void present(const Profile &profile) override;
     void apply(Profile &profile) const override;
     [[nodiscard]] QString problem() const override;
+    [[nodiscard]] QWidget *wrongFieldElsewhere() const override;
     void focusFirst() override;
+
+    /// The addresses stand on the first page of the form.
+    void addAddressesTo(FormLayout &layout);
 
 signals:
     /// The user has pasted addresses that say more than the field can hold, such as a user.

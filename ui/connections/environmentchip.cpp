@@ -2,10 +2,11 @@
 #include "ui/connections/environmentchip.h"
 
 #include "ui/connections/profiletext.h"
-#include "ui/widgets/palette.h"
 #include "ui/workspace/environmentlook.h"
 
+#include <QGuiApplication>
 #include <QPainter>
+#include <QPalette>
 
 namespace etcdscope {
 
@@ -41,11 +42,13 @@ void paintEnvironmentChip(QPainter &painter, const QRect &place, const Environme
     const QFont words = chipFont(font);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(fill);
-    painter.drawRoundedRect(place, 3, 3);
+    const bool isFilled = warns(environment);
+    const QColor outline = QGuiApplication::palette().color(QPalette::PlaceholderText);
+    painter.setPen(isFilled ? QPen(Qt::NoPen) : QPen(outline, 1));
+    painter.setBrush(isFilled ? QBrush(fill) : QBrush(Qt::NoBrush));
+    painter.drawRoundedRect(QRectF(place).adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
     painter.setFont(words);
-    painter.setPen(contrastRatio(Qt::white, fill) >= contrastRatio(Qt::black, fill) ? Qt::white : Qt::black);
+    painter.setPen(isFilled ? textOn(fill) : outline);
     const QString text =
         QFontMetrics(words).elidedText(environmentLabel(environment), Qt::ElideRight, place.width() - margin);
     painter.drawText(place, Qt::AlignCenter, text);

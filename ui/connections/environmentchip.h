@@ -12,7 +12,7 @@ namespace etcdscope {
 /// The width of the chip for `environment`; 0 when there is nothing to show.
 [[nodiscard]] int environmentChipWidth(const Environment &environment, const QFont &font);
 
-/// Paints the label of an environment on its colour, filling `place`.
+/// Paints the label of an environment in `place`: on its colour if it warns, else in an outline.
 void paintEnvironmentChip(QPainter &painter, const QRect &place, const Environment &environment,
                           const QFont &font);
 

@@ -41,6 +41,8 @@ public:
     virtual void takeSecrets(const ProfileSecrets &) {}
     /// Returns one sentence that says why the fields cannot be saved; empty when they can.
     [[nodiscard]] virtual QString problem() const { return {}; }
+    /// The field that problem() is about, if it stands on the first page of the form; else null.
+    [[nodiscard]] virtual QWidget *wrongFieldElsewhere() const { return nullptr; }
     virtual void focusFirst() = 0;
 
 signals:

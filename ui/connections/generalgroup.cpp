@@ -49,8 +49,8 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     , m_chip(new EnvironmentChip(this))
     , m_readOnly(named(new QCheckBox(tr("Open &read-only"), this), "form.readOnly", tr("Open read-only")))
     , m_autoOpen(named(new QCheckBox(tr("Open at start&up"), this), "form.autoOpen", tr("Open at startup")))
-    , m_keepWork(named(new QCheckBox(tr("&Keep unsaved edits, the journal and key names on disk"), this),
-                       "form.keepWork", tr("Keep unsaved edits, the journal and key names on disk")))
+    , m_keepWork(named(new QCheckBox(tr("&Keep unsaved edits, undo history and key names on disk"), this),
+                       "form.keepWork", tr("Keep unsaved edits, undo history and key names on disk")))
     , m_keepNote(new FieldNote(m_keepWork))
 {
     m_folder->setEditable(true);
@@ -81,7 +81,6 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     environmentRow->addWidget(m_colourButton);
     environmentRow->addWidget(m_chip);
     auto *layout = new FormLayout(this);
-    layout->addRow(tr("&Name:"), m_name);
     layout->addRow(tr("&Folder:"), m_folder);
     auto *kindLabel = new QLabel(tr("&Environment:"), this);
     kindLabel->setBuddy(m_kind);
@@ -111,7 +110,7 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
 
 QString GeneralGroup::title() const
 {
-    return tr("General");
+    return tr("Options");
 }
 
 void GeneralGroup::present(const Profile &profile)
@@ -142,7 +141,17 @@ void GeneralGroup::apply(Profile &profile) const
 
 void GeneralGroup::focusFirst()
 {
+    m_folder->setFocus();
+}
+
+void GeneralGroup::focusName()
+{
     m_name->setFocus();
+}
+
+void GeneralGroup::addNameTo(FormLayout &layout)
+{
+    layout.addRow(tr("&Name:"), m_name);
 }
 
 void GeneralGroup::setNamePlaceholder(const QString &text)

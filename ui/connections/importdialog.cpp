@@ -26,61 +26,10 @@ namespace {
 
 constexpr qint64 largestFile = 16 << 20; // of a file of connections
 
-QString noteText(const ProfileImport::Note &note)
-{
-    using Kind = ProfileImport::Note::Kind;
-    switch (note.kind) {
-    case Kind::UnknownFlag:
-        return ImportDialog::tr("Unknown flag: %1").arg(note.about);
-    case Kind::UnknownVariable:
-        return ImportDialog::tr("Unknown variable: %1").arg(note.about);
-    case Kind::MissingValue:
-        return ImportDialog::tr("%1 has no value.").arg(note.about);
-    case Kind::BadValue:
-        return ImportDialog::tr("The value of %1 is not valid.").arg(note.about);
-    case Kind::UnresolvedValue:
-        return ImportDialog::tr("The value of %1 depends on your shell. Enter the result instead.")
-            .arg(note.about);
-    case Kind::BadEndpoint:
-        return note.about.isEmpty() ? ImportDialog::tr("An address is not valid.")
-                                    : ImportDialog::tr("%1 is not a valid address.").arg(note.about);
-    case Kind::MixedSchemes:
-        return ImportDialog::tr("Use either http or https for all addresses of a cluster.");
-    case Kind::VerificationWanted:
-        return ImportDialog::tr("Verification cannot be turned off. Test the connection and accept the "
-                                "server's certificate instead.");
-    case Kind::RelativeFile:
-        return ImportDialog::tr("Enter the full path of the file %1.").arg(note.about);
-    case Kind::OpenQuote:
-        return ImportDialog::tr("A closing quote is missing.");
-    case Kind::NothingFound:
-        return ImportDialog::tr("No connection settings found.");
-    }
-    return {};
-}
-
 bool isEmpty(const ProfileImport &read)
 {
     return std::ranges::any_of(
         read.notes, [](const auto &note) { return note.kind == ProfileImport::Note::Kind::NothingFound; });
-}
-
-/// What was understood, in one line.
-QString understoodText(const ProfileImport &read)
-{
-    QStringList parts;
-    if (!read.profile.endpoints.isEmpty() || !read.profile.srv.domain.isEmpty())
-        parts += profilePlace(read.profile);
-    if (!read.profile.user.isEmpty())
-        parts += ImportDialog::tr("the user %1").arg(read.profile.user);
-    if (read.password)
-        parts += ImportDialog::tr("a password");
-    if (!read.profile.tls.certificateFile.isEmpty())
-        parts += ImportDialog::tr("a client certificate");
-    if (!read.profile.tls.authorityFile.isEmpty())
-        parts += ImportDialog::tr("a certificate authority");
-    return parts.isEmpty() ? QString()
-                           : ImportDialog::tr("Found: %1").arg(parts.join(ImportDialog::tr(", ")));
 }
 
 QString remarkText(const ProfileStore::Imported::Note &note)
@@ -125,6 +74,54 @@ QString firstLines(QStringList lines)
 }
 
 } // namespace
+
+QString ImportDialog::noteText(const ProfileImport::Note &note)
+{
+    using Kind = ProfileImport::Note::Kind;
+    switch (note.kind) {
+    case Kind::UnknownFlag:
+        return tr("Unknown flag: %1").arg(note.about);
+    case Kind::UnknownVariable:
+        return tr("Unknown variable: %1").arg(note.about);
+    case Kind::MissingValue:
+        return tr("%1 has no value.").arg(note.about);
+    case Kind::BadValue:
+        return tr("The value of %1 is not valid.").arg(note.about);
+    case Kind::UnresolvedValue:
+        return tr("The value of %1 depends on your shell. Enter the result instead.").arg(note.about);
+    case Kind::BadEndpoint:
+        return note.about.isEmpty() ? tr("An address is not valid.")
+                                    : tr("%1 is not a valid address.").arg(note.about);
+    case Kind::MixedSchemes:
+        return tr("Use either http or https for all addresses of a cluster.");
+    case Kind::VerificationWanted:
+        return tr("Verification cannot be turned off. Test the connection and accept the "
+                  "server's certificate instead.");
+    case Kind::RelativeFile:
+        return tr("Enter the full path of the file %1.").arg(note.about);
+    case Kind::OpenQuote:
+        return tr("A closing quote is missing.");
+    case Kind::NothingFound:
+        return tr("No connection settings found.");
+    }
+    return {};
+}
+
+QString ImportDialog::understoodText(const ProfileImport &read)
+{
+    QStringList parts;
+    if (!read.profile.endpoints.isEmpty() || !read.profile.srv.domain.isEmpty())
+        parts += profilePlace(read.profile);
+    if (!read.profile.user.isEmpty())
+        parts += tr("the user %1").arg(read.profile.user);
+    if (read.password)
+        parts += tr("a password");
+    if (!read.profile.tls.certificateFile.isEmpty())
+        parts += tr("a client certificate");
+    if (!read.profile.tls.authorityFile.isEmpty())
+        parts += tr("a certificate authority");
+    return parts.isEmpty() ? QString() : tr("Found: %1").arg(parts.join(tr(", ")));
+}
 
 ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
     : QDialog(parent)

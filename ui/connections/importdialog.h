@@ -31,6 +31,10 @@ public:
 
     explicit ImportDialog(Purpose purpose, QWidget *parent = nullptr);
 
+    /// Says in one line which settings were found, without the password. Empty if there are none.
+    [[nodiscard]] static QString understoodText(const ProfileImport &read);
+    [[nodiscard]] static QString noteText(const ProfileImport::Note &note);
+
     /// Takes the contents of a chosen file. Emits fileRead(), after asking for a passphrase if one is needed.
     void takeFile(const QByteArray &bytes);
     void showProblem(const QString &text);

@@ -38,7 +38,13 @@ ProfileForm::ProfileForm(const Profile &profile, Purpose purpose, const QList<QS
     , m_pages(new QStackedWidget(this))
     , m_general(new GeneralGroup(folders, purpose == Purpose::New, this))
     , m_endpoints(new EndpointsGroup(this))
-    , m_authentication(new AuthenticationGroup(purpose == Purpose::New, this))
+    , m_authentication(new AuthenticationGroup(
+          purpose == Purpose::New,
+          [this](FormLayout &layout) {
+              m_general->addNameTo(layout);
+              m_endpoints->addAddressesTo(layout);
+          },
+          this))
 {
     setObjectName(QStringLiteral("form"));
     setAttribute(Qt::WA_DeleteOnClose);
@@ -48,8 +54,8 @@ ProfileForm::ProfileForm(const Profile &profile, Purpose purpose, const QList<QS
     m_pages->setObjectName(QStringLiteral("form.pages"));
     m_list->setSpacing(2);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    for (FormGroup *group : std::initializer_list<FormGroup *>{m_general, m_endpoints, new KeysGroup(this),
-                                                               m_authentication, new TlsGroup(this),
+    for (FormGroup *group : std::initializer_list<FormGroup *>{m_authentication, m_endpoints, m_general,
+                                                               new KeysGroup(this), new TlsGroup(this),
                                                                new TunnelGroup(this), new NetworkGroup(this)})
         addGroup(group);
     m_list->setFixedWidth(m_list->sizeHintForColumn(0) + 36);
@@ -76,12 +82,7 @@ ProfileForm::ProfileForm(const Profile &profile, Purpose purpose, const QList<QS
     resize(QSize(width, fontMetrics().height() * 38).boundedTo(room));
     present(profile);
     m_shown = this->profile();
-    if (purpose == Purpose::New && profile.endpoints.isEmpty()) {
-        m_list->setCurrentRow(1); // the one thing that is needed
-        m_endpoints->focusFirst();
-    } else {
-        m_general->focusFirst();
-    }
+    m_general->focusName();
 }
 
 void ProfileForm::addGroup(FormGroup *group)
@@ -246,9 +247,14 @@ void ProfileForm::groupChanged()
     unnamed.name.clear();
     m_general->setNamePlaceholder(profilePlace(unnamed));
     const QIcon sign = style()->standardIcon(QStyle::SP_MessageBoxWarning);
+    QStringList problems(m_groups.size()); // by page
+    for (int i = 0; i < m_groups.size(); ++i) {
+        if (const QString problem = m_groups[i]->problem(); !problem.isEmpty())
+            problems[m_groups[i]->wrongFieldElsewhere() ? 0 : i] = problem;
+    }
     bool anyProblem = false;
     for (int i = 0; i < m_groups.size(); ++i) {
-        const QString problem = m_groups[i]->problem();
+        const QString &problem = problems.at(i);
         anyProblem = anyProblem || !problem.isEmpty();
         // What was not begun yet is not wrong yet.
         const bool shows = !problem.isEmpty() && (m_triedToSave || m_purpose == Purpose::Edit);
@@ -267,8 +273,12 @@ bool ProfileForm::showFirstProblem()
         std::ranges::find_if(m_groups, [](const FormGroup *group) { return !group->problem().isEmpty(); });
     if (wrong == m_groups.end())
         return false;
-    m_list->setCurrentRow(int(wrong - m_groups.begin()));
-    (*wrong)->focusFirst();
+    QWidget *const onFirstPage = (*wrong)->wrongFieldElsewhere();
+    m_list->setCurrentRow(onFirstPage ? 0 : int(wrong - m_groups.begin()));
+    if (onFirstPage)
+        onFirstPage->setFocus();
+    else
+        (*wrong)->focusFirst();
     showProblem((*wrong)->problem());
     return true;
 }

@@ -19,6 +19,7 @@ class GeneralGroup;
 class MessageBar;
 
 /// The form for one connection: a list of groups on the left, the fields of the current group on the right.
+/// The first page has all that most connections need: name, address and user.
 /// The form saves nothing itself; it emits saved() and closes. If the user closes it in another way after
 /// changing something, it asks first.
 class ProfileForm final : public QDialog

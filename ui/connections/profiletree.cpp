@@ -5,6 +5,7 @@
 #include "ui/connections/profiletext.h"
 #include "ui/connections/profiletreemodel.h"
 
+#include <QHeaderView>
 #include <QKeyEvent>
 #include <QMouseEvent>
 
@@ -15,15 +16,20 @@ namespace etcdscope {
 ProfileTree::ProfileTree(ProfileTreeModel &model, QWidget *parent)
     : QTreeView(parent)
     , m_tree(model)
+    , m_delegate(new ProfileDelegate(model, this))
 {
     setObjectName(QStringLiteral("connections.list"));
     setAccessibleName(tr("Connections"));
-    setItemDelegate(new ProfileDelegate(this));
-    setHeaderHidden(true);
+    setItemDelegate(m_delegate);
+    setIndentation(0); // the delegate paints the arrows
+    setMouseTracking(true);
+    setVerticalScrollMode(ScrollPerPixel);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    header()->setSectionsMovable(false);
+    header()->setSectionResizeMode(QHeaderView::Fixed);
     setFrameShape(QFrame::NoFrame);
-    setUniformRowHeights(true);
     setSelectionMode(ExtendedSelection);
-    setEditTriggers(EditKeyPressed);
+    setEditTriggers(NoEditTriggers); // Rename is an action
     setDragDropMode(InternalMove);
     setDefaultDropAction(Qt::MoveAction);
     setAutoExpandDelay(600);
@@ -33,6 +39,7 @@ ProfileTree::ProfileTree(ProfileTreeModel &model, QWidget *parent)
     connect(&model, &QAbstractItemModel::modelAboutToBeReset, this, &ProfileTree::remember);
     setModel(&model);
     connect(&model, &QAbstractItemModel::modelReset, this, &ProfileTree::restore);
+    connect(&model, &QAbstractItemModel::dataChanged, this, [this] { scheduleDelayedItemsLayout(); });
     connect(this, &QTreeView::doubleClicked, this, &ProfileTree::openSelected);
     connect(this, &QTreeView::collapsed, this, [this](const QModelIndex &index) { noteClosed(index, true); });
     connect(this, &QTreeView::expanded, this, [this](const QModelIndex &index) { noteClosed(index, false); });
@@ -57,6 +64,17 @@ QList<QStringList> ProfileTree::selectedFolders() const
     for (const QModelIndex &index : indexes) {
         if (const auto folder = m_tree.folderAt(index))
             found += *folder;
+    }
+    return found;
+}
+
+QStringList ProfileTree::selectedRecent() const
+{
+    QStringList found;
+    const auto indexes = selectionModel()->selectedRows();
+    for (const QModelIndex &index : indexes) {
+        if (const RecentItem *item = m_tree.recentAt(index))
+            found += item->id;
     }
     return found;
 }
@@ -120,10 +138,16 @@ void ProfileTree::keyPressEvent(QKeyEvent *event)
         QTreeView::keyPressEvent(event);
         return;
     }
-    if (m_tree.profileAt(currentIndex()))
+    if (const QModelIndex row = currentIndex().siblingAtColumn(0); m_tree.isHeading(row))
+        setExpanded(row, !isExpanded(row));
+    else
         openSelected();
-    else if (currentIndex().isValid())
-        setExpanded(currentIndex(), !isExpanded(currentIndex()));
+}
+
+void ProfileTree::keyboardSearch(const QString &text)
+{
+    if (!text.isEmpty() && text.front().isPrint() && !text.front().isSpace())
+        emit typed(text);
 }
 
 void ProfileTree::mousePressEvent(QMouseEvent *event)
@@ -132,24 +156,46 @@ void ProfileTree::mousePressEvent(QMouseEvent *event)
         m_pressed = indexAt(event->position().toPoint());
         return;
     }
+    const QPoint place = event->position().toPoint();
+    const QModelIndex row = indexAt(place).siblingAtColumn(0);
+    const int fromEdge = isRightToLeft() ? viewport()->width() - place.x() : place.x();
+    if (event->button() == Qt::LeftButton && m_tree.isHeading(row) &&
+        fromEdge < m_delegate->indentOf(row) + ProfileDelegate::padding) {
+        setExpanded(row, !isExpanded(row));
+        return;
+    }
+    if (event->button() == Qt::LeftButton && event->modifiers() == Qt::NoModifier && isOnWork(place)) {
+        setCurrentIndex(row);
+        m_pressed = indexAt(place);
+        return;
+    }
     QTreeView::mousePressEvent(event);
+}
+
+void ProfileTree::mouseMoveEvent(QMouseEvent *event)
+{
+    viewport()->setCursor(isOnWork(event->position().toPoint()) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    if (!m_pressed.isValid())
+        QTreeView::mouseMoveEvent(event);
 }
 
 void ProfileTree::mouseReleaseEvent(QMouseEvent *event)
 {
-    if (event->button() == Qt::MiddleButton) {
-        const QModelIndex pressed = std::exchange(m_pressed, QModelIndex());
-        if (const Profile *profile = m_tree.profileAt(pressed);
-            profile && indexAt(event->position().toPoint()) == pressed)
-            emit opened(profile->id);
+    const QModelIndex pressed = std::exchange(m_pressed, QModelIndex());
+    if (!pressed.isValid())
+        return QTreeView::mouseReleaseEvent(event);
+    if (indexAt(event->position().toPoint()) != pressed)
         return;
-    }
-    QTreeView::mouseReleaseEvent(event);
+    if (event->button() == Qt::MiddleButton)
+        openAt(pressed);
+    else
+        emit workOpened(m_tree.idAt(pressed));
 }
 
 void ProfileTree::selectionChanged(const QItemSelection &selected, const QItemSelection &deselected)
 {
     QTreeView::selectionChanged(selected, deselected);
+    placeButtons();
     if (!m_restoring)
         emit selectionMoved();
 }
@@ -157,8 +203,19 @@ void ProfileTree::selectionChanged(const QItemSelection &selected, const QItemSe
 void ProfileTree::openSelected()
 {
     const QList<QUuid> ids = selectedProfiles();
+    const QStringList recent = selectedRecent();
     for (const QUuid &id : ids)
         emit opened(id);
+    for (const QString &id : recent)
+        emit recentOpened(id);
+}
+
+void ProfileTree::openAt(const QModelIndex &index)
+{
+    if (const Profile *profile = m_tree.profileAt(index))
+        emit opened(QUuid(profile->id));
+    else if (m_tree.recentAt(index))
+        emit recentOpened(m_tree.idAt(index));
 }
 
 void ProfileTree::remember()
@@ -169,6 +226,7 @@ void ProfileTree::remember()
     m_pressed = QModelIndex();
     m_kept = selectedProfiles();
     m_keptFolders = selectedFolders();
+    m_keptRecent = selectedRecent();
     const Profile *current = m_tree.profileAt(currentIndex());
     m_keptCurrent = current ? current->id : QUuid();
 }
@@ -176,19 +234,23 @@ void ProfileTree::remember()
 void ProfileTree::restore()
 {
     openUnder({});
-    if (const QModelIndex current = m_tree.indexOf(m_keptCurrent); current.isValid()) {
+    const QModelIndex current =
+        m_keptCurrent.isNull() ? m_tree.indexOfRecent(m_keptRecent.value(0)) : m_tree.indexOf(m_keptCurrent);
+    if (current.isValid()) {
         setAutoScroll(false); // scrolling there would open the folders around it
         selectionModel()->setCurrentIndex(current, QItemSelectionModel::NoUpdate);
         setAutoScroll(true);
     }
     const auto keep = [this](const QModelIndex &index) {
         if (index.isValid())
-            selectionModel()->select(index, QItemSelectionModel::Select);
+            selectionModel()->select(index, QItemSelectionModel::Select | QItemSelectionModel::Rows);
     };
     for (const QUuid &id : std::as_const(m_kept))
         keep(m_tree.indexOf(id));
     for (const QStringList &folder : std::as_const(m_keptFolders))
         keep(m_tree.indexOfFolder(folder));
+    for (const QString &id : std::as_const(m_keptRecent))
+        keep(m_tree.indexOfRecent(id));
     m_restoring = false;
     emit selectionMoved();
 }
@@ -197,10 +259,11 @@ void ProfileTree::openUnder(const QModelIndex &parent)
 {
     for (int row = 0; row < m_tree.rowCount(parent); ++row) {
         const QModelIndex index = m_tree.index(row, 0, parent);
-        const auto folder = m_tree.folderAt(index);
-        if (!folder)
-            break; // folders come first
-        setExpanded(index, m_tree.isFiltered() || !m_closed.contains(*folder));
+        if (!m_tree.isHeading(index))
+            continue;
+        setFirstColumnSpanned(row, parent, true);
+        setExpanded(index, m_tree.isFiltered() ||
+                               !m_closed.contains(m_tree.folderAt(index).value_or(QStringList())));
         openUnder(index);
     }
 }

@@ -2,7 +2,7 @@
 #include "ui/connections/profiletreemodel.h"
 
 #include "ui/connections/profiletext.h"
-#include "ui/widgets/glyphs.h"
+#include "ui/widgets/format.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/environmentlook.h"
 
@@ -43,16 +43,31 @@ bool isWithin(const QStringList &folder, const QStringList &parent)
     return folder.size() >= parent.size() && std::equal(parent.begin(), parent.end(), folder.begin());
 }
 
+QStringList searchedTexts(const Profile &profile)
+{
+    return QStringList{profile.name, environmentLabel(profile.environment),
+                       environmentKindName(profile.environment.kind), profile.user, profile.srv.domain} +
+           profile.folder + profile.endpoints;
+}
+
 } // namespace
 
 struct ProfileTreeModel::Node
 {
     Node *parent = nullptr;
-    QStringList folder;               // of a folder, its path
-    const Profile *profile = nullptr; // null for a folder
+    QStringList folder; // of a folder, its path
+    const Profile *profile = nullptr;
+    const RecentItem *recent = nullptr;
+    QString group; // of a group, its title
     std::vector<std::unique_ptr<Node>> children;
     int row = 0;
     int connections = 0; // in it and below
+
+    [[nodiscard]] bool isFolder() const { return !folder.isEmpty(); }
+    [[nodiscard]] QString title() const
+    {
+        return profile ? profileTitle(*profile) : recent ? recent->title : isFolder() ? folder.last() : group;
+    }
 };
 
 ProfileTreeModel::ProfileTreeModel(QObject *parent)
@@ -70,6 +85,33 @@ void ProfileTreeModel::setProfiles(QList<Profile> profiles, const QList<QStringL
     m_folders = folders;
     build();
     endResetModel();
+}
+
+void ProfileTreeModel::setRecent(const QList<RecentItem> &items)
+{
+    if (items == m_recent)
+        return;
+    beginResetModel();
+    m_recent = items;
+    build();
+    endResetModel();
+}
+
+void ProfileTreeModel::setStatuses(const QHash<QString, RowStatus> &statuses)
+{
+    if (std::exchange(m_statuses, statuses) != statuses)
+        announceStatuses(*m_root);
+}
+
+void ProfileTreeModel::announceStatuses(const Node &parent)
+{
+    if (parent.children.empty())
+        return;
+    const QModelIndex above = indexFor(&parent);
+    emit dataChanged(index(0, HealthColumn, above),
+                     index(int(parent.children.size()) - 1, WorkColumn, above));
+    for (const auto &child : parent.children)
+        announceStatuses(*child);
 }
 
 void ProfileTreeModel::setFilter(const QString &filter)
@@ -107,7 +149,7 @@ void ProfileTreeModel::build()
             folderNode(folder);
     }
     for (const Profile &profile : std::as_const(m_profiles)) {
-        if (!matches(profile))
+        if (!matches(searchedTexts(profile)))
             continue;
         Node &above = folderNode(profile.folder);
         auto node = std::make_unique<Node>();
@@ -131,14 +173,31 @@ void ProfileTreeModel::build()
         }
     };
     arrange(*m_root);
+    addGroup(tr("Opened by address"), true);
+    addGroup(tr("Recent files"), false);
 }
 
-bool ProfileTreeModel::matches(const Profile &profile) const
+void ProfileTreeModel::addGroup(const QString &title, bool ofAddresses)
 {
-    const QStringList texts =
-        QStringList{profile.name, environmentLabel(profile.environment),
-                    environmentKindName(profile.environment.kind), profile.user, profile.srv.domain} +
-        profile.folder + profile.endpoints;
+    auto group = std::make_unique<Node>();
+    group->parent = m_root.get();
+    group->group = title;
+    group->row = int(m_root->children.size());
+    for (const RecentItem &item : std::as_const(m_recent)) {
+        if ((item.kind == RecentItem::Kind::Address) != ofAddresses || !matches({item.title}))
+            continue;
+        auto node = std::make_unique<Node>();
+        node->parent = group.get();
+        node->recent = &item;
+        node->row = group->connections++;
+        group->children.push_back(std::move(node));
+    }
+    if (!group->children.empty())
+        m_root->children.push_back(std::move(group));
+}
+
+bool ProfileTreeModel::matches(const QStringList &texts) const
+{
     return std::ranges::all_of(m_words, [&texts](const QString &word) {
         return std::ranges::any_of(
             texts, [&word](const QString &text) { return text.contains(word, Qt::CaseInsensitive); });
@@ -148,8 +207,7 @@ bool ProfileTreeModel::matches(const Profile &profile) const
 QModelIndex ProfileTreeModel::bestMatch() const
 {
     const QString typed = m_words.join(QLatin1Char(' '));
-    const auto rank = [&](const Profile &profile) {
-        const QString title = profileTitle(profile);
+    const auto rank = [&](const QString &title) {
         if (title.compare(typed, Qt::CaseInsensitive) == 0)
             return 0;
         if (title.startsWith(typed, Qt::CaseInsensitive))
@@ -159,8 +217,8 @@ QModelIndex ProfileTreeModel::bestMatch() const
     const Node *best = nullptr;
     int bestRank = 4;
     const std::function<void(const Node &)> look = [&](const Node &node) {
-        if (node.profile) {
-            if (const int found = rank(*node.profile); found < bestRank) {
+        if (node.profile || node.recent) {
+            if (const int found = rank(node.title()); found < bestRank) {
                 best = &node;
                 bestRank = found;
             }
@@ -187,9 +245,43 @@ const Profile *ProfileTreeModel::profileAt(const QModelIndex &index) const
     return index.isValid() ? nodeAt(index)->profile : nullptr;
 }
 
+const RecentItem *ProfileTreeModel::recentAt(const QModelIndex &index) const
+{
+    return nodeAt(index)->recent;
+}
+
+bool ProfileTreeModel::isHeading(const QModelIndex &index) const
+{
+    return index.isValid() && !profileAt(index) && !recentAt(index);
+}
+
+int ProfileTreeModel::countAt(const QModelIndex &index) const
+{
+    return nodeAt(index)->connections;
+}
+
+QString ProfileTreeModel::idAt(const QModelIndex &index) const
+{
+    const Node &node = *nodeAt(index);
+    if (node.profile)
+        return node.profile->id.toString(QUuid::WithoutBraces);
+    return node.recent ? node.recent->id : QString();
+}
+
+QModelIndex ProfileTreeModel::indexOfRecent(const QString &id) const
+{
+    for (const auto &group : m_root->children) {
+        for (const auto &node : group->children) {
+            if (node->recent && node->recent->id == id)
+                return indexFor(node.get());
+        }
+    }
+    return {};
+}
+
 std::optional<QStringList> ProfileTreeModel::folderAt(const QModelIndex &index) const
 {
-    if (!index.isValid() || nodeAt(index)->profile)
+    if (!nodeAt(index)->isFolder())
         return std::nullopt;
     return nodeAt(index)->folder;
 }
@@ -232,9 +324,9 @@ QModelIndex ProfileTreeModel::indexOfFolder(const QStringList &folder) const
 QModelIndex ProfileTreeModel::index(int row, int column, const QModelIndex &parent) const
 {
     const Node *node = nodeAt(parent);
-    if (column != 0 || row < 0 || row >= int(node->children.size()))
+    if (!hasIndex(row, column, parent))
         return {};
-    return indexFor(node->children[size_t(row)].get());
+    return createIndex(row, column, node->children[size_t(row)].get());
 }
 
 QModelIndex ProfileTreeModel::parent(const QModelIndex &child) const
@@ -249,38 +341,55 @@ int ProfileTreeModel::rowCount(const QModelIndex &parent) const
 
 int ProfileTreeModel::columnCount(const QModelIndex &) const
 {
-    return 1;
+    return ColumnCount;
 }
 
 QVariant ProfileTreeModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
-    const Node &node = *nodeAt(index);
-    const QString place =
-        node.profile ? profilePlace(*node.profile) : tr("%n connection(s)", nullptr, node.connections);
+    if (index.column() == NameColumn)
+        return nameData(*nodeAt(index), role);
+    if (role != Qt::DisplayRole && role != Qt::AccessibleTextRole && role != Qt::ToolTipRole)
+        return {};
+    const RowStatus status = statusAt(index);
+    QStringList lines = status.work;
+    if (index.column() == HealthColumn)
+        lines = QStringList{status.health, status.facts};
+    else if (index.column() == SeenColumn)
+        lines = QStringList{role == Qt::ToolTipRole && status.seenAt.isValid()
+                                ? formatExactTime(status.seenAt.toLocalTime())
+                                : status.seen};
+    lines.removeAll(QString());
+    return role == Qt::ToolTipRole ? plainToolTip(lines.join(u'\n')) : lines.join(tr(", "));
+}
+
+QVariant ProfileTreeModel::nameData(const Node &node, int role) const
+{
     switch (role) {
     case Qt::DisplayRole:
-        return node.profile ? profileTitle(*node.profile) : node.folder.last();
+        return node.title();
     case Qt::EditRole:
-        return node.profile ? node.profile->name : node.folder.last();
-    case Qt::DecorationRole:
-        return node.profile ? QVariant() : QVariant(glyphIcon(Glyph::Folder));
-    case ProfileRole:
-        return QVariant::fromValue(static_cast<const void *>(node.profile));
-    case PlaceRole:
-        return place;
+        return node.profile ? node.profile->name : node.title();
     case Qt::ToolTipRole:
-        return plainToolTip(node.profile ? node.profile->endpoints.join(QLatin1Char('\n')) : place);
+        if (node.recent && node.recent->kind != RecentItem::Kind::Address)
+            return plainToolTip(node.recent->id);
+        return plainToolTip(
+            (QStringList{node.title()} + (node.profile ? node.profile->endpoints : QStringList()))
+                .join(u'\n'));
     case Qt::AccessibleTextRole: {
-        QStringList parts{data(index, Qt::DisplayRole).toString(), place};
+        QStringList parts{node.title()};
         if (node.profile) {
-            if (const QString environment = environmentLabel(node.profile->environment);
-                !environment.isEmpty())
-                parts += environment;
+            parts << profilePlace(*node.profile) << environmentLabel(node.profile->environment);
             if (node.profile->readOnly)
                 parts += tr("read-only");
+        } else if (node.isFolder()) {
+            parts += tr("%n connection(s)", nullptr, node.connections);
         }
+        // A screen reader names the cell that has the focus, so that one says it all.
+        const RowStatus status = statusAt(indexFor(&node));
+        parts << status.health << status.seen << status.work;
+        parts.removeAll(QString());
         return parts.join(tr(", "));
     }
     default:
@@ -288,10 +397,20 @@ QVariant ProfileTreeModel::data(const QModelIndex &index, int role) const
     }
 }
 
+QVariant ProfileTreeModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
+        return {};
+    return QStringList{tr("Name"), tr("Last known health"), tr("Seen", "when the health was last known"),
+                       tr("Unsaved work")}
+        .value(section);
+}
+
 bool ProfileTreeModel::setData(const QModelIndex &index, const QVariant &value, int role)
 {
     const QString name = value.toString().trimmed();
-    if (!index.isValid() || role != Qt::EditRole || name == data(index, Qt::EditRole).toString())
+    if (!flags(index).testFlag(Qt::ItemIsEditable) || role != Qt::EditRole ||
+        name == data(index, Qt::EditRole).toString())
         return false;
     if (const Profile *profile = profileAt(index)) {
         emit profileRenameRequested(profile->id, name);
@@ -307,9 +426,13 @@ Qt::ItemFlags ProfileTreeModel::flags(const QModelIndex &index) const
 {
     if (!index.isValid())
         return Qt::ItemIsDropEnabled;
-    const Qt::ItemFlags usual =
-        Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsEditable | Qt::ItemIsDragEnabled;
-    return nodeAt(index)->profile ? usual | Qt::ItemNeverHasChildren : usual | Qt::ItemIsDropEnabled;
+    const Node &node = *nodeAt(index);
+    Qt::ItemFlags flags = Qt::ItemIsEnabled | Qt::ItemIsSelectable;
+    flags.setFlag(Qt::ItemIsDragEnabled, node.profile || node.isFolder());
+    flags.setFlag(Qt::ItemIsEditable, flags.testFlag(Qt::ItemIsDragEnabled) && index.column() == NameColumn);
+    flags.setFlag(Qt::ItemIsDropEnabled, node.isFolder());
+    flags.setFlag(Qt::ItemNeverHasChildren, !isHeading(index));
+    return flags;
 }
 
 QStringList ProfileTreeModel::mimeTypes() const
@@ -321,9 +444,11 @@ QMimeData *ProfileTreeModel::mimeData(const QModelIndexList &indexes) const
 {
     Dragged dragged;
     for (const QModelIndex &index : indexes) {
+        if (index.column() != NameColumn)
+            continue;
         if (const Profile *profile = profileAt(index))
             dragged.profiles += profile->id;
-        else
+        else if (nodeAt(index)->isFolder())
             dragged.folders += nodeAt(index)->folder;
     }
     QByteArray bytes;

@@ -66,13 +66,19 @@ bool SecretInquiry::fits(SecretKind kind, const QString &secret) const
 
 void SecretInquiry::ask()
 {
-    auto *sheet = new SecretDialog(m_profile,
-                                   {.purpose = m_purpose,
-                                    .kinds = m_unknown,
-                                    .isKept = m_purpose != SecretDialog::Purpose::TestOfForm,
-                                    .keychainProblem = m_keychainProblem,
-                                    .remark = m_remark},
-                                   m_window);
+    if (!m_window) {
+        deleteLater();
+        emit missed();
+        return;
+    }
+    auto *sheet =
+        new SecretDialog(m_profile,
+                         {.purpose = m_purpose,
+                          .kinds = m_unknown,
+                          .isKept = m_purpose != SecretDialog::Purpose::TestOfForm && !m_profile.id.isNull(),
+                          .keychainProblem = m_keychainProblem,
+                          .remark = m_remark},
+                         m_window);
     connect(sheet, &QDialog::accepted, this, [this, sheet] {
         ProfileSecrets typed;
         for (const SecretKind kind : std::as_const(m_unknown)) {

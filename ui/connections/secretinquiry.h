@@ -24,6 +24,8 @@ public:
     void start();
 
 signals:
+    /// In place of the question, if there is no window to ask in.
+    void missed();
     /// Emitted once, unless the user cancels.
     void found(const etcdscope::ProfileSecrets &secrets);
     /// Emitted before found() if the user was asked: what the user typed, and where to store it from now on.

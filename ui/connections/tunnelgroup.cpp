@@ -74,7 +74,7 @@ void TunnelGroup::addChoice(Choice &choice, TunnelSettings::Field field, const c
             [this, &choice](const QStringList &names) { propose(choice, names); });
     connect(choice.query, &KubectlQuery::failed, this, [&choice](const TunnelFailure &failure) {
         if (failure.cause == TunnelFailure::Cause::ForwardRefused)
-            choice.note->explain(tr("Your user may not list these. Type the name."));
+            choice.note->explain(tr("You are not allowed to list these. Type the name."));
         else
             choice.note->warn(tr("There are no proposals. %1", "why").arg(tunnelText(failure)));
     });

@@ -201,7 +201,7 @@ void SettingsDialog::addDisk(FormLayout &form, const ProgramSettings &settings)
     m_keepWork->setChecked(settings.keepWork);
     auto *const keepNote = new FieldNote(m_keepWork);
     keepNote->explain(
-        tr("Each connection can also refuse this. Tabs that are open keep their former setting."));
+        tr("You can also turn this off for a single connection. A change does not affect open tabs."));
     m_delete->setObjectName(QStringLiteral("settings.delete"));
     m_delete->setAutoDefault(false);
     m_delete->setEnabled(false);
@@ -216,9 +216,10 @@ void SettingsDialog::addDisk(FormLayout &form, const ProgramSettings &settings)
 void SettingsDialog::showKept(const QString &folder, qint64 bytes)
 {
     m_delete->setEnabled(!folder.isEmpty());
-    m_kept->explain(bytes > 0 ? tr("%1 in %2. Close a tab before you delete its work.", "a size, a folder")
-                                    .arg(formatSize(bytes), QDir::toNativeSeparators(folder))
-                              : tr("At most favourites and recent keys are on disk."));
+    m_kept->explain(bytes > 0
+                        ? tr("Uses %1 in %2. The work of open tabs cannot be deleted.", "a size, a folder")
+                              .arg(formatSize(bytes), QDir::toNativeSeparators(folder))
+                        : tr("No unsaved work and no lists of keys are on disk."));
 }
 
 ProgramSettings SettingsDialog::chosen() const

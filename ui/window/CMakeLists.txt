@@ -13,6 +13,8 @@ etcdscope_room(
   commandpalette.h
   paletteterms.cpp
   paletteterms.h
+  connectcard.cpp
+  connectcard.h
   connectingpage.cpp
   connectingpage.h
   endpointlearning.cpp
@@ -49,6 +51,8 @@ etcdscope_room(
   sessionview.h
   shortcutdialog.cpp
   shortcutdialog.h
+  startcard.cpp
+  startcard.h
   startpage.cpp
   startpage.h
   statusline.cpp

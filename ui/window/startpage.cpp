@@ -1,351 +1,241 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/startpage.h"
 
-#include "core/net/endpointcandidates.h"
-#include "ui/widgets/flatstyle.h"
+#include "ui/connections/connectionspage.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/window/connectcard.h"
+#include "ui/window/startcard.h"
 
 #include <QBoxLayout>
-#include <QEvent>
-#include <QGridLayout>
+#include <QGuiApplication>
+#include <QIcon>
 #include <QLabel>
-#include <QLineEdit>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QScrollArea>
 
-#include <utility>
+#include <algorithm>
+#include <initializer_list>
 
 namespace etcdscope {
 
 namespace {
 
-QLabel *text(const QString &words, QWidget *parent)
+constexpr int widestStartColumn = 150; // average characters
+constexpr int startGap = 16;
+
+QPushButton *cardButton(const char *name, const QString &text, StartCard &card)
 {
-    auto *label = plainLabel(words, parent);
-    label->setWordWrap(true);
-    return label;
+    auto *const button = new QPushButton(text, &card);
+    button->setObjectName(QLatin1String(name));
+    button->setAccessibleName(withoutMnemonic(text));
+    card.controls().addWidget(button);
+    return button;
 }
 
-QLabel *heading(const QString &words, double scale, QWidget *parent)
+QProgressBar *cardProgress(const char *name, const QString &accessibleName, StartCard &card)
 {
-    QLabel *label = text(words, parent);
-    QFont font = label->font();
-    font.setPointSizeF(font.pointSizeF() * scale);
-    font.setBold(true);
-    label->setFont(font);
-    return label;
+    auto *const bar = new QProgressBar(&card);
+    bar->setObjectName(QLatin1String(name));
+    bar->setAccessibleName(accessibleName);
+    bar->setTextVisible(false);
+    card.controls().addWidget(bar, 1);
+    return bar;
 }
-
-/// A label and buttons that never widen the window. Later buttons are hidden while there is no room for them.
-class RecentRow final : public QWidget
-{
-public:
-    explicit RecentRow(QWidget *parent)
-        : QWidget(parent)
-    {
-        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    }
-
-private:
-    bool event(QEvent *event) override
-    {
-        const bool mayDiffer = event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest;
-        for (int i = 0, needed = 0; mayDiffer && i < layout()->count(); ++i) {
-            if (QWidget *const part = layout()->itemAt(i)->widget()) {
-                needed += part->sizeHint().width() + layout()->spacing();
-                part->setVisible(i < 2 || needed <= width());
-            }
-        }
-        return QWidget::event(event);
-    }
-};
 
 } // namespace
 
 StartPage::StartPage(QWidget *parent)
     : QWidget(parent)
-    , m_field(new QLineEdit(this))
-    , m_open(new QPushButton(tr("&Open"), this))
-    , m_hint(text({}, this))
-    , m_recent(new RecentRow(this))
-    , m_playground(new QPushButton(glyphIcon(Glyph::Playground), tr("Try the &Playground"), this))
-    , m_cancel(new QPushButton(tr("&Cancel"), this))
-    , m_progress(new QProgressBar(this))
-    , m_problem(new MessageBar(this))
-    , m_hero(new QWidget(this))
-    , m_column(new QWidget(this))
-    , m_parts(new QBoxLayout(QBoxLayout::TopToBottom))
-    , m_layout(new QGridLayout(this))
+    , m_content(new QWidget(this))
+    , m_column(new QVBoxLayout(m_content))
+    , m_cards(new QBoxLayout(QBoxLayout::LeftToRight))
+    , m_problem(new MessageBar(m_content))
+    , m_waiting(new MessageBar(m_content))
+    , m_connect(new ConnectCard(m_content))
 {
     setObjectName(QStringLiteral("start"));
-    m_field->setObjectName(QStringLiteral("start.endpoint"));
-    m_field->setAccessibleName(tr("Endpoint"));
-    m_field->setAccessibleDescription(tr("Client address of an etcd member. Separate several with commas."));
-    m_field->setPlaceholderText(QStringLiteral("127.0.0.1:2379"));
-    m_field->setFont(monospaceFont());
-    m_field->setClearButtonEnabled(true);
-    m_open->setObjectName(QStringLiteral("start.open"));
-    setButtonRole(*m_open, ButtonRole::Main);
-    m_open->setAccessibleName(tr("Open"));
-    m_hint->setObjectName(QStringLiteral("start.hint"));
-    m_playground->setObjectName(QStringLiteral("start.playground"));
-    m_playground->setAccessibleName(tr("Try the Playground"));
-    m_playground->setIconSize(QSize(20, 20));
-    m_playground->setMinimumHeight(fontMetrics().height() * 2 + 4); // the first step of a new user
-    m_cancel->setObjectName(QStringLiteral("start.cancel"));
-    m_cancel->setAccessibleName(tr("Cancel"));
-    m_cancel->setAccessibleDescription(tr("Stops the playground from starting"));
-    m_progress->setObjectName(QStringLiteral("start.progress"));
-    m_progress->setAccessibleName(tr("Starting the playground"));
+    m_waiting->setObjectName(QStringLiteral("start.waiting"));
+    m_waiting->setClosable(false);
+    m_hero = buildHero();
+    buildFileCard();
+    m_cards->setSpacing(startGap);
+    for (QWidget *const card : std::initializer_list<QWidget *>{m_connect, m_fileCard, buildPlaygroundCard()})
+        m_cards->addWidget(card, 1);
+    m_column->addStretch();
+    m_column->addWidget(m_hero);
+    m_column->addWidget(m_problem);
+    m_column->addWidget(m_waiting);
+    m_column->addLayout(m_cards);
+    m_column->addStretch();
+
+    // Only the list scrolls, unless the window is too small for the cards.
+    auto *const area = new QScrollArea(this);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setWidgetResizable(true);
+    area->setWidget(m_content);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(area);
+
+    connect(m_connect, &ConnectCard::addressEntered, m_problem, &MessageBar::dismiss);
+    connect(m_connect, &ConnectCard::linkEntered, m_problem, &MessageBar::dismiss);
+    connect(m_connect, &ConnectCard::commandEntered, m_problem, &MessageBar::dismiss);
+    connect(m_connect, &ConnectCard::addressEntered, this, &StartPage::openRequested);
+    connect(m_connect, &ConnectCard::linkEntered, this, &StartPage::linkRequested);
+    connect(m_connect, &ConnectCard::commandEntered, this, &StartPage::commandRequested);
+    setPlaygroundStarting(false);
+    setFileReading({});
+    arrange();
+}
+
+QWidget *StartPage::buildHero()
+{
+    auto *const hero = new QWidget(m_content);
+    QLabel *const icon = plainLabel({}, hero);
+    icon->setPixmap(QGuiApplication::windowIcon().pixmap(QSize(80, 80), devicePixelRatioF()));
+    QLabel *const name = plainLabel(QStringLiteral("Etcdscope"), hero);
+    QFont font = name->font();
+    font.setPointSizeF(font.pointSizeF() * 1.8);
+    font.setBold(true);
+    name->setFont(font);
+    QLabel *const purpose = plainLabel(tr("See what is in your etcd, and change it safely."), hero);
+    purpose->setForegroundRole(QPalette::PlaceholderText);
+    auto *const layout = new QVBoxLayout(hero);
+    layout->setContentsMargins(0, 0, 0, 8);
+    layout->setSpacing(8);
+    for (QLabel *const part : {icon, name, purpose})
+        layout->addWidget(part, 0, Qt::AlignHCenter);
+    return hero;
+}
+
+void StartPage::buildFileCard()
+{
+    m_fileCard = new StartCard(Glyph::File, tr("Open a File"), QStringLiteral("start.fileNote"), m_content);
+    m_file = cardButton("start.file", tr("Choose File…"), *m_fileCard);
+    m_folder = cardButton("start.folder", tr("Choose Folder…"), *m_fileCard);
+    m_folder->setToolTip(tr("The data directory of a stopped member"));
+    m_fileProgress = cardProgress("start.fileProgress", tr("Reading the file"), *m_fileCard);
+    m_fileCancel = cardButton("start.fileCancel", tr("Cancel"), *m_fileCard);
+    m_fileCancel->setAccessibleDescription(tr("Stops reading the file"));
+    m_fileCard->controls().addStretch();
+    connect(m_file, &QPushButton::clicked, this, &StartPage::fileRequested);
+    connect(m_folder, &QPushButton::clicked, this, &StartPage::folderRequested);
+    connect(m_fileCancel, &QPushButton::clicked, this, &StartPage::fileCancelled);
+}
+
+StartCard *StartPage::buildPlaygroundCard()
+{
+    auto *const card =
+        new StartCard(Glyph::Playground, tr("Playground"), QStringLiteral("start.playgroundNote"), m_content);
+    card->setNote(tr("An etcd on this computer, with sample data. It is deleted when you close its tab."));
+    m_playground = cardButton("start.playground", tr("Start Playground"), *card);
+    m_progress = cardProgress("start.progress", tr("Starting the playground"), *card);
     m_progress->setRange(0, 0);
-    m_progress->setTextVisible(false);
-
-    auto *hero = new QVBoxLayout(m_hero);
-    hero->setContentsMargins(0, 0, 0, 16);
-    hero->setSpacing(8);
-    hero->addWidget(heading(QStringLiteral("Etcdscope"), 1.8, m_hero));
-    hero->addWidget(text(tr("Browse, watch and edit the keys of an etcd cluster."), m_hero));
-    m_parts->setSpacing(24);
-    m_parts->addWidget(buildQuickOpen(), 3);
-    m_parts->addWidget(buildPlayground(), 2);
-    m_parts->addWidget(buildSnapshot(), 2);
-    auto *column = new QVBoxLayout(m_column);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
-    column->addWidget(m_hero);
-    column->addWidget(m_problem);
-    column->addLayout(m_parts);
-    m_column->setMaximumWidth(fontMetrics().averageCharWidth() * 84);
-    m_layout->setContentsMargins(24, 24, 24, 24);
-    m_layout->addWidget(m_column, 1, 1);
-    m_layout->setRowStretch(0, 2);
-    m_layout->setRowStretch(2, 3);
-    m_layout->setColumnStretch(0, 1);
-    m_layout->setColumnStretch(1, 4);
-    m_layout->setColumnStretch(2, 1);
-    setTabOrder(m_field, m_open);
-    setTabOrder(m_open, m_playground);
-    setTabOrder(m_playground, m_cancel);
-    setTabOrder(m_cancel, m_snapshot);
-    setTabOrder(m_snapshot, m_snapshotCancel);
-
-    connect(m_field, &QLineEdit::textChanged, this, &StartPage::validate);
-    connect(m_field, &QLineEdit::returnPressed, this, &StartPage::submit);
-    connect(m_open, &QPushButton::clicked, this, &StartPage::submit);
+    m_cancel = cardButton("start.cancel", tr("Cancel"), *card);
+    m_cancel->setAccessibleDescription(tr("Stops the playground from starting"));
+    card->controls().addStretch();
     connect(m_playground, &QPushButton::clicked, this, &StartPage::playgroundRequested);
     connect(m_cancel, &QPushButton::clicked, this, &StartPage::playgroundCancelled);
-    setPlaygroundStarting(false);
-    setSnapshotReading({});
-    validate({});
+    return card;
 }
 
-QWidget *StartPage::buildQuickOpen()
+void StartPage::setConnections(ConnectionsPage *connections)
 {
-    auto *part = new QWidget(m_column);
-    QLabel *label = heading(tr("Open a cluster"), 1.15, part);
-    label->setBuddy(m_field);
-    auto *row = new QHBoxLayout;
-    row->setSpacing(8);
-    row->addWidget(m_field, 1);
-    row->addWidget(m_open);
-    auto *layout = new QVBoxLayout(part);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
-    layout->addWidget(label);
-    layout->addLayout(row);
-    layout->addWidget(m_hint);
-    layout->addWidget(m_recent);
-    layout->addStretch(1);
-    m_recent->setObjectName(QStringLiteral("start.recent"));
-    auto *recent = new QHBoxLayout(m_recent);
-    recent->setContentsMargins(0, 0, 0, 0);
-    recent->setSpacing(4);
-    m_recent->hide();
-    return part;
+    m_connections = connections;
+    m_column->insertWidget(m_column->count() - 1, connections);
+    addActions(connections->outerActions());
+    connect(connections, &ConnectionsPage::contentChanged, this, &StartPage::arrange);
+    arrange();
 }
 
-QWidget *StartPage::buildPlayground()
+/// The column has a greatest width. The cards stand below each other where they do not fit side by side.
+void StartPage::arrange()
 {
-    auto *part = new QWidget(m_column);
-    QLabel *explanation = text(tr("Starts a local etcd with sample data. Closing its tab deletes it."), part);
-    m_playground->setToolTip(plainToolTip(explanation->text()));
-    auto *row = new QHBoxLayout;
-    row->setSpacing(8);
-    row->addWidget(m_playground);
-    row->addWidget(m_progress, 1);
-    row->addWidget(m_cancel);
-    row->addStretch();
-    auto *layout = new QVBoxLayout(part);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
-    layout->addWidget(heading(tr("Try it out"), 1.15, part));
-    layout->addWidget(explanation);
-    layout->addLayout(row);
-    layout->addStretch(1);
-    return part;
+    const bool hasList = m_connections && !m_connections->isEmpty();
+    m_hero->setVisible(!hasList);
+    m_column->setStretch(0, hasList ? 0 : 2);
+    m_column->setStretch(m_column->count() - 1, hasList ? 0 : 3);
+    if (m_connections)
+        m_column->setStretchFactor(m_connections, hasList ? 1 : 0);
+
+    const int line = fontMetrics().height();
+    const int above = height() < 40 * line ? 12 : 2 * startGap;
+    const int beside =
+        std::max(startGap, (width() - widestStartColumn * fontMetrics().averageCharWidth()) / 2);
+    m_column->setContentsMargins(beside, above, beside, above);
+    m_column->setSpacing(std::min(above, 24));
+    int needed = 2 * startGap + 2 * beside;
+    for (int i = 0; i < m_cards->count(); ++i)
+        needed += m_cards->itemAt(i)->minimumSize().width();
+    m_cards->setDirection(width() < std::max(needed, 800) ? QBoxLayout::TopToBottom
+                                                          : QBoxLayout::LeftToRight);
 }
 
-QWidget *StartPage::buildSnapshot()
+void StartPage::resizeEvent(QResizeEvent *event)
 {
-    auto *part = new QWidget(m_column);
-    m_snapshotNote = text({}, part);
-    m_snapshotNote->setObjectName(QStringLiteral("start.snapshotNote"));
-    m_snapshot = new QPushButton(tr("Open Snapshot…"), part);
-    m_snapshot->setObjectName(QStringLiteral("start.snapshot"));
-    m_snapshot->setAccessibleName(tr("Open Snapshot…"));
-    m_snapshot->setMinimumHeight(m_playground->minimumHeight());
-    m_snapshotProgress = new QProgressBar(part);
-    m_snapshotProgress->setObjectName(QStringLiteral("start.snapshotProgress"));
-    m_snapshotProgress->setAccessibleName(tr("Reading the snapshot"));
-    m_snapshotProgress->setTextVisible(false);
-    m_snapshotCancel = new QPushButton(tr("Cancel"), part);
-    m_snapshotCancel->setObjectName(QStringLiteral("start.snapshotCancel"));
-    m_snapshotCancel->setAccessibleName(tr("Cancel"));
-    m_snapshotCancel->setAccessibleDescription(tr("Stops reading the snapshot"));
-    connect(m_snapshot, &QPushButton::clicked, this, &StartPage::fileRequested);
-    connect(m_snapshotCancel, &QPushButton::clicked, this, &StartPage::snapshotCancelled);
-
-    auto *row = new QHBoxLayout;
-    row->setSpacing(8);
-    row->addWidget(m_snapshot);
-    row->addWidget(m_snapshotProgress, 1);
-    row->addWidget(m_snapshotCancel);
-    row->addStretch();
-    auto *layout = new QVBoxLayout(part);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
-    layout->addWidget(heading(tr("Look into a backup"), 1.15, part));
-    layout->addWidget(m_snapshotNote);
-    layout->addLayout(row);
-    layout->addStretch(1);
-    return part;
-}
-
-void StartPage::setConnections(QWidget *connections, std::function<bool()> focusFirst)
-{
-    m_focusConnections = std::move(focusFirst);
-    m_hero->hide();
-    m_parts->setDirection(QBoxLayout::LeftToRight);
-    m_column->setMaximumWidth(QWIDGETSIZE_MAX);
-    setButtonRole(*m_open, ButtonRole::Ordinary); // to open a connection is what one comes for
-    auto *line = new QWidget(this);
-    line->setAutoFillBackground(true);
-    line->setBackgroundRole(QPalette::Midlight);
-    line->setFixedHeight(1);
-    m_layout->setContentsMargins(0, 0, 0, 0);
-    m_layout->setVerticalSpacing(0);
-    m_layout->removeWidget(m_column);
-    m_column->layout()->setContentsMargins(16, 12, 16, 12);
-    m_layout->addWidget(connections, 0, 0, 1, 3);
-    m_layout->addWidget(line, 1, 0, 1, 3);
-    m_layout->addWidget(m_column, 2, 0, 1, 3);
-    m_layout->setRowStretch(0, 1);
-    m_layout->setRowStretch(2, 0);
-}
-
-void StartPage::setRecent(const QStringList &addresses)
-{
-    auto *row = static_cast<QHBoxLayout *>(m_recent->layout());
-    while (QLayoutItem *former = row->takeAt(0)) {
-        if (former->widget())
-            former->widget()->deleteLater(); // perhaps the one that was clicked
-        delete former;
-    }
-    row->addWidget(plainLabel(tr("Recent:"), m_recent));
-    QWidget *before = m_open;
-    for (const QString &address : addresses) {
-        const QString shown = fontMetrics().elidedText(address, Qt::ElideMiddle, 260);
-        auto *button = new QPushButton(QString(shown).replace(u'&', QLatin1String("&&")), m_recent);
-        button->setObjectName(QStringLiteral("start.recentAddress"));
-        button->setToolTip(plainToolTip(address));
-        setButtonRole(*button, ButtonRole::Link);
-        connect(button, &QPushButton::clicked, this, [this, address] { openAddress(address); });
-        row->addWidget(button);
-        setTabOrder(before, button);
-        before = button;
-    }
-    row->addStretch(1);
-    m_recent->setVisible(!addresses.isEmpty());
+    arrange();
+    QWidget::resizeEvent(event);
 }
 
 void StartPage::focusFirst()
 {
-    if (!m_focusConnections || !m_focusConnections())
-        m_field->setFocus();
+    if (m_connections && !m_connections->isEmpty())
+        m_connections->focusFirst();
+    else
+        m_connect->setFocus();
 }
 
 void StartPage::setPlaygroundStarting(bool starting)
 {
+    const bool hadFocus = m_playground->hasFocus() || m_cancel->hasFocus();
     if (starting)
         m_problem->dismiss();
-    m_playground->setEnabled(!starting);
+    m_playground->setVisible(!starting);
     m_progress->setVisible(starting);
     m_cancel->setVisible(starting);
+    if (hadFocus)
+        (starting ? m_cancel : m_playground)->setFocus();
 }
 
-void StartPage::setSnapshotReading(const QString &name, double share)
+void StartPage::setFileReading(const QString &name, double share)
 {
     const bool isReading = !name.isEmpty();
-    const bool begins = isReading && m_snapshotCancel->isHidden();
-    const bool hadFocus = m_snapshotCancel->hasFocus();
-    m_snapshotNote->setText(isReading
-                                ? tr("Reading %1…").arg(fontMetrics().elidedText(name, Qt::ElideMiddle, 160))
-                                : tr("Shows the keys of a snapshot file. It needs no server."));
-    m_snapshotProgress->setValue(int(share * m_snapshotProgress->maximum()));
-    m_snapshotProgress->setVisible(isReading);
-    m_snapshotCancel->setVisible(isReading);
-    m_snapshot->setVisible(!isReading);
+    const bool begins = isReading && m_fileCancel->isHidden();
+    const bool hadFocus = m_fileCancel->hasFocus();
+    m_fileCard->setNote(isReading
+                            ? tr("Reading %1…").arg(fontMetrics().elidedText(name, Qt::ElideMiddle, 160))
+                            : tr("A snapshot, a data directory, an export or a recording. You can also drop "
+                                 "it on this window."));
+    m_fileProgress->setValue(int(share * m_fileProgress->maximum()));
+    m_fileProgress->setVisible(isReading);
+    m_fileCancel->setVisible(isReading);
+    m_file->setVisible(!isReading);
+    m_folder->setVisible(!isReading);
     if (begins) {
         m_problem->dismiss();
-        m_snapshotCancel->setFocus();
+        m_fileCancel->setFocus();
     } else if (hadFocus && !isReading) {
-        m_snapshot->setFocus();
+        m_file->setFocus();
     }
+}
+
+void StartPage::setFileWaiting(const QString &text)
+{
+    if (text.isEmpty())
+        return m_waiting->dismiss();
+    m_problem->dismiss();
+    m_waiting->showMessage(MessageBar::Severity::Information, text);
+    connect(m_waiting->addButton(tr("Cancel"), QStringLiteral("start.waitingCancel")), &QPushButton::clicked,
+            this, &StartPage::fileCancelled);
 }
 
 void StartPage::showProblem(const QString &text, const QString &details)
 {
     m_problem->showMessage(MessageBar::Severity::Error, text, details);
-}
-
-void StartPage::changeEvent(QEvent *event)
-{
-    if (event->type() == QEvent::PaletteChange)
-        validate(m_field->text());
-    QWidget::changeEvent(event);
-}
-
-void StartPage::submit()
-{
-    const QString typed = m_field->text().trimmed();
-    openAddress(typed.isEmpty() ? m_field->placeholderText() : typed);
-}
-
-void StartPage::openAddress(const QString &typed)
-{
-    m_problem->dismiss();
-    const QStringList texts{typed};
-    auto endpoints = EndpointSet::parse(texts);
-    if (!endpoints)
-        validate(typed);
-    else
-        emit openRequested(*endpoints, olderEndpoints(texts));
-}
-
-void StartPage::validate(const QString &typed)
-{
-    const QString usual = tr("Host, host:port or URL. Separate several members with commas.");
-    const auto endpoints = typed.trimmed().isEmpty() ? Result<EndpointSet>(EndpointSet())
-                                                     : EndpointSet::parse({typed.trimmed()});
-    m_open->setEnabled(endpoints.ok());
-    m_hint->setText(endpoints ? usual : tr("This address is not valid: %1").arg(endpoints.error().detail));
-    QPalette colours = palette();
-    colours.setColor(QPalette::WindowText,
-                     toneText(palette(), endpoints ? Tone::Muted : Tone::Error, QPalette::Window));
-    m_hint->setPalette(colours);
 }
 
 } // namespace etcdscope

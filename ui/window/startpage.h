@@ -5,20 +5,20 @@
 
 #include <QWidget>
 
-#include <functional>
-
 class QBoxLayout;
-class QGridLayout;
-class QLabel;
-class QLineEdit;
 class QProgressBar;
 class QPushButton;
 
 namespace etcdscope {
 
+class ConnectCard;
+class ConnectionsPage;
 class MessageBar;
+class StartCard;
+struct ProfileImport;
 
-/// The page of a tab without a session, from which the user opens one. It connects to nothing by itself.
+/// The page of a tab without a session: three ways in, and below them the connections. It connects to nothing
+/// by itself.
 class StartPage final : public QWidget
 {
     Q_OBJECT
@@ -27,22 +27,19 @@ class StartPage final : public QWidget
 public:
     explicit StartPage(QWidget *parent = nullptr);
 
-    /// Shows the saved connections above everything else, which becomes smaller. Takes ownership of
-    /// `connections`. `focusFirst` gives the focus to the connections, if there are any, and returns whether
-    /// it did.
-    void setConnections(QWidget *connections, std::function<bool()> focusFirst);
+    /// Takes ownership. While the list is empty, the page introduces the program.
+    void setConnections(ConnectionsPage *connections);
 
-    /// Offers these addresses, each with one click. The latest one comes first.
-    void setRecent(const QStringList &addresses);
-
-    /// Gives the focus to the connections, or else to the field for an endpoint.
+    /// Gives the focus to the connections, or else to the field for an address.
     void focusFirst();
 
     /// Whether a playground is starting. Meanwhile the page offers to cancel it.
     void setPlaygroundStarting(bool starting);
-    /// Shows how much of the snapshot with this name is read, from 0 to 1, and offers to cancel that. An
-    /// empty name ends this.
-    void setSnapshotReading(const QString &name, double share = 0);
+    /// Shows how much of the file with this name is read, from 0 to 1, and offers to cancel that. An empty
+    /// name ends this.
+    void setFileReading(const QString &name, double share = 0);
+    /// Says that a file waits for a cluster, and offers to cancel that. An empty text ends this.
+    void setFileWaiting(const QString &text);
 
     /// Shows why something has failed, until the next attempt.
     void showProblem(const QString &text, const QString &details = {});
@@ -50,39 +47,40 @@ public:
 signals:
     /// For `older`, see SessionSettings::olderEndpoints.
     void openRequested(const etcdscope::EndpointSet &endpoints, const QList<QUrl> &older);
+    /// See ConnectCard.
+    void linkRequested(const QString &link);
+    void commandRequested(const etcdscope::ProfileImport &read);
     void playgroundRequested();
     void playgroundCancelled();
     void fileRequested();
-    void snapshotCancelled();
+    void folderRequested();
+    void fileCancelled();
 
 protected:
-    void changeEvent(QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
-    QWidget *buildQuickOpen();
-    QWidget *buildPlayground();
-    QWidget *buildSnapshot();
-    void submit();
-    void openAddress(const QString &typed);
-    void validate(const QString &text);
+    [[nodiscard]] QWidget *buildHero();
+    void buildFileCard();
+    [[nodiscard]] StartCard *buildPlaygroundCard();
+    void arrange();
 
-    QLineEdit *m_field;
-    QPushButton *m_open;
-    QLabel *m_hint;
-    QWidget *m_recent;
-    QPushButton *m_playground;
-    QPushButton *m_cancel;
-    QProgressBar *m_progress;
-    QLabel *m_snapshotNote = nullptr;
-    QPushButton *m_snapshot = nullptr;
-    QPushButton *m_snapshotCancel = nullptr;
-    QProgressBar *m_snapshotProgress = nullptr;
+    QWidget *m_content;
+    QBoxLayout *m_column;
+    QBoxLayout *m_cards;
     MessageBar *m_problem;
-    QWidget *m_hero; // introduces the program, while there are no connections to show
-    QWidget *m_column;
-    QBoxLayout *m_parts;
-    QGridLayout *m_layout;
-    std::function<bool()> m_focusConnections;
+    MessageBar *m_waiting;
+    QWidget *m_hero = nullptr;
+    ConnectCard *m_connect;
+    StartCard *m_fileCard = nullptr;
+    QPushButton *m_file = nullptr;
+    QPushButton *m_folder = nullptr;
+    QProgressBar *m_fileProgress = nullptr;
+    QPushButton *m_fileCancel = nullptr;
+    QPushButton *m_playground = nullptr;
+    QProgressBar *m_progress = nullptr;
+    QPushButton *m_cancel = nullptr;
+    ConnectionsPage *m_connections = nullptr;
 };
 
 } // namespace etcdscope

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/diagnosis/knownhealth.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/connections/connectionsfixture.h"
@@ -21,6 +22,7 @@
 #include <QMimeData>
 
 using namespace etcdscope;
+using namespace Qt::StringLiterals;
 
 /// The list of connections as a person uses it, on a real file.
 class TestConnectionsPage : public QObject
@@ -50,7 +52,9 @@ private slots:
     void whatBothChangedIsNamed();
     void whatWasSetAsideIsSaid();
     void fullDiskStopsAnExport();
-    void detailsTellWhereItLeads();
+    void aRowTellsWhereItLeadsAndHowItWas();
+    void goodHealthAgesAndBadHealthStays();
+    void recentItemsOpenButCannotBeEdited();
     void everyControlHasItsNames();
 
 private:
@@ -117,10 +121,8 @@ QStringList TestConnectionsPage::names(const QModelIndex &parent) const
 void TestConnectionsPage::emptyPageLeadsToANewConnection()
 {
     show();
-    auto *empty = m_window->findChild<EmptyView *>();
-    QVERIFY(empty->isVisible());
-    QVERIFY(m_page->isEmpty());
-    emit empty->activated();
+    QVERIFY(m_page->isEmpty() && !tree()->isVisible());
+    QTest::mouseClick(part<QAbstractButton>("connections.link.create"), Qt::LeftButton);
     QVERIFY(m_window->findChild<ProfileForm *>());
 }
 
@@ -130,7 +132,9 @@ void TestConnectionsPage::typingFindsAndEnterOpens()
     const QUuid wanted =
         m_data->add(QStringLiteral("payments"), QStringLiteral("10.0.0.4"), {QStringLiteral("eu")});
     show();
-    QTest::keyClicks(part<QLineEdit>("connections.search"), QStringLiteral("pay"));
+    QVERIFY(tree()->hasFocus());
+    for (const char typed : {'p', 'a', 'y'})
+        QTest::keyClick(m_window->focusWidget(), typed);
     QCOMPARE(model()->shownCount(), 1);
     QTest::keyClick(part<QLineEdit>("connections.search"), Qt::Key_Return);
     QTRY_COMPARE(m_opened->size(), 1);
@@ -436,20 +440,59 @@ void TestConnectionsPage::fullDiskStopsAnExport()
     QVERIFY(QFile::exists(path));
 }
 
-void TestConnectionsPage::detailsTellWhereItLeads()
+void TestConnectionsPage::aRowTellsWhereItLeadsAndHowItWas()
 {
     Profile profile;
-    profile.name = QStringLiteral("payments");
-    profile.endpoints = {QStringLiteral("https://10.0.0.4:2379"), QStringLiteral("https://10.0.0.5:2379")};
-    profile.user = QStringLiteral("reader");
+    profile.name = u"payments"_s;
+    profile.endpoints = {u"https://10.0.0.4:2379"_s, u"https://10.0.0.5:2379"_s};
     profile.readOnly = true;
-    m_data->store.add(profile);
+    const QUuid id = m_data->store.add(profile);
     show();
-    QCOMPARE(part<QLabel>("connections.title")->text(), QStringLiteral("payments"));
-    QVERIFY(part<QLabel>("connections.endpoints")->text().contains(QStringLiteral("10.0.0.5")));
-    QCOMPARE(part<QLabel>("connections.user")->text(), QStringLiteral("reader"));
-    QVERIFY(part<QLabel>("connections.opening")->isVisible());
-    QVERIFY(!part<QLabel>("connections.proxy")->isVisible());
+    RowStatus status{.mark = RowStatus::Mark::Critical, .health = u"Full"_s, .seen = u"just now"_s};
+    status.work = QStringList{u"3 staged changes"_s};
+    m_page->setStatuses({{id.toString(QUuid::WithoutBraces), status}});
+    const QModelIndex row = model()->indexOf(id);
+    QCOMPARE(row.data(Qt::AccessibleTextRole).toString(),
+             u"payments, 10.0.0.4:2379 and 1 more, read-only, Full, just now, 3 staged changes"_s);
+    QVERIFY(row.data(Qt::ToolTipRole).toString().contains(u"10.0.0.5"));
+    QVERIFY(part<QLabel>("connections.summary")->text().startsWith(u"1 need"));
+
+    const QSignalSpy work(m_page, &ConnectionsPage::workOpened);
+    const QRect cell = tree()->visualRect(row.siblingAtColumn(ProfileTreeModel::WorkColumn));
+    QTest::mouseClick(tree()->viewport(), Qt::LeftButton, {}, QPoint(cell.left() + 30, cell.center().y()));
+    QCOMPARE(work.size(), 1);
+    QCOMPARE(m_opened->size(), 0);
+}
+
+void TestConnectionsPage::goodHealthAgesAndBadHealthStays()
+{
+    KnownHealth health;
+    health.verdict = KnownHealth::Verdict::Well;
+    health.seen = health.answered = QDateTime::currentDateTimeUtc();
+    const auto after = [&health](qint64 minutes) {
+        return RowStatus::of(health, health.seen.addSecs(minutes * 60));
+    };
+    QCOMPARE(after(2).health, u"All is well"_s);
+    QCOMPARE(after(2).seen, u"2 min ago"_s);
+    QCOMPARE(after(61).health, u"All was well"_s);
+    QCOMPARE(after(-600).mark, RowStatus::Mark::Neutral); // the clock was set back
+    health.verdict = KnownHealth::Verdict::Critical;
+    QCOMPARE(after(6'000).mark, RowStatus::Mark::Critical);
+}
+
+void TestConnectionsPage::recentItemsOpenButCannotBeEdited()
+{
+    show();
+    m_page->setRecent({{RecentItem::Kind::Address, u"address-1"_s, u"a:2379"_s},
+                       {RecentItem::Kind::File, u"/b/monday.db"_s, u"monday.db"_s}});
+    QCOMPARE(names(), QStringList({u"Opened by address"_s, u"Recent files"_s}));
+    const QSignalSpy opened(m_page, &ConnectionsPage::recentOpened);
+    part<QLineEdit>("connections.search")->setText(u"mon"_s);
+    QTest::keyClick(part<QLineEdit>("connections.search"), Qt::Key_Return);
+    QCOMPARE(opened.value(0).value(0).toString(), u"/b/monday.db"_s);
+    for (const char *action : {"edit", "rename", "delete"})
+        QVERIFY2(!part<QAction>(action)->isEnabled(), action);
+    QVERIFY(part<QAction>("forget")->isEnabled());
 }
 
 void TestConnectionsPage::everyControlHasItsNames()

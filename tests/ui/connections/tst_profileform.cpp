@@ -31,6 +31,7 @@ class TestProfileForm : public QObject
 private slots:
     void init();
     void cleanup();
+    void itBeginsWithNameAddressAndUser();
     void whatIsTypedIsKept();
     void aWrongAddressIsNamedWithItsLine();
     void nothingIsSavedWithoutAnEndpoint();
@@ -99,6 +100,17 @@ void TestProfileForm::choose(const char *box, int data)
     emit combo->activated(index);
 }
 
+void TestProfileForm::itBeginsWithNameAddressAndUser()
+{
+    const ProfileForm *form = create();
+    QVERIFY(QTest::qWaitForWindowActive(form->windowHandle()));
+    for (const char *field : {"form.name", "form.endpoints", "form.user"}) {
+        QCOMPARE(form->focusWidget()->objectName(), QLatin1String(field));
+        QTest::keyClick(form->focusWidget(), Qt::Key_Tab);
+    }
+    QVERIFY(!part<QWidget>("form.domain")->isVisible() && !part<QWidget>("form.folder")->isVisible());
+}
+
 void TestProfileForm::whatIsTypedIsKept()
 {
     create();
@@ -138,11 +150,11 @@ void TestProfileForm::aWrongAddressIsNamedWithItsLine()
 void TestProfileForm::nothingIsSavedWithoutAnEndpoint()
 {
     const ProfileForm *form = create();
-    part<QListWidget>("form.groups")->setCurrentRow(0);
+    part<QListWidget>("form.groups")->setCurrentRow(2);
     click("form.save");
     QVERIFY(form->isVisible());
     QVERIFY(m_data->store.profiles().isEmpty());
-    QCOMPARE(part<QListWidget>("form.groups")->currentRow(), 1); // where it is missing
+    QCOMPARE(part<QListWidget>("form.groups")->currentRow(), 0); // where it is missing
     part<QLineEdit>("form.domain")->setText(QStringLiteral("example.com"));
     click("form.save");
     QCOMPARE(m_data->store.profiles().size(), 1);

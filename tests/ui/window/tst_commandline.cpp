@@ -156,6 +156,8 @@ void TestCommandLine::badUsageNamesTheArgument_data()
     };
     row("--nonsense", "nonsense");
     row("something", "something");
+    row(". --endpoint a", "--endpoint");
+    row(". ..", "one file");
     row("etcd://h --endpoint a", "--endpoint");
     row("etcd://h etcds://h", "one link");
     row("etcd://h --screenshot s", "--screenshot");

@@ -154,9 +154,10 @@ const QSet<QByteArray> actionsThatDoNot{"file.open",
                                         "log.filter"};
 /// Of the list of connections, beside the session. They change what is kept here, not a cluster.
 const QSet<QByteArray> actionsOfTheStartPage{
-    "connections.open",   "connections.edit",   "connections.test",   "connections.rename",
-    "connections.clone",  "connections.delete", "connections.create", "connections.newFolder",
-    "connections.import", "connections.export"};
+    "connections.open",   "connections.edit",     "connections.test",        "connections.rename",
+    "connections.clone",  "connections.delete",   "connections.create",      "connections.newFolder",
+    "connections.import", "connections.export",   "connections.check",       "connections.checkAll",
+    "connections.find",   "connections.showWork", "connections.discardWork", "connections.forget"};
 const QSet<QByteArray> coordinationThatWrites{
     "locks.acquire", "locks.campaign", "locks.join",    "locks.proclaim", "locks.break",   "leases.grant",
     "leases.renew",  "leases.hold",    "leases.attach", "leases.detach",  "leases.revoke", "leases.putBack"};
@@ -302,7 +303,7 @@ void TestReadOnlySweep::cleanup()
 void TestReadOnlySweep::addConnections(StartPage *page)
 {
     auto *connections = new ConnectionsPage(m_connections->connections, m_window->actions(), page);
-    page->setConnections(connections, [] { return false; });
+    page->setConnections(connections);
 }
 
 bool TestReadOnlySweep::select(const QByteArray &key)

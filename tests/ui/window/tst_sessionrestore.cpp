@@ -334,10 +334,10 @@ void TestSessionRestore::addressesThatWorkedAreOfferedAgain()
     const QTemporaryDir folder;
     const auto offered = [](const ProgramRun &run) {
         QStringList found;
-        const auto buttons =
-            run.window->startPage()->findChildren<QPushButton *>(QStringLiteral("start.recentAddress"));
-        for (const QPushButton *button : buttons)
-            found += button->toolTip();
+        const QAbstractItemModel *const list = run.connections()->model();
+        const QModelIndex group = list->index(0, 0);
+        for (int row = 0; group.isValid() && row < list->rowCount(group); ++row)
+            found += list->index(row, 0, group).data().toString();
         return found;
     };
     {
@@ -353,7 +353,7 @@ void TestSessionRestore::addressesThatWorkedAreOfferedAgain()
     }
     ProgramRun run(folder);
     run.window->showStartPage();
-    QCOMPARE(offered(run), QStringList{server.url().toString()});
+    QCOMPARE(offered(run), QStringList{QString::fromLatin1(server.endpoint())});
 }
 
 void TestSessionRestore::thePlaygroundOpensOnItsWelcomeText()

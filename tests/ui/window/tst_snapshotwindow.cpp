@@ -172,7 +172,7 @@ private slots:
     void nothingCanBeChangedAndNothingIsKept()
     {
         start({});
-        part<QAbstractButton>("start.snapshot")->click();
+        part<QAbstractButton>("start.file")->click();
         choose(m_path);
         ETCDSCOPE_SOON(isOpen() && view()->workspace("access"));
         selectKey(*view(), "/app/colour");
@@ -194,7 +194,9 @@ private slots:
              files.hasNext();) {
             QFile file(files.next());
             const QByteArray kept = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-            QVERIFY2(!kept.contains("monday") && !kept.contains("/app/"), qPrintable(file.fileName()));
+            const bool listsRecentFiles = file.fileName().endsWith(u"window.ini");
+            QVERIFY2((listsRecentFiles || !kept.contains("monday")) && !kept.contains("/app/"),
+                     qPrintable(file.fileName()));
         }
         start({});
         QVERIFY(m_run->window->tabs().size() == 1 && m_run->window->startPage());
@@ -227,9 +229,9 @@ private slots:
         for (int i = 0; i < workers.maxThreadCount(); ++i)
             workers.start([disk] { (void)disk->tryAcquire(1, 30'000); });
         openFromMenu(m_path);
-        ETCDSCOPE_SOON(part("start.snapshotProgress") && shows(u"Reading monday.db…"_s));
-        part<QAbstractButton>("start.snapshotCancel")->click();
-        QVERIFY(part("start.snapshot") && !part("start.snapshotProgress"));
+        ETCDSCOPE_SOON(part("start.fileProgress") && shows(u"Reading monday.db…"_s));
+        part<QAbstractButton>("start.fileCancel")->click();
+        QVERIFY(part("start.file") && !part("start.fileProgress"));
         disk->release(workers.maxThreadCount());
         QVERIFY(workers.waitForDone(1'000));
         QCoreApplication::sendPostedEvents();

@@ -1,17 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/profiles/profileimport.h"
 #include "tests/support/testclass.h"
+#include "tests/ui/connections/connectionsfixture.h"
+#include "ui/connections/connectionspage.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/window/startpage.h"
+#include "ui/workspace/actionregistry.h"
 
 #include <QApplication>
 #include <QLabel>
 #include <QLineEdit>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTest>
 
 using namespace etcdscope;
+using namespace Qt::StringLiterals;
 
 class TestStartPage : public QObject
 {
@@ -23,14 +29,18 @@ private slots:
     void emptyFieldOpensTheAddressItShows();
     void severalMembersAreOneCluster();
     void theOlderPortIsTriedWhereNoneWasTyped();
-    void recentAddressesOpenWithOneClick();
-    void recentAddressesDoNotWidenTheWindow();
+    void aLinkIsDescribedAndHandedOn();
+    void anEtcdctlLineIsUnderstood();
+    void aPasswordIsNeverShown_data();
+    void aPasswordIsNeverShown();
+    void aLineWithAGapDoesNotFallBackToThisComputer();
     void wrongAddressIsExplainedInPlace_data();
     void wrongAddressIsExplainedInPlace();
     void playgroundCanBeGivenUp();
     void problemStaysUntilTheNextAttempt();
     void tabLeadsThroughTheParts();
     void connectionsTakeTheSpaceAndTheKeyboard();
+    void cardsStandBelowEachOtherInANarrowWindow();
 
 private:
     template<class T> [[nodiscard]] T *part(const char *name) const
@@ -90,28 +100,64 @@ void TestStartPage::theOlderPortIsTriedWhereNoneWasTyped()
     QCOMPARE(m_opened->at(0).at(1).value<QList<QUrl>>(), QList<QUrl>{QUrl(QStringLiteral("http://a:4001"))});
 }
 
-void TestStartPage::recentAddressesOpenWithOneClick()
+void TestStartPage::aLinkIsDescribedAndHandedOn()
 {
-    QVERIFY(!part<QWidget>("start.recent")->isVisible());
-    m_page->setRecent({QStringLiteral("http://a:2379,http://b:2379"), QStringLiteral("http://c:1")});
-    QVERIFY(part<QWidget>("start.recent")->isVisible());
-    const auto buttons = m_page->findChildren<QPushButton *>(QStringLiteral("start.recentAddress"));
-    QCOMPARE(buttons.size(), 2);
-    part<QPushButton>("start.open")->setFocus();
-    QTest::keyClick(m_page->focusWidget(), Qt::Key_Tab);
-    QVERIFY(buttons.first()->hasFocus());
-    QTest::mouseClick(buttons.first(), Qt::LeftButton);
-    QCOMPARE(m_opened->size(), 1);
-    QCOMPARE(m_opened->at(0).at(0).value<EndpointSet>().size(), 2);
+    const QSignalSpy links(m_page.get(), &StartPage::linkRequested);
+    m_field->setText(u"etcd://a:2379//app/port"_s);
+    QCOMPARE(part<QLabel>("start.hint")->text(), u"A link to /app/port on a:2379. It opens read-only."_s);
+    QTest::keyClick(m_field, Qt::Key_Return);
+    QCOMPARE(links.size(), 1);
+    QCOMPARE(m_opened->size(), 0);
 }
 
-void TestStartPage::recentAddressesDoNotWidenTheWindow()
+void TestStartPage::anEtcdctlLineIsUnderstood()
 {
-    const int width = m_page->minimumSizeHint().width();
-    m_page->setRecent(QStringList(4, QStringLiteral("https://etcd-0.payments.internal.example.org:2379")));
-    const auto buttons = m_page->findChildren<QPushButton *>(QStringLiteral("start.recentAddress"));
-    QTRY_VERIFY(buttons.first()->isVisible() && !buttons.last()->isVisible());
-    QCOMPARE(m_page->minimumSizeHint().width(), width);
+    ProfileImport read;
+    connect(m_page.get(), &StartPage::commandRequested, this,
+            [&read](const ProfileImport &one) { read = one; });
+    m_field->setText(
+        u"export ETCDCTL_CERT=/c.pem\netcdctl --endpoints a:1,b:2 --key /k.pem \\\n --user root del --prefix /"_s);
+    QCOMPARE(part<QLabel>("start.hint")->text(),
+             u"Found: a:1 and 1 more, the user root, a client certificate"_s);
+    QCOMPARE(m_field->echoMode(), QLineEdit::Normal);
+    QTest::keyClick(m_field, Qt::Key_Return);
+    QCOMPARE(read.profile.endpoints, QStringList({u"https://a:1"_s, u"https://b:2"_s}));
+    QCOMPARE(read.profile.tls.keyFile, u"/k.pem"_s);
+
+    m_field->setText(u"etcdctl get /app"_s);
+    QTest::keyClick(m_field, Qt::Key_Return);
+    QCOMPARE(read.profile.endpoints, QStringList{u"127.0.0.1:2379"_s});
+}
+
+void TestStartPage::aPasswordIsNeverShown_data()
+{
+    QTest::addColumn<QString>("typed");
+    QTest::newRow("user") << u"etcdctl --user root:hunter2 get a"_s;
+    QTest::newRow("flag") << u"etcdctl --user root --password='hunter2'"_s;
+    QTest::newRow("variable") << u"ETCDCTL_PASSWORD=hunter2 etcdctl"_s;
+    QTest::newRow("address") << u"http://root:hunter2@a:2379"_s;
+    QTest::newRow("address beside a user") << u"etcdctl --user me --endpoints http://root:hunter2@a"_s;
+    QTest::newRow("link") << u"etcd://root:hunter2@a/key"_s;
+}
+
+void TestStartPage::aPasswordIsNeverShown()
+{
+    QFETCH(QString, typed);
+    for (const QString &text : {typed, u"ftp://hunter2"_s}) {
+        m_field->setText(text);
+        const QString shown =
+            m_field->displayText() + part<QLabel>("start.hint")->text() + m_field->accessibleDescription();
+        QVERIFY2(!shown.contains(u"hunter2"), qPrintable(shown));
+    }
+    m_field->setText(u"a:2379"_s);
+    QCOMPARE(m_field->displayText(), u"a:2379"_s);
+}
+
+void TestStartPage::aLineWithAGapDoesNotFallBackToThisComputer()
+{
+    m_field->setText(u"etcdctl --endpoints $PRODUCTION get a"_s);
+    QVERIFY(part<QLabel>("start.hint")->text().contains(u"depends on your shell"));
+    QVERIFY(!part<QPushButton>("start.open")->isEnabled());
 }
 
 void TestStartPage::wrongAddressIsExplainedInPlace_data()
@@ -145,12 +191,12 @@ void TestStartPage::playgroundCanBeGivenUp()
     QTest::mouseClick(part<QPushButton>("start.playground"), Qt::LeftButton);
     QCOMPARE(wanted.size(), 1);
     m_page->setPlaygroundStarting(true);
-    QVERIFY(!part<QPushButton>("start.playground")->isEnabled());
+    QVERIFY(!part<QPushButton>("start.playground")->isVisible());
     QVERIFY(part<QProgressBar>("start.progress")->isVisible());
     QTest::mouseClick(part<QPushButton>("start.cancel"), Qt::LeftButton);
     QCOMPARE(cancelled.size(), 1);
     m_page->setPlaygroundStarting(false);
-    QVERIFY(part<QPushButton>("start.playground")->isEnabled());
+    QVERIFY(part<QPushButton>("start.playground")->isVisible());
 }
 
 void TestStartPage::problemStaysUntilTheNextAttempt()
@@ -168,31 +214,40 @@ void TestStartPage::problemStaysUntilTheNextAttempt()
 
 void TestStartPage::tabLeadsThroughTheParts()
 {
-    QTest::keyClick(m_field, Qt::Key_Tab);
-    QVERIFY(part<QPushButton>("start.open")->hasFocus());
-    QTest::keyClick(m_page->focusWidget(), Qt::Key_Tab);
-    QVERIFY(part<QPushButton>("start.playground")->hasFocus());
+    for (const char *next : {"start.open", "start.file", "start.folder", "start.playground"}) {
+        QTest::keyClick(m_page->focusWidget(), Qt::Key_Tab);
+        QVERIFY2(part<QPushButton>(next)->hasFocus(), next);
+    }
 }
 
 void TestStartPage::connectionsTakeTheSpaceAndTheKeyboard()
 {
-    m_page->resize(900, 700);
-    auto *list = new QLineEdit;
-    list->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
-    bool hasSome = true;
-    m_page->setConnections(list, [&hasSome, list] {
-        if (hasSome)
-            list->setFocus();
-        return hasSome;
-    });
-    list->show();
-    m_page->focusFirst();
-    QVERIFY(list->hasFocus());
-    QTRY_VERIFY(list->height() > m_page->height() / 2);
-    QVERIFY(m_field->isVisible());
-    hasSome = false;
+    ConnectionsFixture data;
+    ActionRegistry actions;
+    const auto closePage = qScopeGuard([this] { m_page.reset(); });
+    m_page->resize(1'200, 750);
+    m_page->setConnections(new ConnectionsPage(data.connections, actions, m_page.get()));
+    QTRY_VERIFY(part<QWidget>("connections.link.create")->isVisible());
     m_page->focusFirst();
     QVERIFY(m_field->hasFocus());
+
+    data.add(u"payments"_s, u"a"_s);
+    const auto *const list = part<QWidget>("connections.list");
+    QTRY_VERIFY(list->isVisible() && list->height() > m_page->height() / 2);
+    QVERIFY(m_field->isVisible() && !part<QWidget>("connections.link.create")->isVisible());
+    m_page->focusFirst();
+    QVERIFY(list->hasFocus());
+}
+
+void TestStartPage::cardsStandBelowEachOtherInANarrowWindow()
+{
+    const auto top = [this](const char *name) {
+        return part<QWidget>(name)->mapTo(m_page.get(), QPoint()).y();
+    };
+    m_page->resize(1'200, 700);
+    QTRY_COMPARE(top("start.playground"), top("start.file"));
+    m_page->resize(700, 700);
+    QTRY_VERIFY(top("start.playground") > top("start.file"));
 }
 
 ETCDSCOPE_TEST_MAIN(TestStartPage, QApplication)

@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/fileopener.h"
+
+#include "core/base/onworker.h"
+#include "core/session/session.h"
+#include "core/snapshot/snapshotopening.h"
+#include "ui/connections/connections.h"
+#include "ui/connections/importdialog.h"
+#include "ui/watch/watchworkspace.h"
+#include "ui/window/mainwindow.h"
+#include "ui/window/sessionview.h"
+#include "ui/window/startpage.h"
+#include "ui/workspace/transferrequest.h"
+#include "ui/workspace/workspace.h"
+
+#include <QDir>
+#include <QDropEvent>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QMimeData>
+#include <QUrl>
+
+#include <algorithm>
+#include <chrono>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr std::chrono::milliseconds timeWithoutProgress(400);
+constexpr std::chrono::milliseconds progressInterval(100);
+
+/// The database of every member is called "db", so the name of its data folder is added.
+QString snapshotName(const QString &path)
+{
+    const QLatin1String ofMember("/member/snap/db");
+    const QString folder =
+        path.endsWith(ofMember) ? QFileInfo(path.chopped(ofMember.size())).fileName() : QString();
+    return folder.isEmpty() ? QFileInfo(path).fileName() : folder + QLatin1String("/db");
+}
+
+QString faultSentence(const SnapshotFault &fault, const QString &name)
+{
+    switch (fault.kind) {
+    case SnapshotFault::Kind::Missing:
+        return FileOpener::tr("The file %1 does not exist.").arg(name);
+    case SnapshotFault::Kind::Unreadable:
+        return FileOpener::tr("%1 cannot be read: %2.").arg(name, fault.detail);
+    case SnapshotFault::Kind::NotAFile:
+        return FileOpener::tr("%1 is not a file. In the data folder of a member, choose member/snap/db.")
+            .arg(name);
+    case SnapshotFault::Kind::Locked:
+        return FileOpener::tr(
+                   "A running etcd has locked %1. Stop that member, or save a snapshot of it and open that.")
+            .arg(name);
+    case SnapshotFault::Kind::NoDatabase:
+        return FileOpener::tr("%1 is not a snapshot of etcd 3. If it is compressed, unpack it first.")
+            .arg(name);
+    case SnapshotFault::Kind::NotOfEtcd:
+        return FileOpener::tr("%1 is a bbolt database, but not one of etcd.").arg(name);
+    case SnapshotFault::Kind::Truncated:
+        return FileOpener::tr("%1 is incomplete: the end of the file is missing.").arg(name);
+    case SnapshotFault::Kind::Changed:
+        return FileOpener::tr("%1 changed while it was read. Open it again when it is complete.").arg(name);
+    case SnapshotFault::Kind::Damaged:
+    case SnapshotFault::Kind::Cancelled: // nobody waits for a cancelled opening
+        break;
+    }
+    return FileOpener::tr("%1 is damaged and cannot be opened.").arg(name);
+}
+
+/// Says what the file is. Empty for a kind that can be opened.
+QString whyNotOpened(const RecognisedFile &file, const QString &name)
+{
+    using enum RecognisedFile::Kind;
+    switch (file.kind) {
+    case Snapshot:
+    case DataDirectory:
+    case Export:
+    case Recording:
+    case Connections:
+        return {};
+    case Packed:
+        return FileOpener::tr("%1 is compressed or an archive. Unpack it, and open what is in it.").arg(name);
+    case DecodedExport:
+        return FileOpener::tr(
+                   "%1 is an export as YAML or as a script. Only exports as JSON Lines can be imported.")
+            .arg(name);
+    case WriteAheadLog:
+        return FileOpener::tr("%1 is a write-ahead log of etcd, which Etcdscope cannot read. To see the "
+                              "keys, open the member's data directory.")
+            .arg(name);
+    case ServerLog:
+        return FileOpener::tr("%1 is a log of etcd, which Etcdscope cannot show.").arg(name);
+    case Certificate:
+        return FileOpener::tr("%1 is a certificate or a key. Choose it on the TLS page of a connection.")
+            .arg(name);
+    case OtherFolder:
+        return FileOpener::tr("%1 is not a data directory of etcd 3: it has no file member/snap/db.")
+            .arg(name);
+    case Missing:
+        return faultSentence({SnapshotFault::Kind::Missing}, name);
+    case Unreadable:
+        return faultSentence({SnapshotFault::Kind::Unreadable, file.detail}, name);
+    case Unknown:
+        break;
+    }
+    return FileOpener::tr("%1 is not a snapshot, an export, a recording or a file of connections.").arg(name);
+}
+
+} // namespace
+
+FileOpener::FileOpener(MainWindow &window, Connections &connections)
+    : m_window(window)
+    , m_connections(connections)
+{
+    window.setAcceptDrops(true);
+    window.installEventFilter(this);
+    connect(&window, &MainWindow::fileRequested, this, [this] { ask(false); });
+    connect(&window, &MainWindow::startPageMade, this, [this](const StartPage *page) {
+        connect(page, &StartPage::folderRequested, this, [this] { ask(true); });
+        connect(page, &StartPage::fileCancelled, this, &FileOpener::stop);
+    });
+    connect(&m_progress, &QTimer::timeout, this, &FileOpener::showProgress);
+    connect(&m_waiting, &QTimer::timeout, this, &FileOpener::lookForCluster);
+}
+
+FileOpener::~FileOpener() = default;
+
+bool FileOpener::eventFilter(QObject * /*watched*/, QEvent *event)
+{
+    if (event->type() != QEvent::DragEnter && event->type() != QEvent::Drop)
+        return false;
+    auto *const drop = static_cast<QDropEvent *>(event);
+    const QList<QUrl> urls = drop->mimeData()->urls();
+    if (urls.isEmpty() || !std::ranges::all_of(urls, &QUrl::isLocalFile))
+        return false;
+    drop->setDropAction(Qt::CopyAction); // after a move, a file manager would delete the file
+    drop->accept();
+    if (event->type() == QEvent::Drop && urls.size() > 1)
+        emit failed(tr("Drop one file at a time."), {});
+    else if (event->type() == QEvent::Drop)
+        open(urls.first().toLocalFile());
+    return true;
+}
+
+void FileOpener::ask(bool forFolder)
+{
+    auto *const dialog =
+        new QFileDialog(&m_window, forFolder ? tr("Open a Data Directory") : tr("Open a File"));
+    dialog->setObjectName(QStringLiteral("fileDialog"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(forFolder ? QFileDialog::Directory : QFileDialog::ExistingFile);
+    dialog->setOption(QFileDialog::ShowDirsOnly, forFolder);
+    connect(dialog, &QFileDialog::fileSelected, this, &FileOpener::open);
+    dialog->open();
+}
+
+void FileOpener::begin(const QString &path)
+{
+    stop();
+    m_path = QDir::cleanPath(QFileInfo(path).absoluteFilePath());
+    m_name = snapshotName(m_path);
+    m_progress.start(timeWithoutProgress);
+}
+
+void FileOpener::open(const QString &path)
+{
+    begin(path);
+    m_recognising = onWorker<RecognisedFile>(
+        this, [whole = m_path] { return Result<RecognisedFile>(recogniseFile(whole)); });
+    m_recognising.then(this,
+                       [this](const Result<RecognisedFile> &file) { take(file ? *file : RecognisedFile()); });
+}
+
+void FileOpener::openSnapshot(const QString &path)
+{
+    begin(path);
+    readSnapshot({.kind = RecognisedFile::Kind::Snapshot, .path = m_path, .size = QFileInfo(m_path).size()});
+}
+
+void FileOpener::take(const RecognisedFile &file)
+{
+    using Kind = RecognisedFile::Kind;
+    if (file.kind == Kind::Snapshot || file.kind == Kind::DataDirectory)
+        return readSnapshot(file);
+    stop();
+    if (const QString why = whyNotOpened(file, m_name); !why.isEmpty())
+        return emit failed(why, {});
+    if (file.kind == Kind::Connections) {
+        m_window.showStartPage();
+        m_connections.import(&m_window)->takeFile(file.content);
+    } else {
+        m_file = file;
+        if (SessionView *const view = m_window.currentSession(); !view || view->session().snapshot())
+            m_window.showStartPage();
+        emit opened(m_path, file);
+        m_waiting.start(progressInterval);
+        lookForCluster();
+    }
+    emit offered();
+}
+
+void FileOpener::readSnapshot(const RecognisedFile &file)
+{
+    m_file = file;
+    m_name = snapshotName(file.path);
+    m_opening = std::make_unique<SnapshotOpening>(file.path);
+    connect(m_opening.get(), &SnapshotOpening::finished, this, &FileOpener::finishSnapshot);
+}
+
+void FileOpener::finishSnapshot()
+{
+    const std::unique_ptr<SnapshotOpening> opening = std::move(m_opening);
+    stop();
+    if (const std::optional<SnapshotFault> &fault = opening->fault())
+        return emit failed(faultSentence(*fault, m_name), fault->detail);
+    auto session =
+        std::make_unique<Session>(SessionSettings{.name = m_name, .endpoints = {}}, opening->services());
+    emit ready(session);
+    emit opened(m_path, m_file);
+}
+
+void FileOpener::showProgress()
+{
+    if (!m_page) {
+        m_page = m_window.showStartPage();
+        connect(m_page, &QObject::destroyed, &m_progress, [this] {
+            m_page.clear(); // only its QWidget is left
+            stop();
+        });
+        m_progress.start(progressInterval);
+    }
+    m_page->setFileReading(m_name, m_opening ? m_opening->progress() : 0);
+}
+
+/// A session makes its workspaces one by one after it has connected, so this is called until they are there.
+void FileOpener::lookForCluster()
+{
+    SessionView *const view = m_window.currentSession();
+    if (view && !view->session().snapshot() && handTo(*view))
+        return stop();
+    StartPage *const page = m_window.startPage();
+    if (!page || std::exchange(m_page, page) == page)
+        return;
+    page->setFileWaiting(
+        m_file.kind == RecognisedFile::Kind::Export
+            ? tr("%1 is an export of keys. Open the cluster to import it into. You will see a preview first.")
+                  .arg(m_name)
+            : tr("%1 is a recording of a watch. Open any cluster, or the playground, to replay it. That "
+                 "writes nothing.")
+                  .arg(m_name));
+}
+
+bool FileOpener::handTo(SessionView &view) const
+{
+    const bool isExport = m_file.kind == RecognisedFile::Kind::Export;
+    const QByteArray id = isExport ? "transfer" : "watch";
+    Workspace *const workspace = view.workspace(id);
+    if (!workspace)
+        return false;
+    view.showWorkspace(id);
+    if (auto *const watch = qobject_cast<WatchWorkspace *>(workspace)) {
+        watch->replay(m_file.path, 0);
+    } else {
+        const TransferRequest request{.kind = TransferRequest::Kind::Import, .file = m_file.path};
+        workspace->showItem(
+            {.workspace = id, .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
+    }
+    return true;
+}
+
+void FileOpener::stop()
+{
+    m_progress.stop();
+    m_waiting.stop();
+    m_recognising.cancel();
+    m_opening.reset();
+    if (m_page) {
+        m_page->disconnect(&m_progress);
+        m_page->setFileReading({});
+        m_page->setFileWaiting({});
+    }
+    m_page.clear();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/waitingwork.h"
+
+#include "app/workoffer.h"
+#include "core/base/fileclaim.h"
+#include "core/base/wholefile.h"
+#include "core/edit/savedwork.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+
+namespace etcdscope {
+
+namespace {
+
+/// Takes no FileClaim, which could make a tab wait. A work file is always replaced as a whole.
+Result<SavedWork> readWorkFile(const QString &path)
+{
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly))
+        return Error::local(file.errorString());
+    return SavedWork::fromBytes(file.readAll());
+}
+
+QFileInfoList workFilesIn(const QString &folder, const QString &start = {})
+{
+    return QDir(folder).entryInfoList({start + QLatin1String("*.work")}, QDir::Files);
+}
+
+} // namespace
+
+WorkFiles countWaitingWork(const QString &folder, const WorkFiles &known)
+{
+    WorkFiles found;
+    for (const QFileInfo &file : workFilesIn(folder)) {
+        WaitingWork work = known.value(file.filePath());
+        if (work.changed != file.lastModified() || work.size != file.size()) {
+            const auto read = readWorkFile(file.filePath());
+            work = {.connection = WorkName::of(file.filePath()).connection,
+                    .name = read ? read->origin.connection : QString(),
+                    .staged = read ? qsizetype(read->staged.size()) : 0,
+                    .edited = read ? read->drafts.size() : 0,
+                    .changed = file.lastModified(),
+                    .size = file.size()};
+        }
+        found.insert(file.filePath(), work);
+    }
+    return found;
+}
+
+Result<void> discardWaitingWork(const QString &folder, const QString &connection)
+{
+    for (const QFileInfo &file : workFilesIn(folder, connection + u'-')) {
+        FileClaim claim(file.filePath());
+        const bool isOpen = claim.take() == FileClaim::Outcome::Others;
+        auto work = readWorkFile(file.filePath());
+        if (!work || !work->hasUnwritten())
+            continue;
+        if (isOpen)
+            return Error{.kind = ErrorKind::Conflict};
+        work->drafts = {};
+        work->staged = {};
+        if (auto written = WholeFile(file.filePath(), WholeFile::Rights::Owner).writeDurably(work->toBytes());
+            !written)
+            return written;
+    }
+    return {};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/diagnosis/healthcheck.h"
+
+#include "core/cluster/clustermonitor.h"
+#include "core/cluster/clusterstate.h"
+#include "core/session/clustersources.h"
+#include "core/session/session.h"
+
+#include <algorithm>
+#include <chrono>
+#include <limits>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+// The monitor notices a failed list of members only in its next round.
+constexpr qint64 healthRound = ClusterMonitor::readingInterval + 2'000; // milliseconds
+
+std::chrono::milliseconds timerSpan(qint64 milliseconds)
+{
+    return std::chrono::milliseconds(std::min<qint64>(milliseconds, std::numeric_limits<int>::max()));
+}
+
+} // namespace
+
+HealthCheck::HealthCheck(SessionSettings settings, QObject *parent)
+    : QObject(parent)
+{
+    settings.readOnly = true;
+    settings.keepWork = false;
+    settings.loadsKeys = false;
+    m_session = std::make_unique<Session>(std::move(settings));
+    m_deadline.setSingleShot(true);
+    connect(&m_deadline, &QTimer::timeout, this, [this] {
+        if (m_monitor)
+            finish();
+        else
+            fail(m_session->lastError().value_or(Error{.kind = ErrorKind::Timeout}));
+    });
+    connect(m_session.get(), &Session::stateChanged, this, &HealthCheck::followSession);
+    connect(m_session.get(), &Session::loginRefused, this, &HealthCheck::fail);
+}
+
+HealthCheck::~HealthCheck()
+{
+    m_session->disconnect(this);
+}
+
+void HealthCheck::start()
+{
+    const SessionSettings &settings = m_session->settings();
+    m_deadline.start(
+        timerSpan(qint64(settings.connectTimeout) * (settings.endpoints.size() + 1) + healthRound));
+    m_session->open();
+}
+
+/// Each endpoint gets one attempt. An error that will not pass needs no second one.
+void HealthCheck::followSession()
+{
+    if (m_isFinished)
+        return;
+    if (m_session->state() == Session::State::Open && !m_monitor) {
+        examine();
+    } else if (m_session->state() == Session::State::Retrying) {
+        const Error error = m_session->lastError().value_or(Error{.kind = ErrorKind::Network});
+        if (++m_attempts >= m_session->settings().endpoints.size() || error.kind == ErrorKind::Local ||
+            error.kind == ErrorKind::Unauthenticated)
+            fail(error);
+    }
+}
+
+void HealthCheck::examine()
+{
+    const Link &link = *m_session->firstLink();
+    if (!link.members() || !link.maintenance())
+        return fail(Error{.kind = ErrorKind::Unsupported});
+    m_monitor = std::make_unique<ClusterMonitor>(clusterSourcesOf(*m_session));
+    connect(m_monitor.get(), &ClusterMonitor::changed, this, [this] {
+        if (isComplete())
+            finish();
+    });
+    m_deadline.start(timerSpan(m_session->settings().callTimeout + healthRound));
+    m_monitor->setActive(true);
+    m_monitor->refresh();
+}
+
+/// The metrics are awaited too: they have the quota, and say whether a member that is not reached runs.
+bool HealthCheck::isComplete() const
+{
+    const ClusterState &state = m_monitor->state();
+    if (state.isProxy)
+        return true;
+    if (!state.isListed && (!state.listError || (state.members.empty() && !state.isEndpointRefusing)))
+        return false;
+    const auto withoutMetrics = m_monitor->metricsErrors();
+    return std::ranges::none_of(state.members, [&withoutMetrics](const MemberState &one) {
+        return one.reach == MemberState::Reach::Asking ||
+               (one.isKnownToRun() && one.metrics.empty() && !withoutMetrics.contains(one.endpoint));
+    });
+}
+
+void HealthCheck::finish()
+{
+    if (std::exchange(m_isFinished, true))
+        return;
+    m_deadline.stop();
+    m_monitor->setActive(false);
+    emit examined(m_monitor->state());
+}
+
+void HealthCheck::fail(const Error &error)
+{
+    if (std::exchange(m_isFinished, true))
+        return;
+    m_deadline.stop();
+    emit failed(error);
+}
+
+} // namespace etcdscope

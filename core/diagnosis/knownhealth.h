@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QDateTime>
+#include <QJsonObject>
+#include <QString>
+
+namespace etcdscope {
+
+struct ClusterState;
+struct Error;
+
+/// What was last seen of a cluster's health, and when. A plain value without keys or secrets.
+struct KnownHealth
+{
+    enum class Verdict {
+        Unknown,  ///< never seen
+        Well,     ///< every member has told its status, and there is no finding
+        Partial,  ///< there is no finding, but a part of the cluster could not be examined
+        Warning,  ///< the severity of the worst finding
+        Critical, ///< likewise
+        NoAnswer,
+        Refused, ///< something answered, but TLS or the login failed, or it is no etcd
+    };
+
+    Verdict verdict = Verdict::Unknown;
+    QDateTime seen;
+    QDateTime answered;      ///< when the cluster last told anything; invalid = never
+    QString words;           ///< the worst finding, or why there was no answer; of() leaves it to the caller
+    int members = 0;         ///< 0 = they could not be listed
+    int answering = 0;       ///< members that told their status
+    qint64 databaseSize = 0; ///< bytes, of the largest database; 0 = unknown
+    qint64 quota = 0;        ///< bytes, of that database; 0 = unknown
+    QString version;         ///< the newest one
+
+    /// Judges by findingsOf(). The verdict is Unknown while answers are missing and no finding is known.
+    [[nodiscard]] static KnownHealth of(const ClusterState &state, const QDateTime &now);
+    /// For a cluster that could not be opened.
+    [[nodiscard]] static KnownHealth of(const Error &error, const QDateTime &now);
+
+    [[nodiscard]] QJsonObject toJson() const;
+    /// Anything that cannot be read is Unknown.
+    [[nodiscard]] static KnownHealth fromJson(const QJsonObject &json);
+
+    bool operator==(const KnownHealth &) const = default;
+};
+
+} // namespace etcdscope

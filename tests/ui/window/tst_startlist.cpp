@@ -1,0 +1,377 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/commandline.h"
+#include "core/edit/keyspace.h"
+#include "core/profiles/profilestore.h"
+#include "core/session/session.h"
+#include "core/watch/eventlog.h"
+#include "tests/support/etcdcluster.h"
+#include "tests/support/etcdserver.h"
+#include "tests/support/testclass.h"
+#include "tests/support/tlscertificates.h"
+#include "tests/ui/window/programrun.h"
+#include "ui/watch/watchworkspace.h"
+#include "ui/window/sessionview.h"
+#include "ui/workspace/workspace.h"
+
+#include <QAbstractButton>
+#include <QAction>
+#include <QDialog>
+#include <QDir>
+#include <QDropEvent>
+#include <QFile>
+#include <QLineEdit>
+#include <QMimeData>
+#include <QTcpServer>
+#include <QTest>
+#include <QThreadPool>
+
+#include <algorithm>
+#include <memory>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+#define START_SOON(condition)                                                                                \
+    QTRY_VERIFY2_WITH_TIMEOUT(condition, qPrintable(rows().join(u'\n') + m_run->said()), 40'000)
+
+/// The start page of the whole program: health, waiting work and files, with real servers.
+class TestStartList : public QObject
+{
+    Q_OBJECT
+
+    template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
+    {
+        const QList<T *> all = m_run->window->findChildren<T *>(QLatin1String(name));
+        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
+        return found == all.end() ? nullptr : *found;
+    }
+
+    [[nodiscard]] SessionView *view() const { return m_run->window->currentSession(); }
+    void trigger(const char *action) const
+    {
+        m_run->window->findChild<QAction *>(QLatin1String(action))->trigger();
+    }
+
+    [[nodiscard]] QModelIndexList indexes() const
+    {
+        const QAbstractItemModel *const model =
+            m_run->connections() ? m_run->connections()->model() : nullptr;
+        return model && model->rowCount() > 0 ? model->match(model->index(0, 0), Qt::DisplayRole, QString(),
+                                                             -1, Qt::MatchContains | Qt::MatchRecursive)
+                                              : QModelIndexList();
+    }
+
+    /// "name|health|seen|work"
+    [[nodiscard]] QStringList rows() const
+    {
+        QStringList found;
+        for (const QModelIndex &index : indexes()) {
+            QStringList cells;
+            for (int column = 0; column < index.model()->columnCount(); ++column)
+                cells += index.siblingAtColumn(column).data().toString();
+            found += cells.join(u'|');
+        }
+        return found;
+    }
+
+    [[nodiscard]] bool lists(const QString &text) const { return !rows().filter(text).isEmpty(); }
+
+    void select(const QString &name) const
+    {
+        for (const QModelIndex &index : indexes()) {
+            if (index.data().toString() == name)
+                m_run->connections()->setCurrentIndex(index);
+        }
+    }
+
+    void save(const QList<Profile> &profiles) const
+    {
+        ProfileStore store(m_folder->filePath(u"profiles.json"_s));
+        store.load();
+        for (const Profile &profile : profiles)
+            store.add(profile);
+        QVERIFY(store.saveNow());
+    }
+
+    [[nodiscard]] static Profile at(const QString &name, quint16 port)
+    {
+        Profile profile;
+        profile.name = name;
+        profile.endpoints = QStringList{u"127.0.0.1:%1"_s.arg(port)};
+        return profile;
+    }
+
+    void start(const QStringList &arguments = {})
+    {
+        if (m_run)
+            m_run->window->close();
+        m_run.reset();
+        const ParsedCommandLine parsed = parseCommandLine(QStringList{u"etcdscope"_s} + arguments, {});
+        QCOMPARE(parsed.text, QString());
+        m_run = std::make_unique<ProgramRun>(*m_folder, parsed.commandLine);
+    }
+
+    void enter(const QString &text) const
+    {
+        part<QLineEdit>("start.endpoint")->setText(text);
+        part<QAbstractButton>("start.open")->click();
+    }
+
+    [[nodiscard]] bool isLive() const
+    {
+        return view() && view()->summary().level == SessionSummary::Level::Live;
+    }
+
+    [[nodiscard]] QString fileWith(const QByteArray &bytes) const
+    {
+        QFile file(m_folder->filePath(u"some.bin"_s));
+        return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() ? file.fileName()
+                                                                                    : QString();
+    }
+
+    [[nodiscard]] QByteArray stored(const QString &name) const
+    {
+        QFile file(m_folder->filePath(name));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+    void drop(const QString &path) const
+    {
+        QMimeData data;
+        data.setUrls({QUrl::fromLocalFile(path)});
+        QDragEnterEvent enters({5, 5}, Qt::CopyAction, &data, Qt::LeftButton, {});
+        QDropEvent drops(QPointF(5, 5), Qt::CopyAction, &data, Qt::LeftButton, {});
+        QCoreApplication::sendEvent(m_run->window, &enters);
+        QCoreApplication::sendEvent(m_run->window, &drops);
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<ProgramRun> m_run;
+
+private slots:
+    void init()
+    {
+        ETCDSCOPE_NEEDS_ETCD();
+        m_folder = std::make_unique<QTemporaryDir>();
+    }
+
+    void cleanup() { m_run.reset(); }
+
+    void checkAllWaitsForNobodyAndAsksNothing()
+    {
+        EtcdServer server;
+        QTcpServer silent;
+        QTcpServer guarded;
+        QVERIFY(server.start() && silent.listen(QHostAddress::LocalHost) &&
+                guarded.listen(QHostAddress::LocalHost));
+        Profile mute = at(u"mute"_s, silent.serverPort());
+        mute.connectTimeout = mute.callTimeout = 600'000;
+        Profile withUser = at(u"user"_s, guarded.serverPort());
+        withUser.user = u"nobody"_s;
+        Profile tunnelled = at(u"far"_s, guarded.serverPort());
+        tunnelled.tunnel.kind = TunnelSettings::Kind::Ssh;
+        tunnelled.tunnel.host = withUser.endpoints.constFirst();
+        save({mute, withUser, tunnelled, at(u"good"_s, server.port())});
+        start();
+        START_SOON(lists(u"good|Not known yet"_s));
+        QVERIFY(!silent.hasPendingConnections());
+
+        trigger("checkAll");
+        START_SOON(lists(u"good|All is well, 1 member"_s));
+        QVERIFY(lists(u"mute|Checking…"_s) && silent.hasPendingConnections());
+        QVERIFY(lists(u"user|Not known yet, Not checked: it needs a password"_s));
+        QVERIFY(lists(u"far|Not known yet, Not checked: it needs a tunnel"_s));
+        QVERIFY(!guarded.hasPendingConnections() && !m_run->window->findChild<QDialog *>());
+
+        server.kill();
+        start();
+        START_SOON(lists(u"good|All is well"_s));
+        trigger("checkAll");
+        START_SOON(lists(u"good|No answer"_s) && lists(u"last answered"_s));
+    }
+
+    void aDeadMemberIsNotCalledWell()
+    {
+        EtcdCluster cluster;
+        QVERIFY(cluster.start());
+        const int leader = cluster.leader();
+        save({at(u"trio"_s, cluster.at(leader).port())});
+        start();
+        trigger("checkAll");
+        START_SOON(lists(u"trio|All is well, 3 members"_s));
+        cluster.killMember((leader + 1) % 3);
+        trigger("checkAll");
+        START_SOON(lists(u"Status from 2 of 3 members"_s));
+        QVERIFY(!lists(u"All is well"_s));
+    }
+
+    void aFullClusterSaysSo()
+    {
+        EtcdServer server({.arguments = {u"--quota-backend-bytes=65536"_s}});
+        QVERIFY(server.start());
+        bool isWritten = true;
+        server.etcdctl({"put", "big"}, QByteArray(100'000, 'x'), &isWritten);
+        QVERIFY(!isWritten);
+        save({at(u"small"_s, server.port())});
+        start();
+        trigger("checkAll");
+        START_SOON(lists(u"small|Full: writes are refused"_s));
+
+        ProfileStore store(m_folder->filePath(u"profiles.json"_s));
+        store.load();
+        Profile moved = store.profiles().constFirst();
+        moved.endpoints = QStringList{u"127.0.0.1:1"_s};
+        QVERIFY(store.replace(moved) && store.saveNow());
+        START_SOON(lists(u"small|Not known yet"_s));
+    }
+
+    void workAtAnAddressWaitsOpensAndIsDiscarded()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        const QString address = QString::fromLatin1(server.endpoint());
+        start();
+        enter(address);
+        START_SOON(isLive() && view()->session().firstLink()->keys().workKeeper());
+        view()->session().firstLink()->keys().stage().put({Write::create("/c", "staged")});
+        m_run->window->showStartPage();
+        START_SOON(lists(address + u"|All is well"_s) && lists(u"1 staged change"_s));
+
+        m_run->settings.remove(u"start/recentAddresses"_s);
+        m_run.reset();
+        QFile::remove(m_folder->filePath(u"tabs.json"_s));
+        start();
+        START_SOON(lists(address + u"|All is well"_s) && lists(u"1 staged change"_s));
+        select(address);
+        trigger("showWork");
+        START_SOON(view() && view()->workspace("changes") && view()->workspace("changes")->badge() == 1);
+        QVERIFY(view()->workspace("changes")->isVisible());
+
+        m_run.reset();
+        QVERIFY(QThreadPool::globalInstance()->waitForDone());
+        QFile::remove(m_folder->filePath(u"tabs.json"_s));
+        start();
+        START_SOON(lists(u"1 staged change"_s));
+        select(address);
+        trigger("discardWork");
+        part<QAbstractButton>("connections.discard")->click();
+        START_SOON(lists(address) && !lists(u"staged"_s));
+    }
+
+    void aPastedLineConnectsAndComesBackWithoutItsPassword()
+    {
+        const TlsCertificates certificates;
+        if (!certificates.isValid())
+            QSKIP("openssl is not on PATH");
+        EtcdServer server({.tls = &certificates});
+        QVERIFY(server.start());
+        start();
+        enter(u"etcdctl --endpoints %1 --cacert %2 --user root:hunter2 put made 1"_s.arg(
+            QString::fromLatin1(server.endpoint()), certificates.caFile()));
+        START_SOON(isLive());
+        QCOMPARE(view()->session().settings().login.password, u"hunter2"_s);
+        QCOMPARE(server.etcdctl({"get", "made"}), QByteArray());
+        start();
+        QCOMPARE(m_run->window->findChild<QTabWidget *>(u"window.tabs"_s)->tabText(0),
+                 QString::fromLatin1(server.endpoint()));
+        START_SOON(isLive());
+        for (const QString &name : {u"health.json"_s, u"tabs.json"_s, u"window.ini"_s})
+            QVERIFY2(stored(name).contains(server.endpoint()) && !stored(name).contains("hunter2"),
+                     qPrintable(name));
+    }
+
+    void aDataDirectoryOpensAndIsListed()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        server.stop();
+        start({server.databasePath().chopped(qsizetype(qstrlen("/member/snap/db")))});
+        START_SOON(view() && view()->session().snapshot());
+        start();
+        START_SOON(lists(u"data|Data directory · "_s));
+        select(u"data"_s);
+        trigger("open");
+        START_SOON(view() && view()->session().snapshot());
+        m_run->window->showStartPage();
+        select(u"data"_s);
+        trigger("forget");
+        QVERIFY(rows().isEmpty());
+    }
+
+    void anExportWaitsForAClusterAndARecordingIsReplayed()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        start();
+        const QString path = fileWith(R"({"format":"etcdscope-export","version":1})"
+                                      "\n"
+                                      R"({"key":"a","value":"1"})"
+                                      "\n");
+        drop(path);
+        START_SOON(m_run->said().startsWith(u"some.bin is an export of keys."));
+        enter(QString::fromLatin1(server.endpoint()));
+        START_SOON(part<QLineEdit>("fromFile") && part<QLineEdit>("fromFile")->text() == path);
+        QCOMPARE(server.etcdctl({"get", "a"}), QByteArray());
+
+        drop(fileWith(R"({"event":"created","key":"a","revision":5,"seen":1000,"value":"1"})"
+                      "\n"));
+        const auto *const watch = qobject_cast<WatchWorkspace *>(view()->workspace("watch"));
+        START_SOON(watch->isVisible() && watch->log().end() == 1);
+    }
+
+    void droppedConnectionsAreImported_data()
+    {
+        QTest::addColumn<QByteArray>("bytes");
+        QTest::newRow("ours") << QByteArray(
+            R"({"format":"etcdscope-profiles","version":1,"profiles":[{"name":"theirs"}]})");
+        QTest::newRow("dbx") << QByteArray(
+            R"([{"name":"theirs","db_type":"etcd","host":"127.0.0.1","port":1}])");
+    }
+
+    void droppedConnectionsAreImported()
+    {
+        QFETCH(QByteArray, bytes);
+        start();
+        drop(fileWith(bytes));
+        START_SOON(lists(u"theirs|"_s));
+    }
+
+    void otherFilesAreNamedForWhatTheyAre_data()
+    {
+        QTest::addColumn<QByteArray>("bytes");
+        QTest::addColumn<QString>("said");
+        QTest::newRow("gzip") << QByteArray("\x1f\x8b\x08") << u"is compressed"_s;
+        QTest::newRow("yaml") << QByteArray(R"(# {"format":"etcdscope-export","version":1})") << u"as YAML"_s;
+        QTest::newRow("pem") << QByteArray("-----BEGIN CERTIFICATE-----\n") << u"is a certificate"_s;
+        QTest::newRow("empty") << QByteArray() << u"is not a snapshot"_s;
+        QTest::newRow("other JSON") << QByteArray(R"({"name":"a"})") << u"is not a snapshot"_s;
+    }
+
+    void otherFilesAreNamedForWhatTheyAre()
+    {
+        QFETCH(QByteArray, bytes);
+        QFETCH(QString, said);
+        start({fileWith(bytes)});
+        START_SOON(m_run->said().contains(said));
+        QVERIFY(rows().isEmpty());
+    }
+
+    void theOtherFilesOfAMemberAreNamed()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        server.stop();
+        const QDir wal(server.databasePath().replace(u"snap/db"_s, u"wal"_s));
+        start({wal.entryInfoList({u"*.wal"_s}).value(0).filePath()});
+        START_SOON(m_run->said().contains(u"is a write-ahead log"));
+        drop(wal.path());
+        START_SOON(m_run->said().startsWith(u"wal is not a data directory"));
+        drop(fileWith(R"({"level":"info","caller":"embed/etcd.go:124","msg":"configuring peer listeners"})"));
+        START_SOON(m_run->said().contains(u"is a log of etcd"));
+    }
+};
+
+#undef START_SOON
+
+ETCDSCOPE_TEST_MAIN(TestStartList, QApplication)
+#include "tst_startlist.moc"

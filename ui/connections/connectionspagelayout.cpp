@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The parts of a ConnectionsPage and their places.
+#include "ui/connections/connectionspage.h"
+#include "ui/connections/formgroup.h"
+#include "ui/connections/profiletree.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/filterfield.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/menusection.h"
+
+#include <QAction>
+#include <QBoxLayout>
+#include <QLabel>
+#include <QMenu>
+#include <QPainter>
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QToolButton>
+
+#include <initializer_list>
+#include <tuple>
+
+namespace etcdscope {
+
+namespace {
+
+/// A line around its contents.
+class ListOutline final : public QWidget
+{
+public:
+    using QWidget::QWidget;
+
+protected:
+    void paintEvent(QPaintEvent * /*event*/) override
+    {
+        QPainter(this).fillRect(rect(), palette().color(QPalette::Midlight));
+    }
+};
+
+QPushButton *buttonOfAction(QAction *action, const QString &prefix, QWidget *parent)
+{
+    auto *const button = new QPushButton(ActionRegistry::plainTextOf(action), parent);
+    button->setObjectName(prefix + action->objectName());
+    button->setAccessibleName(button->text());
+    const auto follow = [button, action] {
+        button->setToolTip(action->toolTip());
+        button->setEnabled(action->isEnabled());
+    };
+    follow();
+    QObject::connect(action, &QAction::changed, button, follow);
+    QObject::connect(button, &QPushButton::clicked, action, &QAction::trigger);
+    return button;
+}
+
+QToolButton *dotsButton(const char *name, const QString &accessibleName, QWidget *parent)
+{
+    auto *const button = named(new QToolButton(parent), name, accessibleName);
+    button->setIcon(glyphIcon(Glyph::More));
+    button->setToolTip(plainToolTip(accessibleName));
+    button->setAutoRaise(true);
+    return button;
+}
+
+} // namespace
+
+void ConnectionsPage::buildLayout(ActionRegistry &actions)
+{
+    m_list = new QWidget(this);
+    QWidget *const head = buildHead();
+    m_tree->setContextMenuPolicy(Qt::CustomContextMenu);
+    m_tree->setRowButtons(buildRowButtons());
+    m_stack->addWidget(m_tree);
+    m_stack->addWidget(m_empty);
+    m_empty->setAutoFillBackground(true);
+    m_empty->setBackgroundRole(QPalette::Base);
+    auto *const outline = new ListOutline(m_list);
+    auto *const inside = new QVBoxLayout(outline);
+    inside->setContentsMargins(1, 1, 1, 1);
+    inside->addWidget(m_stack);
+    auto *const list = new QVBoxLayout(m_list);
+    list->setContentsMargins(0, 0, 0, 0);
+    list->setSpacing(8);
+    list->addWidget(head);
+    list->addWidget(outline, 1);
+
+    auto *const reason = new MessageBar(this);
+    reason->setObjectName(QStringLiteral("connections.reason"));
+    actions.explainIn(this, reason);
+    m_links = buildLinks();
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(8);
+    layout->addWidget(m_message);
+    layout->addWidget(reason);
+    layout->addWidget(m_list, 1);
+    layout->addWidget(m_links);
+}
+
+QWidget *ConnectionsPage::buildHead()
+{
+    auto *const head = new QWidget(m_list);
+    QLabel *const title = plainLabel(tr("Connections"), head);
+    QFont font = title->font();
+    font.setPointSizeF(font.pointSizeF() * 10 / 9);
+    font.setBold(true);
+    title->setFont(font);
+    m_summary = new CutLabel(head);
+    m_summary->setObjectName(QStringLiteral("connections.summary"));
+    m_summary->setForegroundRole(QPalette::PlaceholderText);
+    m_search->showFindShortcut();
+    m_search->setMaximumWidth(fontMetrics().averageCharWidth() * 36);
+    const QString prefix = QStringLiteral("connections.button.");
+    QPushButton *const check = buttonOfAction(m_checkAll, prefix, head);
+    check->setIcon(glyphIcon(Glyph::Refresh));
+    QPushButton *const create = buttonOfAction(m_create, prefix, head);
+    create->setIcon(glyphIcon(Glyph::Add));
+    QToolButton *const more = dotsButton("connections.more", tr("Import, export and folders"), head);
+    more->setFocusPolicy(Qt::StrongFocus);
+    connect(more, &QToolButton::clicked, this, [this, more] {
+        auto *const menu = new QMenu(this);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        fillMenu(*menu, {m_newFolder, m_import, m_export});
+        menu->popup(more->mapToGlobal(more->rect().bottomLeft()));
+    });
+    auto *const row = new QHBoxLayout(head);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(8);
+    row->addWidget(title);
+    row->addWidget(m_summary, 3);
+    row->addWidget(m_search, 2);
+    QWidget *before = m_search;
+    for (QWidget *const button : std::initializer_list<QWidget *>{check, create, more}) {
+        row->addWidget(button);
+        setTabOrder(before, button);
+        before = button;
+    }
+    return head;
+}
+
+QWidget *ConnectionsPage::buildLinks()
+{
+    auto *const links = new QWidget(this);
+    auto *const row = new QHBoxLayout(links);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(4);
+    row->addStretch(1);
+    for (const auto &[question, action, space] :
+         {std::tuple{tr("Behind SSH or a proxy?"), m_create, 24},
+          std::tuple{tr("Got connections from a colleague?"), m_import, 0}}) {
+        QLabel *const label = plainLabel(question, links);
+        label->setForegroundRole(QPalette::PlaceholderText);
+        QPushButton *const link = buttonOfAction(action, QStringLiteral("connections.link."), links);
+        setButtonRole(*link, ButtonRole::Link);
+        row->addWidget(label);
+        row->addWidget(link);
+        row->addSpacing(space);
+    }
+    row->addStretch(1);
+    return links;
+}
+
+/// For the mouse. The keyboard has Enter and the Menu key.
+QWidget *ConnectionsPage::buildRowButtons()
+{
+    auto *const buttons = new QWidget(this);
+    QPushButton *const opens = buttonOfAction(m_open, QStringLiteral("connections.button."), buttons);
+    QToolButton *const more = dotsButton("connections.rowMenu", tr("More actions"), buttons);
+    connect(more, &QToolButton::clicked, this,
+            [this, more] { showMenu(more->mapToGlobal(more->rect().bottomLeft())); });
+    auto *const row = new QHBoxLayout(buttons);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(4);
+    for (QWidget *const button : std::initializer_list<QWidget *>{opens, more}) {
+        button->setFocusPolicy(Qt::NoFocus);
+        row->addWidget(button);
+    }
+    return buttons;
+}
+
+} // namespace etcdscope

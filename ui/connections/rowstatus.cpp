@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/connections/rowstatus.h"
+
+#include "core/diagnosis/knownhealth.h"
+#include "ui/widgets/format.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qint64 secondsPerMinute = 60;
+constexpr qint64 secondsPerHour = 3'600;
+constexpr qint64 secondsPerDay = 86'400;
+
+struct RowStatusText
+{
+    Q_DECLARE_TR_FUNCTIONS(RowStatus)
+};
+
+QString healthFacts(const KnownHealth &health, const QDateTime &now)
+{
+    QStringList facts;
+    if (health.answered != health.seen) {
+        facts += health.words;
+        if (health.answered.isValid())
+            facts +=
+                RowStatusText::tr("last answered %1", "a time ago").arg(timeAgoText(health.answered, now));
+    } else if (health.members == 0) {
+        facts += RowStatusText::tr("The members could not be listed");
+    } else if (health.answering < health.members) {
+        facts += RowStatusText::tr("Status from %1 of %n member(s)", nullptr, health.members)
+                     .arg(health.answering);
+    } else {
+        facts += RowStatusText::tr("%n member(s)", nullptr, health.members);
+    }
+    if (health.quota > 0)
+        facts += RowStatusText::tr("%1 of %2", "the size of a database, its quota")
+                     .arg(formatSize(health.databaseSize), formatSize(health.quota));
+    else if (health.databaseSize > 0)
+        facts += formatSize(health.databaseSize);
+    if (!health.version.isEmpty())
+        facts += QStringLiteral("etcd %1").arg(health.version);
+    facts.removeAll(QString());
+    return facts.join(QStringLiteral(" · "));
+}
+
+} // namespace
+
+RowStatus RowStatus::of(const KnownHealth &health, const QDateTime &now)
+{
+    using Verdict = KnownHealth::Verdict;
+    // A time in the future means that the clock was set, so the age is not known.
+    const qint64 age = health.seen.secsTo(now);
+    const bool isFresh = age > -secondsPerMinute && age < secondsPerHour;
+    const auto status = [&](Mark mark, const QString &words) {
+        return RowStatus{.mark = mark,
+                         .health = words,
+                         .facts = healthFacts(health, now),
+                         .seen = timeAgoText(health.seen, now),
+                         .seenAt = health.seen};
+    };
+    switch (health.verdict) {
+    case Verdict::Unknown:
+        break;
+    case Verdict::Well:
+        return isFresh ? status(Mark::Well, RowStatusText::tr("All is well"))
+                       : status(Mark::Neutral, RowStatusText::tr("All was well"));
+    case Verdict::Partial:
+        return status(Mark::Neutral, RowStatusText::tr("Only partly known"));
+    case Verdict::Warning:
+        return status(Mark::Warning, health.words);
+    case Verdict::Critical:
+        return status(Mark::Critical, health.words);
+    case Verdict::NoAnswer:
+        return status(Mark::Silent, RowStatusText::tr("No answer"));
+    case Verdict::Refused:
+        return status(Mark::Warning, RowStatusText::tr("Cannot connect"));
+    }
+    return {.mark = Mark::Neutral, .health = RowStatusText::tr("Not known yet")};
+}
+
+void RowStatus::setWork(qsizetype staged, qsizetype edited)
+{
+    work.clear();
+    if (staged > 0)
+        work += RowStatusText::tr("%Ln staged change(s)", nullptr, int(staged));
+    if (edited > 0)
+        work += RowStatusText::tr("%Ln edited key(s)", nullptr, int(edited));
+}
+
+QString timeAgoText(const QDateTime &time, const QDateTime &now)
+{
+    if (!time.isValid())
+        return {};
+    const qint64 age = time.secsTo(now);
+    if (age <= -secondsPerMinute)
+        return time.toLocalTime().date().toString(Qt::ISODate);
+    if (age < secondsPerMinute)
+        return RowStatusText::tr("just now");
+    if (age < secondsPerHour)
+        return RowStatusText::tr("%1 min ago").arg(age / secondsPerMinute);
+    if (age < secondsPerDay)
+        return RowStatusText::tr("%1 h ago").arg(age / secondsPerHour);
+    const qint64 days = time.toLocalTime().daysTo(now.toLocalTime());
+    return days <= 1 ? RowStatusText::tr("yesterday") : RowStatusText::tr("%1 days ago").arg(days);
+}
+
+QString healthSummary(const QList<RowStatus> &statuses)
+{
+    const auto count = [&statuses](RowStatus::Mark mark) {
+        return int(std::ranges::count(statuses, mark, &RowStatus::mark));
+    };
+    QStringList parts;
+    if (const int troubled = count(RowStatus::Mark::Warning) + count(RowStatus::Mark::Critical); troubled > 0)
+        parts += RowStatusText::tr("%n need(s) attention", "connections", troubled);
+    if (const int silent = count(RowStatus::Mark::Silent); silent > 0)
+        parts += RowStatusText::tr("%n did not answer", "connections", silent);
+    return parts.join(RowStatusText::tr(", "));
+}
+
+} // namespace etcdscope

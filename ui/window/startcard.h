@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/palette.h"
+
+#include <QString>
+#include <QWidget>
+
+class QHBoxLayout;
+class QLabel;
+
+namespace etcdscope {
+
+/// One way in on the start page: a title, a note, and a row of controls.
+class StartCard : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(StartCard)
+
+public:
+    /// `noteName` is the object name of the note.
+    StartCard(Glyph glyph, const QString &title, const QString &noteName, QWidget *parent);
+
+    /// `text` is plain text.
+    void setNote(const QString &text, Tone tone = Tone::Muted);
+    [[nodiscard]] QHBoxLayout &controls() { return *m_controls; }
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+    void changeEvent(QEvent *event) override;
+
+private:
+    const Glyph m_glyph;
+    QLabel *m_title;
+    QLabel *m_note;
+    QHBoxLayout *m_controls;
+    Tone m_tone = Tone::Muted;
+};
+
+} // namespace etcdscope
