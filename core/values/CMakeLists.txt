@@ -1,6 +1,8 @@
 etcdscope_room(
   values
   SOURCES
+  certificates.cpp
+  certificates.h
   coding.cpp
   coding.h
   datum.cpp
@@ -33,6 +35,8 @@ etcdscope_room(
   formats/yaml.h
   hexdump.cpp
   hexdump.h
+  imageheader.cpp
+  imageheader.h
   jsonline.cpp
   jsonline.h
   jsonrewriter.cpp
@@ -47,6 +51,8 @@ etcdscope_room(
   merge.h
   notation.cpp
   notation.h
+  richcontent.cpp
+  richcontent.h
   safefilename.cpp
   safefilename.h
   scalartype.cpp
@@ -65,10 +71,14 @@ etcdscope_room(
   valuemerge.h
   valuetext.cpp
   valuetext.h
+  webtoken.cpp
+  webtoken.h
   USES
   base
   LIBRARIES
+  OpenSSL::Crypto
   PkgConfig::Formats
+  Qt6::Network
   protobuf::libprotobuf)
 # GCC 12 follows the path on which a buffer is empty into the header of FlatBuffers, although it was verified before.
 target_compile_options(etcdscope_values PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds>)

@@ -40,6 +40,7 @@ foreach(
   class
   fuzz/tst_mutatedanswers
   fuzz/tst_mutatedconnections
+  fuzz/tst_mutatedcontent
   fuzz/tst_mutatedfiles
   fuzz/tst_sanitizers
   unit/edit/tst_txnparser

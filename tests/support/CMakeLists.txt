@@ -23,6 +23,7 @@ etcdscope_room(
   nginxfront.cpp
   nginxfront.h
   otherclient.h
+  samplecredentials.h
   scriptedhttp2server.cpp
   scriptedhttp2server.h
   scriptedhttpserver.cpp

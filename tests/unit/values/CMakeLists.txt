@@ -14,6 +14,7 @@ etcdscope_test_classes(
   jsonscanner
   merge
   numbertypes
+  richcontent
   safefilename
   textconversion
   textreader

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QByteArrayView>
+#include <QDateTime>
+#include <QList>
+#include <QString>
+#include <QStringList>
+
+#include <optional>
+
+namespace etcdscope {
+
+/// What an X.509 certificate says of itself. Its signature is not checked. All texts are printable.
+struct Certificate
+{
+    QString subject = {}; ///< "O=Example, CN=etcd"
+    QString commonName = {};
+    QString issuer = {};
+    QStringList names =
+        {}; ///< the alternative names of the subject: hosts, addresses, URIs, e-mail addresses
+    QDateTime notBefore = {};
+    QDateTime notAfter = {};
+    QString keyType = {}; ///< "RSA", "EC"; empty if OpenSSL does not know it
+    int keyBits = 0;
+    bool isAuthority = false;
+    bool isForServers = false; ///< named in the extended key usage
+    bool isForClients = false;
+    QByteArray serialNumber = {};
+    QByteArray sha256 = {}; ///< the fingerprint
+
+    /// Empty if OpenSSL cannot read the bytes, or they are more than one certificate.
+    [[nodiscard]] static std::optional<Certificate> fromDer(const QByteArray &der);
+};
+
+/// The text from "-----BEGIN" to "-----END" (RFC 7468).
+struct PemBlock
+{
+    QByteArray label = {};
+    QByteArray der = {}; ///< only of a certificate, so that no private key is copied
+
+    [[nodiscard]] bool isCertificate() const { return label == "CERTIFICATE"; }
+    [[nodiscard]] bool isPrivateKey() const { return label.contains("PRIVATE KEY"); }
+};
+
+/// Whether the bytes begin like a certificate in DER, or are a PEM text with a certificate.
+[[nodiscard]] bool hasCertificate(QByteArrayView bytes);
+/// Returns all blocks of a PEM text, or one block for a certificate in DER. A block may lack its end.
+[[nodiscard]] QList<PemBlock> certificateBlocks(QByteArrayView bytes);
+
+} // namespace etcdscope

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QByteArrayView>
+#include <QDateTime>
+#include <QString>
+
+#include <optional>
+
+namespace etcdscope {
+
+/// A JSON Web Token in the compact form of RFC 7519. Its signature is never checked.
+struct WebToken
+{
+    static constexpr qsizetype maxSize = 65'536; ///< bytes
+
+    QByteArray header = {}; ///< a JSON object, as it stands in the token
+    QByteArray claims = {}; ///< the same
+    QString subject = {};   ///< the claim "sub", printable
+    bool isSigned = false;
+    // The claims "iat", "nbf" and "exp". Invalid if the claim is missing, or is no time up to the year 9999.
+    QDateTime issuedAt = {};
+    QDateTime notBefore = {};
+    QDateTime expires = {};
+
+    /// Empty if the bytes are anything but one token, with optional white space around it and "Bearer "
+    /// before it.
+    [[nodiscard]] static std::optional<WebToken> read(QByteArrayView bytes);
+    /// Whether the bytes begin with the header of a token. They may end anywhere behind it.
+    [[nodiscard]] static bool beginsIn(QByteArrayView bytes);
+};
+
+} // namespace etcdscope

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/richcontent.h"
+#include "tests/fuzz/mutations.h"
+#include "tests/support/samplecredentials.h"
+#include "tests/support/testclass.h"
+
+#include <QByteArray>
+#include <QCoreApplication>
+#include <QObject>
+#include <QString>
+#include <QTest>
+
+using namespace etcdscope;
+
+/// Mutations of the headers of images, of certificates and of JWTs.
+class TestMutatedContent : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void summariesStayOneLine_data()
+    {
+        QTest::addColumn<QByteArray>("seed");
+        const QByteArray pixels(40, '\x55');
+        QTest::newRow("PNG") << QByteArray::fromHex("89504e470d0a1a0a0000000d4948445200000280000001e0") +
+                                    pixels;
+        QTest::newRow("JPEG") << QByteArray::fromHex("ffd8ffe000040000ffffc20011080020004003") + pixels;
+        QTest::newRow("GIF") << QByteArray::fromHex("47494638396103000200800000") + pixels;
+        QTest::newRow("BMP") << QByteArray::fromHex("424d0000000000000000000000002800000005000000fcffffff") +
+                                    pixels;
+        QTest::newRow("PEM") << "# ours\n" + expiredCertificate() + expiredCertificate();
+        QTest::newRow("DER") << expiredCertificateAsDer();
+        QTest::newRow("JWT") << tokenWithClaims(R"({"sub":"alice","iat":1600000000,"exp":1700000000})") +
+                                    QByteArray(160, 'A');
+    }
+
+    void summariesStayOneLine()
+    {
+        QFETCH(const QByteArray, seed);
+        parseMutations(seed, [](const QByteArray &bytes) {
+            const QString summary = richSummary(bytes);
+            const bool isRich = richContentOf(bytes) != RichContent::None;
+            QTest::qVerify(!summary.contains(u'\n') && (!isRich || summary.startsWith(richFormatName(bytes))),
+                           "one line that names the format", "", __FILE__, __LINE__);
+            return isRich && summary.contains(u' ');
+        });
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestMutatedContent, QCoreApplication)
+#include "tst_mutatedcontent.moc"
