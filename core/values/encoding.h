@@ -21,6 +21,12 @@ struct Encoding
 };
 
 /// The text in which a person sees a format.
-enum class TextSyntax { Plain, Json, Yaml, Notation };
+enum class TextSyntax {
+    Plain,
+    Json,
+    Yaml,
+    Notation,
+    Facts, ///< headings, lines of a label, a tab and a value, and JSON
+};
 
 } // namespace etcdscope

@@ -109,8 +109,7 @@ void ReviewSection::showRows(const ReviewRows &rows)
             continue;
         side->setRows(lines);
         side->setVisible(!lines.isEmpty());
-        side->setFixedHeight(int(std::min(lines.size(), mostVisible)) *
-                                 qCeil(QFontMetricsF(side->font()).lineSpacing()) +
+        side->setFixedHeight(int(std::min(lines.size(), mostVisible)) * textLineHeight(side->fontMetrics()) +
                              2 * qCeil(side->document()->documentMargin()) + 2 +
                              (mayScrollSideways ? side->horizontalScrollBar()->sizeHint().height() : 0));
     }

@@ -92,6 +92,8 @@ etcdscope_room(
   rowtextview.h
   softbreaks.cpp
   softbreaks.h
+  spacedtextedit.cpp
+  spacedtextedit.h
   statusdot.cpp
   statusdot.h
   syntaxcolours.cpp

@@ -77,7 +77,7 @@ std::vector<TextStretch> TextSnapshot::find(const QString &needle, Qt::CaseSensi
 }
 
 CodeEditor::CodeEditor(QWidget *parent)
-    : QPlainTextEdit(parent)
+    : SpacedTextEdit(parent)
     , m_breaks(new SoftBreaks(*document(), this))
     , m_folding(new Folding(*this))
     , m_gutter(new Gutter(this, [this](QPainter &painter, const QRect &area) { paintGutter(painter, area); }))
@@ -105,7 +105,7 @@ CodeEditor::CodeEditor(QWidget *parent)
             m_gutter->update(0, area.y(), m_gutter->width(), area.height());
     });
     connect(m_gutter, &Gutter::clicked, this, [this](int y) {
-        if (m_syntax != TextSyntax::Plain && !isLoading())
+        if (m_syntax != TextSyntax::Plain && m_syntax != TextSyntax::Facts && !isLoading())
             m_folding->toggle(cursorForPosition({0, y}).block());
     });
     // Every change is an edit, also one that keeps the length: 8080 -> 8081. Colours are no changes.
@@ -243,7 +243,11 @@ void CodeEditor::setSyntax(TextSyntax syntax)
 {
     if (syntax == m_syntax)
         return;
-    m_syntax = syntax;
+    const bool hadFacts = std::exchange(m_syntax, syntax) == TextSyntax::Facts;
+    if (hadFacts || syntax == TextSyntax::Facts) {
+        updateLook();
+        updateGutter();
+    }
     viewport()->update();
 }
 

@@ -3,11 +3,11 @@
 
 #include "core/base/slicer.h"
 #include "core/values/textreader.h"
+#include "ui/widgets/spacedtextedit.h"
 #include "ui/widgets/syntaxcolours.h"
 
 #include <QByteArray>
 #include <QElapsedTimer>
-#include <QPlainTextEdit>
 
 #include <functional>
 #include <optional>
@@ -52,7 +52,7 @@ struct TextSnapshot
 /// Tab leaves the editor. After Ctrl+M, Tab writes a tab, until Ctrl+M is pressed again. Enter keeps the
 /// indentation. With a syntax, Ctrl+[ folds the lines around the cursor and Ctrl+] unfolds them, as a click
 /// beside the line number does.
-class CodeEditor : public QPlainTextEdit
+class CodeEditor : public SpacedTextEdit
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(CodeEditor)
@@ -95,6 +95,7 @@ public:
     [[nodiscard]] int loadedPercent() const;
     [[nodiscard]] bool isModified() const;
 
+    /// TextSyntax::Facts has no line numbers, and wide tabs.
     void setSyntax(TextSyntax syntax);
 
     /// Puts the cursor on a line and column and shows it. Both count as in DecodingError: from 1, in

@@ -46,15 +46,13 @@ void CodeEditor::paintEvent(QPaintEvent *event)
     colourVisible();
     if (hasFocus() || !isReadOnly()) {
         QPainter painter(viewport());
-        const QTextBlock block = textCursor().block();
-        const qreal top = blockBoundingGeometry(block).translated(contentOffset()).top();
-        // Not the height of that geometry: the last block's includes the margin below the text.
-        painter.fillRect(QRectF(0, top, viewport()->width(), block.layout()->boundingRect().height()),
+        const QRectF lines = linesRect(textCursor().block());
+        painter.fillRect(QRectF(0, lines.top(), viewport()->width(), lines.height()),
                          palette().color(QPalette::AlternateBase));
     }
     if (!m_marks.empty())
         paintMarks();
-    QPlainTextEdit::paintEvent(event);
+    SpacedTextEdit::paintEvent(event);
     paintFolds(*this, firstVisibleBlock(), contentOffset());
 }
 
@@ -105,8 +103,9 @@ void CodeEditor::paintMarks()
                 if (lineFrom >= lineTo)
                     continue;
                 const qreal x = line.cursorToX(lineFrom);
-                painter.fillRect(
-                    QRectF(at.x() + x, at.y() + line.y(), line.cursorToX(lineTo) - x, line.height()), colour);
+                painter.fillRect(withLineSpace(QRectF(at.x() + x, at.y() + line.y(),
+                                                      line.cursorToX(lineTo) - x, line.height())),
+                                 colour);
             }
             if (mark->to > end)
                 break; // it goes on in the next block
@@ -136,7 +135,7 @@ void CodeEditor::changeEvent(QEvent *event)
 
 void CodeEditor::updateLook()
 {
-    setTabStopDistance(4 * fontMetrics().horizontalAdvance(u' '));
+    setTabStopDistance((m_syntax == TextSyntax::Facts ? 16 : 4) * fontMetrics().horizontalAdvance(u' '));
     m_colours.setPalette(palette());
     m_gutter->update();
     viewport()->update();
@@ -145,7 +144,8 @@ void CodeEditor::updateLook()
 void CodeEditor::updateGutter()
 {
     const auto digits = std::max<qsizetype>(3, QString::number(m_breaks->lineCount()).size());
-    const QMargins margins(int(digits) * fontMetrics().horizontalAdvance(u'0') + 18 + gutterGap, 0, 0, 0);
+    const int numbers = int(digits) * fontMetrics().horizontalAdvance(u'0') + 18 + gutterGap;
+    const QMargins margins(m_syntax == TextSyntax::Facts ? 12 : numbers, 0, 0, 0);
     if (viewportMargins() != margins)
         setViewportMargins(margins);
     placeGutter();
@@ -161,9 +161,12 @@ void CodeEditor::paintGutter(QPainter &painter, const QRect &area)
 {
     const int numbers = m_gutter->width() - gutterGap;
     painter.fillRect(area, palette().color(QPalette::Base));
+    if (m_syntax == TextSyntax::Facts)
+        return;
     painter.fillRect(QRect(0, area.top(), numbers, area.height()), gutterColour(palette()));
     painter.setFont(font());
     const QColor muted = toneText(palette(), Tone::Muted);
+    const int lineHeight = textLineHeight(fontMetrics());
     const int current = m_breaks->lineOf(textCursor().block());
     QTextBlock block = firstVisibleBlock();
     QRectF place = blockBoundingGeometry(block).translated(contentOffset());
@@ -171,17 +174,16 @@ void CodeEditor::paintGutter(QPainter &painter, const QRect &area)
         if (block.isVisible() && place.bottom() >= area.top()) {
             const int line = m_breaks->lineOf(block);
             painter.setPen(line == current ? palette().color(QPalette::Text) : muted);
-            const QRectF sign(numbers - 10, place.top(), 10, fontMetrics().height());
+            const QRectF sign(numbers - 10, place.top(), 10, lineHeight);
             if (block == m_error.block())
                 paintGlyph(painter, QRectF(1, sign.top(), 12, sign.height()), Glyph::Error,
                            toneText(palette(), Tone::Error));
             if (const bool isFolded = Folding::isFolded(block);
                 isFolded || (m_syntax != TextSyntax::Plain && Folding::canFold(block)))
                 painter.drawText(sign, Qt::AlignCenter, isFolded ? QStringLiteral("▸") : QStringLiteral("▾"));
-            painter.drawText(QRectF(0, place.top(), numbers - 10, fontMetrics().height()),
-                             Qt::AlignRight | Qt::AlignVCenter,
-                             SoftBreaks::isContinuation(block) ? QStringLiteral("·")
-                                                               : QString::number(line + 1));
+            painter.drawText(
+                QRectF(0, place.top(), numbers - 10, lineHeight - 1), Qt::AlignRight | Qt::AlignVCenter,
+                SoftBreaks::isContinuation(block) ? QStringLiteral("·") : QString::number(line + 1));
         }
         do
             block = block.next();

@@ -48,18 +48,10 @@ void paintBackground(QPainter &painter, const QPalette &palette, RowKind kind, c
         painter.fillRect(area, QBrush(blended(base, text, 0.18), Qt::BDiagPattern));
 }
 
-/// Where a block is; that of the last one would include the margin below the text.
-QRectF withoutMargin(QRectF place, const QTextBlock &block)
-{
-    if (const qreal height = block.layout()->boundingRect().height(); height > 0)
-        place.setHeight(height);
-    return place;
-}
-
 } // namespace
 
 RowTextView::RowTextView(QWidget *parent)
-    : QPlainTextEdit(parent)
+    : SpacedTextEdit(parent)
     , m_gutter(new Gutter(this, [this](QPainter &painter, const QRect &area) { paintGutter(painter, area); }))
 {
     setFrameShape(QFrame::NoFrame);
@@ -164,19 +156,19 @@ void RowTextView::paintEvent(QPaintEvent *event)
     {
         QPainter painter(viewport());
         QTextBlock block = firstVisibleBlock();
-        QRectF place = blockBoundingGeometry(block).translated(contentOffset());
+        QRectF place = linesRect(block);
         while (block.isValid() && place.top() <= event->rect().bottom() &&
                block.blockNumber() < m_rows.size()) {
             const TextRow &row = m_rows[block.blockNumber()];
-            const QRectF whole(0, place.top(), viewport()->width(), withoutMargin(place, block).height());
+            const QRectF whole(0, place.top(), viewport()->width(), place.height());
             paintBackground(painter, palette(), row.kind, whole);
             if (row.emphasisLength > 0)
                 paintEmphasis(painter, row, block, place.topLeft());
             block = block.next();
-            place = blockBoundingGeometry(block).translated(contentOffset());
+            place = linesRect(block);
         }
     }
-    QPlainTextEdit::paintEvent(event);
+    SpacedTextEdit::paintEvent(event);
 }
 
 void RowTextView::paintEmphasis(QPainter &painter, const TextRow &row, const QTextBlock &block,
@@ -188,7 +180,7 @@ void RowTextView::paintEmphasis(QPainter &painter, const TextRow &row, const QTe
         return;
     const qreal from = line.cursorToX(row.emphasisStart);
     const qreal to = line.cursorToX(row.emphasisStart + row.emphasisLength);
-    painter.fillRect(QRectF(at.x() + from, at.y() + line.y(), to - from, line.height()),
+    painter.fillRect(withLineSpace(QRectF(at.x() + from, at.y() + line.y(), to - from, line.height())),
                      toneEmphasis(palette(), *tone));
 }
 
@@ -236,17 +228,17 @@ void RowTextView::paintGutter(QPainter &painter, const QRect &area)
                          gutterColour(palette()));
     painter.setFont(font());
     QTextBlock block = firstVisibleBlock();
-    QRectF place = blockBoundingGeometry(block).translated(contentOffset());
+    QRectF place = linesRect(block);
     while (block.isValid() && place.top() <= area.bottom() && block.blockNumber() < m_rows.size()) {
         const TextRow &row = m_rows[block.blockNumber()];
-        const QRectF line(0, place.top(), m_gutter->width(), withoutMargin(place, block).height());
+        const QRectF line(0, place.top(), m_gutter->width(), place.height());
         paintBackground(painter, palette(), row.kind, line);
         const auto tone = toneOf(row.kind);
         painter.setPen(tone ? palette().color(QPalette::Text) : toneText(palette(), Tone::Muted));
-        painter.drawText(line.adjusted(4, 0, -8 - gutterGap, 0), Qt::AlignRight | Qt::AlignVCenter,
+        painter.drawText(line.adjusted(4, 0, -8 - gutterGap, -1), Qt::AlignRight | Qt::AlignVCenter,
                          row.gutter);
         block = block.next();
-        place = blockBoundingGeometry(block).translated(contentOffset());
+        place = linesRect(block);
     }
 }
 

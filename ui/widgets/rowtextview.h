@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/widgets/spacedtextedit.h"
+
 #include <QList>
-#include <QPlainTextEdit>
 #include <QString>
 
 namespace etcdscope {
@@ -24,7 +25,7 @@ struct TextRow
 
 /// Read-only text in rows, each with a gutter and a colour. The user can move through the rows with the
 /// keyboard and copy them.
-class RowTextView final : public QPlainTextEdit
+class RowTextView final : public SpacedTextEdit
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(RowTextView)

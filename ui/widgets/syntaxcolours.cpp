@@ -42,6 +42,15 @@ QList<JsonToken> notationTokens(const QString &line)
     return tokens;
 }
 
+QList<JsonToken> factTokens(const QString &line)
+{
+    if (const qsizetype tab = line.indexOf(u'\t'); tab >= 0)
+        return {JsonToken{JsonTokenType::Comma, 0, tab}};
+    return line.isEmpty() || QStringView(u" {}").contains(line.front())
+               ? jsonTokensOfLine(line)
+               : QList{JsonToken{JsonTokenType::Literal, 0, line.size()}};
+}
+
 } // namespace
 
 void SyntaxColours::setPalette(const QPalette &palette)
@@ -63,6 +72,7 @@ QList<QTextLayout::FormatRange> SyntaxColours::ofLine(const QString &text, TextS
         return ranges;
     for (const JsonToken &token : syntax == TextSyntax::Yaml       ? yamlTokens(text)
                                   : syntax == TextSyntax::Notation ? notationTokens(text)
+                                  : syntax == TextSyntax::Facts    ? factTokens(text)
                                                                    : jsonTokensOfLine(text)) {
         const QTextCharFormat *format = &m_punctuation;
         if (token.type == JsonTokenType::Name)

@@ -12,5 +12,6 @@ etcdscope_test_classes(
   messagebar
   palette
   smallwidgets
+  spacedtextedit
   LABELS
   ui)

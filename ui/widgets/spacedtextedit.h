@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QPlainTextEdit>
+
+class QEvent;
+class QFontMetrics;
+class QPaintEvent;
+
+namespace etcdscope {
+
+/// The height of a line in editors and differences: 17 pixels for a font of 14.
+[[nodiscard]] int textLineHeight(const QFontMetrics &metrics);
+
+/// A QPlainTextEdit whose lines are textLineHeight() high. Qt ignores the line height of a block format in
+/// plain text.
+class SpacedTextEdit : public QPlainTextEdit
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(SpacedTextEdit)
+
+public:
+    explicit SpacedTextEdit(QWidget *parent = nullptr);
+
+protected:
+    bool viewportEvent(QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+
+    /// Where the lines of a block are in the viewport, without the margin below the last block.
+    [[nodiscard]] QRectF linesRect(const QTextBlock &block) const;
+    /// Widens a rectangle around the characters of a line by the space above and below them.
+    [[nodiscard]] QRectF withLineSpace(const QRectF &characters) const;
+
+private:
+    [[nodiscard]] QPointF onCharacters(const QPointF &point) const;
+    void paintSelectionGaps();
+};
+
+} // namespace etcdscope
