@@ -1,6 +1,10 @@
 etcdscope_room(
   ui_values
   SOURCES
+  credentialtext.cpp
+  credentialtext.h
+  credentialview.cpp
+  credentialview.h
   decodingtext.cpp
   decodingtext.h
   formatdialog.cpp
@@ -9,6 +13,8 @@ etcdscope_room(
   formatmenu.h
   hexinspector.cpp
   hexinspector.h
+  imageview.cpp
+  imageview.h
   valueanalysis.cpp
   valueanalysis.h
   valuebar.cpp

@@ -10,6 +10,7 @@
 #include "ui/widgets/filefield.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/formatname.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/plaintext.h"
 
@@ -53,7 +54,7 @@ FormatDialog::FormatDialog(Preferences &preferences, const QByteArray &key, cons
     m_pattern->setCompleter(nullptr);
     m_pattern->setInsertPolicy(QComboBox::NoInsert);
     m_pattern->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_pattern->setMinimumContentsLength(50);
+    m_pattern->setMinimumContentsLength(40);
     const QList<FormatRule> rules = preferences.rules().all();
     for (const FormatRule &rule : rules)
         m_pattern->addItem(rule.pattern);
@@ -77,12 +78,12 @@ FormatDialog::FormatDialog(Preferences &preferences, const QByteArray &key, cons
 void FormatDialog::buildLayout()
 {
     auto *const column = new QVBoxLayout(this);
-    const auto add = [this, column](const QString &words, QWidget *field) {
-        QLabel *const label = plainLabel(words, this);
-        label->setBuddy(field == m_schema ? m_schema->line() : field);
+    auto *const form = new FormLayout;
+    column->addLayout(form);
+    const auto add = [this, form](const QString &words, QWidget *field) {
+        form->addRow(words, field);
+        form->labelForField(field)->setBuddy(field == m_schema ? m_schema->line() : field);
         field->setAccessibleName(withoutMnemonic(words));
-        column->addWidget(label);
-        column->addWidget(field);
     };
     add(tr("&Keys"), m_pattern);
     add(tr("&Format"), m_format);
@@ -93,7 +94,7 @@ void FormatDialog::buildLayout()
     auto *const buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_remove = buttons->addButton(tr("Remove Rule"), QDialogButtonBox::ResetRole);
     m_remove->setObjectName(QStringLiteral("ruleRemove"));
-    m_save = buttons->addButton(tr("Keep Rule"), QDialogButtonBox::AcceptRole);
+    m_save = buttons->addButton(tr("Save Rule"), QDialogButtonBox::AcceptRole);
     m_save->setObjectName(QStringLiteral("ruleKeep"));
     m_save->setDefault(true);
     setButtonRole(*m_save, ButtonRole::Main);
@@ -144,9 +145,10 @@ void FormatDialog::check()
     alone.set({m_pattern->currentText()});
     const bool matches = !alone.ruleOf(m_key).pattern.isEmpty();
     m_note->setText(!m_schemaProblem.isEmpty() ? m_schemaProblem
-                    : matches ? tr("* stands for any bytes. Of several rules, the most exact one counts. "
-                                   "Rules are kept for this connection and change no value.")
-                              : tr("This pattern does not match %1.").arg(printable(m_key.left(100))));
+                    : matches
+                        ? tr("* matches any characters. If several rules match, the most specific one wins. "
+                             "Rules are saved for this connection and change no value.")
+                        : tr("This pattern does not match %1.").arg(printable(m_key.left(100))));
     m_message->setEnabled(m_message->count() > 0);
     m_save->setEnabled(m_schemaProblem.isEmpty() && !m_pattern->currentText().isEmpty());
     m_remove->setEnabled(m_pattern->findText(m_pattern->currentText()) >= 0);

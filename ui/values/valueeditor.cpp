@@ -2,7 +2,9 @@
 #include "ui/values/valueeditor.h"
 
 #include "core/base/onworker.h"
+#include "ui/values/credentialview.h"
 #include "ui/values/hexinspector.h"
+#include "ui/values/imageview.h"
 #include "ui/values/valueanalysis.h"
 #include "ui/values/valuebar.h"
 #include "ui/values/valuefinder.h"
@@ -39,6 +41,8 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     , m_stack(new QStackedWidget(this))
     , m_text(new CodeEditor(this))
     , m_reader(new ValueReader(this))
+    , m_credential(new CredentialView(this))
+    , m_image(new ImageView(this))
     , m_hex(new HexView(this))
     , m_inspector(new HexInspector(*m_hex, name + QLatin1String("Inspector"), this))
     , m_note(new ValueNote(*m_noteBar, *m_text, *m_reader, this))
@@ -48,15 +52,20 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     m_text->setObjectName(name + QLatin1String("Text"));
     m_text->setAccessibleName(tr("Value as text"));
     m_reader->setObjectName(name + QLatin1String("Reader"));
+    m_credential->setObjectName(name + QLatin1String("Credential"));
+    m_image->setObjectName(name + QLatin1String("Image"));
     m_hex->setObjectName(name + QLatin1String("Hex"));
     for (QAbstractScrollArea *const viewer :
-         std::initializer_list<QAbstractScrollArea *>{m_text, m_reader, m_hex}) {
+         std::initializer_list<QAbstractScrollArea *>{m_text, m_reader, m_credential, m_hex}) {
         m_stack->addWidget(viewer);
         viewer->setFrameShape(QFrame::NoFrame);
         viewer->installEventFilter(this);
         viewer->viewport()->installEventFilter(this);
         viewer->setAcceptDrops(true);
     }
+    m_stack->addWidget(m_image);
+    m_image->installEventFilter(this);
+    m_image->setAcceptDrops(true);
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -91,7 +100,7 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
 
 void ValueEditor::connectViewers()
 {
-    for (CodeEditor *const viewer : std::initializer_list<CodeEditor *>{m_text, m_reader}) {
+    for (CodeEditor *const viewer : std::initializer_list<CodeEditor *>{m_text, m_reader, m_credential}) {
         connect(viewer, &CodeEditor::loaded, this, [this] {
             updateNote();
             updateDetection();
@@ -142,7 +151,8 @@ void ValueEditor::present(const QByteArray &value)
 {
     const bool textIsFresh = m_filled.contains(textViewer) && !m_held && value == m_value;
     const bool hexIsFresh = m_filled.contains(hexViewer) && m_hex->data() == value;
-    const bool isFresh = m_viewer.decodes() || (m_viewer.id == hexViewer ? hexIsFresh : textIsFresh);
+    const bool isFresh =
+        m_viewer.decodes() || m_viewer.isRich() || (m_viewer.id == hexViewer ? hexIsFresh : textIsFresh);
     if (value == m_value && isFresh)
         return;
     take(value);
@@ -262,6 +272,7 @@ void ValueEditor::commit()
     m_held = false;
     if (m_value.size() <= atOnce)
         m_detection = detectValue(m_value);
+    m_content = richContentOf(m_value);
     analyse();
     emit edited(m_value);
 }
@@ -294,6 +305,7 @@ void ValueEditor::take(const QByteArray &value)
     m_filled.clear();
     m_reader->cancel();
     m_detection = detectValue(value);
+    m_content = richContentOf(value);
     m_readerError.reset();
     m_isBlocked = false;
     m_analysis->forget();
@@ -302,11 +314,15 @@ void ValueEditor::take(const QByteArray &value)
 
 void ValueEditor::find()
 {
+    if (showsImage())
+        showIn(hexViewer); // an image has only bytes to search
     m_finder->open();
 }
 
 void ValueEditor::findNext(bool forward)
 {
+    if (showsImage())
+        showIn(hexViewer);
     m_finder->step(forward);
 }
 
@@ -323,14 +339,14 @@ QWidget *ValueEditor::shownWidget() const
 void ValueEditor::chooseViewer(const QByteArray &id)
 {
     showIn(id);
-    emit viewerChosen(m_viewer.id);
+    emit viewerChosen(m_viewer.isRich() ? QByteArray(decodedViewer) : m_viewer.id);
 }
 
 void ValueEditor::showIn(const QByteArray &id)
 {
     flush();
     m_awaitsEncoding = false;
-    m_viewer = viewerOf(id);
+    m_viewer = viewerFor(id);
     m_bar->setViewer(m_viewer);
     if (!m_filled.contains(m_viewer.id))
         fill();
@@ -338,9 +354,11 @@ void ValueEditor::showIn(const QByteArray &id)
         m_stack->setCurrentWidget(m_hex);
         m_finder->lookIn(m_hex);
     } else {
-        m_stack->setCurrentWidget(shownText());
+        m_stack->setCurrentWidget(showsImage() ? static_cast<QWidget *>(m_image) : shownText());
         m_finder->lookIn(shownText());
     }
+    if (showsImage())
+        m_findBar->hide();
     m_inspector->setVisible(m_viewer.id == hexViewer);
     setFirstFocus(*this, shownWidget());
     updateNote();
@@ -350,6 +368,8 @@ void ValueEditor::showIn(const QByteArray &id)
 
 CodeEditor *ValueEditor::shownText() const
 {
+    if (m_viewer.isRich())
+        return m_credential;
     return m_viewer.decodes() ? m_reader : m_text;
 }
 
@@ -360,6 +380,8 @@ void ValueEditor::fill()
         m_readerError.reset();
         m_isBlocked = false;
         m_reader->decode(m_value, readerEncoding());
+    } else if (m_viewer.isRich()) {
+        showsImage() ? m_image->present(m_value) : m_credential->present(m_value, m_content);
     } else if (m_viewer.id == hexViewer) {
         const qsizetype cursor = m_hex->cursorOffset();
         m_hex->setData(m_value);

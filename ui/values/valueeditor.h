@@ -4,6 +4,7 @@
 #include "core/base/call.h"
 #include "core/values/decodingerror.h"
 #include "core/values/encoding.h"
+#include "core/values/richcontent.h"
 #include "core/values/valuedetector.h"
 #include "ui/values/valueviewer.h"
 
@@ -25,9 +26,11 @@ class QStackedWidget;
 namespace etcdscope {
 
 class CodeEditor;
+class CredentialView;
 class FindBar;
 class HexInspector;
 class HexView;
+class ImageView;
 class MessageBar;
 class ValueAnalysis;
 class ValueBar;
@@ -36,7 +39,8 @@ class ValueNote;
 class ValueReader;
 
 /// Shows a value in one of valueViewers(). The text and the hex viewer edit its bytes. The third edits its
-/// decoded text. Changing the viewer or the encoding never changes a byte.
+/// decoded text, or shows an image, a certificate or a JWT. Changing the viewer or the encoding never changes
+/// a byte.
 class ValueEditor final : public QWidget
 {
     Q_OBJECT
@@ -133,6 +137,9 @@ private:
     [[nodiscard]] QByteArray suitableViewer() const;
     [[nodiscard]] QWidget *shownWidget() const;
     void showIn(const QByteArray &id);
+    [[nodiscard]] ValueViewer viewerFor(const QByteArray &id) const;
+    [[nodiscard]] RichContent richContent() const;
+    [[nodiscard]] bool showsImage() const;
     void fill();
     [[nodiscard]] CodeEditor *shownText() const;
     void connectFormats();
@@ -157,6 +164,7 @@ private:
 
     QByteArray m_value;
     Detection m_detection;
+    RichContent m_content = RichContent::None;
     ValueViewer m_viewer;
     QSet<QByteArray> m_filled; // ids of the viewers whose widget shows m_value
     bool m_editable = true;
@@ -181,6 +189,8 @@ private:
     QStackedWidget *m_stack;
     CodeEditor *m_text;
     ValueReader *m_reader;
+    CredentialView *m_credential;
+    ImageView *m_image;
     HexView *m_hex;
     HexInspector *m_inspector;
     ValueNote *m_note;

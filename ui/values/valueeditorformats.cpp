@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/kubernetes/storedobject.h"
+#include "core/values/richcontent.h"
+#include "ui/values/credentialview.h"
 #include "ui/values/decodingtext.h"
 #include "ui/values/formatmenu.h"
 #include "ui/values/valueanalysis.h"
@@ -122,8 +124,28 @@ void ValueEditor::refillReader()
         showIn(decodedViewer);
 }
 
+/// A format that the user has chosen goes first.
+RichContent ValueEditor::richContent() const
+{
+    return m_chosen.isAutomatic() || hasNoFormat(m_chosen) ? m_content : RichContent::None;
+}
+
+bool ValueEditor::showsImage() const
+{
+    return m_viewer.isRich() && m_content == RichContent::Image;
+}
+
+ValueViewer ValueEditor::viewerFor(const QByteArray &id) const
+{
+    if (richContent() != RichContent::None && (id == decodedViewer || id == richViewer))
+        return {richViewer, {}};
+    return viewerOf(id == richViewer ? suitableViewer() : id);
+}
+
 QByteArray ValueEditor::suitableViewer() const
 {
+    if (m_chosen.isAutomatic() && m_content != RichContent::None)
+        return decodedViewer;
     // JSON that is short, or that somebody has laid out already, is shown as it is.
     if (encoding().isBare("json") || (encoding().isAutomatic() && m_detection.format == ValueFormat::Json))
         return m_value.size() > 60 && !QByteArrayView(m_value).chopped(1).contains('\n') ? decodedViewer
@@ -173,6 +195,8 @@ QString ValueEditor::problem() const
 
 void ValueEditor::updateNote()
 {
+    if (m_viewer.isRich())
+        return m_note->sayOfCredential(showsImage() ? CredentialText() : m_credential->shown());
     m_note->update(m_viewer, m_value.size(), m_editable && isLocked());
 }
 
@@ -181,10 +205,16 @@ void ValueEditor::updateDetection()
     QString name = encoding().isAutomatic() ? QStringLiteral("…") : formatName(encodingName(encoding()));
     if (m_chosen.isAutomatic() && hasNoFormat(encoding()) && m_detection.content != KnownContent::None)
         name = QString::fromUtf8(contentName(m_detection.content));
-    const QString format = readerEncoding().format == "text" || readerEncoding().format == "binary" ||
-                                   readerEncoding().isAutomatic()
-                               ? tr("Content")
-                               : formatName(encodingName({readerEncoding().format}));
+    QString format = readerEncoding().format == "text" || readerEncoding().format == "binary" ||
+                             readerEncoding().isAutomatic()
+                         ? tr("Content")
+                         : formatName(encodingName({readerEncoding().format}));
+    if (richContent() != RichContent::None) {
+        name = m_chosen.isAutomatic() ? richFormatName(m_value) : name;
+        format = m_content == RichContent::Image         ? tr("Image")
+                 : m_content == RichContent::Certificate ? tr("Certificate")
+                                                         : QStringLiteral("JWT");
+    }
     m_bar->setEncoding(m_chosen.isAutomatic() ? tr("detected: %1").arg(m_value.isEmpty() ? tr("empty") : name)
                                               : tr("chosen: %1").arg(name),
                        format);

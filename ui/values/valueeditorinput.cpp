@@ -36,7 +36,8 @@ bool ValueEditor::eventFilter(QObject *watched, QEvent *event)
 bool ValueEditor::handleUndo(const QKeyEvent &event)
 {
     const bool undo = event.matches(QKeySequence::Undo);
-    if (!m_viewer.decodes() || m_reader->isEditable() || (!undo && !event.matches(QKeySequence::Redo)))
+    const bool onlyReads = m_viewer.isRich() || (m_viewer.decodes() && !m_reader->isEditable());
+    if (!onlyReads || (!undo && !event.matches(QKeySequence::Redo)))
         return false;
     if (event.type() == QEvent::KeyPress && undo)
         undoReplacement();

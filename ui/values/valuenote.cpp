@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/valuenote.h"
 
+#include "ui/values/credentialtext.h"
 #include "ui/values/decodingtext.h"
 #include "ui/values/valuereader.h"
 #include "ui/values/valueviewer.h"
@@ -45,6 +46,16 @@ void ValueNote::update(const ValueViewer &viewer, qint64 size, bool isLocked)
     } else {
         m_bar.dismiss();
     }
+}
+
+void ValueNote::sayOfCredential(const CredentialText &credential)
+{
+    if (credential.note.isEmpty())
+        m_bar.dismiss();
+    else if (m_bar.isHidden() || m_bar.text() != credential.note)
+        m_bar.showMessage(credential.isWarning ? MessageBar::Severity::Warning
+                                               : MessageBar::Severity::Information,
+                          credential.note);
 }
 
 /// False when the bar says just that already, with its buttons.

@@ -12,6 +12,7 @@ namespace etcdscope {
 class CodeEditor;
 class MessageBar;
 class ValueReader;
+struct CredentialText;
 struct ValueViewer;
 
 /// Says in the bar above a value why the viewer does not show all of the value, or why the value cannot be
@@ -28,6 +29,8 @@ public:
     /// Says what is wrong with a value of `size` bytes in `viewer`, or closes the bar. The editor calls this
     /// when the viewer or the value changes.
     void update(const ValueViewer &viewer, qint64 size, bool isLocked);
+    /// In place of update(): shows the note of a certificate or a JWT, or closes the bar if it has none.
+    void sayOfCredential(const CredentialText &credential);
     void sayLoading();
     void sayPasteRefused(qint64 bytes);
     void sayPasteLevelled();

@@ -13,6 +13,9 @@ inline constexpr char textViewer[] = "Text";
 inline constexpr char hexViewer[] = "Hex";
 /// The viewer that shows and edits a value in its format, see ValueReader.
 inline constexpr char decodedViewer[] = "Decoded";
+/// Takes the place of the decoded viewer, with its button and its action, while the value is an image, a
+/// certificate or a JWT. It only reads.
+inline constexpr char richViewer[] = "Rich";
 
 /// A way to show a value: a button above the value and an action in the menu.
 struct ValueViewer
@@ -21,6 +24,7 @@ struct ValueViewer
     QString title; ///< translated, with the mnemonic for the menu: "He&x"
 
     [[nodiscard]] bool decodes() const { return id == decodedViewer; }
+    [[nodiscard]] bool isRich() const { return id == richViewer; }
     /// The title without the mnemonic.
     [[nodiscard]] QString name() const;
 };

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QCoreApplication>
+#include <QString>
+
+class QDateTime;
+
+namespace etcdscope {
+
+/// Certificates or a JWT in words. Its functions run on any thread.
+struct CredentialText
+{
+    Q_DECLARE_TR_FUNCTIONS(CredentialText)
+
+public:
+    QString text = {};      ///< in TextSyntax::Facts
+    QString note = {};      ///< what a reader must not overlook; may be empty
+    bool isWarning = false; ///< the note says that something is not valid now
+
+    /// Describes each certificate of a value in PEM or DER. Other blocks, such as a private key, are only
+    /// named.
+    [[nodiscard]] static CredentialText ofCertificates(const QByteArray &value, const QDateTime &now);
+    [[nodiscard]] static CredentialText ofToken(const QByteArray &value, const QDateTime &now);
+};
+
+} // namespace etcdscope

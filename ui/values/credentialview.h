@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/values/richcontent.h"
+#include "ui/values/credentialtext.h"
+#include "ui/widgets/codeeditor.h"
+
+#include <QByteArray>
+
+namespace etcdscope {
+
+/// Shows certificates or a JWT as read-only text that can be searched and copied. A worker reads them.
+class CredentialView final : public CodeEditor
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(CredentialView)
+
+public:
+    explicit CredentialView(QWidget *parent = nullptr);
+
+    /// Drops the former text at once. loaded() comes when the new one is shown.
+    void present(const QByteArray &value, RichContent content);
+    [[nodiscard]] const CredentialText &shown() const { return m_shown; }
+
+private:
+    void showText(const CredentialText &text);
+
+    CredentialText m_shown;
+    Call<void> m_reading;
+};
+
+} // namespace etcdscope
