@@ -8,6 +8,8 @@ etcdscope_room(
   recorder.h
   replay.cpp
   replay.h
+  savedwatch.cpp
+  savedwatch.h
   watcher.cpp
   watcher.h
   watchevent.cpp

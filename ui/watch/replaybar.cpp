@@ -5,13 +5,12 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/apiswitch.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
 
 #include <QBoxLayout>
-#include <QComboBox>
 #include <QDoubleSpinBox>
 #include <QPushButton>
 #include <QStringList>
@@ -22,24 +21,21 @@ namespace etcdscope {
 
 ReplayBar::ReplayBar(Session &session, MessageBar &message, QWidget *parent)
     : FrameRow(Kind::Actions, parent)
-    , m_session(session)
     , m_message(message)
     , m_speed(new QDoubleSpinBox(this))
-    , m_api(new QComboBox(this))
+    , m_api(new ApiSwitch(session, QStringLiteral("replayApi"), this))
     , m_stage(new QPushButton(this))
 {
     m_speed->setObjectName(QStringLiteral("replaySpeed"));
     m_speed->setAccessibleName(tr("Speed"));
     m_speed->setRange(0, 10'000);
     m_speed->setSuffix(QStringLiteral(" ×"));
-    m_speed->setSpecialValueText(tr("at once"));
+    m_speed->setSpecialValueText(tr("instant"));
     m_speed->setKeyboardTracking(false);
-    m_api->setMinimumContentsLength(10);
-    m_api->setAccessibleName(tr("API"));
     m_stage->setObjectName(QStringLiteral("replayStage"));
-    m_stage->setToolTip(tr("Stages each key as the events so far have left it. Nothing is written yet."));
+    m_stage->setToolTip(tr("Stages the result of the events played so far. Nothing is written yet."));
     setButtonRole(*m_stage, ButtonRole::Main);
-    auto *const again = new QPushButton(tr("Play from the Start"), this);
+    auto *const again = new QPushButton(tr("Play Again"), this);
     again->setObjectName(QStringLiteral("replayAgain"));
     parts().addWidget(plainLabel(tr("Speed"), this));
     parts().addWidget(m_speed);
@@ -63,9 +59,6 @@ void ReplayBar::setReplay(Replay *replay)
         m_staging.cancel();
         m_speed->setValue(replay ? replay->speed() : 0);
     }
-    for (const auto links = m_session.links(); size_t(m_api->count()) < links.size();)
-        m_api->addItem(spaceName(links[size_t(m_api->count())]->keys().store()));
-    m_api->setVisible(m_api->count() > 1);
     m_stage->setEnabled(replay && replay->count() > 0);
     m_stage->setText(m_staging.isActive() ? tr("Stop Comparing") : tr("Stage in This Cluster"));
     setVisible(replay);
@@ -75,7 +68,7 @@ void ReplayBar::stage()
 {
     if (m_staging.isActive())
         return m_staging.cancel();
-    KeySpace &keys = m_session.links()[size_t(m_api->currentIndex())]->keys();
+    KeySpace &keys = m_api->link().keys();
     m_staging = m_replay->outcomeIn(keys.store());
     m_staging.then(this, [this, &keys, hasGaps = m_replay->mayLackChanges()](Result<StagedChanges> changes) {
         using enum MessageBar::Severity;
@@ -88,11 +81,10 @@ void ReplayBar::stage()
         const qint64 leftOut = changes->removeIf(
             [&keys](const SharedChange &change) { return bool(keys.stage().find(change->write.key)); });
         keys.stage().add(*changes);
-        QStringList sentences{
-            tr("Staged: %1. Keys that are the same here, keys of locks and empty directories are left out.")
-                .arg(keysText(changes->size()))};
+        QStringList sentences{tr("Staged %1. Unchanged keys, lock keys and empty directories were skipped.")
+                                  .arg(keysText(changes->size()))};
         if (leftOut > 0)
-            sentences += tr("Left out, because a change is staged already: %1.").arg(keysText(leftOut));
+            sentences += tr("Skipped %1 with a change already staged.").arg(keysText(leftOut));
         if (hasGaps)
             sentences += tr("The recording has gaps, so changes may be missing.");
         m_message.showMessage(sentences.size() > 1 ? Warning : Information, sentences.join(u' '));

@@ -7,12 +7,12 @@
 #include <QPointer>
 #include <QWidget>
 
-class QComboBox;
 class QDoubleSpinBox;
 class QPushButton;
 
 namespace etcdscope {
 
+class ApiSwitch;
 class MessageBar;
 class Session;
 
@@ -37,11 +37,10 @@ signals:
 private:
     void stage();
 
-    Session &m_session;
     MessageBar &m_message;
     QPointer<Replay> m_replay;
     QDoubleSpinBox *m_speed;
-    QComboBox *m_api;
+    ApiSwitch *m_api;
     QPushButton *m_stage;
     Call<StagedChanges> m_staging;
 };

@@ -4,6 +4,7 @@
 #include "core/session/session.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/palette.h"
+#include "ui/workspace/apiswitch.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
@@ -16,32 +17,26 @@ namespace etcdscope {
 
 WatchSheet::WatchSheet(WriteTarget &target, Session &session)
     : EffectSheet(target, QStringLiteral("newWatch"), Kind::Form)
+    , m_api(addApiSwitch(session))
     , m_key(addLine(tr("Ke&y"), "watchKey", {}, tr("empty = all keys")))
-    , m_extent(
-          addChoice(tr("&Watch"), "watchExtent",
-                    {tr("Every key that starts with it"), tr("This key alone"), tr("A range from this key")}))
-    , m_end(addLine(tr("&Up to before"), "watchEnd", {}, tr("empty = no end")))
-    , m_api(addChoice(tr("&API"), "watchApi", {}))
-    , m_from(addLine(tr("F&rom"), "watchFrom", {}, tr("now")))
+    , m_extent(addChoice(tr("&Watch"), "watchExtent",
+                         {tr("All keys with this prefix"), tr("Only this key"), tr("A range from this key")}))
+    , m_end(addLine(tr("En&d (excluded)"), "watchEnd", {}, tr("empty = no end")))
+    , m_from(addLine(tr("Sta&rt at"), "watchFrom", {}, tr("now")))
     , m_kinds(addChoice(tr("Event&s"), "watchKinds",
                         {tr("Puts and deletes"), tr("Only puts"), tr("Only deletes")}))
-    , m_timeout(addLine(tr("&Time-out"), "watchTimeout", {}, tr("none; or 30 s, 5 min")))
-    , m_once(addSwitch(tr("&Once: end after the first change"), "watchOnce", false))
+    , m_timeout(addLine(tr("&Time-out"), "watchTimeout", {}, tr("none, or such as 30 s")))
+    , m_once(addSwitch(tr("St&op after the first change"), "watchOnce", false))
     , m_notify(addSwitch(tr("&Notify me on the desktop"), "watchNotify", false))
 {
-    for (Link *const one : session.links()) {
-        m_links += one;
-        m_api->addItem(spaceName(one->keys().store()));
-    }
     m_key->setFont(monospaceFont());
     m_end->setFont(monospaceFont());
-    setShown(m_api, m_links.size() > 1);
     setWritesNothing();
     setWords(tr("New watch"), tr("Watch"));
     showEffect([this] { return effect(); });
     m_again.setSingleShot(true);
     connect(&m_again, &QTimer::timeout, this, &WatchSheet::readSpan);
-    connect(m_api, &QComboBox::currentIndexChanged, this, [this] {
+    connect(m_api, &ApiSwitch::currentIndexChanged, this, [this] {
         m_span = {};
         readSpan();
         follow();
@@ -49,9 +44,16 @@ WatchSheet::WatchSheet(WriteTarget &target, Session &session)
     readSpan();
 }
 
+ApiSwitch *WatchSheet::addApiSwitch(Session &session)
+{
+    auto *const api = new ApiSwitch(session, QStringLiteral("watchApi"), this);
+    addField({}, api);
+    return api;
+}
+
 Link &WatchSheet::link() const
 {
-    return *m_links[m_api->currentIndex()];
+    return m_api->link();
 }
 
 bool WatchSheet::notifies() const
@@ -126,14 +128,15 @@ EffectSheet::Effect WatchSheet::effectOfStart() const
     const bool hasRevisions = link().keys().store().features().history;
     const qint64 first = m_span.oldest == 1 ? 1 : m_span.oldest + 1;
     const qint64 from = readPosition(m_from->text());
-    Effect now{(hasRevisions ? tr("From: a revision from %1 to %2, which is the next one.")
-                             : tr("From: an index from %1 to %2, which is the next one. The v2 API keeps its "
-                                  "last 1,000 events."))
-                   .arg(formatNumber(first), formatNumber(m_span.newest + 1))};
+    Effect now{
+        (hasRevisions
+             ? tr("A watch can start at any revision from %1 to %2.")
+             : tr("A watch can start at any index from %1 to %2. The v2 API keeps its last 1,000 events."))
+            .arg(formatNumber(first), formatNumber(m_span.newest + 1))};
     if (isNow)
         return now;
     if (from == 0)
-        now.problem = tr("Enter a number from 1 on. Leave From empty to watch from now.");
+        now.problem = tr("Start at 1 or later, or leave the field empty to start now.");
     else if (from < first)
         now.problem = tr("The cluster no longer has the changes before %1.").arg(formatNumber(first));
     else if (from - m_span.newest > farAhead)
@@ -143,7 +146,7 @@ EffectSheet::Effect WatchSheet::effectOfStart() const
         now.warning = tr("%1 is in the future. The watch is silent until then.").arg(formatNumber(from));
     else if (m_span.newest - from > farBack)
         now.warning = tr("The server has to read all %1 revisions since then. That can hold up other "
-                         "clients' writes for seconds. History of a key does not.")
+                         "clients' writes for seconds. For one key, use History instead.")
                           .arg(formatNumber(m_span.newest - from));
     return now;
 }

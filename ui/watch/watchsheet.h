@@ -5,7 +5,6 @@
 #include "core/watch/watcher.h"
 #include "ui/workspace/effectsheet.h"
 
-#include <QList>
 #include <QTimer>
 
 class QCheckBox;
@@ -14,6 +13,7 @@ class QLineEdit;
 
 namespace etcdscope {
 
+class ApiSwitch;
 class Link;
 class Session;
 
@@ -36,15 +36,15 @@ public:
 private:
     enum Extent { Prefix, Single, Span };
 
+    [[nodiscard]] ApiSwitch *addApiSwitch(Session &session);
     void readSpan();
     [[nodiscard]] Effect effect();
     [[nodiscard]] Effect effectOfStart() const;
 
-    QList<Link *> m_links;
+    ApiSwitch *m_api;
     QLineEdit *m_key;
     QComboBox *m_extent;
     QLineEdit *m_end;
-    QComboBox *m_api;
     QLineEdit *m_from;
     QComboBox *m_kinds;
     QLineEdit *m_timeout;

@@ -9,6 +9,7 @@
 #include "ui/watch/replaybar.h"
 #include "ui/watch/sourcetext.h"
 #include "ui/watch/watchsheet.h"
+#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/groupedlist.h"
@@ -25,6 +26,8 @@
 #include <QDateTime>
 #include <QFileDialog>
 #include <QHideEvent>
+#include <QJsonArray>
+#include <QJsonObject>
 #include <QKeySequence>
 #include <QList>
 #include <QModelIndex>
@@ -80,6 +83,7 @@ WatchWorkspace::WatchWorkspace(Session &session, ActionRegistry &registry, QWidg
         removeCurrent();
         replay(path, speed);
     });
+    connect(&session, &Session::linkAdded, this, &WatchWorkspace::startSaved);
     showSources();
 }
 
@@ -126,7 +130,7 @@ void WatchWorkspace::addActions(ActionRegistry &registry)
         .showKey = add(table, "showKey", tr("Open in &Keys"), [this] { leadToEvent({}); }),
         .history = add(table, "history", tr("&History"),
                        [this] { leadToEvent({.workspace = {}, .item = {}, .wantsHistory = true}); }),
-        .travel = add(table, "travel", tr("&All Keys Then"), [this] {
+        .travel = add(table, "travel", tr("Keys &at This Revision"), [this] {
             leadToEvent({.workspace = {}, .item = {}, .revision = m_events->chosen()->revision});
         })};
     add(this, "filter", tr("&Find"), [this] { m_events->focusFilter(); }, {QKeySequence::Find});
@@ -231,6 +235,56 @@ void WatchWorkspace::showItem(const Destination &destination)
     focusFirst();
 }
 
+QJsonObject WatchWorkspace::saveState() const
+{
+    QJsonArray watches;
+    for (const auto &[id, source] : m_sources) {
+        using enum EventSource::State;
+        const auto *const watcher = qobject_cast<const Watcher *>(source.get());
+        if (watcher && watcher->state() != Ended && watcher->state() != TimedOut)
+            watches += SavedWatch{watcher->store().api(), watcher->options(), watcher->state() == Paused,
+                                  m_notifier->isWanted(id)}
+                           .toJson();
+    }
+    for (const SavedWatch &waiting : m_waiting)
+        watches += waiting.toJson();
+    if (watches.isEmpty())
+        return {};
+    return {{QStringLiteral("watches"), watches}, {QStringLiteral("interrupted"), true}};
+}
+
+void WatchWorkspace::restoreState(const QJsonObject &state)
+{
+    const QJsonArray watches = state.value(u"watches").toArray();
+    for (const QJsonValue &watch : watches) {
+        if (const std::optional<SavedWatch> saved = SavedWatch::fromJson(watch.toObject()))
+            m_waiting += *saved;
+    }
+    if (!m_waiting.isEmpty() && state.value(u"interrupted").toBool())
+        m_sheets->message().showMessage(
+            MessageBar::Severity::Information,
+            tr("This tab was reopened at %1. Changes made while it was closed were not watched.")
+                .arg(formatExactTime(QDateTime::currentDateTime())));
+    startSaved();
+}
+
+void WatchWorkspace::startSaved()
+{
+    const QByteArray selected = m_list->current();
+    for (Link *const link : m_session.links()) {
+        m_waiting.removeIf([this, link](const SavedWatch &saved) {
+            if (saved.api != link->api())
+                return false;
+            Watcher &watcher = watch(*link, saved.options);
+            m_notifier->setWanted(watcher.id(), saved.notifies);
+            if (saved.isPaused)
+                watcher.pause();
+            return true;
+        });
+    }
+    m_list->select(selected);
+}
+
 void WatchWorkspace::record(const QString &path)
 {
     delete m_recorder; // a second file dialog may have been open
@@ -300,9 +354,8 @@ void WatchWorkspace::follow()
     m_events->setSource(source ? source->id() : 0);
     m_events->setWaitingText(
         m_sources.empty() ? tr("Nothing is watched") : tr("No events"),
-        m_sources.empty()
-            ? tr("Use New Watch…, or Watch This at a key or folder. Every change is listed here.")
-            : QString());
+        m_sources.empty() ? tr("Click New Watch…, or select a key or folder in Keys and choose Watch This.")
+                          : QString());
     m_replayBar->setReplay(qobject_cast<Replay *>(source));
     const auto troubled = std::ranges::find_if(m_sources, [source](const auto &one) {
         return one.second->error() && (!source || source == one.second.get());

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/watch/savedwatch.h"
 #include "core/watch/watcher.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/workspacespec.h"
 
 #include <QIcon>
+#include <QJsonObject>
+#include <QList>
 #include <QTimer>
 #include <QWidget>
 
@@ -45,6 +48,10 @@ public:
     void focusFirst() override;
     /// Watches the key or the folder from now on.
     void showItem(const Destination &destination) override;
+    /// The watches that have not ended, without their events.
+    [[nodiscard]] QJsonObject saveState() const override;
+    /// Starts those watches from now on, each as soon as the session has its API.
+    void restoreState(const QJsonObject &state) override;
 
     Watcher &watch(Link &link, Watcher::Options options);
     /// Writes the events of the list, and all further ones, into a file.
@@ -61,6 +68,7 @@ private:
     void addActions(ActionRegistry &registry);
     void buildLayout();
     void askForWatch();
+    void startSaved();
     void askForFile(bool records);
     void add(std::unique_ptr<EventSource> source);
     void removeCurrent();
@@ -73,6 +81,7 @@ private:
     Session &m_session;
     const std::shared_ptr<EventLog> m_log = std::make_shared<EventLog>(); // shared with a recording
     std::map<int, std::unique_ptr<EventSource>> m_sources;                // by id
+    QList<SavedWatch> m_waiting;                                          // for their API
     Recorder *m_recorder = nullptr;
     int m_lastId = 0;
     WriteTarget *m_target;

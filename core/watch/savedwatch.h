@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/api.h"
+#include "core/watch/watcher.h"
+
+#include <QJsonObject>
+
+#include <optional>
+
+namespace etcdscope {
+
+/// A watch as it is kept with its tab: names of keys and choices, but no events. docs/file-formats.md has the
+/// members.
+struct SavedWatch
+{
+    Api api = Api::V3;
+    Watcher::Options options = {};
+    bool isPaused = false;
+    bool notifies = false;
+
+    /// Leaves out Options::since. Catching up on days of changes could hold up the server's writes.
+    [[nodiscard]] QJsonObject toJson() const;
+    /// Empty if the object names no keys.
+    [[nodiscard]] static std::optional<SavedWatch> fromJson(const QJsonObject &object);
+};
+
+} // namespace etcdscope
