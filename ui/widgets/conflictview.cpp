@@ -86,13 +86,14 @@ void ConflictView::setTitles(const QString &base, const QString &mine, const QSt
 
 void ConflictView::setMerge(ThreeWayRows merge)
 {
-    QStringList sentences{merge.conflicts == 0 ? tr("No conflicts: the changes do not overlap.")
-                                               : tr("Conflicts (!): %1.").arg(formatNumber(merge.conflicts))};
+    QStringList sentences{
+        merge.conflicts == 0
+            ? tr("No conflicts: the changes do not overlap.")
+            : tr("%Ln conflict(s): both sides changed the lines marked “!”.", nullptr, int(merge.conflicts))};
     if (merge.mine + merge.theirs > 0)
-        sentences +=
-            tr("Changed (*): %1 mine, %2 theirs.").arg(formatNumber(merge.mine), formatNumber(merge.theirs));
+        sentences += tr("Only one side changed the lines marked “*”.");
     if (merge.both > 0)
-        sentences += tr("Same change by both (=): %1.").arg(formatNumber(merge.both));
+        sentences += tr("Both made the same change to the lines marked “=”.");
     m_summary->setText(sentences.join(u' '));
     auto &sides = merge.sides;
     int first = -1;

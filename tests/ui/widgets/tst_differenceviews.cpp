@@ -261,7 +261,9 @@ private slots:
     {
         ConflictView view;
         view.setMerge(threeWayRows(mergeOf("a\nb\nc\nd\ne\n", "M\nb\nx\nd\ne\n", "a\nb\ny\nd\nE\n")));
-        QCOMPARE(view.summary(), QStringLiteral("Conflicts (!): 1. Changed (*): 1 mine, 1 theirs."));
+        QCOMPARE(view.summary().remove(QStringLiteral("(s)")),
+                 QStringLiteral("1 conflict: both sides changed the lines marked “!”. Only one side changed "
+                                "the lines marked “*”."));
         for (const auto side : {ConflictView::Base, ConflictView::Mine, ConflictView::Theirs})
             QVERIFY(!view.rows(side)->accessibleName().isEmpty());
     }
