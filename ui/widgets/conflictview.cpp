@@ -2,6 +2,7 @@
 #include "ui/widgets/conflictview.h"
 
 #include "ui/widgets/announce.h"
+#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/rowtextview.h"
@@ -33,9 +34,8 @@ ConflictView::ConflictView(QWidget *parent)
         auto *const layout = new QVBoxLayout(column);
         layout->setContentsMargins(0, 0, 0, 0);
         layout->setSpacing(0);
-        m_titles[side] = new QLabel(column);
+        m_titles[side] = new CutLabel(column);
         m_titles[side]->setContentsMargins(side == 0 ? 16 : 8, 0, 8, 5);
-        m_titles[side]->setTextFormat(Qt::PlainText);
         QFont bold = m_titles[side]->font();
         bold.setBold(true);
         m_titles[side]->setFont(bold);
