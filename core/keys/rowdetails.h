@@ -43,6 +43,12 @@ public:
     /// Whether to read values; true at first. False forgets the values that were read. They are still
     /// read where they are needed for the lease.
     void setValuesWanted(bool wanted);
+    /// The values on screen are read again for it.
+    void setLineMaker(const ValuePreviews::LineMaker &maker)
+    {
+        m_values.setLineMaker(maker);
+        look();
+    }
     /// Call this when the store has another history, in which a revision can have another value.
     void forget() { m_values.clear(); }
 

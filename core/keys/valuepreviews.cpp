@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/onworker.h"
+
 namespace etcdscope {
 
 namespace {
@@ -47,7 +49,17 @@ const ValuePreviews::Preview *ValuePreviews::find(const QByteArray &key) const
 void ValuePreviews::clear()
 {
     stop();
+    m_makingLines.clear();
     m_kept.clear();
+}
+
+void ValuePreviews::setLineMaker(LineMaker maker)
+{
+    m_makeLine = std::move(maker);
+    stop();
+    m_makingLines.clear();
+    for (Kept &kept : m_kept)
+        kept.needsReading = true;
 }
 
 void ValuePreviews::stop()
@@ -72,7 +84,7 @@ bool ValuePreviews::isKnown(const QByteArray &key, qint64 modRevision)
     if (kept == m_kept.end())
         return false;
     kept->seen = m_reads;
-    return kept->preview.modRevision >= modRevision;
+    return kept->preview.modRevision >= modRevision && !kept->needsReading;
 }
 
 std::deque<ValuePreviews::Run> ValuePreviews::runsIn(const std::vector<RowSpan> &rows)
@@ -157,7 +169,7 @@ void ValuePreviews::take(const EntryBatch &changes, qsizetype first, qsizetype l
     if (changed.empty())
         return;
     std::ranges::sort(changed);
-    for (qsizetype i = first; i < last; ++i) {
+    for (qsizetype i = last - 1; i >= first; --i) { // only the newest value of a key is decoded
         if (holds(changed, changes.key(i)))
             keep(changes, i);
     }
@@ -169,14 +181,42 @@ void ValuePreviews::keep(const EntryBatch &entries, qsizetype i)
     const QByteArrayView value = entries.value(i);
     if (item.isDelete || item.kind != Entry::Kind::Value || (value.isEmpty() && item.cutBytes > 0))
         return;
-    Kept &kept = m_kept[entries.key(i).toByteArray()];
+    const QByteArray key = entries.key(i).toByteArray();
+    Kept &kept = m_kept[key];
     kept.seen = m_reads;
     if (kept.preview.modRevision > item.modRevision)
         return; // a watch was faster than this listing
     kept.preview = {.begin = value.first(std::min(value.size(), keptBytes)).toByteArray(),
                     .size = value.size() + qint64(item.cutBytes),
                     .modRevision = item.modRevision,
-                    .lease = item.lease};
+                    .lease = item.lease,
+                    .line = kept.preview.line};
+    if (m_makeLine)
+        makeLine(kept, key, value);
+}
+
+void ValuePreviews::makeLine(Kept &kept, const QByteArray &key, QByteArrayView value)
+{
+    const qint64 size = kept.preview.size;
+    const QByteArray bytes = value.toByteArray();
+    const QVariant line = m_makeLine(key, bytes, size, true);
+    kept.needsReading = !line.isValid() && bytes.size() < size;
+    if (kept.needsReading)
+        return; // the line of a value between the two may still come
+    m_makingLines.erase(key);
+    if (line.isValid()) {
+        kept.preview.line = line;
+        return;
+    }
+    m_makingLines[key] = onWorker(
+        this, [make = m_makeLine, key, bytes, size] { return make(key, bytes, size, false); },
+        [this, key](const QVariant &made) {
+            m_makingLines.erase(key);
+            if (const auto found = m_kept.find(key); found != m_kept.end()) {
+                found->preview.line = made;
+                emit arrived({key});
+            }
+        });
 }
 
 void ValuePreviews::readNext()

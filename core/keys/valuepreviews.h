@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/keys/rowspan.h"
 #include "core/store/keystore.h"
 
 #include <QHash>
 #include <QObject>
+#include <QVariant>
 
 #include <deque>
+#include <functional>
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -33,7 +37,13 @@ public:
         qint64 size = 0;  ///< of the whole value
         qint64 modRevision = 0;
         KeyLease lease = {};
+        QVariant line = {}; ///< see setLineMaker(); that of the former value until the new one is made
     };
+    /// Makes what a list shows of a value. `begin` is all of the value, or the beginning of its `size` bytes.
+    /// With `mustBeQuick` it may return an invalid QVariant. Then it is called again on a worker, with the
+    /// whole value, which is read first if a watch has cut it.
+    using LineMaker = std::function<QVariant(const QByteArray &key, const QByteArray &begin, qint64 size,
+                                             bool mustBeQuick)>;
     static constexpr qsizetype keptBytes = 256;
     /// The most keys whose values are kept. Those that were not on screen for the longest time go first.
     static constexpr qsizetype mostKept = 4'000;
@@ -42,6 +52,8 @@ public:
     ValuePreviews(KeyStore &store, const KeyIndex &index, QObject *parent = nullptr);
     ~ValuePreviews() override;
 
+    /// The next read() reads the values again.
+    void setLineMaker(LineMaker maker);
     /// Reads the values of the keys in `rows` that are unknown or have changed. The former read() is
     /// cancelled. After an error nothing more is read until the next call.
     void read(const std::vector<RowSpan> &rows);
@@ -72,13 +84,15 @@ private:
     struct Kept
     {
         Preview preview;
-        quint64 seen = 0; ///< number of the last read() that had the key among its rows
+        quint64 seen = 0;          ///< number of the last read() that had the key among its rows
+        bool needsReading = false; ///< for its line
     };
 
     [[nodiscard]] bool isKnown(const QByteArray &key, qint64 modRevision);
     [[nodiscard]] std::deque<Run> runsIn(const std::vector<RowSpan> &rows);
     [[nodiscard]] std::deque<Run> directoriesIn(const std::vector<RowSpan> &rows);
     void keep(const EntryBatch &entries, qsizetype i);
+    void makeLine(Kept &kept, const QByteArray &key, QByteArrayView value);
     void readNext();
     void takePending();
     void finished(const std::optional<Error> &error);
@@ -88,6 +102,8 @@ private:
     KeyStore &m_store;
     const KeyIndex &m_index;
     QHash<QByteArray, Kept> m_kept;
+    LineMaker m_makeLine;
+    std::map<QByteArray, Call<void>> m_makingLines; // by key
     quint64 m_reads = 0;
     std::deque<Run> m_runs; // the first one is being read now
     std::unique_ptr<Listing> m_listing;

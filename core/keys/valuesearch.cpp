@@ -123,7 +123,7 @@ void ValueSearch::match(EntryBatch &batch)
     const size_t wanted = m_matches.size() < mostMatches ? mostMatches - m_matches.size() : 0;
     m_matching.push_back(onWorker(
         this,
-        [batch = std::move(batch), matcher = m_matcher, decoder = m_decoder, wanted, bytes] {
+        [batch = std::move(batch), matcher = m_matcher, decoder = m_decoder, cover = m_cover, wanted, bytes] {
             Findings found;
             found.bytes = bytes;
             for (qsizetype i = 0; i < batch.size(); ++i) {
@@ -137,8 +137,11 @@ void ValueSearch::match(EntryBatch &batch)
                 const KeyMatcher::Answer answer = matcher.match(text);
                 if (answer == KeyMatcher::Answer::Undecided)
                     ++found.undecided;
-                if (answer == KeyMatcher::Answer::Yes && ++found.matchCount <= qint64(wanted))
-                    found.matches.push_back(matchOf(batch, i, text, matcher));
+                if (answer != KeyMatcher::Answer::Yes || ++found.matchCount > qint64(wanted))
+                    continue;
+                const QByteArray covered = cover ? cover(batch.key(i), batch.value(i)) : QByteArray();
+                found.matches.push_back(
+                    matchOf(batch, i, covered.isEmpty() ? text : QByteArrayView(covered), matcher));
             }
             return found;
         },

@@ -57,6 +57,8 @@ public:
     using Decoder = std::function<QByteArray(QByteArrayView key, QByteArrayView value)>;
     /// The decoded text is searched before the bytes.
     void setDecoder(Decoder decoder) { m_decoder = std::move(decoder); }
+    /// Where `cover` returns a text for a value that matches, the excerpt is taken from that text.
+    void setCover(Decoder cover) { m_cover = std::move(cover); }
 
     /// Starts a new search and forgets the old results. An empty matcher ends the search.
     void start(KeyMatcher matcher, const KeyRanges &ranges);
@@ -92,6 +94,7 @@ private:
     RangeScan m_scan;
     KeyMatcher m_matcher;
     Decoder m_decoder;
+    Decoder m_cover;
     State m_state = State::Idle;
     std::optional<Error> m_error;
     qint64 m_pendingBytes = 0;          // that wait for another thread

@@ -15,6 +15,8 @@ etcdscope_room(
   valuematches.h
   USES
   base
+  values
+  preferences
   net
   keys
   edit)

@@ -3,6 +3,8 @@
 
 #include "core/base/bytes.h"
 #include "core/keys/rowdetails.h"
+#include "core/preferences/preferences.h"
+#include "core/values/valueline.h"
 
 #include <algorithm>
 
@@ -249,7 +251,7 @@ void KeyTreeModel::tellChanged(DirectoryId directory, int first, int last, const
     }
 }
 
-void KeyTreeModel::readDetails(KeyStore &store, Leases *leases)
+void KeyTreeModel::readDetails(KeyStore &store, Leases *leases, const Preferences *preferences)
 {
     Q_ASSERT(!m_details);
     m_details = new RowDetails(
@@ -257,6 +259,19 @@ void KeyTreeModel::readDetails(KeyStore &store, Leases *leases)
         [this] { return m_visible.value_or(std::vector<VisibleRange>()); }, this);
     connect(m_details, &RowDetails::valuesArrived, this, &KeyTreeModel::tellKeysChanged);
     connect(m_details, &RowDetails::leaseChanged, this, &KeyTreeModel::tellLeaseChanged);
+    const auto useRules = [this](const FormatRules &rules) {
+        m_details->setLineMaker(
+            [rules](const QByteArray &key, const QByteArray &begin, qint64 size, bool mustBeQuick) {
+                const Encoding encoding = rules.ruleOf(key).encoding;
+                const auto line =
+                    mustBeQuick ? quickValueLine(begin, size, encoding) : valueLine(begin, encoding);
+                return line ? QVariant::fromValue(*line) : QVariant();
+            });
+    };
+    useRules(preferences ? preferences->rules() : FormatRules());
+    if (preferences)
+        connect(preferences, &Preferences::changed, this,
+                [preferences, useRules] { useRules(preferences->rules()); });
 }
 
 void KeyTreeModel::tellKeysChanged(const QByteArrayList &keys)

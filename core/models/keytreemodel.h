@@ -17,6 +17,7 @@ namespace etcdscope {
 
 class KeyStore;
 class Leases;
+class Preferences;
 class RowDetails;
 class Stage;
 
@@ -38,7 +39,7 @@ class KeyTreeModel final : public QAbstractItemModel, private KeyIndexObserver
 public:
     enum Column {
         NameColumn,
-        ValueColumn,   ///< ValueRole
+        ValueColumn,   ///< a ValueLine; invalid until the value was read and decoded
         SizeColumn,    ///< SizeRole
         ExpiresColumn, ///< ExpiresRole
         VersionColumn,
@@ -59,9 +60,9 @@ public:
         DraftRole,                   ///< bool: the key, or a key in the directory, has an unsaved draft
         StagedRole,                  ///< int: a Staged
         MarkRole,                    ///< QString: words that stand behind the name, see setMarks()
-        ValueRole,                   ///< QByteArray: the beginning of the value; invalid until it was read
-        SizeRole,                    ///< qlonglong: bytes of the value; invalid until it was read
-        LifetimeRole,                ///< qlonglong: the TTL of the lease in milliseconds; 0 = not known
+        ValueRole,    ///< QByteArray: the first bytes of the value, not for showing; or invalid
+        SizeRole,     ///< qlonglong: bytes of the value; invalid until it was read
+        LifetimeRole, ///< qlonglong: the TTL of the lease in milliseconds; 0 = not known
     };
     /// The rows of one directory that are on screen.
     using VisibleRange = RowSpan;
@@ -99,9 +100,9 @@ public:
     void setVisibleRows(std::optional<std::vector<VisibleRange>> ranges);
     [[nodiscard]] const std::optional<std::vector<VisibleRange>> &visibleRows() const { return m_visible; }
 
-    /// Starts reading values and the end of leases for the rows on screen. Call it once. Both arguments are
-    /// borrowed; `leases` is null where the API has none.
-    void readDetails(KeyStore &store, Leases *leases);
+    /// Starts reading values and the end of leases for the rows on screen. Call it once. All arguments are
+    /// borrowed; `leases` is null where the API has none. Without `preferences`, all formats are detected.
+    void readDetails(KeyStore &store, Leases *leases, const Preferences *preferences = nullptr);
     /// Null before readDetails().
     [[nodiscard]] RowDetails *details() const { return m_details; }
 

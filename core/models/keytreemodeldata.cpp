@@ -57,6 +57,8 @@ QVariant KeyTreeModel::valueFact(RowRef at, int role) const
     const auto *const value = m_details ? m_details->value(m_index.key(at)) : nullptr;
     if (!value)
         return {};
+    if (role == Qt::DisplayRole)
+        return value->line;
     return role == SizeRole ? QVariant(qlonglong(value->size)) : QVariant(value->begin);
 }
 
@@ -68,7 +70,7 @@ QVariant KeyTreeModel::cell(RowRef at, const KeyIndex::Row &row, int column) con
             return typed;
         return name(row);
     case ValueColumn:
-        return row.isDirectory() ? QVariant() : valueFact(at, ValueRole);
+        return row.isDirectory() ? QVariant() : valueFact(at, Qt::DisplayRole);
     case SizeColumn:
         return row.isDirectory() ? QVariant() : valueFact(at, SizeRole);
     case ExpiresColumn:

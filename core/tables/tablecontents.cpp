@@ -2,6 +2,8 @@
 #include "core/tables/tablecontents.h"
 
 #include "core/values/notation.h"
+#include "core/values/secret.h"
+#include "core/values/valueline.h"
 
 #include <QLocale>
 #include <QRegularExpression>
@@ -84,6 +86,22 @@ private:
     QString m_relation;
 };
 
+/// Puts masks into the cells of a Secret. A table may read it in another format, with other fields.
+void coverCells(TableRow &row, const TableLayout &layout, const Datum &value, const Datum &covered)
+{
+    for (size_t i = 0; i < row.cells.size(); ++i) {
+        const FieldPath &path = layout.fields[qsizetype(i)];
+        const Datum *const field = findField(covered, path);
+        if (!row.cells[i].kind || (field && *field == *findField(value, path)))
+            continue;
+        const QByteArray text = !field           ? QByteArray(secretMask)
+                                : path.isEmpty() ? datumLine(*field).toUtf8()
+                                                 : fieldText(*field, TableCell::mostBytes);
+        row.cells[i].text = text.toStdString();
+        row.cells[i].isWhole = false;
+    }
+}
+
 SharedRow decodedRow(TableRow row, const TableLayout &layout, const RowFilter &filter)
 {
     const QByteArray &key = row.entry.key;
@@ -106,6 +124,8 @@ SharedRow decodedRow(TableRow row, const TableLayout &layout, const RowFilter &f
                         row.staged && (!findField(saved, path) || *findField(saved, path) != *field)};
             }
         }
+        if (const std::optional<Datum> secret = coveredSecret(value.layers.last(), {}, lineLimits()))
+            coverCells(row, layout, value.datum, *secret);
     }
     return std::make_shared<TableRow>(std::move(row));
 }

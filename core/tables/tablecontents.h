@@ -18,7 +18,7 @@ struct TableCell
 
     std::string text = {};                ///< see fieldText()
     std::optional<Datum::Kind> kind = {}; ///< empty = the value has no such field
-    bool isWhole = true;   ///< `text` is not cut and has no control character, so a line edit can hold it
+    bool isWhole = true;   ///< `text` has no cut, mask or control character, so a line edit can hold it
     bool isStaged = false; ///< it differs from the cluster
 };
 

@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   certificates.cpp
   certificates.h
+  changeline.cpp
+  changeline.h
   coding.cpp
   coding.h
   datum.cpp
@@ -57,6 +59,8 @@ etcdscope_room(
   safefilename.h
   scalartype.cpp
   scalartype.h
+  secret.cpp
+  secret.h
   textconversion.cpp
   textconversion.h
   textreader.cpp
@@ -67,6 +71,8 @@ etcdscope_room(
   valuedecoder.h
   valuedetector.cpp
   valuedetector.h
+  valueline.cpp
+  valueline.h
   valuemerge.cpp
   valuemerge.h
   valuetext.cpp

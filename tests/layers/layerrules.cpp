@@ -62,7 +62,7 @@ const QMap<QString, Rooms> &coreOrder()
          rooms("base net rpc v3 v2 store keys edit coordination cluster tunnel profiles session")},
         {QStringLiteral("core/commands"), rooms("base values net store transfer session")},
         {QStringLiteral("core/keychain"), rooms("base profiles")},
-        {QStringLiteral("core/models"), rooms("base net store keys edit values session")},
+        {QStringLiteral("core/models"), rooms("base net store keys edit values preferences session")},
     };
     return order;
 }

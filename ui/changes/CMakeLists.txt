@@ -31,6 +31,7 @@ etcdscope_room(
   ui_workspace
   ui_review
   ui_transactions
+  ui_values
   LIBRARIES
   Qt6::Gui
   Qt6::Network

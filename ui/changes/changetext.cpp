@@ -3,6 +3,7 @@
 
 #include "core/tables/slots.h"
 #include "core/values/difference.h"
+#include "ui/values/linetext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
@@ -106,7 +107,11 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features)
         parts += tr("no answer came");
     if (run.isIncomplete)
         parts += tr("the number of keys is not certain");
-    const QString onlyEffect = run.size() == 1 ? effect(item(run, 0)) : QString();
+    QString onlyEffect;
+    if (run.size() == 1) {
+        const ReviewItem only = item(run, 0);
+        onlyEffect = effect(only, quickChangeLine(only.before, only.after).value_or(ChangeLine()));
+    }
     if (sum.hasUnknownLease && !onlyEffect.contains(tr("lease not known")))
         parts += tr("lease not known");
     if (run.displaced > 0)
@@ -135,7 +140,7 @@ QString ChangeText::displaced(const JournalRun &run)
     return tr("%Ln older change(s) forgotten to make room", nullptr, int(run.displaced));
 }
 
-QString ChangeText::effect(const ReviewItem &item)
+QString ChangeText::effect(const ReviewItem &item, const ChangeLine &line)
 {
     constexpr qsizetype mostCompared = 8'192; // bytes; this runs for each row that is painted
     if (!item.newName.isEmpty())
@@ -146,6 +151,8 @@ QString ChangeText::effect(const ReviewItem &item)
         return item.note;
     if (!item.note.isEmpty()) // another lease must not hide behind the number of lines
         return tr("edited, %1").arg(item.note);
+    if (!line.field.isEmpty())
+        return LineText::change(line);
     if (item.before->size() + item.after->size() <= mostCompared) {
         if (const Difference difference = differenceOf(*item.before, *item.after); !difference.binary)
             return tr("%n line(s)", nullptr, int(std::max(difference.added, difference.removed)));

@@ -3,6 +3,7 @@
 
 #include "core/edit/journal.h"
 #include "core/edit/stage/stageapply.h"
+#include "core/values/changeline.h"
 #include "ui/review/reviewitem.h"
 
 namespace etcdscope {
@@ -21,8 +22,8 @@ public:
     [[nodiscard]] static QString detail(const JournalRun &run, const StoreFeatures &features);
     /// "3 older changes were forgotten to make room".
     [[nodiscard]] static QString displaced(const JournalRun &run);
-    /// "1 line", "new, 96 B", "deleted".
-    [[nodiscard]] static QString effect(const ReviewItem &item);
+    /// "port: 8080 → 8081" if `line` names a field; otherwise "1 line", "new, 96 B", "deleted".
+    [[nodiscard]] static QString effect(const ReviewItem &item, const ChangeLine &line);
     /// What others did to the key of an overtaken change, as a sentence.
     [[nodiscard]] static QString conflict(const StagedChange &change, const StoreFeatures &features);
     [[nodiscard]] static QString report(const StageApply::Report &report, const Stage &stage,

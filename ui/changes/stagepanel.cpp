@@ -5,6 +5,7 @@
 #include "core/session/link.h"
 #include "ui/changes/changetext.h"
 #include "ui/changes/settlesheet.h"
+#include "ui/values/linecache.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
@@ -37,7 +38,8 @@ StagePanel::StagePanel(Link &link, WriteTarget &target, SheetStack &sheets, QWid
     , m_sheets(sheets)
     , m_head(new FrameRow(FrameRow::Kind::Head, this))
     , m_title(new CutLabel(this))
-    , m_list(new GroupedList({{tr("Key")}, {tr("Change"), 22, false, true}}, GroupedList::Lines::One,
+    , m_lines(new LineCache(this))
+    , m_list(new GroupedList({{tr("Key")}, {tr("Change"), 32}}, GroupedList::Lines::One,
                              std::bind_front(&StagePanel::cell, this), this))
     , m_hint(makeSentences(QStringLiteral("stageHint"), this))
 {
@@ -47,6 +49,7 @@ StagePanel::StagePanel(Link &link, WriteTarget &target, SheetStack &sheets, QWid
     m_head->parts().addWidget(m_title, 1);
     m_list->setObjectName(QStringLiteral("stageList"));
     m_list->setAccessibleName(tr("Staged changes"));
+    connect(m_lines, &LineCache::decoded, m_list, &GroupedList::refresh);
     m_list->setHeaderHidden(true);
     m_list->setUniformRowHeights(true);
     m_hint->setContentsMargins(12, 8, 12, 8);
@@ -66,6 +69,7 @@ void StagePanel::addHeadButton(QWidget *button)
 
 void StagePanel::refresh()
 {
+    m_lines->clear();
     m_all = m_keys.stage().changes();
     m_rows = m_all;
     m_rows.removeIf(std::mem_fn(&StagedChange::isNewName));
@@ -142,8 +146,11 @@ ListCell StagePanel::cell(const QByteArray &key, int column) const
                             : change->isUnsure             ? tr("outcome unknown")
                             : isForbidden(change->write)   ? tr("no permission")
                                                            : QString();
-    if (trouble.isEmpty())
-        return {.text = ChangeText::effect(item), .tone = Tone::Muted};
+    if (trouble.isEmpty()) {
+        const ChangeLine line =
+            m_lines->line({key, item.before, item.after, m_keys.preferences().rules().ruleOf(key).encoding});
+        return {.text = ChangeText::effect(item, line), .tone = Tone::Muted};
+    }
     return {.text = trouble, .tone = Tone::Warning, .glyph = Glyph::Warning, .isBold = true};
 }
 

@@ -12,6 +12,7 @@ namespace etcdscope {
 
 class GroupedList;
 class KeySpace;
+class LineCache;
 class Link;
 class SheetStack;
 class WriteTarget;
@@ -49,6 +50,7 @@ private:
     SheetStack &m_sheets;
     FrameRow *m_head;
     CutLabel *m_title;
+    LineCache *m_lines;
     GroupedList *m_list;
     QLabel *m_hint;
     StagedChanges m_all;

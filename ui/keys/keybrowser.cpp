@@ -7,6 +7,7 @@
 #include "core/models/searchresults.h"
 #include "core/models/valuematches.h"
 #include "core/preferences/preferences.h"
+#include "core/values/valueline.h"
 #include "core/values/valuetext.h"
 #include "ui/keys/listbuttons.h"
 #include "ui/keys/nokeysnotice.h"
@@ -162,6 +163,9 @@ void KeyBrowser::connectSearch()
             [rules = m_keys.preferences().rules()](QByteArrayView key, QByteArrayView value) {
                 return searchText(value, rules.ruleOf(key).encoding);
             });
+        m_values->setCover([rules = m_keys.preferences().rules()](QByteArrayView key, QByteArrayView value) {
+            return coveredSearchText(value.toByteArray(), rules.ruleOf(key).encoding);
+        });
     });
     connect(m_search, &SearchBar::changed, this, &KeyBrowser::searchChanged);
     connect(m_search, &SearchBar::entered, this, &KeyBrowser::enter);

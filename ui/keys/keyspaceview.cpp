@@ -166,7 +166,7 @@ void KeySpaceView::connectParts()
 void KeySpaceView::showDetails()
 {
     KeyTreeModel &model = tree().keys();
-    model.readDetails(m_keys.store(), m_link.leases());
+    model.readDetails(m_keys.store(), m_link.leases(), &m_keys.preferences());
     model.setDraftTestBelow([&drafts = m_keys.drafts()](const QByteArray &prefix) {
         const QList<QByteArray> keys = drafts.keys();
         return std::ranges::any_of(keys, [&prefix](const QByteArray &key) { return key.startsWith(prefix); });

@@ -19,6 +19,8 @@ etcdscope_room(
   revokesheet.h
   USES
   base
+  values
+  preferences
   store
   keys
   edit
@@ -26,6 +28,7 @@ etcdscope_room(
   session
   widgets
   ui_workspace
+  ui_values
   LIBRARIES
   Qt6::Gui
   Qt6::Network

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/leases/leasekeytable.h"
 
-#include "core/base/printable.h"
+#include "ui/values/linecache.h"
+#include "ui/values/linetext.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
@@ -14,9 +15,9 @@ namespace etcdscope {
 
 LeaseKeyTable::LeaseKeyTable(const QString &name, QWidget *parent)
     : QWidget(parent)
+    , m_lines(new LineCache(this))
 {
     const auto cell = [this](const QByteArray &key, int column) -> ListCell {
-        constexpr qsizetype shownBytes = 200;
         const Entry *const entry = m_contents.entryOf(key);
         if (column == 0 && m_isDoomed)
             return {.text = tr("− %1").arg(shortName(key)), .tone = Tone::Removed, .isFixed = true};
@@ -24,12 +25,16 @@ LeaseKeyTable::LeaseKeyTable(const QString &name, QWidget *parent)
             return {.text = shortName(key), .isFixed = true};
         if (!entry)
             return {.text = column == 1 ? tr("not read") : QString(), .tone = Tone::Muted};
-        return {.text =
-                    column == 1 ? printable(entry->value.left(shownBytes)) : formatSize(entry->value.size()),
-                .tone = Tone::Muted};
+        if (column == 2)
+            return {.text = formatSize(entry->value.size()), .tone = Tone::Muted};
+        const ChangeLine line =
+            m_lines->line({.id = key, .after = entry->value, .encoding = m_rules.ruleOf(key).encoding});
+        return {.text = LineText::after(line), .tone = Tone::Muted};
     };
-    m_list = new GroupedList({{tr("Key")}, {tr("Value"), 20}, {tr("Size"), 9}}, GroupedList::Lines::One, cell,
-                             this);
+    m_list =
+        new GroupedList({{tr("Key")}, {tr("Value")}, {.title = tr("Size"), .digits = 9, .isNumber = true}},
+                        GroupedList::Lines::One, cell, this);
+    connect(m_lines, &LineCache::decoded, m_list, &GroupedList::refresh);
     m_list->setObjectName(name);
     m_list->setAccessibleName(tr("Keys of the lease"));
     setFirstFocus(*this, m_list);
@@ -41,6 +46,7 @@ LeaseKeyTable::LeaseKeyTable(const QString &name, QWidget *parent)
 void LeaseKeyTable::setContents(LeaseContents contents)
 {
     m_contents = std::move(contents);
+    m_lines->clear();
     m_list->setRows(m_contents.keys);
 }
 

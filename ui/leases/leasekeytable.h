@@ -2,14 +2,16 @@
 #pragma once
 
 #include "core/coordination/leasecontents.h"
+#include "core/preferences/formatrules.h"
 
 #include <QWidget>
 
 namespace etcdscope {
 
 class GroupedList;
+class LineCache;
 
-/// The keys of a lease, with the beginnings of their values.
+/// The keys of a lease, with their values.
 class LeaseKeyTable final : public QWidget
 {
     Q_OBJECT
@@ -21,6 +23,8 @@ public:
     /// `name` is the object name of the list.
     LeaseKeyTable(const QString &name, QWidget *parent);
 
+    /// The formats that the user chose; without them all are detected.
+    void setFormats(const FormatRules &rules) { m_rules = rules; }
     /// Shows the keys as about to be deleted.
     void setDoomed() { m_isDoomed = true; }
     void setContents(LeaseContents contents);
@@ -30,6 +34,8 @@ public:
 
 private:
     LeaseContents m_contents;
+    FormatRules m_rules;
+    LineCache *m_lines;
     GroupedList *m_list;
     bool m_isDoomed = false;
 };

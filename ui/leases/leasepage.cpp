@@ -2,6 +2,7 @@
 #include "ui/leases/leasepage.h"
 
 #include "core/coordination/lockobserver.h"
+#include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "ui/leases/leasechart.h"
 #include "ui/leases/leasekeytable.h"
@@ -34,6 +35,10 @@ LeasePage::LeasePage(Link &link, const LeaseActions &actions)
     heading().setAccessibleName(tr("Lease"));
     body().addWidget(m_chart);
     body().addWidget(m_keys, 1);
+    const Preferences &preferences = link.keys().preferences();
+    m_keys->setFormats(preferences.rules());
+    connect(&preferences, &Preferences::changed, this,
+            [this, &preferences] { m_keys->setFormats(preferences.rules()); });
     for (NoteLine *note : {m_trouble, m_lock}) {
         note->setContentsMargins(16, 6, 12, 6);
         body().addWidget(note);

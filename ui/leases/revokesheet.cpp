@@ -2,6 +2,7 @@
 #include "ui/leases/revokesheet.h"
 
 #include "core/base/chained.h"
+#include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "ui/leases/leasekeytable.h"
 #include "ui/leases/leasetext.h"
@@ -48,6 +49,7 @@ RevokeSheet::RevokeSheet(WriteTarget &target, Link &link, qint64 lease)
     add(m_confirmation);
     m_keys->hide();
     m_keys->setDoomed();
+    m_keys->setFormats(link.keys().preferences().rules());
     m_confirmation->clear();
     setFirstFocus(*this, &backButton());
     check();

@@ -18,6 +18,7 @@ etcdscope_room(
   edit
   widgets
   ui_workspace
+  ui_values
   LIBRARIES
   Qt6::Gui
   Qt6::Widgets)

@@ -97,6 +97,10 @@ void ReviewPage::setItems(qsizetype count, Items items)
 void ReviewPage::scrollTo(qsizetype item)
 {
     m_wanted = item;
+    for (qsizetype i = 0; i < m_sections.size(); ++i) {
+        if (m_first + i != item)
+            m_sections[i]->cover();
+    }
     if (const qsizetype first = item - item % pageSize; std::exchange(m_first, first) != first)
         fill();
     follow();

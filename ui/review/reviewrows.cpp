@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/review/reviewrows.h"
 
+#include "core/values/secret.h"
 #include "core/values/valuemerge.h"
 #include "core/values/valuetext.h"
 #include "ui/widgets/diffrows.h"
@@ -14,9 +15,13 @@ namespace {
 
 constexpr qsizetype mostReviewRows = 1'000;
 
-QList<TextRow> rowsBetween(const ReviewRows::Source &source, const QByteArray &after, qsizetype context)
+QList<TextRow> rowsBetween(const ReviewRows::Source &source, const QByteArray &after, qsizetype context,
+                           bool &hasSecret)
 {
-    const Difference difference = readableDifference(source.before, after, source.encoding);
+    const std::optional<Difference> covered = coveredDifference(source.before, after, source.encoding);
+    hasSecret = hasSecret || covered.has_value();
+    const Difference difference =
+        covered && !source.showsSecret ? *covered : readableDifference(source.before, after, source.encoding);
     QList<TextRow> rows = unifiedRows(difference, context, mostReviewRows);
     if (!rows.isEmpty() && !difference.binary && difference.decodedAs.isEmpty())
         rows.removeFirst(); // the head of the key stands in place of the first heading
@@ -28,13 +33,13 @@ QList<TextRow> rowsBetween(const ReviewRows::Source &source, const QByteArray &a
 ReviewRows ReviewRows::of(const Source &source)
 {
     ReviewRows rows;
-    rows.left = rowsBetween(source, source.after, 2);
+    rows.left = rowsBetween(source, source.after, 2, rows.hasSecret);
     if (source.theirs) {
         if (const ValueMerge merge =
                 mergeValues(source.before, source.after, *source.theirs, source.encoding);
             merge.isWhole)
             rows.merged = merge.bytes;
-        QList<TextRow> theirs = rowsBetween(source, *source.theirs, 0);
+        QList<TextRow> theirs = rowsBetween(source, *source.theirs, 0, rows.hasSecret);
         if (!theirs.isEmpty())
             rows.left += headingRow(tr("changed by others"));
         for (TextRow &row : theirs) {

@@ -23,6 +23,7 @@ public:
         std::optional<QByteArray> theirs = {}; ///< their new lines follow the difference, marked with '='
         bool isSideBySide = false;
         Encoding encoding = {};
+        bool showsSecret = false;
 
         bool operator==(const Source &) const = default;
     };
@@ -30,6 +31,7 @@ public:
     QList<TextRow> left;
     QList<TextRow> right;             ///< as many as `left` if side by side, otherwise none
     std::optional<QByteArray> merged; ///< with theirs; empty = both have changed the same lines or members
+    bool hasSecret = false;
 
     /// May be called on any thread.
     [[nodiscard]] static ReviewRows of(const Source &source);

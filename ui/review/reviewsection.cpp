@@ -2,6 +2,7 @@
 #include "ui/review/reviewsection.h"
 
 #include "core/base/onworker.h"
+#include "ui/values/secretbutton.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
@@ -32,6 +33,7 @@ ReviewSection::ReviewSection(QWidget *parent)
     , m_head(new FrameRow(FrameRow::Kind::Section, this))
     , m_title(new QLabel(this))
     , m_note(plainLabel({}, this))
+    , m_secret(new SecretButton(QStringLiteral("review"), this))
     , m_act(new QPushButton(this))
     , m_sides(new QHBoxLayout)
 {
@@ -42,6 +44,7 @@ ReviewSection::ReviewSection(QWidget *parent)
     m_head->parts().setContentsMargins(0, 0, 8, 1);
     m_head->parts().addWidget(m_title, 1);
     m_head->parts().addWidget(m_note);
+    m_head->parts().addWidget(m_secret);
     m_head->parts().addWidget(m_act);
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, m_head->minimumHeight(), 0, 0);
@@ -50,11 +53,15 @@ ReviewSection::ReviewSection(QWidget *parent)
     layout->addWidget(newLine(this));
     connect(m_act, &QPushButton::clicked, this, [this] { std::function(m_item.headAct.run)(); });
     m_act->installEventFilter(this);
+    connect(m_secret, &SecretButton::switched, this, [this] { compare(false); });
 }
 
 void ReviewSection::present(const ReviewItem &item, bool isSideBySide)
 {
-    const bool isOtherKey = std::exchange(m_item, item).key != item.key;
+    const bool isOtherKey = m_item.key != item.key;
+    if (isOtherKey || m_item.before != item.before || m_item.after != item.after)
+        m_secret->cover();
+    m_item = item;
     m_title->setAccessibleName(item.title().text);
     m_title->setToolTip(plainToolTip(m_title->accessibleName()));
     m_title->update();
@@ -62,10 +69,25 @@ void ReviewSection::present(const ReviewItem &item, bool isSideBySide)
     m_act->setText(item.headAct.text);
     m_act->setObjectName(QLatin1String(item.headAct.name));
     m_act->setVisible(!item.headAct.text.isEmpty());
-    const ReviewRows::Source source{item.before.value_or(QByteArray()), item.after.value_or(QByteArray()),
-                                    item.theirs, isSideBySide, item.encoding};
-    if (std::exchange(m_source, source) == source)
-        return showAlert();
+    const ReviewRows::Source source{item.before.value_or(QByteArray()),
+                                    item.after.value_or(QByteArray()),
+                                    item.theirs,
+                                    isSideBySide,
+                                    item.encoding,
+                                    m_secret->showsValues()};
+    std::exchange(m_source, source) == source ? showAlert() : compare(isOtherKey);
+}
+
+void ReviewSection::cover()
+{
+    if (m_secret->cover())
+        compare(true);
+}
+
+void ReviewSection::compare(bool isOtherKey)
+{
+    m_source.showsSecret = m_secret->showsValues();
+    const ReviewRows::Source source = m_source;
     m_comparing.cancel();
 
     constexpr qsizetype mostComparedAtOnce = 4'096; // bytes; small values do not flicker then
@@ -114,6 +136,7 @@ void ReviewSection::showRows(const ReviewRows &rows)
                              (mayScrollSideways ? side->horizontalScrollBar()->sizeHint().height() : 0));
     }
     m_merged = rows.merged;
+    m_secret->setVisible(rows.hasSecret);
     showAlert();
 }
 

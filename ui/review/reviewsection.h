@@ -20,6 +20,7 @@ namespace etcdscope {
 
 class FrameRow;
 class MessageBar;
+class SecretButton;
 
 /// One key of a ReviewPage: a head, a bar if something has to be settled, and the difference. Compares on a
 /// worker.
@@ -32,6 +33,8 @@ public:
     explicit ReviewSection(QWidget *parent);
 
     void present(const ReviewItem &item, bool isSideBySide);
+    /// Hides the data of a Secret again.
+    void cover();
     /// Keeps the head in view when this many pixels of the section are scrolled out at the top.
     void setScrolledOut(int pixels);
 
@@ -40,6 +43,7 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    void compare(bool isOtherKey);
     void showRows(const ReviewRows &rows);
     void showAlert();
     [[nodiscard]] RowTextView *addSide();
@@ -51,6 +55,7 @@ private:
     FrameRow *m_head;
     QWidget *m_title;
     QLabel *m_note;
+    SecretButton *m_secret;
     QPushButton *m_act;
     QHBoxLayout *m_sides;
     MessageBar *m_alert = nullptr; // these are made when they are needed

@@ -2,7 +2,9 @@
 #include "ui/review/threesides.h"
 
 #include "core/base/onworker.h"
+#include "core/values/secret.h"
 #include "core/values/valuemerge.h"
+#include "ui/values/secretbutton.h"
 #include "ui/widgets/conflictview.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/taborder.h"
@@ -24,6 +26,7 @@ struct Compared
     ThreeWayRows rows;
     QByteArray merged;
     bool isWhole;
+    bool hasSecret;
 };
 
 } // namespace
@@ -33,6 +36,7 @@ ThreeSides::ThreeSides(const QString &name, const StoreFeatures &features, QWidg
     , m_features(features)
     , m_stack(new QStackedWidget(this))
     , m_view(new ConflictView(this))
+    , m_secret(new SecretButton(name, this))
 {
     m_view->setObjectName(name);
     auto *const waiting = new EmptyView(this);
@@ -41,7 +45,9 @@ ThreeSides::ThreeSides(const QString &name, const StoreFeatures &features, QWidg
     m_stack->addWidget(m_view);
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_secret, 0, Qt::AlignRight);
     layout->addWidget(m_stack);
+    connect(m_secret, &SecretButton::switched, this, &ThreeSides::compare);
     setFirstFocus(*this, m_view);
 }
 
@@ -53,19 +59,40 @@ void ThreeSides::present(const Draft &mine, const std::optional<Entry> &theirs, 
                       theirs ? tr("Theirs, %1").arg(positionText(m_features, theirs->modRevision))
                              : tr("Theirs: deleted"));
     // Of the same key the newer comparison takes the place of the one that is being read.
-    if (std::exchange(m_key, mine.key) != mine.key)
+    if (m_mine.key != mine.key) {
         m_stack->setCurrentIndex(0);
+        m_secret->cover();
+    }
+    m_mine = mine;
+    m_theirs = theirs;
+    m_encoding = encoding;
+    compare();
+}
+
+void ThreeSides::hideEvent(QHideEvent *)
+{
+    if (m_secret->cover()) {
+        m_stack->setCurrentIndex(0);
+        compare();
+    }
+}
+
+void ThreeSides::compare()
+{
     m_comparing = onWorker(
         this,
-        [from = mine.base.value, value = mine.value, now = theirs ? theirs->value : QByteArray(),
-         exists = theirs.has_value(), encoding] {
+        [from = m_mine.base.value, value = m_mine.value, now = m_theirs ? m_theirs->value : QByteArray(),
+         exists = m_theirs.has_value(), encoding = m_encoding, showsSecret = m_secret->showsValues()] {
             const ValueMerge merge = mergeValues(from, value, now, encoding);
-            return Compared{threeWayRows(merge.shown), exists ? merge.bytes : value, exists && merge.isWhole};
+            const std::optional<Merge> covered = coveredMerge(from, value, now, encoding);
+            return Compared{threeWayRows(covered && !showsSecret ? *covered : merge.shown),
+                            exists ? merge.bytes : value, exists && merge.isWhole, covered.has_value()};
         },
         [this](const Compared &done) {
             m_merged = done.merged;
             m_isWhole = done.isWhole;
             m_view->setMerge(done.rows);
+            m_secret->setVisible(done.hasSecret);
             m_stack->setCurrentIndex(1);
             emit compared();
         });

@@ -15,6 +15,7 @@ class QStackedWidget;
 namespace etcdscope {
 
 class ConflictView;
+class SecretButton;
 
 /// What an edit started from, mine and theirs beside each other, to be read and copied from. Compares on a
 /// worker.
@@ -39,11 +40,19 @@ public:
 signals:
     void compared();
 
+protected:
+    void hideEvent(QHideEvent *event) override;
+
 private:
+    void compare();
+
     const StoreFeatures m_features;
     QStackedWidget *m_stack;
     ConflictView *m_view;
-    QByteArray m_key;
+    SecretButton *m_secret;
+    Draft m_mine;
+    std::optional<Entry> m_theirs;
+    Encoding m_encoding;
     QByteArray m_merged;
     bool m_isWhole = false;
     Call<void> m_comparing;

@@ -146,12 +146,12 @@ void TableActions::refresh()
              {(edits || action == open) && !none.isEmpty(), none},
              {edits && row && row->isFolder(), tr("Rename or delete a folder in the tree.")},
              {action == m_edit && !isField,
-              tr("Go to the cell of a field first. Keys are renamed in the tree.")},
+              tr("Select a cell of a value first. To rename a key, use the tree.")},
              {action == m_edit && !(current.flags() & Qt::ItemIsEditable),
-              tr("This cannot be edited in one line. Open the key instead.")},
+              tr("This cell cannot be edited here. Open the key instead.")},
              {action == m_undo && !staged.canUndoLast(),
-              tr("No staging can be undone. Applied changes are undone in Changes.")},
-             {action == m_redo && !staged.canRedo(), tr("No staging was undone.")},
+              tr("Nothing to undo here. To undo an applied change, go to Changes.")},
+             {action == m_redo && !staged.canRedo(), tr("Nothing to redo.")},
              {action == subfolders && m_parts.table.scope().isSlot, tr("A slot has no subfolders.")}});
     }
     subfolders->setChecked(m_parts.table.scope().isDeep && !m_parts.table.scope().isSlot);

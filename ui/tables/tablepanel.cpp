@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/tables/tablepanel.h"
 
+#include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
+#include "core/values/secret.h"
 #include "ui/tables/tableactions.h"
 #include "ui/tables/tablemodel.h"
 #include "ui/tables/tabletools.h"
 #include "ui/tables/tableview.h"
 #include "ui/values/decodingtext.h"
+#include "ui/values/secretbutton.h"
 #include "ui/values/valuereader.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/filterfield.h"
@@ -61,6 +64,7 @@ TablePanel::TablePanel(KeySpace &keys, WriteTarget &target, ActionRegistry &regi
     , m_actions(new TableActions({keys, target, m_table, *m_model, *m_view, *m_sheets}, registry))
     , m_name(new CutLabel(this))
     , m_format(plainLabel({}, this))
+    , m_secret(new SecretButton(QStringLiteral("table"), this))
     , m_value(new ValueReader(this))
 {
     m_table.setPaused(true);
@@ -110,6 +114,8 @@ QWidget *TablePanel::makePreview()
     m_name->setFont(monospaceFont());
     head->parts().addWidget(m_name, 1);
     head->parts().addWidget(m_format);
+    head->parts().addWidget(m_secret);
+    connect(m_secret, &SecretButton::switched, this, &TablePanel::showValue);
     head->parts().addWidget(button);
     m_value->setObjectName(QStringLiteral("tableValue"));
     m_value->setAccessibleName(tr("Value of the row"));
@@ -241,8 +247,8 @@ void TablePanel::sayProgress()
         m_progressLink = act;
     };
     if (m_table.error())
-        say(tr("The rows may be old or missing. %1").arg(errorSentence(*m_table.error())), tr("Try Again"),
-            [this] { m_table.retry(); });
+        say(tr("Some rows may be outdated or missing. %1").arg(errorSentence(*m_table.error())),
+            tr("Try Again"), [this] { m_table.retry(); });
     else if (m_table.isReading())
         say(count < 1'000 ? QString() : read, tr("Stop"), [this] { m_table.stopReading(); });
     else if (m_table.canReadMore())
@@ -283,7 +289,7 @@ void TablePanel::sayIndexes()
         }
     }
     m_indexNote->setText(sentences.mid(0, 4).join(u' '),
-                         isIndex && m_view->currentIndex().isValid() ? tr("Follow to the Row") : QString());
+                         isIndex && m_view->currentIndex().isValid() ? tr("Go to the Row") : QString());
 }
 
 void TablePanel::followIndex()
@@ -311,12 +317,29 @@ void TablePanel::showCurrent()
                                ? std::optional(std::pair(row->value(), table.encodingOf(row->entry.key)))
                                : std::nullopt;
     m_value->setVisible(previewed.has_value());
-    if (std::exchange(m_previewed, previewed) == previewed)
-        return;
+    const QByteArray key = row ? row->entry.key : QByteArray();
+    const bool isCoveredAgain = std::exchange(m_previewedKey, key) != key && m_secret->cover();
+    if (std::exchange(m_previewed, previewed) != previewed || isCoveredAgain)
+        showValue();
+}
+
+void TablePanel::showValue()
+{
+    m_covering.cancel();
     m_value->cancel();
     m_value->setBytes({});
-    if (previewed)
-        m_value->decode(previewed->first, previewed->second);
+    if (!m_previewed || m_secret->showsValues() || !mayBeSecret(m_previewed->first, m_previewed->second)) {
+        m_secret->setVisible(m_secret->showsValues());
+        if (m_previewed)
+            m_value->decode(m_previewed->first, m_previewed->second);
+        return;
+    }
+    m_covering = onWorker(
+        this, [previewed = *m_previewed] { return coveredText(previewed.first, previewed.second); },
+        [this](const std::optional<ValueText> &covered) {
+            m_secret->setVisible(covered.has_value());
+            covered ? m_value->present(*covered) : m_value->decode(m_previewed->first, m_previewed->second);
+        });
 }
 
 } // namespace etcdscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/tables/foldertable.h"
 
 #include <QList>
@@ -18,6 +19,7 @@ namespace etcdscope {
 class ActionRegistry;
 class CutLabel;
 class NoteLine;
+class SecretButton;
 class SheetStack;
 class TableActions;
 class TableModel;
@@ -59,6 +61,7 @@ private:
     void sayProgress();
     void sayIndexes();
     void showCurrent();
+    void showValue();
     void followIndex();
     void includeSubfolders(bool includes);
 
@@ -75,7 +78,10 @@ private:
     QWidget *m_preview = nullptr;
     CutLabel *m_name;
     QLabel *m_format;
+    SecretButton *m_secret;
     ValueReader *m_value;
+    QByteArray m_previewedKey;
+    Call<void> m_covering;
     std::optional<std::pair<QByteArray, Encoding>> m_previewed;
     std::function<void()> m_progressLink;
     QByteArray m_awaited; // the row that an index leads to

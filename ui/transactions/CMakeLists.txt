@@ -17,6 +17,7 @@ etcdscope_room(
   txnwords.h
   USES
   base
+  values
   net
   store
   edit

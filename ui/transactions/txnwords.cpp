@@ -3,6 +3,7 @@
 
 #include "core/commands/quoting.h"
 #include "core/transactions/handtransaction.h"
+#include "core/values/secret.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
@@ -20,6 +21,11 @@ QString shortLiteral(const QByteArray &bytes, qsizetype most = 80)
     return bytes.size() <= most
                ? goLiteral(bytes)
                : QStringLiteral("%1… (%2)").arg(goLiteral(bytes.first(most)), formatSize(bytes.size()));
+}
+
+QString valueLiteral(const QByteArray &value, qsizetype most = 80)
+{
+    return looksLikeSecret(value) ? QString::fromUtf8(secretMask) : shortLiteral(value, most);
 }
 
 } // namespace
@@ -55,7 +61,7 @@ QString TxnWords::condition(const Condition &condition) const
         tr("%1 is %2"), condition.target == Value ? tr("%1 exists and is not %2") : tr("%1 is not %2"),
         tr("%1 is less than %2"), tr("%1 is greater than %2")};
     return relations[int(condition.relation)].arg(
-        subjects[condition.target].arg(key), condition.target == Value   ? shortLiteral(condition.value)
+        subjects[condition.target].arg(key), condition.target == Value   ? valueLiteral(condition.value)
                                              : condition.target == Lease ? leaseText(condition.number)
                                                                          : formatNumber(condition.number));
 }
@@ -74,7 +80,7 @@ QString TxnWords::step(const Step &step) const
     const auto &put = std::get<PutStep>(step);
     const QString text = put.keepValue
                              ? tr("write %1 with its present value").arg(shortLiteral(put.key))
-                             : tr("set %1 to %2").arg(shortLiteral(put.key), shortLiteral(put.value));
+                             : tr("set %1 to %2").arg(shortLiteral(put.key), valueLiteral(put.value));
     if (!m_features.leases)
         return tr("%1, and keep its TTL").arg(text);
     return put.lease.id != 0 ? tr("%1, with lease %2").arg(text, leaseText(put.lease.id))
@@ -134,7 +140,7 @@ QList<TextRow> TxnWords::responses(const Transaction &transaction, bool succeede
             const Entry &entry = result.entries[size_t(shown)];
             add(read && read->keysOnly ? shortName(entry.key)
                                        : (read ? tr("%1 is %2 (%3)") : tr("%1 was %2 (%3)"))
-                                             .arg(shortName(entry.key), shortLiteral(entry.value, 200),
+                                             .arg(shortName(entry.key), valueLiteral(entry.value, 200),
                                                   positionText(m_features, entry.modRevision)));
         }
         if (shown < all && !result.entries.empty())

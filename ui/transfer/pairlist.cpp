@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/pairlist.h"
 
+#include "ui/values/linecache.h"
+#include "ui/values/linetext.h"
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/format.h"
@@ -15,6 +17,7 @@
 #include <QAbstractTableModel>
 #include <QGuiApplication>
 #include <QSplitter>
+#include <QStyledItemDelegate>
 #include <QThreadPool>
 #include <QVBoxLayout>
 
@@ -27,11 +30,19 @@ class PairModel final : public QAbstractTableModel
 public:
     enum Column { KeyColumn, StandingColumn, SourceColumn, DestinationColumn };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit PairModel(QObject *parent)
+        : QAbstractTableModel(parent)
+        , m_lines(new LineCache(this))
+    {
+        connect(m_lines, &LineCache::decoded, this, [this] {
+            emit dataChanged(index(0, SourceColumn), index(int(rows.size()) - 1, DestinationColumn));
+        });
+    }
 
     void setRows(const QList<SharedPair> &pairs)
     {
         beginResetModel();
+        m_lines->clear();
         QThreadPool::globalInstance()->start([former = std::exchange(rows, pairs)] {}); // freeing takes long
         endResetModel();
     }
@@ -81,6 +92,13 @@ public:
         return pair.there ? std::optional(pair.there->value) : std::nullopt;
     }
 
+    [[nodiscard]] Encoding encodingOf(const KeyPair &pair) const
+    {
+        const Encoding own =
+            (pair.isReversed ? destinationRules : sourceRules).ruleOf(pair.source.key).encoding;
+        return own.isAutomatic() && !pair.isReversed ? destinationRules.ruleOf(pair.name).encoding : own;
+    }
+
     [[nodiscard]] QString text(const KeyPair &pair, int column) const
     {
         if (column == KeyColumn)
@@ -95,10 +113,13 @@ public:
         const std::optional<QByteArray> value = valueOf(pair, column == SourceColumn);
         if (!value)
             return QStringLiteral("–");
-        const QString excerpt =
-            pair.source.kind == Entry::Kind::Directory
-                ? PairList::tr("(empty directory)")
-                : valueExcerpt(*value, valueOf(pair, column != SourceColumn).value_or(QByteArray()));
+        const ChangeLine line = m_lines->line({.id = (pair.isReversed ? '>' : '<') + pair.source.key,
+                                               .before = valueOf(pair, true),
+                                               .after = valueOf(pair, false),
+                                               .encoding = encodingOf(pair)});
+        const QString excerpt = pair.source.kind == Entry::Kind::Directory ? PairList::tr("(empty directory)")
+                                : column == SourceColumn                   ? LineText::before(line)
+                                                                           : LineText::after(line);
         if (!pair.hasOtherExpiry)
             return excerpt;
         const qint64 seconds = column == SourceColumn ? pair.seconds : pair.thereSeconds;
@@ -112,13 +133,15 @@ public:
     QList<SharedPair> rows;
     std::optional<CopyChoices> choices; ///< empty = a comparison
     Mapping mapping;
+    FormatRules sourceRules;
+    FormatRules destinationRules;
 
 private:
     [[nodiscard]] static QString difference(const KeyPair &pair)
     {
-        return !pair.hasOtherExpiry                     ? PairList::tr("other value")
-               : pair.there->value == pair.source.value ? PairList::tr("other TTL")
-                                                        : PairList::tr("other value and TTL");
+        return !pair.hasOtherExpiry                     ? PairList::tr("value differs")
+               : pair.there->value == pair.source.value ? PairList::tr("TTL differs")
+                                                        : PairList::tr("value and TTL differ");
     }
 
     [[nodiscard]] QString effect(const KeyPair &pair) const
@@ -135,11 +158,15 @@ private:
         const bool isTaken = choices->takes(pair.standing, pair.sort);
         switch (pair.standing) {
         case KeyPair::Standing::New:
-            return isTaken ? PairList::tr("new: create") : PairList::tr("new: leave out");
+            return isTaken                                 ? PairList::tr("will be created")
+                   : pair.sort == KeyPair::Sort::Directory ? PairList::tr("skipped: empty directory")
+                   : pair.sort == KeyPair::Sort::Ended     ? PairList::tr("skipped: lease has ended")
+                                                           : PairList::tr("skipped: has a TTL");
         case KeyPair::Standing::Changed:
-            return isTaken ? PairList::tr("changed: overwrite") : PairList::tr("changed: skip");
+            return isTaken ? PairList::tr("will be overwritten") : PairList::tr("skipped: already exists");
         case KeyPair::Standing::Conflicting:
-            return isTaken ? PairList::tr("conflicting: overwrite") : PairList::tr("conflicting: skip");
+            return isTaken ? PairList::tr("conflict, will be overwritten")
+                           : PairList::tr("skipped: conflict");
         default:
             return PairList::tr("cannot be stored");
         }
@@ -151,7 +178,27 @@ private:
             return Tone::Muted;
         return pair.there ? Tone::Changed : Tone::Added;
     }
+
+    LineCache *m_lines;
 };
+
+namespace {
+
+/// Keys lose their middle, and values their end.
+class ValueCellDelegate final : public QStyledItemDelegate
+{
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+protected:
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
+    {
+        QStyledItemDelegate::initStyleOption(option, index);
+        option->textElideMode = Qt::ElideRight;
+    }
+};
+
+} // namespace
 
 PairList::PairList(const QString &name, QWidget *parent)
     : QWidget(parent)
@@ -165,6 +212,9 @@ PairList::PairList(const QString &name, QWidget *parent)
     m_table->setObjectName(name + QLatin1String("Rows"));
     m_table->setAccessibleName(tr("Keys that differ"));
     m_table->setTextElideMode(Qt::ElideMiddle);
+    auto *const values = new ValueCellDelegate(m_table);
+    m_table->setItemDelegateForColumn(PairModel::SourceColumn, values);
+    m_table->setItemDelegateForColumn(PairModel::DestinationColumn, values);
     auto *const halves = new QSplitter(Qt::Vertical, this);
     halves->addWidget(m_table);
     halves->addWidget(m_difference);
@@ -183,6 +233,12 @@ PairList::PairList(const QString &name, QWidget *parent)
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &PairList::showCurrent);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &PairList::selectionChanged);
+}
+
+void PairList::setFormats(const FormatRules &source, const FormatRules &destination)
+{
+    m_model->sourceRules = source;
+    m_model->destinationRules = destination;
 }
 
 void PairList::showNothing(const QString &title, const QString &explanation)
@@ -238,9 +294,11 @@ void PairList::showCurrent()
     const std::optional<QByteArray> destination = PairModel::valueOf(*pair, false);
     const QString key = m_model->text(*pair, PairModel::KeyColumn);
     if (m_model->choices)
-        m_difference->present(tr("%1 · − destination, + source").arg(key), destination, source);
+        m_difference->present(tr("%1 · − destination, + source").arg(key), destination, source,
+                              m_model->encodingOf(*pair));
     else
-        m_difference->present(tr("%1 · − left, + right").arg(key), source, destination);
+        m_difference->present(tr("%1 · − left, + right").arg(key), source, destination,
+                              m_model->encodingOf(*pair));
 }
 
 bool PairList::hasSelection() const

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/preferences/formatrules.h"
 #include "core/transfer/survey.h"
 
 #include <QWidget>
@@ -27,6 +28,8 @@ public:
     /// The object names of its parts are `name` + "Rows" and "Empty".
     PairList(const QString &name, QWidget *parent);
 
+    /// The formats that the user chose on each side. Those of the source come first.
+    void setFormats(const FormatRules &source, const FormatRules &destination);
     void showNothing(const QString &title, const QString &explanation);
     /// Shows a preview: the names in the destination, and what a copy would do.
     void showCopy(const QList<SharedPair> &rows, const CopyChoices &choices);

@@ -3,6 +3,7 @@
 
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/transfertext.h"
@@ -55,6 +56,8 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
     m_survey = std::make_unique<Survey>(choice, from, *m_destination->keys(),
                                         Mapping{m_source->prefix(), m_destination->prefix(), unchangedSince},
                                         extent, expected);
+    m_list->setFormats(from ? from->preferences().rules() : FormatRules(),
+                       m_destination->keys()->preferences().rules());
     m_extent = extent;
     m_isOutdated = false;
     for (KeySpace *const keys : {from, m_destination->keys()}) {

@@ -15,6 +15,12 @@ etcdscope_room(
   hexinspector.h
   imageview.cpp
   imageview.h
+  linecache.cpp
+  linecache.h
+  linetext.cpp
+  linetext.h
+  secretbutton.cpp
+  secretbutton.h
   valueanalysis.cpp
   valueanalysis.h
   valuebar.cpp

@@ -2,8 +2,9 @@
 #include "ui/values/valuechangeview.h"
 
 #include "core/base/onworker.h"
-#include "core/base/printable.h"
+#include "core/values/secret.h"
 #include "core/values/valuetext.h"
+#include "ui/values/secretbutton.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/diffrows.h"
@@ -19,6 +20,8 @@
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
+#include <utility>
+
 namespace etcdscope {
 
 ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
@@ -26,6 +29,7 @@ ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
     , m_name(name)
     , m_tools(new FrameRow(FrameRow::Kind::Tools, this))
     , m_title(new CutLabel(this))
+    , m_secret(new SecretButton(name, this))
     , m_manner(new QButtonGroup(this))
     , m_stack(new PageStack(this))
     , m_nothing(new EmptyView(this))
@@ -36,6 +40,7 @@ ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
     m_rows->setObjectName(name + QStringLiteral("Rows"));
     m_rows->setAccessibleName(tr("Difference"));
     m_tools->parts().addWidget(m_title, 1);
+    m_tools->parts().addWidget(m_secret);
     m_tools->parts().addLayout(
         newSegments(*m_manner, {{tr("Difference"), "showDifference"}, {tr("Value"), "showValue"}}, this));
     m_stack->addWidget(m_nothing);
@@ -51,6 +56,7 @@ ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
         m_wantsValue = id == 1;
         arrange();
     });
+    connect(m_secret, &SecretButton::switched, this, &ValueChangeView::arrange);
     connect(m_rows, &RowTextView::changeRequested, this, [this](bool forward) {
         if (const int row = m_rows->nextChange(forward); row >= 0)
             m_rows->goToRow(row);
@@ -64,12 +70,16 @@ void ValueChangeView::addTool(QWidget *tool)
 }
 
 void ValueChangeView::present(const QString &title, const std::optional<QByteArray> &before,
-                              const std::optional<QByteArray> &after)
+                              const std::optional<QByteArray> &after, const Encoding &encoding)
 {
     m_title->setText(title);
     m_nothing->setContent(tr("No value"), {});
-    if (before == m_before && after == m_after)
+    const bool hasSameValues = before == m_before && after == m_after && encoding == m_encoding;
+    const bool hasMoved = std::exchange(m_subject, title) != title || !hasSameValues;
+    const bool isCoveredAgain = hasMoved && m_secret->cover();
+    if (hasSameValues && !isCoveredAgain)
         return;
+    m_encoding = encoding;
     m_before = before;
     m_after = after;
     arrange();
@@ -90,50 +100,68 @@ void ValueChangeView::arrange()
     m_manner->button(1)->setEnabled(m_before || m_after);
     m_manner->button(showsValue)->setChecked(true);
     m_comparing.cancel();
-    if (!m_before && !m_after)
-        return m_stack->setCurrentWidget(m_nothing);
-    if (showsValue) {
-        if (!m_value) {
-            m_value = new ValueEditor(m_name, this);
-            m_value->setEditable(false);
-            m_stack->addWidget(m_value);
-        }
-        m_value->openValue(m_after.value_or(before));
-        return m_stack->setCurrentWidget(m_value);
+    if (m_before || m_after)
+        return showsValue ? showValue() : showDifference();
+    m_secret->hide();
+    m_stack->setCurrentWidget(m_nothing);
+}
+
+void ValueChangeView::openEditor()
+{
+    if (!m_value) {
+        m_value = new ValueEditor(m_name, this);
+        m_value->setEditable(false);
+        m_stack->addWidget(m_value);
+    }
+    m_value->openValue(m_after ? *m_after : *m_before, {}, m_encoding);
+    m_stack->setCurrentWidget(m_value);
+}
+
+void ValueChangeView::showValue()
+{
+    const QByteArray value = m_after ? *m_after : *m_before;
+    if (m_secret->showsValues() || !mayBeSecret(value, m_encoding)) {
+        m_secret->setVisible(m_secret->showsValues());
+        return openEditor();
     }
     m_rows->setRows({});
     m_stack->setCurrentWidget(m_rows);
     m_comparing = onWorker(
         this,
-        [before, after] {
-            const Difference difference = readableDifference(before, after);
-            return unifiedRows(difference, 8)
-                .mid(difference.binary || !difference.decodedAs.isEmpty()
-                         ? 0
-                         : 1); // the title stands for the first heading
+        [value, encoding = m_encoding] {
+            constexpr qsizetype maxRows = 2'000;
+            QList<TextRow> rows;
+            if (const std::optional<ValueText> covered = coveredText(value, encoding)) {
+                for (const QByteArray &line : covered->text.trimmed().split('\n').mid(0, maxRows))
+                    rows += TextRow{QString::fromUtf8(line.left(1'000)), {}};
+            }
+            return rows;
         },
-        [this](const QList<TextRow> &rows) { m_rows->setRows(rows); });
+        [this](const QList<TextRow> &rows) {
+            m_secret->setVisible(!rows.isEmpty());
+            rows.isEmpty() ? openEditor() : m_rows->setRows(rows);
+        });
 }
 
-QString valueExcerpt(const QByteArray &value, const QByteArray &other, qsizetype length)
+void ValueChangeView::showDifference()
 {
-    constexpr qsizetype lead = 8;
-    constexpr qsizetype mostCompared = 64 * 1024; // this runs for each row that is painted
-    const auto onCharacter = [&value](qsizetype at) {
-        for (int back = 0; back < 3 && at > 0 && at < value.size() && (uchar(value[at]) & 0xc0) == 0x80;
-             ++back)
-            --at;
-        return std::min(at, value.size());
-    };
-    const qsizetype same = std::mismatch(value.begin(), value.begin() + std::min(value.size(), mostCompared),
-                                         other.begin(), other.end())
-                               .first -
-                           value.begin();
-    const qsizetype from = same < lead + 4 ? 0 : onCharacter(same - lead);
-    const qsizetype to = onCharacter(from + length);
-    return (from > 0 ? QStringLiteral("…") : QString()) +
-           printable(value.sliced(from, to - from).simplified()) +
-           (to < value.size() ? QStringLiteral("…") : QString());
+    m_rows->setRows({});
+    m_stack->setCurrentWidget(m_rows);
+    m_comparing = onWorker(
+        this,
+        [before = m_before.value_or(QByteArray()), after = m_after.value_or(QByteArray()),
+         encoding = m_encoding, showsSecret = m_secret->showsValues()] {
+            const std::optional<Difference> covered = coveredDifference(before, after, encoding);
+            const Difference difference =
+                covered && !showsSecret ? *covered : readableDifference(before, after, encoding);
+            // The title stands for the first heading, unless that names a format.
+            const qsizetype first = difference.binary || !difference.decodedAs.isEmpty() ? 0 : 1;
+            return std::pair(unifiedRows(difference, 8).mid(first), covered.has_value());
+        },
+        [this](const std::pair<QList<TextRow>, bool> &compared) {
+            m_rows->setRows(compared.first);
+            m_secret->setVisible(compared.second);
+        });
 }
 
 } // namespace etcdscope

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/values/encoding.h"
 
 #include <QWidget>
 
@@ -16,31 +17,38 @@ class CutLabel;
 class EmptyView;
 class FrameRow;
 class RowTextView;
+class SecretButton;
 class ValueEditor;
 
-/// A value that cannot be edited, or its difference to another value. Compares on a worker.
+/// A value that cannot be edited, or its difference to another value. Compares on a worker. The data of a
+/// Secret is covered until the user asks for it, and again when something else is presented.
 class ValueChangeView final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ValueChangeView)
 
 public:
-    /// The object names of its parts are `name` + "Title", "Rows" and "Nothing", and those of a ValueEditor.
+    /// The object names of its parts are `name` + "Title", "Rows", "Nothing" and "ShowValues", and those of a
+    /// ValueEditor.
     ValueChangeView(const QString &name, QWidget *parent);
 
     /// A side is empty if the key did not exist. "Value" shows `after`, or else `before`. So do equal sides.
     void present(const QString &title, const std::optional<QByteArray> &before,
-                 const std::optional<QByteArray> &after);
+                 const std::optional<QByteArray> &after, const Encoding &encoding = {});
     void showNothing(const QString &title, const QString &explanation = {});
     /// Adds a widget behind the title.
     void addTool(QWidget *tool);
 
 private:
     void arrange();
+    void showValue();
+    void showDifference();
+    void openEditor();
 
     const QString m_name;
     FrameRow *m_tools;
     CutLabel *m_title;
+    SecretButton *m_secret;
     QButtonGroup *m_manner;
     QStackedWidget *m_stack;
     EmptyView *m_nothing;
@@ -48,13 +56,10 @@ private:
     ValueEditor *m_value = nullptr; // made when it is needed
     std::optional<QByteArray> m_before;
     std::optional<QByteArray> m_after;
+    QString m_subject; // the whole title
+    Encoding m_encoding;
     bool m_wantsValue = false;
     Call<void> m_comparing;
 };
-
-/// Returns about `length` bytes of a value in one line. If `other` is given, it begins shortly before their
-/// first difference.
-[[nodiscard]] QString valueExcerpt(const QByteArray &value, const QByteArray &other = {},
-                                   qsizetype length = 60);
 
 } // namespace etcdscope

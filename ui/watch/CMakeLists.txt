@@ -17,6 +17,8 @@ etcdscope_room(
   watchworkspace.h
   USES
   base
+  values
+  preferences
   store
   keys
   edit

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/watch/eventmodel.h"
 
-#include "ui/values/valuechangeview.h"
+#include "core/values/valueline.h"
+#include "core/values/valuetext.h"
+#include "ui/values/linecache.h"
+#include "ui/values/linetext.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/listhabits.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/keytext.h"
@@ -19,7 +23,12 @@ namespace etcdscope {
 EventModel::EventModel(const EventLog &log, QObject *parent)
     : QAbstractTableModel(parent)
     , m_log(log)
+    , m_lines(new LineCache(this))
 {
+    connect(m_lines, &LineCache::decoded, this, [this] {
+        if (rowCount() > 0)
+            emit dataChanged(index(0, ValueColumn), index(rowCount() - 1, ValueColumn));
+    });
     connect(&log, &EventLog::changed, this, &EventModel::scan);
     connect(&m_slicer, &Slicer::finished, this, &EventModel::publish);
 }
@@ -44,8 +53,17 @@ bool EventModel::fits(const WatchEvent &event) const
     const auto has = [text = m_filter.text.toLower()](const QByteArray &bytes) {
         return bytes.toLower().contains(text);
     };
-    return m_filter.text.isEmpty() || event.isMarker() || has(event.key) || has(event.value) ||
-           (event.previous && has(*event.previous));
+    // Kubernetes objects have their texts in their bytes, and are too many to decode.
+    const auto shows = [&](const QByteArray &value) {
+        if (has(value))
+            return true;
+        if (value.startsWith("k8s") || value.isValidUtf8())
+            return false;
+        const Encoding encoding = encodingOf(event);
+        return isQuickToDecode(value, encoding) && has(searchText(value, encoding));
+    };
+    return m_filter.text.isEmpty() || event.isMarker() || has(event.key) || shows(event.value) ||
+           (event.previous && shows(*event.previous));
 }
 
 void EventModel::scan()
@@ -92,7 +110,7 @@ QString EventModel::kindText(const WatchEvent &event)
                                       QT_TR_NOOP("compare-and-delete"),
                                       QT_TR_NOOP("expired"),
                                       QT_TR_NOOP("missed"),
-                                      QT_TR_NOOP("another history")};
+                                      QT_TR_NOOP("data replaced")};
     return tr(words[size_t(event.kind)]);
 }
 
@@ -114,9 +132,9 @@ QString EventModel::expiryText(const WatchEvent &event)
     return event.timeToLive > 0 ? tr("TTL %1").arg(timeLeftText(event.timeToLive * 1'000)) : QString();
 }
 
-QString EventModel::cellText(const WatchEvent &event, int column)
+QString EventModel::cellText(const WatchEvent &event, const QModelIndex &index) const
 {
-    switch (column) {
+    switch (index.column()) {
     case TimeColumn:
         return QDateTime::fromMSecsSinceEpoch(event.time).time().toString(Qt::ISODateWithMs);
     case RevisionColumn:
@@ -128,15 +146,23 @@ QString EventModel::cellText(const WatchEvent &event, int column)
     case KindColumn:
         return kindText(event);
     }
+    return valueText(event, numberAt(index.row()));
+}
+
+QString EventModel::valueText(const WatchEvent &event, qint64 number) const
+{
     if (event.isDeletion() && event.lease != 0)
         return expiryText(event);
-    if (!event.previous || event.isDirectory)
-        return valueExcerpt(event.value);
-    if (event.isDeletion())
-        return tr("was %1").arg(valueExcerpt(*event.previous));
-    return event.previous == event.value ? tr("the same value")
-                                         : tr("%1 → %2").arg(valueExcerpt(*event.previous, event.value, 16),
-                                                             valueExcerpt(event.value, *event.previous));
+    if (event.isMarker() || event.isDirectory || (event.isDeletion() && !event.previous))
+        return {};
+    if (!event.isDeletion() && event.previous == event.value)
+        return tr("the same value");
+    const QString text = LineText::change(
+        m_lines->line({.id = QByteArray::number(number),
+                       .before = event.previous,
+                       .after = event.isDeletion() ? std::nullopt : std::optional(event.value),
+                       .encoding = encodingOf(event)}));
+    return event.isDeletion() ? tr("was %1").arg(text) : text;
 }
 
 QVariant EventModel::data(const QModelIndex &index, int role) const
@@ -148,11 +174,13 @@ QVariant EventModel::data(const QModelIndex &index, int role) const
     const bool isData = column == KeyColumn || column == ValueColumn;
     switch (role) {
     case Qt::DisplayRole:
-        return cellText(*event, column);
+        return cellText(*event, index);
     case Qt::ToolTipRole:
         return plainToolTip(column == TimeColumn
                                 ? formatExactTime(QDateTime::fromMSecsSinceEpoch(event->time))
-                                : cellText(*event, column));
+                                : cellText(*event, index));
+    case Qt::TextAlignmentRole:
+        return headerData(column, Qt::Horizontal, role);
     case Qt::FontRole:
         return isData && !event->isMarker() ? monospaceFont() : QVariant();
     case Qt::BackgroundRole:
@@ -168,8 +196,10 @@ QVariant EventModel::data(const QModelIndex &index, int role) const
 
 QVariant EventModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
+    if (role == Qt::TextAlignmentRole)
+        return section == RevisionColumn ? QVariant(numberAlignment) : QVariant();
     return orientation == Qt::Horizontal && role == Qt::DisplayRole
-               ? QStringList{tr("Seen"), tr("Revision"), tr("Key"), tr("Event"), tr("Value")}.value(section)
+               ? QStringList{tr("Time"), tr("Revision"), tr("Key"), tr("Event"), tr("Value")}.value(section)
                : QVariant();
 }
 

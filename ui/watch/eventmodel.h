@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/slicer.h"
+#include "core/values/encoding.h"
 #include "core/watch/eventlog.h"
 
 #include <QAbstractTableModel>
@@ -10,9 +11,12 @@
 #include <QVariant>
 
 #include <deque>
+#include <functional>
 #include <vector>
 
 namespace etcdscope {
+
+class LineCache;
 
 /// The events of a log that fit a filter, oldest first. A marker is shown whatever the text of the filter is.
 class EventModel final : public QAbstractTableModel
@@ -31,8 +35,17 @@ public:
         bool operator==(const Filter &) const = default;
     };
 
+    /// Returns the format that the user chose for the key of an event.
+    using EncodingOf = std::function<Encoding(const WatchEvent &)>;
+
     /// `log` is borrowed.
     EventModel(const EventLog &log, QObject *parent);
+
+    void setEncodings(EncodingOf encodings) { m_encodingOf = std::move(encodings); }
+    [[nodiscard]] Encoding encodingOf(const WatchEvent &event) const
+    {
+        return m_encodingOf ? m_encodingOf(event) : Encoding();
+    }
 
     [[nodiscard]] const Filter &filter() const { return m_filter; }
     /// The rows come in slices. caughtUp() follows.
@@ -70,9 +83,12 @@ private:
     void scan();
     void publish();
     [[nodiscard]] bool fits(const WatchEvent &event) const;
-    [[nodiscard]] static QString cellText(const WatchEvent &event, int column);
+    [[nodiscard]] QString cellText(const WatchEvent &event, const QModelIndex &index) const;
+    [[nodiscard]] QString valueText(const WatchEvent &event, qint64 number) const;
 
     const EventLog &m_log;
+    EncodingOf m_encodingOf;
+    LineCache *m_lines;
     Filter m_filter;
     std::deque<qint64> m_rows; // numbers of events
     std::vector<qint64> m_found;

@@ -49,6 +49,7 @@ EventPanel::EventPanel(const EventLog &log, QWidget *parent)
 {
     m_filter->setObjectName(QStringLiteral("eventFilter"));
     m_filter->setPlaceholderText(tr("Find in keys and values"));
+    m_filter->showFindShortcut();
     m_filter->setAccessibleName(m_filter->placeholderText());
     m_count->setObjectName(QStringLiteral("eventCount"));
     m_follow->setObjectName(QStringLiteral("eventFollow"));
@@ -135,24 +136,25 @@ void EventPanel::choose(int row)
                                        : QString());
     const bool lacksPrevious = !event->previous && event->kind != WatchEvent::Kind::Created;
     QStringList parts{shortName(event->key), EventModel::kindText(*event), EventModel::expiryText(*event),
-                      lacksPrevious ? tr("the value before is not known") : QString()};
+                      lacksPrevious ? tr("previous value not known") : QString()};
     parts.removeAll(QString());
     const auto after = event->isDeletion() ? std::nullopt : std::optional(event->value);
-    m_view->present(parts.join(QStringLiteral(" · ")), lacksPrevious ? after : event->previous, after);
+    m_view->present(parts.join(QStringLiteral(" · ")), lacksPrevious ? after : event->previous, after,
+                    m_model->encodingOf(*event));
 }
 
 void EventPanel::showState()
 {
     const int rows = m_model->rowCount();
     const qint64 forgotten = m_log.first() - firstShown();
-    const QString count = tr("%Ln row(s)", nullptr, rows);
+    const QString count = tr("%Ln event(s)", nullptr, rows);
     m_count->setText(forgotten > 0 ? tr("%1 · %2 older ones dropped").arg(count, formatNumber(forgotten))
                                    : count);
     m_table->parentWidget()->setVisible(rows > 0);
     m_nothing->setVisible(rows == 0);
     if (rows == 0)
         m_filter->text().isEmpty() ? m_nothing->setContent(m_waiting.first, m_waiting.second)
-                                   : m_nothing->setContent(tr("No event has this text"), {});
+                                   : m_nothing->setContent(tr("No matching events"), {});
     if (m_follow->isChecked())
         m_table->verticalScrollBar()->setValue(m_table->verticalScrollBar()->maximum());
 }

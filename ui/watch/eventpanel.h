@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/watch/eventlog.h"
+#include "ui/watch/eventmodel.h"
 
 #include <QWidget>
 
@@ -13,7 +14,6 @@ namespace etcdscope {
 
 class CutLabel;
 class EmptyView;
-class EventModel;
 class FilterField;
 class FrameRow;
 class RowTable;
@@ -29,6 +29,7 @@ public:
     /// `log` is borrowed and outlives the panel.
     EventPanel(const EventLog &log, QWidget *parent);
 
+    void setEncodings(const EventModel::EncodingOf &encodings) { m_model->setEncodings(encodings); }
     /// Shows only the events of one source; 0 = all.
     void setSource(int source);
     /// What the panel says while no event has come.

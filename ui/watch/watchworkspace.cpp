@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/watch/watchworkspace.h"
 
+#include "core/preferences/preferences.h"
 #include "core/session/session.h"
 #include "core/watch/recorder.h"
 #include "ui/watch/eventmodel.h"
@@ -73,6 +74,13 @@ WatchWorkspace::WatchWorkspace(Session &session, ActionRegistry &registry, QWidg
         if (m_sheets->sheet())
             m_sheets->sheet()->putAside();
         follow();
+    });
+    m_events->setEncodings([&session](const WatchEvent &event) {
+        for (Link *const link : session.links()) {
+            if ((link->keys().store().api() == Api::V2) == event.isOfV2)
+                return link->keys().preferences().rules().ruleOf(event.key).encoding;
+        }
+        return Encoding();
     });
     connect(m_events, &EventPanel::chosenChanged, this, &WatchWorkspace::follow);
     connect(m_sheets, &SheetStack::sheetLeft, this, &WatchWorkspace::focusFirst);

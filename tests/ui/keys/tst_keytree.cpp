@@ -630,7 +630,7 @@ void TestKeyTree::valuesAreOneLine_data()
     };
     row("JSON", "{\n  \"a\": 1,\n  \"b\": 2\n}\n", u"{ \"a\": 1, \"b\": 2 }", u"23 B");
     row("binary", QByteArray(32, '\x01'), u"binary, 32 bytes", u"32 B");
-    row("CBOR", QByteArray::fromHex("a1616101"), u"CBOR, 4 bytes", u"4 B");
+    row("CBOR", QByteArray::fromHex("a1616101"), u"{\"a\": 1}", u"4 B");
     row("one byte", QByteArray(1, '\xff'), u"binary, 1 byte", u"1 B");
     row("nothing", "", u"", u"0 B");
     row("a mark that turns text round",
@@ -638,7 +638,7 @@ void TestKeyTree::valuesAreOneLine_data()
         "b",
         u"a\\xe2\\x80\\xaeb", u"5 B");
     const QByteArray umlauts = QByteArray("x") + QByteArray("\xc3\xa4").repeated(300);
-    const QString shown = u'x' + QString(127, QChar(0xe4));
+    const QString shown = u'x' + QString(127, QChar(0xe4)) + u'…';
     QTest::newRow("cut in a character") << umlauts << shown << QStringLiteral("601 B");
 }
 

@@ -109,7 +109,7 @@ void TestListedValues::valuesSizesAndTimesStandBesideTheKeys()
     expand("/a/");
     QTRY_COMPARE(cell("/a/json", KeyTreeModel::ValueColumn), QStringLiteral("{ \"port\": 8080 }"));
     QTRY_COMPARE(cell("/a/large", KeyTreeModel::SizeColumn), QStringLiteral("293 KiB"));
-    QVERIFY(cell("/a/large", KeyTreeModel::ValueColumn).startsWith(QLatin1String("xxxx")));
+    QTRY_VERIFY(cell("/a/large", KeyTreeModel::ValueColumn).startsWith(QLatin1String("xxxx")));
     QTRY_VERIFY(secondsLeft("/a/leased") > 80);
     QVERIFY(!m_tree->header()->isSectionHidden(KeyTreeModel::ExpiresColumn));
     QCOMPARE(cell("/a/json", KeyTreeModel::ExpiresColumn), QString());

@@ -30,7 +30,7 @@ private slots:
         open();
         travelTo(then);
         QVERIFY(tells("restoreTitle", "of 3 changed key"));
-        QVERIFY(w->row("restoreTable", "/a/permanent").contains("loses its lease"));
+        QVERIFY(w->row("restoreTable", "/a/permanent").contains("would lose its lease"));
         QVERIFY(w->click("restoreStage") && apply());
         QCOMPARE(field("/a/permanent", "Lease"), 0);
         QCOMPARE(field("/a/leased", "Lease"), former);
@@ -65,7 +65,7 @@ private slots:
         QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->choose("leftPlace", "source") &&
                 w->choose("rightPlace", "destination") && w->click("differencesStart"));
         QVERIFY(tells("differencesStatus", "1 same") && tells("differencesStatus", "3 different"));
-        QVERIFY(w->row("differencesRows", "longer|other TTL|TTL 10 min").contains("|TTL 15 min"));
+        QVERIFY(w->row("differencesRows", "longer|TTL differs|TTL 10 min").contains("|TTL 15 min"));
         w->part<QAbstractItemView>("differencesRows")->selectAll();
         QVERIFY(w->click("differencesToRight") && apply());
         verifyDestination();

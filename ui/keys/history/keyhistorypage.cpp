@@ -3,6 +3,7 @@
 
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "core/preferences/preferences.h"
 #include "ui/keys/history/versionslider.h"
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/cutlabel.h"
@@ -314,7 +315,8 @@ void KeyHistoryPage::showChosen()
         before = m_key.current()->value;
     else if (choice == withPrevious && !before && one->version > 1)
         before = one->value; // that value is not known, so there is no difference to show
-    m_view->present(titleOf(*one), before, one->value);
+    m_view->present(titleOf(*one), before, one->value,
+                    m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding);
 }
 
 void KeyHistoryPage::updateButtons()

@@ -3,6 +3,7 @@
 
 #include "core/history/paststore.h"
 #include "core/models/keytreemodel.h"
+#include "core/preferences/preferences.h"
 #include "core/profiles/environment.h"
 #include "ui/keys/history/restoremodel.h"
 #include "ui/keys/keybrowser.h"
@@ -32,7 +33,9 @@ PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Pl
     tree.setAccessibleName(tr("Keys at revision %1").arg(formatNumber(at.value)));
     tree.keys().setHeaderData(KeyTreeModel::NameColumn, Qt::Horizontal,
                               tr("Key at r %1").arg(formatNumber(at.value)), Qt::DisplayRole);
-    tree.keys().readDetails(m_keys.store(), nullptr);
+    for (const FormatRule &rule : present.preferences().rules().all()) // the search asks m_keys for them
+        m_keys.preferences().setRule(rule);
+    tree.keys().readDetails(m_keys.store(), nullptr, &m_keys.preferences());
     tree.keys().setMarks(
         [&marks](const QByteArray &key, bool isFolder) { return marks.markOf(key, isFolder); });
     auto *const values = new QAction(tr("Values in the &List"), this);
@@ -64,7 +67,7 @@ void PastTree::follow()
 {
     const bool isLoaded = m_keys.feed().state() == LiveFeed::State::Live;
     const bool isEmpty = (isLoaded || m_keys.feed().ranges().isEmpty()) && m_keys.index().keyCount() == 0;
-    m_nothing->setContent(tr("No keys at that time"), {});
+    m_nothing->setContent(tr("No keys at this revision"), {});
     m_nothing->setVisible(isEmpty);
     m_browser->setVisible(!isEmpty);
     if (!isLoaded || std::exchange(m_isAtPlace, true))

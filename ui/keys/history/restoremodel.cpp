@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/history/restoremodel.h"
 
-#include "ui/values/valuechangeview.h"
+#include "core/preferences/preferences.h"
+#include "ui/values/linecache.h"
+#include "ui/values/linetext.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/keytext.h"
@@ -12,9 +14,25 @@
 
 namespace etcdscope {
 
+RestoreModel::RestoreModel(const Preferences &preferences, QObject *parent)
+    : QAbstractTableModel(parent)
+    , m_preferences(preferences)
+    , m_lines(new LineCache(this))
+{
+    connect(m_lines, &LineCache::decoded, this, [this] {
+        emit dataChanged(index(0, ThenColumn), index(rowCount() - 1, NowColumn), {Qt::DisplayRole});
+    });
+}
+
+Encoding RestoreModel::encodingOf(const QByteArray &key) const
+{
+    return m_preferences.rules().ruleOf(key).encoding;
+}
+
 void RestoreModel::setChanges(const StagedChanges &changes)
 {
     beginResetModel();
+    m_lines->clear();
     m_changes = changes;
     m_ticks.clear();
     for (const SharedChange &change : changes)
@@ -48,10 +66,10 @@ QString RestoreModel::markOf(const Write &write)
     if (write.wanted == Write::Wanted::Gone)
         return tr("− would be deleted");
     if (!write.expected)
-        return tr("+ comes back");
-    return write.leaseAfter() == write.expected->lease ? tr("~ changes")
-           : write.leaseAfter() == 0                   ? tr("~ loses its lease")
-                                                       : tr("~ gets its former lease");
+        return tr("+ would be restored");
+    return write.leaseAfter() == write.expected->lease ? tr("~ would change")
+           : write.leaseAfter() == 0                   ? tr("~ would lose its lease")
+                                                       : tr("~ would get its former lease");
 }
 
 QString RestoreModel::markOf(const QByteArray &key, bool isFolder) const
@@ -71,6 +89,25 @@ Qt::ItemFlags RestoreModel::flags(const QModelIndex &index) const
     return QAbstractTableModel::flags(index).setFlag(Qt::ItemIsUserCheckable, index.column() == KeyColumn);
 }
 
+QString RestoreModel::valueText(const Write &write, bool isThen) const
+{
+    const bool isGone = write.wanted == Write::Wanted::Gone;
+    if (isThen ? isGone : !write.expected)
+        return QStringLiteral("–");
+    const ChangeLine line =
+        m_lines->line({.id = write.key,
+                       .before = write.expected ? std::optional(write.expected->value) : std::nullopt,
+                       .after = write.valueAfter(),
+                       .encoding = encodingOf(write.key)});
+    const QString value = isThen ? LineText::after(line) : LineText::before(line);
+    const qint64 leaseNow = write.expected ? write.expected->lease.stored() : 0;
+    if (isGone || write.leaseAfter() == leaseNow)
+        return value;
+    const qint64 lease = isThen ? write.leaseAfter() : leaseNow;
+    return tr("%1 · %2", "a lease, a value")
+        .arg(lease != 0 ? tr("lease …%1").arg(leaseText(lease).right(5)) : tr("no lease"), value);
+}
+
 QVariant RestoreModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
@@ -80,19 +117,10 @@ QVariant RestoreModel::data(const QModelIndex &index, int role) const
     if (role == Qt::FontRole)
         return monospaceFont();
     if (index.column() != KeyColumn) {
-        const QByteArray now = write.expected ? write.expected->value : QByteArray();
-        if (role != Qt::DisplayRole)
+        if (role != Qt::DisplayRole && role != Qt::ToolTipRole)
             return {};
-        const bool isThen = index.column() == ThenColumn;
-        if (isThen ? isGone : !write.expected)
-            return QStringLiteral("–");
-        const QString value = isThen ? valueExcerpt(write.value, now) : valueExcerpt(now, write.value);
-        const qint64 leaseNow = write.expected ? write.expected->lease.stored() : 0;
-        if (isGone || write.leaseAfter() == leaseNow)
-            return value;
-        const qint64 lease = isThen ? write.leaseAfter() : leaseNow;
-        return tr("%1 · %2", "a lease, a value")
-            .arg(lease != 0 ? tr("lease …%1").arg(leaseText(lease).right(5)) : tr("no lease"), value);
+        const QString text = valueText(write, index.column() == ThenColumn);
+        return role == Qt::ToolTipRole ? plainToolTip(text) : text;
     }
     switch (role) {
     case Qt::DisplayRole:

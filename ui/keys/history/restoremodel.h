@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/edit/stage/stagedchange.h"
+#include "core/values/encoding.h"
 
 #include <QAbstractTableModel>
 #include <QList>
@@ -13,6 +14,9 @@
 
 namespace etcdscope {
 
+class LineCache;
+class Preferences;
+
 /// What restoring changes, one key in each row, with a tick. Deletions are not ticked at first. What the
 /// person has left out stays out at the next comparison.
 class RestoreModel final : public QAbstractTableModel
@@ -23,16 +27,15 @@ class RestoreModel final : public QAbstractTableModel
 public:
     enum Column { KeyColumn, ThenColumn, NowColumn, ColumnCount };
 
-    explicit RestoreModel(QObject *parent)
-        : QAbstractTableModel(parent)
-    {
-    }
+    /// `preferences` are borrowed.
+    RestoreModel(const Preferences &preferences, QObject *parent);
 
+    [[nodiscard]] Encoding encodingOf(const QByteArray &key) const;
     void setChanges(const StagedChanges &changes);
     [[nodiscard]] const StagedChanges &changes() const { return m_changes; }
     [[nodiscard]] StagedChanges ticked() const;
     void tickIf(const std::function<bool(const Write &)> &test);
-    /// "+ comes back", "~ changes", "− would be deleted".
+    /// "+ would be restored", "~ would change", "− would be deleted".
     [[nodiscard]] static QString markOf(const Write &write);
     /// The same for a row of the tree; for a folder, how many of its keys differ. Empty = no difference.
     [[nodiscard]] QString markOf(const QByteArray &key, bool isFolder) const;
@@ -51,6 +54,10 @@ public:
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
+    [[nodiscard]] QString valueText(const Write &write, bool isThen) const;
+
+    const Preferences &m_preferences;
+    LineCache *m_lines;
     StagedChanges m_changes;
     QList<bool> m_ticks;
     std::function<bool(const Write &)> m_rule = [](const Write &) { return true; };

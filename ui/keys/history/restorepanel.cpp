@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/history/restorepanel.h"
 
+#include "core/preferences/preferences.h"
 #include "ui/keys/history/pasttree.h"
 #include "ui/keys/history/restoremodel.h"
 #include "ui/keys/keybrowser.h"
@@ -35,11 +36,11 @@ namespace etcdscope {
 RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
     : QWidget(parent)
     , m_present(present)
-    , m_model(new RestoreModel(this))
+    , m_model(new RestoreModel(present.preferences(), this))
     , m_all(new QCheckBox(tr("All"), this))
     , m_title(new CutLabel(this))
     , m_selected(new QPushButton(tr("Tick Only the Selection"), this))
-    , m_table(new RowTable(*m_model, {0, 20, 20}, this))
+    , m_table(new RowTable(*m_model, {0, 26, 26}, this))
     , m_view(new ValueChangeView(QStringLiteral("past"), this))
     , m_stage(new QPushButton(this))
 {
@@ -148,7 +149,7 @@ void RestorePanel::showKey(const QByteArray &key)
                                   : tr("%1 · restoring attaches it to lease %2")
                                         .arg(shortName(key), leaseText(write.leaseAfter()));
         return m_view->present(title, write.expected ? std::optional(write.expected->value) : std::nullopt,
-                               write.valueAfter());
+                               write.valueAfter(), m_model->encodingOf(key));
     }
     m_table->selectionModel()->clear();
     m_view->showNothing(key.isEmpty() ? tr("No key selected") : QString());
@@ -158,7 +159,7 @@ void RestorePanel::showKey(const QByteArray &key)
     m_reading.then(this, [this](const Result<ReadResult> &read) {
         if (read && read->entry)
             m_view->present(tr("%1 · as it was then").arg(shortName(m_key)), read->entry->value,
-                            read->entry->value);
+                            read->entry->value, m_model->encodingOf(m_key));
         else
             m_view->showNothing(shortName(m_key),
                                 read ? tr("This key did not exist then.") : errorText(read.error()));

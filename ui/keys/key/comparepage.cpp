@@ -5,8 +5,10 @@
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
+#include "core/values/secret.h"
 #include "core/values/valuetext.h"
 #include "ui/review/reviewrows.h"
+#include "ui/values/secretbutton.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/diffrows.h"
 #include "ui/widgets/format.h"
@@ -40,10 +42,12 @@ struct Compared
 {
     QString summary;
     ReviewRows rows = {};
+    bool hasSecret = false;
 };
 
 /// Each side is decoded by itself, so that the same data in two formats shows as the same.
-Compared compareValues(const std::array<QByteArray, 2> &values, const std::array<Encoding, 2> &encodings)
+Compared compareValues(const std::array<QByteArray, 2> &values, const std::array<Encoding, 2> &encodings,
+                       bool showsSecret)
 {
     constexpr qsizetype mostRows = 2'000;
     const ValueText left = textOfValue(values[0], encodings[0]);
@@ -56,14 +60,19 @@ Compared compareValues(const std::array<QByteArray, 2> &values, const std::array
                    ? QByteArray(side.text + '\n')
                    : side.text;
     };
-    const Difference difference = hasText(left) && hasText(right) ? differenceOf(lines(left), lines(right))
-                                                                  : differenceOf(values[0], values[1]);
+    std::optional<Difference> covered = coveredDifference(values[0], values[1], encodings[0]);
+    if (!covered && encodings[1] != encodings[0])
+        covered = coveredDifference(values[0], values[1], encodings[1]);
+    const Difference difference = covered && !showsSecret           ? *covered
+                                  : hasText(left) && hasText(right) ? differenceOf(lines(left), lines(right))
+                                                                    : differenceOf(values[0], values[1]);
     Compared compared{values[0] == values[1] ? ComparePage::tr("The values are identical, byte for byte.")
                       : difference.isEmpty()
                           ? ComparePage::tr("The decoded values are the same, but their bytes differ.")
                           : (difference.binary ? ComparePage::tr("Bytes that differ: %1 left, %2 right")
                                                : ComparePage::tr("Lines that differ: %1 left, %2 right"))
                                 .arg(formatNumber(difference.removed), formatNumber(difference.added))};
+    compared.hasSecret = covered.has_value();
     compared.rows.left =
         unifiedRows(difference, difference.leftLines.size() < mostRows / 2 ? mostRows : 3, mostRows);
     for (const LineSpan &line :
@@ -82,6 +91,7 @@ Compared compareValues(const std::array<QByteArray, 2> &values, const std::array
 ComparePage::ComparePage(QWidget *parent)
     : QWidget(parent)
     , m_summary(new CutLabel(this))
+    , m_secret(new SecretButton(QStringLiteral("compare"), this))
 {
     m_summary->setObjectName(QStringLiteral("compareSummary"));
     makeBold(m_summary);
@@ -90,6 +100,8 @@ ComparePage::ComparePage(QWidget *parent)
     close->setObjectName(QStringLiteral("compareClose"));
     connect(close, &QPushButton::clicked, this, &ComparePage::left);
     head->parts().addWidget(m_summary, 1);
+    head->parts().addWidget(m_secret);
+    connect(m_secret, &SecretButton::switched, this, &ComparePage::compare);
     head->parts().addWidget(close);
     auto *const sides = new QHBoxLayout;
     sides->setContentsMargins(12, 0, 12, 12);
@@ -176,6 +188,7 @@ void ComparePage::read(Side &side)
         side.facts->setText(facts);
         compare();
     };
+    m_secret->cover();
     side.reading.cancel();
     side.indexed = indexedRevision(side);
     KeySpace *const keys = keysOf(side);
@@ -207,11 +220,15 @@ void ComparePage::compare()
         }
     }
     inBackground(
-        this, [values, encodings] { return compareValues(values, encodings); },
+        this,
+        [values, encodings, shows = m_secret->showsValues()] {
+            return compareValues(values, encodings, shows);
+        },
         [this](const Compared &compared) {
             m_isComparing = false;
             if (m_isStale)
                 return compare();
+            m_secret->setVisible(compared.hasSecret);
             const bool isOneKey =
                 keysOf(m_sides[0]) == keysOf(m_sides[1]) && m_sides[0].key->text() == m_sides[1].key->text();
             m_summary->setText(!m_sides[0].entry || !m_sides[1].entry ? tr("Compare two keys")

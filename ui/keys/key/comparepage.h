@@ -22,6 +22,7 @@ namespace etcdscope {
 class CutLabel;
 class KeySpace;
 class RowTextView;
+class SecretButton;
 
 /// Two keys side by side with their difference. Each can be of any open cluster, and follows its changes.
 class ComparePage final : public QWidget
@@ -70,6 +71,7 @@ private:
     QList<Source> m_sources;
     std::array<Side, 2> m_sides;
     CutLabel *m_summary;
+    SecretButton *m_secret;
     bool m_isComparing = false;
     bool m_isStale = false; // a side has changed since
 };

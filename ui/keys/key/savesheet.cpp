@@ -3,9 +3,11 @@
 
 #include "core/base/onworker.h"
 #include "core/edit/journal.h"
+#include "core/values/secret.h"
 #include "core/values/valuetext.h"
 #include "ui/keys/key/targetname.h"
 #include "ui/values/decodingtext.h"
+#include "ui/values/secretbutton.h"
 #include "ui/widgets/diffrows.h"
 #include "ui/widgets/diffview.h"
 #include "ui/widgets/emptyview.h"
@@ -17,6 +19,7 @@
 #include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
 
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QStackedWidget>
@@ -32,6 +35,7 @@ SaveSheet::SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent)
     , m_damage(new MessageBar(this))
     , m_stack(new QStackedWidget(this))
     , m_difference(new DiffView(this))
+    , m_secret(new SecretButton(QStringLiteral("save"), this))
 {
     setObjectName(QStringLiteral("saveSheet"));
     setFocusPolicy(Qt::ClickFocus); // while there is nothing to confirm yet
@@ -46,6 +50,10 @@ SaveSheet::SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent)
     add(m_damage);
     m_damage->setObjectName(QStringLiteral("saveDamage"));
     m_damage->setClosable(false);
+    auto *const secretRow = new QHBoxLayout;
+    secretRow->addWidget(m_secret, 0, Qt::AlignLeft);
+    add(secretRow);
+    connect(m_secret, &SecretButton::switched, this, &SaveSheet::compare);
     addWide(m_stack);
     connect(addStageButton(QStringLiteral("save")), &QPushButton::clicked, this, &SaveSheet::staged);
     backButton().setText(tr("Back"));
@@ -85,19 +93,34 @@ void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreF
     m_stack->setCurrentIndex(0);
     setAccessibleName(title().text());
     setFocus(); // Enter must not go back because it came too soon
+    m_saved = base.value;
+    m_edited = value;
+    m_encoding = encoding;
+    m_secret->cover();
+    compare();
+}
+
+void SaveSheet::compare()
+{
     m_comparing = onWorker(
         this,
-        [left = base.value, right = value, encoding] {
-            const Difference difference = readableDifference(left, right, encoding);
-            return std::tuple(difference, unifiedRows(difference), damageOf(left, right, encoding));
+        [left = m_saved, right = m_edited, encoding = m_encoding, showsSecret = m_secret->showsValues()] {
+            const std::optional<Difference> covered = coveredDifference(left, right, encoding);
+            const Difference difference =
+                covered && !showsSecret ? *covered : readableDifference(left, right, encoding);
+            return std::tuple(difference, unifiedRows(difference), damageOf(left, right, encoding),
+                              covered.has_value());
         },
         [this](const auto &compared) {
-            const auto &[difference, rows, damage] = compared;
+            const auto &[difference, rows, damage, hasSecret] = compared;
+            m_secret->setVisible(hasSecret);
             if (damage)
                 m_damage->showMessage(MessageBar::Severity::Warning,
                                       tr("%1, counted in the stored value. Click twice to save it anyway.")
                                           .arg(DecodingText::damage(*damage)));
             m_difference->setDifference(difference, rows);
+            if (m_stack->currentIndex() == 1)
+                return; // only the values were shown or hidden
             m_stack->setCurrentIndex(1);
             m_compared = true;
             check();

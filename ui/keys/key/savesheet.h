@@ -14,6 +14,7 @@ namespace etcdscope {
 class DiffView;
 class Journal;
 class MessageBar;
+class SecretButton;
 class UndoNote;
 
 /// What a save would change, before it is sent. Enter saves, Escape goes back to the editor.
@@ -43,12 +44,17 @@ protected:
 
 private:
     void nameButton();
+    void compare();
 
     MessageBar *m_limit;
     UndoNote *m_undoNote;
     MessageBar *m_damage;
     QStackedWidget *m_stack;
     DiffView *m_difference;
+    SecretButton *m_secret;
+    QByteArray m_saved;
+    QByteArray m_edited;
+    Encoding m_encoding;
     QString m_problem; // why the store cannot have the value
     bool m_compared = false;
     bool m_isWarned = false; // the first of two clicks was made

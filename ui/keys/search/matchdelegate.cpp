@@ -16,18 +16,11 @@ namespace etcdscope {
 
 namespace {
 
-QTextCharFormat markFormat(const QPalette &palette, QPalette::ColorGroup group, bool isSelected)
+QTextCharFormat markFormat(const QPalette &palette, QPalette::ColorGroup group)
 {
     QTextCharFormat format;
-    if (isSelected && group == QPalette::Active) {
-        // The other way round.
-        const QColor background = palette.color(group, QPalette::HighlightedText);
-        format.setBackground(background);
-        format.setForeground(readable(palette.color(group, QPalette::Highlight), background));
-    } else {
-        format.setBackground(toneEmphasis(palette, Tone::Warning));
-        format.setForeground(palette.color(group, QPalette::Text));
-    }
+    format.setBackground(toneEmphasis(palette, Tone::Warning));
+    format.setForeground(palette.color(group, QPalette::Text));
     format.setFontWeight(QFont::Bold); // also for who does not see the colour
     return format;
 }
@@ -74,13 +67,11 @@ void paintMarked(QPainter *painter, QStyleOptionViewItem item, const QList<TextR
     item.text.clear();
     style->drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
 
-    const bool isSelected = item.state.testFlag(QStyle::State_Selected);
     const QPalette::ColorGroup group = !item.state.testFlag(QStyle::State_Enabled) ? QPalette::Disabled
                                        : item.state.testFlag(QStyle::State_Active) ? QPalette::Normal
                                                                                    : QPalette::Inactive;
     // The text of the cell may have another colour than that for which the marks are made.
-    const QTextCharFormat format =
-        markFormat(item.widget ? item.widget->palette() : item.palette, group, isSelected);
+    const QTextCharFormat format = markFormat(item.widget ? item.widget->palette() : item.palette, group);
     QList<QTextLayout::FormatRange> formats;
     for (const TextRange &mark : shown.marks)
         formats.append({int(mark.begin), int(mark.end - mark.begin), format});
@@ -94,7 +85,7 @@ void paintMarked(QPainter *painter, QStyleOptionViewItem item, const QList<TextR
     layout.endLayout();
     painter->save();
     painter->setClipRect(place, Qt::IntersectClip);
-    painter->setPen(item.palette.color(group, isSelected ? QPalette::HighlightedText : QPalette::Text));
+    painter->setPen(item.palette.color(group, QPalette::Text));
     layout.draw(painter, QPointF(place.left(), place.top() + (place.height() - line.height()) / 2));
     painter->restore();
 }

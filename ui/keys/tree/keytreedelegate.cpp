@@ -5,12 +5,9 @@
 #include "core/base/steadytime.h"
 #include "core/models/keytreemodel.h"
 #include "core/store/lockrecipe.h"
-#include "core/values/textconversion.h"
-#include "core/values/valuedecoder.h"
-#include "core/values/valuedetector.h"
 #include "ui/keys/tree/keytreeview.h"
+#include "ui/values/linetext.h"
 #include "ui/widgets/format.h"
-#include "ui/widgets/formatname.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
@@ -57,35 +54,6 @@ QString shortTimeLeft(qint64 milliseconds)
         }
     }
     return timeLeftText(seconds * 1'000);
-}
-
-/// Names the format of a value that is no text; empty if it is not known. Of a value that is cut, only magic
-/// bytes tell.
-QString binaryFormat(const QByteArray &begin, bool isWhole)
-{
-    const DecodedValue value = decodeValue(begin, {}, {.bytes = 4'096, .items = 500, .needsTree = false});
-    if (value.error)
-        return formatName(value.encoding.wrappers.isEmpty()
-                              ? value.error->step
-                              : encodingName(value.encoding).section(QLatin1String(" > "), 0, 0));
-    if (isWhole && !value.encoding.isBare("binary") && !value.encoding.isBare("text"))
-        return formatName(encodingName(value.encoding));
-    return QString::fromUtf8(contentName(detectValue(begin).content));
-}
-
-/// A value on one line. `begin` is all of it, or as much as was kept of `size` bytes.
-QString valueText(QByteArray begin, qint64 size)
-{
-    const QByteArray kept = begin;
-    if (begin.size() < size) // the last character may have been cut
-        begin.truncate(utf8Prefix(begin, begin.size() - 1).size());
-    if (detectValue(begin).format == ValueFormat::Binary) {
-        if (const QString format = binaryFormat(kept, kept.size() == size); !format.isEmpty())
-            return KeyTreeDelegate::tr("%1, %2", "format, size").arg(format, formatExactSize(size));
-        return size == 1 ? KeyTreeDelegate::tr("binary, 1 byte")
-                         : KeyTreeDelegate::tr("binary, %1 bytes").arg(formatNumber(size));
-    }
-    return printable(QString::fromUtf8(begin).simplified().toUtf8());
 }
 
 /// The word behind the name of a key that belongs to a lock; empty for other keys.
@@ -142,7 +110,7 @@ QString KeyTreeDelegate::cellText(const QModelIndex &index)
     case KeyTreeModel::NameColumn:
         return cell.toString();
     case KeyTreeModel::ValueColumn:
-        return valueText(cell.toByteArray(), index.data(KeyTreeModel::SizeRole).toLongLong());
+        return LineText::value(cell.value<ValueLine>());
     case KeyTreeModel::SizeColumn:
         return formatSize(cell.toLongLong());
     case KeyTreeModel::ExpiresColumn: {

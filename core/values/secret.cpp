@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/secret.h"
+
+#include "core/values/formats/yaml.h"
+#include "core/values/valuedecoder.h"
+
+#include <algorithm>
+#include <cctype>
+#include <cstddef>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Stands for a mask while texts are compared, followed by the mask's number. With that digit it has as many
+/// bytes as a mask, so the places of lines stay true when it is replaced.
+constexpr std::string_view numberedMask = "etcdscopeCoveredValueNo";
+static_assert(numberedMask.size() + 1 == std::string_view(secretMask).size());
+
+std::string_view asStringView(QByteArrayView bytes)
+{
+    return {bytes.data(), size_t(bytes.size())};
+}
+
+/// Finds the member `kind` with the value `Secret` in JSON, YAML or CBOR.
+bool namesKindSecret(std::string_view bytes)
+{
+    constexpr std::string_view word = "Secret";
+    for (size_t at = bytes.find(word); at != std::string_view::npos; at = bytes.find(word, at + 1)) {
+        std::string_view before = bytes.substr(0, at);
+        if (before.ends_with("kindF") || before.ends_with("kindf")) // CBOR: 6 bytes, 6 characters
+            return true;
+        before = before.substr(0, before.find_last_not_of("\"': \t\r\n") + 1);
+        const size_t end = at + word.size();
+        if (before.ends_with("kind") && (end == bytes.size() || std::isalnum(uchar(bytes[end])) == 0))
+            return true;
+    }
+    return false;
+}
+
+/// With sorted members, `data` comes before `kind`. A value that ends between them may have been a Secret.
+bool endsBeforeKind(std::string_view bytes)
+{
+    const std::string_view start = bytes.substr(0, 64);
+    const auto has = [](std::string_view text, std::string_view part) {
+        return text.find(part) != std::string_view::npos;
+    };
+    const bool isObject = start.starts_with("\xd9\xd9\xf7") || (has(start, "apiVersion") && has(start, "v1"));
+    return isObject && (has(bytes, "data") || has(bytes, "stringData")) && !has(bytes, "kind");
+}
+
+/// The second test finds the usual type of Secret where the name of the kind is damaged.
+bool isProtobufSecret(std::string_view bytes)
+{
+    constexpr size_t edge = 32;
+    return bytes.substr(0, edge).find("\x12\x06Secret") != std::string_view::npos ||
+           (bytes.starts_with("k8s") &&
+            bytes.find("\x1a\x06Opaque", bytes.size() - std::min(bytes.size(), edge)) !=
+                std::string_view::npos);
+}
+
+bool isSecretObject(const Datum &datum)
+{
+    const Datum *const kind = datum.kind == Datum::Kind::Map ? datum.find("kind") : nullptr;
+    return kind != nullptr && kind->text == "Secret" &&
+           (datum.find("metadata") != nullptr || datum.find("data") != nullptr ||
+            datum.find("stringData") != nullptr);
+}
+
+bool holdsSecretObject(const Datum &datum)
+{
+    return isSecretObject(datum) || std::ranges::any_of(datum.items, holdsSecretObject);
+}
+
+void turnBytesToText(Datum &datum)
+{
+    if (datum.hasTag("22") && datum.items.size() == 1) // RFC 8949: these bytes are Base64 in JSON
+        datum = Datum::ofText(datum.items[0].bytes().toBase64());
+    else if (datum.kind == Datum::Kind::Bytes)
+        datum = Datum::ofTextOrBytes(datum.bytes());
+    for (Datum &item : datum.items)
+        turnBytesToText(item);
+}
+
+/// Returns the decoded Secret; Null if it cannot be decoded.
+std::optional<Datum> readSecret(const QByteArray &value, const Encoding &encoding, DecodingLimits limits)
+{
+    if (!mayBeSecret(value, encoding))
+        return std::nullopt;
+    const QByteArray content = decodeValue(value, {"binary", encoding.wrappers}, limits).layers.last();
+    limits.needsTree = true;
+    DecodedValue decoded = decodeValue(content, {}, limits);
+    const std::string_view bytes = asStringView(decoded.layers.last());
+    if (!looksLikeSecret(decoded.layers.last()))
+        return std::nullopt;
+    Datum object = withoutKubernetesCbor(std::move(decoded.datum));
+    if (holdsSecretObject(object))
+        return object;
+    const QByteArray &format = decoded.encoding.format;
+    const bool isSound = !decoded.error && !isProtobufSecret(bytes) &&
+                         (format == "json" || format == "cbor" || format == "kubernetes" ||
+                          (format == "yaml" && !endsBeforeKind(bytes)));
+    return isSound ? std::nullopt : std::optional(Datum());
+}
+
+/// Puts masks into one or several versions of a Secret. It numbers the different values at each place, and
+/// keeps that number in Datum::begin of the mask.
+class SecretMasker
+{
+public:
+    void mask(Datum &datum, const std::string &place)
+    {
+        std::vector<Datum> &seen = m_seen[place];
+        const auto number = size_t(std::ranges::find(seen, datum) - seen.begin());
+        if (number == seen.size())
+            seen.push_back(std::move(datum));
+        datum = {.kind = Datum::Kind::Text, .text = secretMask, .begin = quint32(number)};
+    }
+
+    void coverAll(Datum &datum, const std::string &place)
+    {
+        if (isSecretObject(datum))
+            return coverObject(datum, place);
+        for (size_t i = 0; i < datum.items.size(); ++i)
+            coverAll(datum.items[i], place + '/' + std::to_string(i));
+    }
+
+private:
+    /// A wrong length makes a text swallow the fields behind it, whose tags are control characters.
+    static bool isGarbled(const Datum &datum)
+    {
+        return datum.kind == Datum::Kind::Bytes ||
+               std::ranges::any_of(datum.text, [](uchar c) { return c < ' ' && c != '\n' && c != '\t'; });
+    }
+
+    /// All is covered but the members that are known to be harmless.
+    void coverObject(Datum &object, const std::string &above)
+    {
+        for (size_t i = 0; i + 1 < object.items.size(); i += 2) {
+            const std::string name = object.items[i].text;
+            const std::string place = std::string(above).append("/").append(name);
+            Datum &member = object.items[i + 1];
+            if (name == "apiVersion" || name == "kind" || name == "metadata" || name == "type" ||
+                name == "immutable")
+                coverCopies(member, place);
+            else if ((name == "data" || name == "stringData") && member.kind == Datum::Kind::Map)
+                coverMembers(member, place);
+            else
+                mask(member, place);
+            if (isGarbled(object.items[i]))
+                mask(object.items[i], place + '?');
+        }
+    }
+
+    void coverMembers(Datum &map, const std::string &above)
+    {
+        for (size_t i = 0; i + 1 < map.items.size(); i += 2) {
+            const std::string place = above + '/' + map.items[i].text;
+            mask(map.items[i + 1], place);
+            if (isGarbled(map.items[i]) || !map.items[i].isScalar())
+                mask(map.items[i], place + '?');
+        }
+    }
+
+    /// kubectl, kapp, Rancher and OpenShift keep a copy of the data in an annotation.
+    void coverCopies(Datum &datum, const std::string &place)
+    {
+        if (isGarbled(datum) || datum.text.starts_with('{'))
+            return mask(datum, place);
+        const bool isMap = datum.kind == Datum::Kind::Map;
+        for (size_t i = 0; i < datum.items.size(); ++i) {
+            const Datum *const name = isMap && i % 2 == 1 ? &datum.items[i - 1] : nullptr;
+            const std::string inner = place + '/' + (name != nullptr ? name->text : std::to_string(i));
+            if (name != nullptr &&
+                (name->kind != Datum::Kind::Text || inner.ends_with("/last-applied-configuration") ||
+                 inner.ends_with("cattle.io/applied") || inner.ends_with("/token-secret.value")))
+                mask(datum.items[i], inner);
+            else
+                coverCopies(datum.items[i], inner);
+        }
+    }
+
+    std::map<std::string, std::vector<Datum>> m_seen;
+};
+
+void numberMasks(Datum &datum)
+{
+    if (isMask(datum))
+        datum.text = std::string(numberedMask) + char('0' + (datum.begin % 10));
+    for (Datum &item : datum.items)
+        numberMasks(item);
+}
+
+QByteArray textWithNumberedMasks(Datum datum)
+{
+    if (datum.kind == Datum::Kind::Null)
+        return {};
+    numberMasks(datum);
+    return datum.isScalar() ? QByteArray(datum.bytes() + '\n') : yamlOf(datum);
+}
+
+void restoreMasks(QByteArray &text)
+{
+    const QByteArrayView numbered(numberedMask.data(), qsizetype(numberedMask.size()));
+    for (qsizetype at = text.indexOf(numbered); at >= 0 && at + numbered.size() < text.size();
+         at = text.indexOf(numbered, at + 1))
+        text.replace(at, numbered.size() + 1, QByteArrayView(secretMask));
+}
+
+} // namespace
+
+bool looksLikeSecret(QByteArrayView bytes)
+{
+    const std::string_view text = asStringView(bytes);
+    return isProtobufSecret(text) || endsBeforeKind(text) ||
+           (namesKindSecret(text) && (bytes.contains("data") || bytes.contains("stringData")));
+}
+
+bool mayBeSecret(const QByteArray &value, const Encoding &encoding)
+{
+    return !encoding.wrappers.isEmpty() || looksLikeSecret(value) ||
+           std::ranges::any_of(valueWrappers(), [&value](const ValueWrapper &wrapper) {
+               return wrapper.recognises(value) != ValueDecoder::Guess::No;
+           });
+}
+
+Datum withoutKubernetesCbor(Datum datum)
+{
+    if (!datum.hasTag("55799") || datum.items.size() != 1 || datum.items[0].kind != Datum::Kind::Map ||
+        datum.items[0].find("kind") == nullptr)
+        return datum;
+    Datum object = std::move(datum.items[0]);
+    turnBytesToText(object);
+    return object;
+}
+
+std::optional<std::vector<Datum>> coveredVersions(const QByteArrayList &versions, const Encoding &encoding,
+                                                  const DecodingLimits &limits)
+{
+    std::vector<Datum> objects;
+    bool hasSecret = false;
+    for (const QByteArray &version : versions) {
+        std::optional<Datum> object = readSecret(version, encoding, limits);
+        hasSecret = hasSecret || object.has_value();
+        objects.push_back(std::move(object).value_or(Datum()));
+    }
+    if (!hasSecret)
+        return std::nullopt;
+    SecretMasker masker;
+    for (size_t i = 0; i < objects.size(); ++i) {
+        if (objects[i].kind != Datum::Kind::Null) {
+            masker.coverAll(objects[i], {});
+        } else if (const QByteArray &bytes = versions[qsizetype(i)]; !bytes.isEmpty()) {
+            objects[i] = Datum::ofBytes(bytes);
+            masker.mask(objects[i], {});
+        }
+    }
+    return objects;
+}
+
+std::optional<Datum> coveredSecret(const QByteArray &value, const Encoding &encoding,
+                                   const DecodingLimits &limits)
+{
+    std::optional<std::vector<Datum>> objects = coveredVersions({value}, encoding, limits);
+    return objects ? std::optional(std::move(objects->front())) : std::nullopt;
+}
+
+bool isMask(const Datum &datum)
+{
+    return datum.kind == Datum::Kind::Text && datum.text == secretMask;
+}
+
+bool masksDiffer(const Datum &one, const Datum &other)
+{
+    return isMask(one) && isMask(other) && one.begin != other.begin;
+}
+
+std::optional<ValueText> coveredText(const QByteArray &value, const Encoding &encoding)
+{
+    std::optional<Datum> object = coveredSecret(value, encoding);
+    if (!object)
+        return std::nullopt;
+    ValueText shown{.value = {.encoding = {"kubernetes"}, .layers = {value}},
+                    .text = textWithNumberedMasks(std::move(*object)),
+                    .syntax = TextSyntax::Yaml};
+    restoreMasks(shown.text);
+    return shown;
+}
+
+std::optional<Difference> coveredDifference(const QByteArray &left, const QByteArray &right,
+                                            const Encoding &encoding)
+{
+    const auto objects = coveredVersions({left, right}, encoding);
+    if (!objects)
+        return std::nullopt;
+    Difference difference =
+        differenceOf(textWithNumberedMasks(objects->at(0)), textWithNumberedMasks(objects->at(1)));
+    if (difference.isEmpty() && left != right) { // the bytes differ in a way that decoding does not show
+        const QByteArray numbered(numberedMask.data(), qsizetype(numberedMask.size()));
+        difference = differenceOf(numbered + "0\n", numbered + "1\n");
+    }
+    restoreMasks(difference.left);
+    restoreMasks(difference.right);
+    return difference;
+}
+
+std::optional<Merge> coveredMerge(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
+                                  const Encoding &encoding)
+{
+    const auto objects = coveredVersions({base, mine, theirs}, encoding);
+    if (!objects)
+        return std::nullopt;
+    Merge merge = mergeOf(textWithNumberedMasks(objects->at(0)), textWithNumberedMasks(objects->at(1)),
+                          textWithNumberedMasks(objects->at(2)));
+    for (MergeText *const side : {&merge.base, &merge.mine, &merge.theirs})
+        restoreMasks(side->bytes);
+    return merge;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/coding.h"
+#include "core/values/datum.h"
+#include "core/values/difference.h"
+#include "core/values/encoding.h"
+#include "core/values/merge.h"
+#include "core/values/valuetext.h"
+
+#include <QByteArray>
+#include <QByteArrayList>
+#include <QByteArrayView>
+
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+// A Kubernetes Secret is shown with a mask in place of each of its values, until the user asks for them. It
+// is recognised by its content, whatever its key is and whatever format was chosen for it: as protobuf, JSON,
+// YAML or CBOR, also compressed or inside a list. A Secret that cannot be decoded is one mask as a whole.
+//
+// What these functions return is only for the screen. They run on any thread. All that take an encoding and
+// return an optional may decode the whole value, and return std::nullopt if there is no Secret.
+
+/// Has this length whatever it stands for.
+inline constexpr char secretMask[] = "••••••••";
+
+/// Whether the bytes themselves have the marks of a Secret, also of one that is cut short. Decodes nothing,
+/// so it is also true for some objects that only refer to a Secret.
+[[nodiscard]] bool looksLikeSecret(QByteArrayView bytes);
+/// False if the value is certainly no Secret. Decodes nothing.
+[[nodiscard]] bool mayBeSecret(const QByteArray &value, const Encoding &encoding = {});
+
+/// Returns the object with masks.
+[[nodiscard]] std::optional<Datum> coveredSecret(const QByteArray &value, const Encoding &encoding = {},
+                                                 const DecodingLimits &limits = {});
+/// The same for several versions of a value, of which at least one is a Secret. An empty version is Null.
+/// Any other version that is no Secret is one mask, because it may be what is left of one.
+[[nodiscard]] std::optional<std::vector<Datum>>
+coveredVersions(const QByteArrayList &versions, const Encoding &encoding, const DecodingLimits &limits = {});
+[[nodiscard]] bool isMask(const Datum &datum);
+/// Whether two masks at the same place of coveredVersions() stand for different values.
+[[nodiscard]] bool masksDiffer(const Datum &one, const Datum &other);
+
+/// Returns the Secret as YAML with masks. It is not editable.
+[[nodiscard]] std::optional<ValueText> coveredText(const QByteArray &value, const Encoding &encoding = {});
+/// Both compare the texts with masks. A line whose hidden value differs counts as changed.
+[[nodiscard]] std::optional<Difference> coveredDifference(const QByteArray &left, const QByteArray &right,
+                                                          const Encoding &encoding = {});
+[[nodiscard]] std::optional<Merge> coveredMerge(const QByteArray &base, const QByteArray &mine,
+                                                const QByteArray &theirs, const Encoding &encoding = {});
+
+/// Kubernetes writes the names and strings of CBOR as bytes, inside a tag. Returns such an object as it
+/// would be in JSON, and any other datum as it is.
+[[nodiscard]] Datum withoutKubernetesCbor(Datum datum);
+
+} // namespace etcdscope

@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/valueline.h"
+
+#include "core/base/printable.h"
+#include "core/values/decodingerror.h"
+#include "core/values/notation.h"
+#include "core/values/secret.h"
+#include "core/values/textconversion.h"
+#include "core/values/valuedecoder.h"
+#include "core/values/valuedetector.h"
+
+#include <QByteArrayList>
+#include <QByteArrayView>
+
+#include <algorithm>
+#include <cctype>
+#include <cstddef>
+#include <string>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype maxQuickLineBytes = qsizetype(8) * 1024;
+
+/// "replicas: 3, paused: true".
+QByteArray objectMembersLine(const Datum &map)
+{
+    QByteArray line;
+    for (size_t i = 0; i + 1 < map.items.size() && line.size() <= ValueLine::maxBytes; i += 2) {
+        const Datum &name = map.items[i];
+        const Datum &value = map.items[i + 1];
+        if (name.kind != Datum::Kind::Text || name.text == "apiVersion" || name.text == "kind" ||
+            name.text == "metadata")
+            continue;
+        if (!line.isEmpty())
+            line += ", ";
+        line += name.bytes() + ": ";
+        line += value.kind == Datum::Kind::Text ? utf8Prefix(value.text, ValueLine::maxBytes).toByteArray()
+                                                : notationLine(value, ValueLine::maxBytes);
+    }
+    return line;
+}
+
+QByteArray kubernetesObjectLine(const Datum &object, const Datum &kind)
+{
+    QByteArrayList parts{kind.bytes()};
+    const Datum *const status = object.find("status");
+    if (const Datum *const phase = status != nullptr ? status->find("phase") : nullptr)
+        parts += phase->bytes();
+    const Datum *body = &object;
+    for (const char *const name : {"stringData", "data", "spec"}) {
+        if (const Datum *const member = object.find(name);
+            member != nullptr && member->kind == Datum::Kind::Map)
+            body = member;
+    }
+    parts += objectMembersLine(*body);
+    parts.removeAll(QByteArray());
+    return parts.join(" · ");
+}
+
+/// Whether these first bytes show that the value is plain text, and that they hold nothing of a Secret.
+bool beginsAsPlainText(const QByteArray &begin)
+{
+    const bool mayBeEncoded = std::ranges::all_of(begin.left(32), [](uchar c) {
+        return std::isalnum(c) != 0 || QByteArrayView("+/=-_.").contains(char(c));
+    });
+    const bool mayBeObject =
+        std::ranges::any_of(QByteArrayList{"apiVersion", "kind", "data", "Data", "k8s"},
+                            [&begin](const QByteArray &word) { return begin.contains(word); });
+    const Detection detection = detectValue(begin);
+    return !mayBeEncoded && !mayBeObject && detection.format != ValueFormat::Binary &&
+           detection.content == KnownContent::None;
+}
+
+ValueLine lineOfDecoded(DecodedValue value, const Encoding &chosen, const DecodingLimits &limits)
+{
+    using enum ValueLine::Kind;
+    const qint64 size = value.layers.first().size();
+    const QByteArray content = value.layers.last();
+    if (size == 0)
+        return {};
+    if (const std::optional<Datum> secret = coveredSecret(content, {}, limits))
+        return {Text, datumLine(*secret), size};
+    const Detection detection = detectValue(content);
+    const bool isUnwrapped = value.layers.size() > value.encoding.wrappers.size();
+    if (decoderOf(value.encoding.format).isText && isUnwrapped && detection.format != ValueFormat::Binary)
+        return {Text, textLine(content), size};
+    if (value.error && value.error->problem == DecodingProblem::Encrypted)
+        return {Binary, QString::fromLatin1(contentName(KnownContent::KubernetesEncrypted)), size};
+    if (value.error) {
+        const DecodingProblem problem = value.error->problem;
+        const bool isMisfit = !chosen.isAutomatic() && problem != DecodingProblem::TooLarge &&
+                              problem != DecodingProblem::NoSchema;
+        return {isMisfit ? Misfit : Binary, value.error->step, size};
+    }
+    if (value.encoding.format == "binary" || decoderOf(value.encoding.format).isText)
+        return {Binary, QString::fromLatin1(contentName(detectValue(value.layers.first()).content)), size};
+    return {Text, datumLine(withoutKubernetesCbor(std::move(value.datum))), size};
+}
+
+std::optional<DecodedValue> quickDecoding(const QByteArray &value, const Encoding &encoding)
+{
+    if (value.size() > maxQuickLineBytes || !encoding.schemaFile.isEmpty())
+        return std::nullopt;
+    DecodedValue decoded = decodeValue(value, encoding, quickLineLimits());
+    if (decoded.error && decoded.error->problem == DecodingProblem::TooLarge)
+        return std::nullopt;
+    return decoded;
+}
+
+} // namespace
+
+DecodingLimits lineLimits()
+{
+    return {.bytes = qsizetype(16) * 1024 * 1024, .items = 500'000, .needsTree = false};
+}
+
+DecodingLimits quickLineLimits()
+{
+    return {.bytes = 4 * maxQuickLineBytes, .items = 10'000, .needsTree = false};
+}
+
+QString textLine(const QByteArray &text, const QByteArray &other)
+{
+    constexpr qsizetype lead = 8;
+    const qsizetype same = std::ranges::mismatch(text, other).in1 - text.begin();
+    const qsizetype from = same < lead + 4 || text == other ? 0 : utf8Prefix(text, same - lead).size();
+    const QByteArrayView part = utf8Prefix(QByteArrayView(text).sliced(from), ValueLine::maxBytes);
+    QString line = printable(part.toByteArray().simplified());
+    if (from > 0)
+        line.prepend(u'…');
+    if (from + part.size() < text.size())
+        line.append(u'…');
+    return line;
+}
+
+QString datumLine(const Datum &datum)
+{
+    if (datum.kind == Datum::Kind::Text)
+        return textLine(datum.bytes());
+    const Datum *const kind = datum.kind == Datum::Kind::Map ? datum.find("kind") : nullptr;
+    if (kind != nullptr && kind->kind == Datum::Kind::Text && datum.find("apiVersion") != nullptr)
+        return textLine(kubernetesObjectLine(datum, *kind));
+    return textLine(notationLine(datum, 2 * ValueLine::maxBytes));
+}
+
+ValueLine valueLine(const QByteArray &value, const Encoding &encoding, const DecodingLimits &limits)
+{
+    return lineOfDecoded(decodeValue(value, encoding, limits), encoding, limits);
+}
+
+bool isQuickToDecode(const QByteArray &value, const Encoding &encoding)
+{
+    return quickDecoding(value, encoding).has_value();
+}
+
+std::optional<ValueLine> quickValueLine(const QByteArray &begin, qint64 size, const Encoding &encoding)
+{
+    if (std::optional<DecodedValue> decoded =
+            begin.size() == size ? quickDecoding(begin, encoding) : std::nullopt)
+        return lineOfDecoded(std::move(*decoded), encoding, quickLineLimits());
+    if (size <= ValueLine::maxBytes || begin.isEmpty() ||
+        !(encoding.isAutomatic() || encoding.isBare("text") || encoding.isBare("json")))
+        return std::nullopt;
+    // The last character may have been cut.
+    const QByteArray start = utf8Prefix(begin, std::min(begin.size() - 1, ValueLine::maxBytes)).toByteArray();
+    if (!beginsAsPlainText(start))
+        return std::nullopt;
+    return ValueLine{.text = textLine(start) + u'…', .size = size};
+}
+
+QByteArray coveredSearchText(const QByteArray &value, const Encoding &encoding)
+{
+    const std::optional<Datum> secret = coveredSecret(value, encoding, lineLimits());
+    if (!secret)
+        return {};
+    return isMask(*secret) ? secret->bytes()
+                           : QByteArray(datumLine(*secret).toUtf8() + " · " + notationLine(*secret));
+}
+
+} // namespace etcdscope

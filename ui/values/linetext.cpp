@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/values/linetext.h"
+
+#include "ui/widgets/format.h"
+#include "ui/widgets/formatname.h"
+
+namespace etcdscope {
+
+QString LineText::value(const ValueLine &line)
+{
+    if (line.kind == ValueLine::Kind::Text)
+        return line.text;
+    const QString size = formatExactSize(line.size);
+    if (line.text.isEmpty())
+        return tr("binary, %1", "a size").arg(size);
+    return (line.kind == ValueLine::Kind::Misfit ? tr("not %1, %2") : tr("%1, %2", "format, size"))
+        .arg(formatName(line.text), size);
+}
+
+QString LineText::named(const ChangeLine &line, const QString &values)
+{
+    const QString text = line.field.isEmpty() ? values : QStringLiteral("%1: %2").arg(line.field, values);
+    return line.more > 0 ? tr("%1 and %2 more", "a changed field, the number of others")
+                               .arg(text, formatNumber(line.more))
+                         : text;
+}
+
+QString LineText::side(const ChangeLine &line, const std::optional<ValueLine> &one)
+{
+    return named(line, one ? value(*one) : QStringLiteral("–"));
+}
+
+QString LineText::change(const ChangeLine &line)
+{
+    if (!line.before || !line.after) {
+        const QString text = line.after ? after(line) : before(line);
+        return line.field.isEmpty() ? text
+                                    : (line.after ? QStringLiteral("+ ") : QStringLiteral("− ")) + text;
+    }
+    // The former value must leave room for the new one.
+    const auto shortened = [](const ValueLine &one, qsizetype length) -> QString {
+        const QString text =
+            one.kind == ValueLine::Kind::Text && one.text.isEmpty() ? tr("(empty)") : value(one);
+        if (one.kind != ValueLine::Kind::Text || text.size() <= length)
+            return text;
+        return text.first(text[length - 1].isHighSurrogate() ? length - 1 : length) + u'…';
+    };
+    return named(line,
+                 QStringLiteral("%1 → %2").arg(shortened(*line.before, 24), shortened(*line.after, 60)));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/changeline.h"
+#include "core/values/valueline.h"
+
+#include <QCoreApplication>
+#include <QString>
+
+#include <optional>
+
+namespace etcdscope {
+
+/// The words for a value or a change in a list.
+class LineText
+{
+    Q_DECLARE_TR_FUNCTIONS(LineText)
+
+public:
+    /// The line itself, or "PNG, 1,204 bytes".
+    [[nodiscard]] static QString value(const ValueLine &line);
+    /// "port: 8080 → 8081 and 2 more"; "+ port: 8081" for a new field. The one side, if there is no other.
+    [[nodiscard]] static QString change(const ChangeLine &line);
+    /// For a list with a column for each side: "port: 8080 and 2 more". "–" stands for what is not there.
+    [[nodiscard]] static QString before(const ChangeLine &line) { return side(line, line.before); }
+    [[nodiscard]] static QString after(const ChangeLine &line) { return side(line, line.after); }
+
+private:
+    [[nodiscard]] static QString side(const ChangeLine &line, const std::optional<ValueLine> &one);
+    [[nodiscard]] static QString named(const ChangeLine &line, const QString &values);
+};
+
+} // namespace etcdscope
