@@ -91,9 +91,8 @@ public:
         QStyleOptionViewItem option = given;
         initStyleOption(&option, index);
         const QPalette &palette = option.palette;
-        const QColor accent = palette.color(QPalette::Active, QPalette::Highlight);
         const QColor ground =
-            blended(palette.color(QPalette::Base), accent, option.state & QStyle::State_Selected ? 0.18 : 0);
+            palette.color(option.state & QStyle::State_Selected ? QPalette::Highlight : QPalette::Base);
         painter->save();
         painter->fillRect(option.rect, ground);
         QRect area = option.rect.adjusted(cellPadding, 0, -cellPadding, 0);
@@ -118,10 +117,6 @@ public:
         painter->setPen(isRemark ? readable(toneText(palette, Tone::Muted), ground)
                                  : palette.color(QPalette::Text));
         drawInOwnDirection(*painter, area, int(option.displayAlignment), text);
-        if (option.state & QStyle::State_HasFocus) {
-            painter->setPen(accent);
-            painter->drawRect(option.rect.adjusted(0, 0, -1, -1));
-        }
         painter->restore();
     }
 

@@ -174,6 +174,7 @@ QVariant EventModel::data(const QModelIndex &index, int role) const
     const bool isData = column == KeyColumn || column == ValueColumn;
     switch (role) {
     case Qt::DisplayRole:
+    case Qt::AccessibleTextRole:
         return cellText(*event, index);
     case Qt::ToolTipRole:
         return plainToolTip(column == TimeColumn

@@ -131,7 +131,7 @@ private slots:
                      ->indexOf("/many/2100")
                      .data(KeyTreeModel::MarkRole)
                      .toString(),
-                 u"+ comes back"_s);
+                 u"+ would be restored"_s);
         QVERIFY(w->says("restoreStage", "2 Key") && w->click("restoreAll") && w->click("restoreStage") &&
                 apply());
         QCOMPARE(ctl("get --prefix /many/"), ctl("get --prefix /many/ --rev=13"));

@@ -20,5 +20,6 @@ etcdscope_test_classes(
   textreader
   textsearch
   valuedetector
+  valuelines
   LABELS
   unit)

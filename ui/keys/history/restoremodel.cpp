@@ -117,7 +117,7 @@ QVariant RestoreModel::data(const QModelIndex &index, int role) const
     if (role == Qt::FontRole)
         return monospaceFont();
     if (index.column() != KeyColumn) {
-        if (role != Qt::DisplayRole && role != Qt::ToolTipRole)
+        if (role != Qt::DisplayRole && role != Qt::AccessibleTextRole && role != Qt::ToolTipRole)
             return {};
         const QString text = valueText(write, index.column() == ThenColumn);
         return role == Qt::ToolTipRole ? plainToolTip(text) : text;

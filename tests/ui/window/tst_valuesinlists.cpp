@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/models/keytreemodel.h"
+#include "core/preferences/preferences.h"
+#include "core/values/valuedecoder.h"
+#include "tests/support/kubernetessecrets.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/changesfixture.h"
+#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/leases/leasesworkspace.h"
+#include "ui/transfer/transferworkspace.h"
+#include "ui/watch/watchworkspace.h"
+
+#include <QAbstractItemView>
+#include <QApplication>
+#include <QByteArray>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QObject>
+#include <QPlainTextEdit>
+#include <QString>
+#include <QTest>
+
+using namespace etcdscope;
+using namespace etcdscope::testing;
+using namespace Qt::StringLiterals;
+
+/// Every list shows values decoded, and covers the data of Secrets.
+class TestValuesInLists : public QObject, ChangesFixture
+{
+    Q_OBJECT
+
+private slots:
+    void init() { begin(); }
+    void cleanup() { end(); }
+
+    void theTreeDecodesWholeValuesInTheChosenFormat()
+    {
+        put("/a/large", packed(8080));
+        put("/a/number", QByteArray::fromHex("000000000000012c"));
+        put("/a/secret", protobufSecret("hunter2"));
+        open();
+        QVERIFY(goTo("/a/large"));
+        ETCDSCOPE_SOON(inTree("/a/large").startsWith(R"({"port":8080,)"));
+        QCOMPARE(inTree("/a/secret"), "Secret · password: ••••••••, user: ••••••••");
+        put("/a/large", packed(8081)); // the watch brings only its beginning
+        ETCDSCOPE_SOON(inTree("/a/large").startsWith(R"({"port":8081,)"));
+        keys().preferences().setRule({u"/a/n*"_s, {"oid"}});
+        ETCDSCOPE_SOON(inTree("/a/number") == "300");
+    }
+
+    void watchNamesTheFieldAndCoversSecrets()
+    {
+        put("/a/large", packed(8080));
+        put("/a/secret", protobufSecret("hunter2"));
+        open({watchWorkspace()});
+        QVERIFY(goTo("/a/") && w->trigger("keys.watch") && w->select("watchList", "watching"));
+        put("/a/large", packed(8081));
+        put("/a/secret", protobufSecret("hunter3"));
+        QVERIFY(w->select("eventTable", "port: 8080 → 8081 and 1 more"));
+        QVERIFY(w->select("eventTable", "data.password: •••••••• → ••••••••"));
+        verifyCovered("eventRows", "eventShowValues");
+        QVERIFY(w->select("eventTable", "/a/large") && w->select("eventTable", "/a/secret"));
+        ETCDSCOPE_SOON(textOf("eventRows").contains("+   password: ••••••••"));
+        QVERIFY(w->click("showValue"));
+        ETCDSCOPE_SOON(textOf("eventRows").contains("\n  password: ••••••••"));
+        QVERIFY(!isRevealed() && w->trigger("watch.copy"));
+        ETCDSCOPE_SOON(
+            QGuiApplication::clipboard()->text().toUtf8().contains(protobufSecret("hunter3").toBase64()));
+    }
+
+    void aSearchHitIsCovered()
+    {
+        put("/a/db", protobufSecret("hunter2"));
+        open();
+        QVERIFY(w->trigger("keys.filter"));
+        QTest::keyClicks(w->window.focusWidget(), u"hunt"_s);
+        QVERIFY(w->click("searchValues"));
+        ETCDSCOPE_SOON(w->row("valueResults", "/a/db").contains("password: ••••••••"));
+        QVERIFY(!isRevealed());
+    }
+
+    void aTableCoversCellsAndPreview()
+    {
+        put("/a/one", protobufSecret("hunter2"));
+        put("/a/two", protobufSecret("hunter3"));
+        open();
+        QVERIFY(goTo("/a/") && w->select("tableRows", "one|"));
+        verifyCovered("tableValue", "tableShowValues");
+        QVERIFY(w->select("tableRows", "two|"));
+        ETCDSCOPE_SOON(textOf("tableValue").contains("password: ••••••••"));
+        QVERIFY(!isRevealed());
+    }
+
+    void restoringShowsMasksAndWritesTheBytes()
+    {
+        put("/a/db", yamlSecret("hunter2"));
+        put("/a/db", yamlSecret("hunter3"));
+        open();
+        Workspace::lead(w->view->workspace("keys"),
+                        {.workspace = "keys", .item = "/a/", .revision = 2, .isFolder = true});
+        QVERIFY(w->select("restoreTable", "stringData.password: ••••••••"));
+        verifyCovered("pastRows", "pastShowValues");
+        QVERIFY(w->click("restoreStage") && w->select("stageList", "stringData.password: •••••••• →"));
+        verifyCovered("reviewRows", "reviewShowValues");
+        QVERIFY(apply());
+        QCOMPARE(entry("/a/db").value, yamlSecret("hunter2"));
+    }
+
+    void savingAndItsConflictAreCovered()
+    {
+        put("/a/db", yamlSecret("hunter2"));
+        open();
+        QVERIFY(goTo("/a/db") && w->trigger("keys.viewText") && w->type("valueText", yamlSecret("hunter3")) &&
+                w->trigger("keys.save"));
+        verifyCovered("diffRows", "saveShowValues");
+        relay->setPaused(true);
+        put("/a/db", yamlSecret("hunter4"));
+        QVERIFY(w->confirm("save"));
+        relay->setPaused(false);
+        ETCDSCOPE_SOON(w->part("conflictViewShowValues"));
+        QVERIFY(!isRevealed() && w->click("conflictViewShowValues"));
+        ETCDSCOPE_SOON(isRevealed());
+    }
+
+    void differencesNameTheField()
+    {
+        put("/a/db", cborSecret("hunter2"));
+        put("/b/db", cborSecret("hunter3"));
+        put("/a/large", packed(8080));
+        put("/b/large", packed(8081));
+        open({transferWorkspace()});
+        QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->type("rightPrefix", "/b/") &&
+                w->click("differencesStart"));
+        QVERIFY(w->select("differencesRows", "|port: 8080 and 1 more|port: 8081 and 1 more"));
+        QVERIFY(w->select("differencesRows", "|data.password: ••••••••|"));
+        verifyCovered("differencesValueRows", "differencesValueShowValues");
+    }
+
+    void theKeysOfALeaseAreDecoded()
+    {
+        const QByteArray lease = "--lease=" + ctl("lease grant 600").split(' ').value(1);
+        server->etcdctl({"put", "/a/db", lease}, protobufSecret("hunter2"));
+        server->etcdctl({"put", "/a/large", lease}, packed(8080));
+        open({leasesWorkspace()});
+        QVERIFY(w->trigger("view.leases") && w->select("leasesList", "/a/"));
+        QVERIFY(w->select("leaseKeys", R"({"port":8080,)") && w->select("leaseKeys", "password: ••••••••"));
+        QVERIFY(!isRevealed());
+    }
+
+private:
+    void put(const QByteArray &key, const QByteArray &value) const { server->etcdctl({"put", key}, value); }
+
+    /// Too large to be decoded at once, also when it is compressed.
+    static QByteArray packed(int port)
+    {
+        QByteArray filling;
+        for (int i = 0; i < 20'000; ++i)
+            filling += QByteArray::number(i * port);
+        return wrapValue({.encoding = {"json", {"gzip"}}},
+                         R"({"port":)" + QByteArray::number(port) + R"(,"filling":")" + filling + R"("})");
+    }
+
+    [[nodiscard]] QByteArray inTree(const QByteArray &key) const
+    {
+        KeyTreeModel &model = w->view->findChild<KeyTreeView *>()->keys();
+        return KeyTreeDelegate::cellText(model.indexOf(key).siblingAtColumn(KeyTreeModel::ValueColumn))
+            .toUtf8();
+    }
+
+    /// Whether a visible list or text has one of the passwords, in any role.
+    [[nodiscard]] bool isRevealed() const
+    {
+        QString shown;
+        for (const QPlainTextEdit *const text : w->window.findChildren<QPlainTextEdit *>())
+            shown += text->isVisible() ? text->toPlainText() : QString();
+        for (const QAbstractItemView *const list : w->window.findChildren<QAbstractItemView *>()) {
+            const QAbstractItemModel *const model = list->isVisible() ? list->model() : nullptr;
+            for (int i = 0; model != nullptr && i < model->rowCount() * model->columnCount(); ++i) {
+                for (const int role :
+                     {Qt::DisplayRole, Qt::EditRole, Qt::ToolTipRole, Qt::AccessibleTextRole})
+                    shown += model->index(i / model->columnCount(), i % model->columnCount())
+                                 .data(role)
+                                 .toString();
+            }
+        }
+        return revealsPassword(shown.toUtf8(), "hunter");
+    }
+
+    void verifyCovered(const char *view, const char *button) const
+    {
+        ETCDSCOPE_SOON(textOf(view).contains("  password: ••••••••"));
+        QVERIFY(!isRevealed() && w->click(button));
+        ETCDSCOPE_SOON(revealsPassword(textOf(view), "hunter"));
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestValuesInLists, QApplication)
+#include "tst_valuesinlists.moc"
