@@ -259,7 +259,9 @@ void KeyTreeModel::readDetails(KeyStore &store, Leases *leases, const Preference
         [this] { return m_visible.value_or(std::vector<VisibleRange>()); }, this);
     connect(m_details, &RowDetails::valuesArrived, this, &KeyTreeModel::tellKeysChanged);
     connect(m_details, &RowDetails::leaseChanged, this, &KeyTreeModel::tellLeaseChanged);
+    m_preferences = preferences;
     const auto useRules = [this](const FormatRules &rules) {
+        m_stagedLines = std::make_shared<QHash<QByteArray, QVariant>>();
         m_details->setLineMaker(
             [rules](const QByteArray &key, const QByteArray &begin, qint64 size, bool mustBeQuick) {
                 const Encoding encoding = rules.ruleOf(key).encoding;

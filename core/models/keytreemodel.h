@@ -4,10 +4,12 @@
 #include "core/keys/rowspan.h"
 
 #include <QAbstractItemModel>
+#include <QHash>
 
 #include <array>
 #include <functional>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <span>
 #include <unordered_map>
@@ -206,6 +208,8 @@ private:
     [[nodiscard]] std::optional<RowRef> findStaged(DirectoryId directory, QByteArrayView key) const;
     [[nodiscard]] QModelIndex indexOfStaged(QByteArrayView key, bool isDirectory);
     [[nodiscard]] QVariant stagedData(const QModelIndex &index, const StagedRow &row, int role) const;
+    /// Invalid while a worker decodes the value.
+    [[nodiscard]] QVariant stagedLine(const QByteArray &key) const;
     void setStagedRows(DirectoryId directory, const StagedRows &wanted);
     void forgetStagedIn(DirectoryId directory);
 
@@ -222,6 +226,10 @@ private:
     std::optional<quint64> m_stagedFor; ///< the KeyIndex::keySet() that m_stagedRows fit
     std::unordered_map<DirectoryId, StagedRows> m_stagedRows;
     std::unordered_map<DirectoryId, StagedDirectory> m_stagedDirectories;
+    const Preferences *m_preferences = nullptr;
+    /// The lines of the staged values that were shown. A worker writes only into the set that it was started
+    /// for.
+    std::shared_ptr<QHash<QByteArray, QVariant>> m_stagedLines;
     DirectoryId m_nextStagedDirectory = firstStagedDirectory;
     RowDetails *m_details = nullptr;
     std::array<QVariant, ColumnCount> m_headers;

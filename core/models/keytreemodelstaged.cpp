@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The rows of KeyTreeModel for keys that exist only in the stage.
+#include "core/base/background.h"
 #include "core/base/printable.h"
 #include "core/edit/stage/stage.h"
 #include "core/edit/stage/stagedchange.h"
@@ -9,13 +10,18 @@
 #include "core/keys/keytree.h"
 #include "core/keys/valuepreviews.h"
 #include "core/models/keytreemodel.h"
+#include "core/preferences/preferences.h"
+#include "core/values/encoding.h"
+#include "core/values/valueline.h"
 
 #include <QByteArray>
+#include <QHash>
 #include <QString>
 #include <QVariant>
 
 #include <algorithm>
 #include <map>
+#include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -72,6 +78,30 @@ QModelIndex KeyTreeModel::indexOfStaged(QByteArrayView key, bool isDirectory)
     return {};
 }
 
+QVariant KeyTreeModel::stagedLine(const QByteArray &key) const
+{
+    const SharedChange change = m_stage != nullptr && m_stagedLines ? m_stage->find(key) : nullptr;
+    if (!change || change->write.wanted != Write::Wanted::Value)
+        return {};
+    if (m_stagedLines->contains(key))
+        return m_stagedLines->value(key);
+    const QByteArray &value = change->write.value;
+    const Encoding encoding =
+        m_preferences != nullptr ? m_preferences->rules().ruleOf(key).encoding : Encoding();
+    if (const std::optional<ValueLine> line = quickValueLine(value, value.size(), encoding))
+        return *m_stagedLines->insert(key, QVariant::fromValue(*line));
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-const-cast): data() is const, and starts the work
+    auto *const self = const_cast<KeyTreeModel *>(this);
+    inBackground(
+        self, [value, encoding] { return valueLine(value, encoding); },
+        [self, key, lines = m_stagedLines](const ValueLine &line) {
+            lines->insert(key, QVariant::fromValue(line));
+            if (const QModelIndex row = self->indexOfStaged(key, false); row.isValid())
+                emit self->dataChanged(row, row.siblingAtColumn(ValueColumn), {Qt::DisplayRole, ValueRole});
+        });
+    return *m_stagedLines->insert(key, QVariant());
+}
+
 QVariant KeyTreeModel::stagedData(const QModelIndex &index, const StagedRow &row, int role) const
 {
     const auto value = [&](int fact) -> QVariant {
@@ -95,7 +125,7 @@ QVariant KeyTreeModel::stagedData(const QModelIndex &index, const StagedRow &row
         if (index.column() == NameColumn)
             return label();
         if (index.column() == ValueColumn)
-            return value(ValueRole);
+            return row.isDirectory ? QVariant() : stagedLine(row.key);
         return index.column() == SizeColumn ? value(SizeRole) : QVariant();
     case Qt::TextAlignmentRole:
         return headerData(index.column(), Qt::Horizontal, role);
@@ -120,6 +150,7 @@ QVariant KeyTreeModel::stagedData(const QModelIndex &index, const StagedRow &row
 
 void KeyTreeModel::readStage()
 {
+    m_stagedLines = std::make_shared<QHash<QByteArray, QVariant>>();
     m_newKeys.clear();
     for (const SharedChange &change : m_stage->changes()) {
         const Write &write = change->write;
