@@ -7,6 +7,7 @@
 #include "core/values/valueline.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -273,7 +274,10 @@ void KeyTreeModel::readDetails(KeyStore &store, Leases *leases, const Preference
     useRules(preferences ? preferences->rules() : FormatRules());
     if (preferences)
         connect(preferences, &Preferences::changed, this,
-                [preferences, useRules] { useRules(preferences->rules()); });
+                [preferences, useRules, used = preferences->rules()]() mutable {
+                    if (std::exchange(used, preferences->rules()) != preferences->rules())
+                        useRules(used);
+                });
 }
 
 void KeyTreeModel::tellKeysChanged(const QByteArrayList &keys)
