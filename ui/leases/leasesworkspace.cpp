@@ -3,6 +3,7 @@
 
 #include "core/base/chained.h"
 #include "core/base/printable.h"
+#include "core/preferences/preferences.h"
 #include "core/session/session.h"
 #include "core/store/lockrecipe.h"
 #include "ui/leases/grantsheet.h"
@@ -342,7 +343,8 @@ void LeasesWorkspace::setLease(const QByteArray &key, LeaseChoice choice)
 void LeasesWorkspace::askToPutBack()
 {
     auto *const sheet = new PutBackSheet(target(), restorable(m_page->contents()),
-                                         m_board.find(currentId())->clock.granted() / 1'000);
+                                         m_board.find(currentId())->clock.granted() / 1'000,
+                                         m_link.keys().preferences().rules());
     connect(sheet, &PutBackSheet::accepted, this, [this](const std::vector<Write> &writes) {
         sheets().closeSheet();
         write(writes, tr("Created %1 again.").arg(keysText(qint64(writes.size()))));

@@ -18,7 +18,8 @@
 
 namespace etcdscope {
 
-PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &contents, qint64 seconds)
+PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &contents, qint64 seconds,
+                           const FormatRules &rules)
     : Sheet(target, QStringLiteral("putBack"), Kind::Form)
     , m_keys(new LeaseKeyTable(QStringLiteral("putBackKeys"), this))
     , m_timeToLive(new TimeToLiveField(true, this))
@@ -26,6 +27,7 @@ PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &contents, q
     title().setText(
         tr("Create %1 again in %2?").arg(keysText(qint64(contents.entries.size())), target.text()));
     confirmButton().setText(tr("Create Again"));
+    m_keys->setFormats(rules);
     m_keys->setContents(contents);
     m_timeToLive->setObjectName(QStringLiteral("putBackTimeToLive"));
     m_timeToLive->setSeconds(seconds > 0 ? std::optional(seconds) : std::nullopt);

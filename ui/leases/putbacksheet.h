@@ -8,6 +8,7 @@
 
 namespace etcdscope {
 
+class FormatRules;
 class LeaseKeyTable;
 class TimeToLiveField;
 
@@ -19,7 +20,8 @@ class PutBackSheet final : public Sheet
 
 public:
     /// `contents` has at least one entry. `seconds` is the suggested time to live; 0 = none.
-    PutBackSheet(WriteTarget &target, const LeaseContents &contents, qint64 seconds);
+    PutBackSheet(WriteTarget &target, const LeaseContents &contents, qint64 seconds,
+                 const FormatRules &rules);
 
 signals:
     void accepted(const std::vector<etcdscope::Write> &writes);
