@@ -64,8 +64,6 @@ std::optional<SavedWatch> SavedWatch::fromJson(const QJsonObject &object)
                      .isPaused = object.value(u"paused").toBool(),
                      .notifies = object.value(u"notifies").toBool()};
     watch.options.range = *range;
-    if (const qint64 since = object.value(u"since").toInteger(); since > 0)
-        watch.options.since = {since};
     watch.options.puts = object.value(u"puts").toBool(true);
     watch.options.deletes = object.value(u"deletes").toBool(true);
     watch.options.once = object.value(u"once").toBool();

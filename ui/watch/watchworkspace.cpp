@@ -258,7 +258,7 @@ QJsonObject WatchWorkspace::saveState() const
         watches += waiting.toJson();
     if (watches.isEmpty())
         return {};
-    return {{QStringLiteral("watches"), watches}, {QStringLiteral("interrupted"), true}};
+    return {{QStringLiteral("watches"), watches}};
 }
 
 void WatchWorkspace::restoreState(const QJsonObject &state)
@@ -268,7 +268,7 @@ void WatchWorkspace::restoreState(const QJsonObject &state)
         if (const std::optional<SavedWatch> saved = SavedWatch::fromJson(watch.toObject()))
             m_waiting += *saved;
     }
-    if (!m_waiting.isEmpty() && state.value(u"interrupted").toBool())
+    if (!m_waiting.isEmpty())
         m_sheets->message().showMessage(
             MessageBar::Severity::Information,
             tr("This tab was reopened at %1. Changes made while it was closed were not watched.")
