@@ -4,6 +4,7 @@
 #include "core/values/coding.h"
 #include "core/values/datum.h"
 #include "core/values/notation.h"
+#include "core/values/richcontent.h"
 #include "core/values/secret.h"
 #include "core/values/valuedecoder.h"
 #include "core/values/valuedetector.h"
@@ -163,7 +164,8 @@ ChangeLine changeWithin(const std::optional<QByteArray> &before, const std::opti
     const auto isText = [](const DecodedValue &value) {
         return decoderOf(value.encoding.format).isText &&
                value.layers.size() > value.encoding.wrappers.size() &&
-               detectValue(value.layers.last()).format != ValueFormat::Binary;
+               detectValue(value.layers.last()).format != ValueFormat::Binary &&
+               richSummary(value.layers.last()).isEmpty();
     };
     if (!isText(former) || !isText(present))
         return {.before = whole(before), .after = whole(after)};

@@ -80,8 +80,13 @@ QString richSummary(QByteArrayView bytes)
         const auto key = std::ranges::find_if(blocks, &PemBlock::isPrivateKey);
         return key == blocks.end() ? QString() : QStringLiteral("PEM %1").arg(printable(key->label));
     }
-    if (const std::optional<WebToken> token = WebToken::read(bytes); token && !token->subject.isEmpty())
-        return QStringLiteral("JWT %1").arg(token->subject);
+    if (const std::optional<WebToken> token = WebToken::read(bytes)) {
+        const QString line = QStringLiteral("JWT %1").arg(token->subject).trimmed();
+        // The time tells a renewed token from the one before.
+        return token->expires.isValid()
+                   ? QStringLiteral("%1, exp %2").arg(line, token->expires.toUTC().toString(Qt::ISODate))
+                   : line;
+    }
     return WebToken::beginsIn(bytes) ? QStringLiteral("JWT") : QString();
 }
 

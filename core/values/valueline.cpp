@@ -4,6 +4,7 @@
 #include "core/base/printable.h"
 #include "core/values/decodingerror.h"
 #include "core/values/notation.h"
+#include "core/values/richcontent.h"
 #include "core/values/secret.h"
 #include "core/values/textconversion.h"
 #include "core/values/valuedecoder.h"
@@ -71,7 +72,7 @@ bool beginsAsPlainText(const QByteArray &begin)
                             [&begin](const QByteArray &word) { return begin.contains(word); });
     const Detection detection = detectValue(begin);
     return !mayBeEncoded && !mayBeObject && detection.format != ValueFormat::Binary &&
-           detection.content == KnownContent::None;
+           detection.content == KnownContent::None && richSummary(begin).isEmpty();
 }
 
 ValueLine lineOfDecoded(DecodedValue value, const Encoding &chosen, const DecodingLimits &limits)
@@ -83,6 +84,8 @@ ValueLine lineOfDecoded(DecodedValue value, const Encoding &chosen, const Decodi
         return {};
     if (const std::optional<Datum> secret = coveredSecret(content, {}, limits))
         return {Text, datumLine(*secret), size};
+    if (const QString summary = chosen.isAutomatic() ? richSummary(content) : QString(); !summary.isEmpty())
+        return {Text, textLine(summary.toUtf8()), size};
     const Detection detection = detectValue(content);
     const bool isUnwrapped = value.layers.size() > value.encoding.wrappers.size();
     if (decoderOf(value.encoding.format).isText && isUnwrapped && detection.format != ValueFormat::Binary)

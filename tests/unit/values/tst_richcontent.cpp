@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/certificates.h"
+#include "core/values/changeline.h"
 #include "core/values/richcontent.h"
+#include "core/values/valueline.h"
 #include "core/values/webtoken.h"
 #include "tests/support/samplecredentials.h"
 #include "tests/support/testclass.h"
@@ -58,6 +60,8 @@ private slots:
 
         const QByteArray token = tokenWithClaims(R"({"sub":"alice"})");
         row("JWT", token, Token, u"JWT alice"_s);
+        row("JWT that expires", tokenWithClaims(R"({"exp":1609459200})"), Token,
+            u"JWT, exp 2021-01-01T00:00:00Z"_s);
         row("JWT from a header", "Bearer " + token + '\n', Token, u"JWT alice"_s);
         row("JWT with a line break in its subject", tokenWithClaims(R"({"sub":"a\nb"})"), Token,
             u"JWT a\\x0ab"_s);
@@ -71,6 +75,16 @@ private slots:
         QFETCH(const QByteArray, bytes);
         QTEST(int(richContentOf(bytes)), "content");
         QTEST(richSummary(bytes), "summary");
+    }
+
+    void listsShowTheSummary()
+    {
+        const QByteArray token = tokenWithClaims(R"({"sub":"alice"})");
+        for (const QByteArray &value : {expiredCertificate(), expiredCertificateAsDer(), token})
+            QCOMPARE(valueLine(value).text, richSummary(value));
+        QVERIFY(!quickValueLine("Bearer " + token, 1'000));
+        const ChangeLine change = changeLine(token, tokenWithClaims(R"({"sub":"bob"})"), {});
+        QCOMPARE(change.after.value_or(ValueLine()).text, u"JWT bob"_s);
     }
 
     /// The expected texts are those of `openssl x509 -text -fingerprint -sha256`.

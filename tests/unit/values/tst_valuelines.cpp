@@ -34,7 +34,7 @@ private slots:
         const QByteArray large = packed(R"({"a":")" + QByteArray(1'000'000, 'x') + R"("})");
         QVERIFY(!quickValueLine(large, large.size()));
         QCOMPARE(valueLine(large).text, QString(uR"({"a":")"_s + QString(250, u'x') + u'…'));
-        QVERIFY(valueLine("\x89PNG\r\n\x1a\n").kind == ValueLine::Kind::Binary);
+        QVERIFY(valueLine("\xfd\xfe\xff\x01").kind == ValueLine::Kind::Binary);
     }
 
     void theChosenFormatIsUsed()
