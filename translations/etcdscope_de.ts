@@ -36,10 +36,6 @@
         <translation>%1 und alle danach</translation>
     </message>
     <message>
-        <source>%1 until before %2</source>
-        <translation>%1 bis vor %2</translation>
-    </message>
-    <message>
         <source>; </source>
         <translation>; </translation>
     </message>
@@ -94,6 +90,10 @@
     <message>
         <source>%1 gains and loses no key.</source>
         <translation>%1 erhält und verliert keinen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>%1 up to %2 (excluded)</source>
+        <translation>%1 bis vor %2</translation>
     </message>
 </context>
 <context>
@@ -396,6 +396,10 @@
         <source>Rejected by the cluster:</source>
         <translation>Vom Cluster abgelehnt:</translation>
     </message>
+    <message>
+        <source>The rest was not written, as you chose. %1</source>
+        <translation>Der Rest wurde wie gewünscht nicht geschrieben. %1</translation>
+    </message>
 </context>
 <context>
     <name>ChangeText</name>
@@ -408,20 +412,8 @@
         <translation>Transaktion gesendet</translation>
     </message>
     <message>
-        <source>Took back: %1</source>
-        <translation>Zurückgenommen: %1</translation>
-    </message>
-    <message>
-        <source>Did again: %1</source>
-        <translation>Wiederholt: %1</translation>
-    </message>
-    <message>
         <source>%1 in %2</source>
         <translation>%1 in %2</translation>
-    </message>
-    <message>
-        <source>Took back a change of %1</source>
-        <translation>Änderung zurückgenommen: %1</translation>
     </message>
     <message>
         <source>Revoked the lease of %1</source>
@@ -462,18 +454,6 @@
     <message>
         <source>no answer came</source>
         <translation>keine Antwort</translation>
-    </message>
-    <message>
-        <source>taken back at %1</source>
-        <translation>zurückgenommen bei %1</translation>
-    </message>
-    <message>
-        <source>taken back</source>
-        <translation>zurückgenommen</translation>
-    </message>
-    <message>
-        <source>partly taken back</source>
-        <translation>teils zurückgenommen</translation>
     </message>
     <message>
         <source>%1 cannot be undone</source>
@@ -547,10 +527,6 @@
         <translation>Dieser Schlüssel existiert nicht mehr.</translation>
     </message>
     <message>
-        <source>The new name exists, since %1. A renaming never overwrites a key.</source>
-        <translation>Der neue Name existiert seit %1. Umbenennen überschreibt nie einen Schlüssel.</translation>
-    </message>
-    <message>
         <source>This key exists now. It was written at %1.</source>
         <translation>Dieser Schlüssel existiert jetzt. Er wurde bei %1 geschrieben.</translation>
     </message>
@@ -565,10 +541,6 @@
     <message>
         <source>A lease has ended.</source>
         <translation>Eine Lease ist beendet.</translation>
-    </message>
-    <message>
-        <source>Others write the same values too often. Try again.</source>
-        <translation>Andere schreiben dieselben Werte zu oft. Versuchen Sie es erneut.</translation>
     </message>
     <message>
         <source>%1 has changed meanwhile.</source>
@@ -607,20 +579,9 @@
         <source>The transaction is too large for this server. %1</source>
         <translation>Die Transaktion ist zu groß für diesen Server. %1</translation>
     </message>
-    <message numerus="yes">
-        <source>No answer came. Outcome not known: %Ln change(s). Their keys are read as soon as the cluster answers. Applying again is safe.</source>
-        <translation>
-            <numerusform>Keine Antwort. Ergebnis unbekannt: %Ln Änderung. Die Schlüssel werden gelesen, sobald der Cluster antwortet. Erneutes Anwenden ist sicher.</numerusform>
-            <numerusform>Keine Antwort. Ergebnis unbekannt: %Ln Änderungen. Die Schlüssel werden gelesen, sobald der Cluster antwortet. Erneutes Anwenden ist sicher.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Stopped. %1</source>
         <translation>Gestoppt. %1</translation>
-    </message>
-    <message>
-        <source>Broke a lock: deleted %1</source>
-        <translation>Sperre aufgebrochen: %1 gelöscht</translation>
     </message>
     <message>
         <source>interrupted; reading what was written</source>
@@ -644,6 +605,57 @@
     <message>
         <source>edited, %1</source>
         <translation>geändert, %1</translation>
+    </message>
+    <message>
+        <source>Undid the deletion of %1</source>
+        <translation>Löschen rückgängig gemacht: %1</translation>
+    </message>
+    <message>
+        <source>Undid the creation of %1</source>
+        <translation>Anlegen rückgängig gemacht: %1</translation>
+    </message>
+    <message>
+        <source>Undid the renaming of %1</source>
+        <translation>Umbenennen rückgängig gemacht: %1</translation>
+    </message>
+    <message>
+        <source>Undid the change to %1</source>
+        <translation>Änderung rückgängig gemacht: %1</translation>
+    </message>
+    <message>
+        <source>Broke a lock by deleting %1</source>
+        <translation>Sperre aufgebrochen, gelöscht: %1</translation>
+    </message>
+    <message>
+        <source>undone at %1</source>
+        <translation>rückgängig gemacht bei %1</translation>
+    </message>
+    <message>
+        <source>undone</source>
+        <translation>rückgängig gemacht</translation>
+    </message>
+    <message>
+        <source>partly undone</source>
+        <translation>teilweise rückgängig gemacht</translation>
+    </message>
+    <message>
+        <source>A key with the new name was written at %1. Renaming never overwrites a key.</source>
+        <translation>Ein Schlüssel mit dem neuen Namen wurde bei %1 geschrieben. Umbenennen überschreibt nie einen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Others keep writing these keys. Try again.</source>
+        <translation>Andere schreiben diese Schlüssel ständig. Versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Not written, as you chose. Everything stays staged.</source>
+        <translation>Wie gewünscht nicht geschrieben. Alles bleibt vorgemerkt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>No answer came, so the outcome of %Ln change(s) is not known. It is checked as soon as the cluster answers. Applying again is safe.</source>
+        <translation>
+            <numerusform>Es kam keine Antwort, daher ist das Ergebnis von %Ln Änderung unbekannt. Es wird geprüft, sobald der Cluster antwortet. Erneutes Anwenden ist sicher.</numerusform>
+            <numerusform>Es kam keine Antwort, daher ist das Ergebnis von %Ln Änderungen unbekannt. Es wird geprüft, sobald der Cluster antwortet. Erneutes Anwenden ist sicher.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -827,10 +839,6 @@
         <translation>--%1 braucht --measure.</translation>
     </message>
     <message>
-        <source>Unexpected argument: %1</source>
-        <translation>Unerwartetes Argument: %1</translation>
-    </message>
-    <message>
         <source>Only one link can be opened.</source>
         <translation>Es lässt sich nur ein Link öffnen.</translation>
     </message>
@@ -854,6 +862,22 @@ Try &apos;%1 --help&apos;.
         <translation>%1: %2
 Hilfe: &apos;%1 --help&apos;
 </translation>
+    </message>
+    <message>
+        <source>Neither a link nor a file that exists: %1</source>
+        <translation>Weder ein Link noch eine vorhandene Datei: %1</translation>
+    </message>
+    <message>
+        <source>Only one file can be opened.</source>
+        <translation>Es kann nur eine Datei geöffnet werden.</translation>
+    </message>
+    <message>
+        <source>A file cannot be used together with --%1.</source>
+        <translation>Eine Datei kann nicht zusammen mit --%1 verwendet werden.</translation>
+    </message>
+    <message>
+        <source>A snapshot, a data directory, an export, a recording or a file of connections.</source>
+        <translation>Ein Snapshot, ein Datenverzeichnis, ein Export, eine Aufzeichnung oder eine Datei mit Verbindungen.</translation>
     </message>
 </context>
 <context>
@@ -1153,6 +1177,173 @@ Hilfe: &apos;%1 --help&apos;
     </message>
 </context>
 <context>
+    <name>CredentialText</name>
+    <message numerus="yes">
+        <source>%Ln day(s)</source>
+        <comment>after “in” or before “ago”</comment>
+        <translation>
+            <numerusform>%Ln Tag</numerusform>
+            <numerusform>%Ln Tagen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>expired %1 ago</source>
+        <translation>vor %1 abgelaufen</translation>
+    </message>
+    <message>
+        <source>begins in %1</source>
+        <translation>beginnt in %1</translation>
+    </message>
+    <message>
+        <source>expires in %1</source>
+        <translation>läuft in %1 ab</translation>
+    </message>
+    <message>
+        <source>Validity</source>
+        <translation>Gültigkeit</translation>
+    </message>
+    <message>
+        <source>Valid from</source>
+        <translation>Gültig ab</translation>
+    </message>
+    <message>
+        <source>Valid until</source>
+        <translation>Gültig bis</translation>
+    </message>
+    <message>
+        <source>of an unknown type</source>
+        <translation>unbekannter Typ</translation>
+    </message>
+    <message>
+        <source>%1, %2 bits</source>
+        <translation>%1, %2 Bit</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Inhaber</translation>
+    </message>
+    <message>
+        <source>Issuer</source>
+        <translation>Aussteller</translation>
+    </message>
+    <message>
+        <source>Alt. names</source>
+        <translation>Alt. Namen</translation>
+    </message>
+    <message>
+        <source>Used for</source>
+        <translation>Verwendung</translation>
+    </message>
+    <message>
+        <source>signing certificates (CA)</source>
+        <translation>Zertifikate signieren (CA)</translation>
+    </message>
+    <message>
+        <source>TLS servers</source>
+        <translation>TLS-Server</translation>
+    </message>
+    <message>
+        <source>TLS clients</source>
+        <translation>TLS-Clients</translation>
+    </message>
+    <message>
+        <source>Public key</source>
+        <translation>Public Key</translation>
+    </message>
+    <message>
+        <source>Serial number</source>
+        <translation>Seriennummer</translation>
+    </message>
+    <message>
+        <source>SHA-256</source>
+        <translation>SHA-256</translation>
+    </message>
+    <message>
+        <source>Private key</source>
+        <translation>Privater Schlüssel</translation>
+    </message>
+    <message>
+        <source>Other content</source>
+        <translation>Anderer Inhalt</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Typ</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>not shown in this view</source>
+        <translation>in dieser Ansicht nicht gezeigt</translation>
+    </message>
+    <message>
+        <source>Certificate %1 of %2</source>
+        <translation>Zertifikat %1 von %2</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>Zertifikat</translation>
+    </message>
+    <message>
+        <source>damaged or incomplete</source>
+        <translation>beschädigt oder unvollständig</translation>
+    </message>
+    <message>
+        <source>Certificate %1 cannot be read.</source>
+        <translation>Zertifikat %1 ist nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>The certificate cannot be read.</source>
+        <translation>Das Zertifikat ist nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>Certificate %1 has expired.</source>
+        <translation>Zertifikat %1 ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>The certificate has expired.</source>
+        <translation>Das Zertifikat ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Certificate %1 is not valid yet.</source>
+        <translation>Zertifikat %1 ist noch nicht gültig.</translation>
+    </message>
+    <message>
+        <source>The certificate is not valid yet.</source>
+        <translation>Das Zertifikat ist noch nicht gültig.</translation>
+    </message>
+    <message>
+        <source>Issued</source>
+        <translation>Ausgestellt</translation>
+    </message>
+    <message>
+        <source>Header</source>
+        <translation>Header</translation>
+    </message>
+    <message>
+        <source>Claims</source>
+        <translation>Claims</translation>
+    </message>
+    <message>
+        <source>The signature is not checked. Anybody could have written these claims.</source>
+        <translation>Die Signatur wird nicht geprüft. Diese Claims könnte jeder geschrieben haben.</translation>
+    </message>
+    <message>
+        <source>This token has no signature. Anybody could have written these claims.</source>
+        <translation>Dieses Token hat keine Signatur. Diese Claims könnte jeder geschrieben haben.</translation>
+    </message>
+    <message>
+        <source>The token has expired.</source>
+        <translation>Das Token ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>The token is not valid yet.</source>
+        <translation>Das Token ist noch nicht gültig.</translation>
+    </message>
+</context>
+<context>
     <name>DecodingText</name>
     <message>
         <source>unexpected end</source>
@@ -1379,10 +1570,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Der Name im Objekt weicht vom Schlüssel ab. Der API-Server meldet das Original als gelöscht, und Controller entfernen, was dazugehört.</translation>
     </message>
     <message>
-        <source>The API server announces the object as deleted, without waiting for finalizers. Controllers remove what belongs to it, and Undo does not bring that back.</source>
-        <translation>Der API-Server meldet das Objekt als gelöscht, ohne auf Finalizer zu warten. Controller entfernen, was dazugehört, und „Rückgängig“ holt das nicht zurück.</translation>
-    </message>
-    <message>
         <source>etcd deletes the object when its time is up, without waiting for finalizers, unless the API server writes it again before.</source>
         <translation>etcd löscht das Objekt nach Ablauf seiner Zeit, ohne auf Finalizer zu warten, sofern der API-Server es nicht vorher neu schreibt.</translation>
     </message>
@@ -1421,6 +1608,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Not all keys were examined, so there may be more. Your answer holds for them too, but a copy or an import asks again if it finds worse.</source>
         <translation>Nicht alle Schlüssel wurden geprüft, es können also mehr sein. Ihre Antwort gilt auch für sie; beim Kopieren und Importieren wird aber erneut gefragt, wenn sich Schlimmeres findet.</translation>
+    </message>
+    <message>
+        <source>The API server announces the object as deleted, without waiting for finalizers. Controllers remove what belongs to it, and Undo does not create that again.</source>
+        <translation>Der API-Server meldet das Objekt als gelöscht, ohne auf Finalizer zu warten. Controller entfernen, was dazugehört, und „Rückgängig“ legt das nicht wieder an.</translation>
     </message>
 </context>
 <context>
@@ -1740,10 +1931,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>„NOSPACE beheben…“ im Arbeitsbereich Cluster schafft Platz und hebt den Alarm auf.</translation>
     </message>
     <message>
-        <source>You cancelled the write to Kubernetes objects.</source>
-        <translation>Sie haben das Schreiben der Kubernetes-Objekte abgebrochen.</translation>
-    </message>
-    <message>
         <source>The alarm CORRUPT is raised: the cluster refuses all writes.</source>
         <translation>Der Alarm CORRUPT ist ausgelöst: Der Cluster lehnt alle Schreibvorgänge ab.</translation>
     </message>
@@ -1754,6 +1941,14 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>The member was reached, but could not finish. Check that a majority of the members is running and not overloaded.</source>
         <translation>Der Member wurde erreicht, wurde aber nicht fertig. Prüfen Sie, ob die Mehrheit der Member läuft und nicht überlastet ist.</translation>
+    </message>
+    <message>
+        <source>Not written, as you chose.</source>
+        <translation>Wie gewünscht nicht geschrieben.</translation>
+    </message>
+    <message>
+        <source>Nothing was written. %1</source>
+        <translation>Nichts wurde geschrieben. %1</translation>
     </message>
 </context>
 <context>
@@ -1825,10 +2020,6 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>One more failure loses the quorum.</source>
         <translation>Ein weiterer Ausfall kostet das Quorum.</translation>
-    </message>
-    <message>
-        <source>%1 Bring the missing members back before any other work.</source>
-        <translation>%1 Holen Sie vor allen anderen Arbeiten die fehlenden Member zurück.</translation>
     </message>
     <message>
         <source>The members have different data.</source>
@@ -1929,10 +2120,6 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>%1 holds %2 that it does not use.</source>
         <translation>%1 belegt ungenutzt %2.</translation>
-    </message>
-    <message>
-        <source>Defragmenting gives the space back. The member does not answer meanwhile.</source>
-        <translation>Defragmentieren gibt den Platz frei. Der Member antwortet währenddessen nicht.</translation>
     </message>
     <message>
         <source>The database of %1 fills %2 of its quota.</source>
@@ -2039,10 +2226,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>%1 verlangt eine Anmeldung.</translation>
     </message>
     <message>
-        <source>Yours was not sent to %1, because only the cluster has named this address.</source>
-        <translation>Ihre wurde nicht an %1 gesendet, da nur der Cluster diese Adresse genannt hat.</translation>
-    </message>
-    <message>
         <source>%1 does not tell this user its status.</source>
         <translation>%1 nennt diesem Benutzer seinen Status nicht.</translation>
     </message>
@@ -2087,16 +2270,8 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Der Cluster arbeitet mit einer älteren Version als seine Member.</translation>
     </message>
     <message>
-        <source>That is so while a downgrade is enabled, and for some seconds after it was cancelled or after an upgrade.</source>
-        <translation>Das ist so, solange ein Downgrade aktiviert ist, und einige Sekunden nach seinem Abbruch oder nach einem Upgrade.</translation>
-    </message>
-    <message>
         <source>A downgrade to %1 is enabled.</source>
         <translation>Ein Downgrade auf %1 ist aktiviert.</translation>
-    </message>
-    <message>
-        <source>Once their storage has that version, replace the members with etcd %1, one at a time. Or cancel the downgrade.</source>
-        <translation>Sobald ihr Speicher diese Version hat, ersetzen Sie die Member nacheinander durch etcd %1. Oder brechen Sie das Downgrade ab.</translation>
     </message>
     <message>
         <source>They are %1. Finish the upgrade or the downgrade, one member at a time.</source>
@@ -2137,6 +2312,26 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>“End NOSPACE…” does both, but also discards all older revisions.</source>
         <translation>„NOSPACE beheben…“ erledigt beides, verwirft aber auch alle älteren Revisionen.</translation>
+    </message>
+    <message>
+        <source>%1 Start the missing members before any other work.</source>
+        <translation>%1 Starten Sie zuerst die fehlenden Member.</translation>
+    </message>
+    <message>
+        <source>That is so while a downgrade is enabled, and for some seconds after it was disabled or after an upgrade.</source>
+        <translation>Das ist so, solange ein Downgrade aktiviert ist, und einige Sekunden nach dem Deaktivieren oder nach einem Upgrade.</translation>
+    </message>
+    <message>
+        <source>Once their storage has that version, replace the members with etcd %1, one at a time. Or disable the downgrade.</source>
+        <translation>Sobald ihr Speicher diese Version hat, ersetzen Sie die Member einzeln durch etcd %1. Oder deaktivieren Sie das Downgrade.</translation>
+    </message>
+    <message>
+        <source>Defragmenting frees the space. The member does not answer meanwhile.</source>
+        <translation>Defragmentieren gibt den Platz frei. Der Member antwortet währenddessen nicht.</translation>
+    </message>
+    <message>
+        <source>Yours was not sent to %1, because that address is not part of this connection.</source>
+        <translation>Ihre wurde nicht an %1 gesendet, weil diese Adresse nicht zur Verbindung gehört.</translation>
     </message>
 </context>
 <context>
@@ -2477,10 +2672,6 @@ Lease %2, dezimal %3</translation>
         <translation>alle %1</translation>
     </message>
     <message>
-        <source>nobody seen</source>
-        <translation>nicht erkennbar</translation>
-    </message>
-    <message>
         <source>not renewed for %1</source>
         <translation>seit %1 nicht erneuert</translation>
     </message>
@@ -2546,8 +2737,12 @@ Lease %2, dezimal %3</translation>
         <translation>%1 %2</translation>
     </message>
     <message>
-        <source>ended, not known when</source>
-        <translation>beendet, Zeitpunkt unbekannt</translation>
+        <source>ended at an unknown time</source>
+        <translation>beendet, Zeit unbekannt</translation>
+    </message>
+    <message>
+        <source>nobody so far</source>
+        <translation>bisher niemand</translation>
     </message>
 </context>
 <context>
@@ -2555,6 +2750,32 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>[… %1 …]</source>
         <translation>[… %1 …]</translation>
+    </message>
+</context>
+<context>
+    <name>LineText</name>
+    <message>
+        <source>binary, %1</source>
+        <comment>a size</comment>
+        <translation>binär, %1</translation>
+    </message>
+    <message>
+        <source>not %1, %2</source>
+        <translation>kein %1, %2</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>format, size</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <comment>a changed field, the number of others</comment>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>(leer)</translation>
     </message>
 </context>
 <context>
@@ -2640,10 +2861,6 @@ Lease %2, dezimal %3</translation>
         <translation>nicht gelistet</translation>
     </message>
     <message>
-        <source>In this recipe, waiting clients leave no key.</source>
-        <translation>Bei diesem Verfahren hinterlassen wartende Clients keinen Schlüssel.</translation>
-    </message>
-    <message>
         <source>nobody</source>
         <translation>niemand</translation>
     </message>
@@ -2678,22 +2895,6 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>has stopped renewing</source>
         <translation>erneuert nicht mehr</translation>
-    </message>
-    <message>
-        <source>not of this lock, but blocks it</source>
-        <translation>gehört nicht zur Sperre, blockiert sie aber</translation>
-    </message>
-    <message>
-        <source>waits since %1</source>
-        <translation>wartet seit %1</translation>
-    </message>
-    <message>
-        <source>leads since %1</source>
-        <translation>Leader seit %1</translation>
-    </message>
-    <message>
-        <source>holds it since %1</source>
-        <translation>hält sie seit %1</translation>
     </message>
     <message>
         <source>not known</source>
@@ -2785,13 +2986,6 @@ Lease %2, dezimal %3</translation>
         <source>This window&apos;s candidate is joining…</source>
         <translation>Der Kandidat dieses Fensters tritt an…</translation>
     </message>
-    <message numerus="yes">
-        <source>This window is waiting, %n ahead.</source>
-        <translation>
-            <numerusform>Dieses Fenster wartet, %n davor.</numerusform>
-            <numerusform>Dieses Fenster wartet, %n davor.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>This window is releasing the lock…</source>
         <translation>Dieses Fenster gibt die Sperre frei…</translation>
@@ -2858,6 +3052,41 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>Resigned from “%1”.</source>
         <translation>Von „%1“ zurückgetreten.</translation>
+    </message>
+    <message>
+        <source>v3 · leader key on a lease</source>
+        <translation>v3 · Leader-Schlüssel mit Lease</translation>
+    </message>
+    <message>
+        <source>v2 · leader key with a TTL</source>
+        <translation>v2 · Leader-Schlüssel mit TTL</translation>
+    </message>
+    <message>
+        <source>Clients that wait for it leave no key, so they cannot be listed.</source>
+        <translation>Wartende Clients hinterlassen keinen Schlüssel und lassen sich daher nicht auflisten.</translation>
+    </message>
+    <message>
+        <source>blocks the lock, but is not its client</source>
+        <translation>blockiert, ist aber kein Client</translation>
+    </message>
+    <message>
+        <source>waiting since %1</source>
+        <translation>wartet seit %1</translation>
+    </message>
+    <message>
+        <source>leader since %1</source>
+        <translation>Leader seit %1</translation>
+    </message>
+    <message>
+        <source>holder since %1</source>
+        <translation>Inhaber seit %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>This window is waiting behind %n other(s).</source>
+        <translation>
+            <numerusform>Dieses Fenster wartet hinter %n anderen.</numerusform>
+            <numerusform>Dieses Fenster wartet hinter %n anderen.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3068,10 +3297,6 @@ Lease %2, dezimal %3</translation>
         </translation>
     </message>
     <message>
-        <source>%1 Unless more run, that is no quorum: nothing can be written.</source>
-        <translation>%1 Ohne weitere aktive Voter fehlt das Quorum: Nichts lässt sich schreiben.</translation>
-    </message>
-    <message>
         <source>%1 No member may fail.</source>
         <translation>%1 Kein Member darf ausfallen.</translation>
     </message>
@@ -3141,10 +3366,6 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>for %1</source>
         <translation>seit %1</translation>
-    </message>
-    <message>
-        <source>its peers miss it too</source>
-        <translation>fehlt auch seinen Peers</translation>
     </message>
     <message>
         <source>has no leader</source>
@@ -3282,6 +3503,14 @@ Lease %2, dezimal %3</translation>
         <source>, </source>
         <translation>, </translation>
     </message>
+    <message>
+        <source>%1 That is no quorum, so nothing can be written unless more run.</source>
+        <translation>%1 Das ist kein Quorum. Solange nicht mehr laufen, kann nichts geschrieben werden.</translation>
+    </message>
+    <message>
+        <source>nor by the other members</source>
+        <translation>auch nicht von Peers</translation>
+    </message>
 </context>
 <context>
     <name>Menus</name>
@@ -3298,12 +3527,20 @@ Lease %2, dezimal %3</translation>
         <translation>K&amp;opieren als</translation>
     </message>
     <message>
-        <source>Export, Import and Copy</source>
-        <translation>Export, Import und Kopie</translation>
-    </message>
-    <message>
         <source>Read-Only When &amp;Idle</source>
         <translation>Bei &amp;Inaktivität nur lesen</translation>
+    </message>
+    <message>
+        <source>History, &amp;Watch and Compare</source>
+        <translation>Verlauf, &amp;Watch und Vergleich</translation>
+    </message>
+    <message>
+        <source>&amp;Files and Transfer</source>
+        <translation>Dateien und Trans&amp;fer</translation>
+    </message>
+    <message>
+        <source>Folders and &amp;Loading</source>
+        <translation>O&amp;rdner und Laden</translation>
     </message>
 </context>
 <context>
@@ -3533,10 +3770,6 @@ Lease %2, dezimal %3</translation>
         <translation>Schreibtest: Lease anlegen und widerrufen</translation>
     </message>
     <message>
-        <source>Not begun</source>
-        <translation>Nicht begonnen</translation>
-    </message>
-    <message>
         <source>Checking health, %1</source>
         <translation>Prüft Zustand, %1</translation>
     </message>
@@ -3551,10 +3784,6 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>Done</source>
         <translation>Fertig</translation>
-    </message>
-    <message>
-        <source>Was gone already</source>
-        <translation>War schon weg</translation>
     </message>
     <message>
         <source>Quota not known</source>
@@ -3573,12 +3802,20 @@ Lease %2, dezimal %3</translation>
         <translation>%1 ist mit %2 % am vollsten</translation>
     </message>
     <message>
-        <source>%1 → %2, gave back %3</source>
-        <translation>%1 → %2, %3 freigegeben</translation>
-    </message>
-    <message>
         <source>file %1, in use %2</source>
         <translation>Datei %1, genutzt %2</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartend</translation>
+    </message>
+    <message>
+        <source>Already compacted</source>
+        <translation>Schon kompaktiert</translation>
+    </message>
+    <message>
+        <source>%1 → %2, freed %3</source>
+        <translation>%1 → %2, %3 frei</translation>
     </message>
 </context>
 <context>
@@ -3620,6 +3857,25 @@ Lease %2, dezimal %3</translation>
             <numerusform>%1 und %n weiterer</numerusform>
             <numerusform>%1 und %n weitere</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>RecentFile</name>
+    <message>
+        <source>Snapshot</source>
+        <translation>Snapshot</translation>
+    </message>
+    <message>
+        <source>Data directory</source>
+        <translation>Datenverzeichnis</translation>
+    </message>
+    <message>
+        <source>Export of keys</source>
+        <translation>Export von Schlüsseln</translation>
+    </message>
+    <message>
+        <source>Recording of a watch</source>
+        <translation>Aufzeichnung eines Watch</translation>
     </message>
 </context>
 <context>
@@ -3686,6 +3942,115 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>This user may not read %1. %2 Open the cluster with prefixes this user may read.</source>
         <translation>Dieser Benutzer darf %1 nicht lesen. %2 Öffnen Sie den Cluster mit Präfixen, die er lesen darf.</translation>
+    </message>
+</context>
+<context>
+    <name>RowStatus</name>
+    <message>
+        <source>last answered %1</source>
+        <comment>a time ago</comment>
+        <translation>letzte Antwort %1</translation>
+    </message>
+    <message>
+        <source>The members could not be listed</source>
+        <translation>Die Member ließen sich nicht auflisten</translation>
+    </message>
+    <message numerus="yes">
+        <source>Status from %1 of %n member(s)</source>
+        <translation>
+            <numerusform>Status von %1 von %n Member</numerusform>
+            <numerusform>Status von %1 der %n Member</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n member(s)</source>
+        <translation>
+            <numerusform>%n Member</numerusform>
+            <numerusform>%n Member</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>the size of a database, its quota</comment>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>All is well</source>
+        <translation>Alles in Ordnung</translation>
+    </message>
+    <message>
+        <source>All was well</source>
+        <translation>Alles war in Ordnung</translation>
+    </message>
+    <message>
+        <source>Only partly known</source>
+        <translation>Nur teilweise bekannt</translation>
+    </message>
+    <message>
+        <source>No answer</source>
+        <translation>Keine Antwort</translation>
+    </message>
+    <message>
+        <source>Cannot connect</source>
+        <translation>Verbinden nicht möglich</translation>
+    </message>
+    <message>
+        <source>Not known yet</source>
+        <translation>Noch unbekannt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln staged change(s)</source>
+        <translation>
+            <numerusform>%Ln vorgemerkte Änderung</numerusform>
+            <numerusform>%Ln vorgemerkte Änderungen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln edited key(s)</source>
+        <translation>
+            <numerusform>%Ln bearbeiteter Schlüssel</numerusform>
+            <numerusform>%Ln bearbeitete Schlüssel</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>just now</source>
+        <translation>gerade eben</translation>
+    </message>
+    <message>
+        <source>%1 min ago</source>
+        <translation>vor %1 Min.</translation>
+    </message>
+    <message>
+        <source>%1 h ago</source>
+        <translation>vor %1 Std.</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>gestern</translation>
+    </message>
+    <message>
+        <source>%1 days ago</source>
+        <translation>vor %1 Tagen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n need(s) attention</source>
+        <comment>connections</comment>
+        <translation>
+            <numerusform>%n mit Problem</numerusform>
+            <numerusform>%n mit Problemen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n did not answer</source>
+        <comment>connections</comment>
+        <translation>
+            <numerusform>%n ohne Antwort</numerusform>
+            <numerusform>%n ohne Antwort</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
     </message>
 </context>
 <context>
@@ -4129,12 +4494,12 @@ Lease %2, dezimal %3</translation>
         <translation>benachrichtigt</translation>
     </message>
     <message>
-        <source>%1 was not read to its end: %2. Resume tries to go on.</source>
-        <translation>%1 wurde nicht bis zum Ende gelesen: %2. „Fortsetzen“ versucht weiterzulesen.</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1 was not read to its end: %2. Click Resume to try again.</source>
+        <translation>%1 wurde nicht zu Ende gelesen: %2. „Fortsetzen“ versucht es erneut.</translation>
     </message>
 </context>
 <context>
@@ -4259,12 +4624,12 @@ Lease %2, dezimal %3</translation>
         <translation>läuft ab</translation>
     </message>
     <message>
-        <source>as %1 has it, may be stale</source>
-        <translation>Stand von %1, evtl. veraltet</translation>
+        <source>read from %1, may be stale</source>
+        <translation>von %1 gelesen, evtl. veraltet</translation>
     </message>
     <message>
-        <source>as one member has it, may be stale</source>
-        <translation>Stand eines Members, evtl. veraltet</translation>
+        <source>read from one member, may be stale</source>
+        <translation>von einem Mitglied gelesen, evtl. veraltet</translation>
     </message>
 </context>
 <context>
@@ -4396,6 +4761,137 @@ Lease %2, dezimal %3</translation>
     </message>
 </context>
 <context>
+    <name>Tour</name>
+    <message>
+        <source>Keys</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Open /config/payments/limits.json. Change a number and
+press Ctrl+S. Ctrl+H shows the older versions.</source>
+        <translation>Öffnen Sie /config/payments/limits.json. Ändern Sie eine
+Zahl und drücken Sie Strg+S. Strg+H zeigt ältere Versionen.</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>Watch</translation>
+    </message>
+    <message>
+        <source>A watch on /live/ is running. Select an event to see
+what has changed.</source>
+        <translation>Ein Watch auf /live/ läuft. Wählen Sie ein Ereignis,
+um die Änderung zu sehen.</translation>
+    </message>
+    <message>
+        <source>Leases</source>
+        <translation>Leases</translation>
+    </message>
+    <message>
+        <source>Revoke the lease of /service/shop-db/leader. Within
+seconds, the other database server takes over.</source>
+        <translation>Widerrufen Sie die Lease von /service/shop-db/leader.
+Nach Sekunden übernimmt der andere Datenbankserver.</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>Sperren</translation>
+    </message>
+    <message>
+        <source>Break the lock /locks/nightly-report. The next client
+in the queue gets it.</source>
+        <translation>Brechen Sie die Sperre /locks/nightly-report auf.
+Der nächste Wartende erhält sie.</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>One change is staged. Apply it, then undo it.</source>
+        <translation>Eine Änderung ist vorgemerkt. Wenden Sie sie an und
+machen Sie sie dann rückgängig.</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Click Cause Trouble at the top right. Stop the leader or
+fill the quota, then practise the recovery.</source>
+        <translation>Klicken Sie oben rechts auf „Störung auslösen“. Stoppen Sie
+den Leader oder füllen Sie die Quota. Üben Sie die Behebung.</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugriff</translation>
+    </message>
+    <message>
+        <source>Select alice, and see what she may do to /config/shop/.
+The password of every user is “%1”.</source>
+        <translation>Wählen Sie alice und prüfen Sie, was sie mit /config/shop/
+tun darf. Alle Benutzer haben das Passwort „%1“.</translation>
+    </message>
+    <message>
+        <source>Transfer</source>
+        <translation>Transfer</translation>
+    </message>
+    <message>
+        <source>Under Differences, compare /config/features/ with
+/staging/features/.</source>
+        <translation>Vergleichen Sie unter „Unterschiede“ /config/features/
+mit /staging/features/.</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Log</translation>
+    </message>
+    <message>
+        <source>Select one of your requests, and copy it as a command.</source>
+        <translation>Wählen Sie eine Ihrer Anfragen und kopieren Sie sie
+als Befehl.</translation>
+    </message>
+    <message>
+        <source>Welcome to the playground.
+
+This is a real etcd cluster on your computer. Break what
+you like: closing the tab deletes it.
+</source>
+        <translation>Willkommen auf der Spielwiese.
+
+Dies ist ein echter etcd-Cluster auf Ihrem Computer.
+Probieren Sie alles aus: Mit dem Tab wird er gelöscht.
+</translation>
+    </message>
+    <message>
+        <source>It has only one member, because this computer has too
+little free memory or disk space for three.
+</source>
+        <translation>Er hat nur einen Member, weil für drei zu wenig
+Arbeitsspeicher oder Plattenplatz frei ist.
+</translation>
+    </message>
+    <message>
+        <source>More to see in the keys of the tea shop Kettle &amp; Fox:
+  /config     many formats, a certificate and a JWT
+  /binary     an image, and other values that are not text
+  /services   select a folder to see it as a table
+  /metrics    a folder with 5,000 keys
+  /registry   Kubernetes objects, with a Secret
+  /odd        unusual names
+The first rows of the tree are a typed table and its index.
+</source>
+        <translation>Mehr zu sehen in den Schlüsseln des Teeladens Kettle &amp; Fox:
+  /config     viele Formate, ein Zertifikat und ein JWT
+  /binary     ein Bild und andere Werte, die kein Text sind
+  /services   ein gewählter Ordner erscheint als Tabelle
+  /metrics    ein Ordner mit 5.000 Schlüsseln
+  /registry   Kubernetes-Objekte, darunter ein Secret
+  /odd        ungewöhnliche Namen
+Oben im Baum stehen eine typisierte Tabelle und ihr Index.
+</translation>
+    </message>
+</context>
+<context>
     <name>TransferText</name>
     <message>
         <source>The source does not have this revision: it was compacted, or has not been reached yet. Start again with the keys as they are now.</source>
@@ -4408,10 +4904,6 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>The session was made read-only.</source>
         <translation>Die Sitzung wurde schreibgeschützt.</translation>
-    </message>
-    <message>
-        <source>The destination has failed. %1</source>
-        <translation>Fehler im Ziel. %1</translation>
     </message>
     <message>
         <source>The tab of the other connection was closed.</source>
@@ -4478,66 +4970,6 @@ Lease %2, dezimal %3</translation>
         <translation>Es gibt nichts zu schreiben.</translation>
     </message>
     <message>
-        <source>To create: %1. To overwrite: %2.</source>
-        <translation>Anzulegen: %1. Zu überschreiben: %2.</translation>
-    </message>
-    <message>
-        <source>With a new lease of the same time: %1.</source>
-        <translation>Mit neuer Lease gleicher Dauer: %1.</translation>
-    </message>
-    <message>
-        <source>With the same time to live: %1.</source>
-        <translation>Mit gleicher TTL: %1.</translation>
-    </message>
-    <message>
-        <source>Left out because their lease has ended: %1.</source>
-        <translation>Ausgelassen, da ihre Lease beendet ist: %1.</translation>
-    </message>
-    <message>
-        <source>Expiring in the source, but never here: %1.</source>
-        <translation>Laufen in der Quelle ab, hier aber nie: %1.</translation>
-    </message>
-    <message>
-        <source>Left out because they expire: %1.</source>
-        <translation>Ausgelassen, da sie ablaufen: %1.</translation>
-    </message>
-    <message>
-        <source>The source has no history, so Copy takes the values that the keys have then.</source>
-        <translation>Die Quelle hat keinen Verlauf, daher nimmt „Kopieren“ die Werte, die die Schlüssel dann haben.</translation>
-    </message>
-    <message>
-        <source>A conflicting key was written later than the source or an earlier preview was read.</source>
-        <translation>Ein Schlüssel mit Konflikt wurde geschrieben, nachdem die Quelle oder eine frühere Vorschau gelesen wurde.</translation>
-    </message>
-    <message>
-        <source>Empty directories that become keys: %1.</source>
-        <translation>Leere Verzeichnisse, die Schlüssel werden: %1.</translation>
-    </message>
-    <message>
-        <source>Empty directories left out: %1.</source>
-        <translation>Ausgelassene leere Verzeichnisse: %1.</translation>
-    </message>
-    <message>
-        <source>The file was exported with %1, but has %2. It was cut short or edited.</source>
-        <translation>Exportiert: %1, in der Datei aber: %2. Sie wurde abgeschnitten oder bearbeitet.</translation>
-    </message>
-    <message>
-        <source>Permanent now, but expiring after the copy: %1.</source>
-        <translation>Jetzt dauerhaft, nach der Kopie aber ablaufend: %1.</translation>
-    </message>
-    <message>
-        <source>Values with the character U+FFFD: %1. The v2 API sends it in place of bytes that are not UTF-8, and the original bytes cannot be read.</source>
-        <translation>Werte mit dem Zeichen U+FFFD: %1. Die v2-API sendet es statt Bytes, die kein UTF-8 sind; die ursprünglichen Bytes sind nicht lesbar.</translation>
-    </message>
-    <message>
-        <source>Left out because the destination cannot store their name or value: %1.</source>
-        <translation>Ausgelassen, da das Ziel ihren Namen oder Wert nicht speichern kann: %1.</translation>
-    </message>
-    <message>
-        <source>Only a part of this can be undone, because the journal holds %1.</source>
-        <translation>Nur ein Teil davon lässt sich rückgängig machen, da das Journal %1 fasst.</translation>
-    </message>
-    <message>
         <source>These hidden paths do not exist: %1.</source>
         <translation>Diese versteckten Pfade existieren nicht: %1.</translation>
     </message>
@@ -4546,64 +4978,242 @@ Lease %2, dezimal %3</translation>
         <translation>, </translation>
     </message>
     <message>
-        <source>keys of %1 under the same names</source>
-        <translation>Schlüssel von %1 unter denselben Namen</translation>
-    </message>
-    <message>
-        <source>“%1” of %2 to “%3”</source>
-        <translation>„%1“ von %2 nach „%3“</translation>
-    </message>
-    <message>
-        <source>Copied %1.</source>
-        <translation>Kopiert: %1.</translation>
-    </message>
-    <message>
-        <source>The copy of %1 is not finished.</source>
-        <translation>Die Kopie ist nicht fertig: %1.</translation>
-    </message>
-    <message>
-        <source>Written: %1.</source>
-        <translation>Geschrieben: %1.</translation>
-    </message>
-    <message>
-        <source>Written: at least %1.</source>
-        <translation>Geschrieben: mindestens %1.</translation>
-    </message>
-    <message>
-        <source>Sent without an answer: %1. Resuming finds out what became of them.</source>
-        <translation>Gesendet, ohne Antwort: %1. „Fortsetzen“ klärt, was daraus wurde.</translation>
-    </message>
-    <message>
-        <source>Sent without an answer: %1.</source>
-        <translation>Gesendet, ohne Antwort: %1.</translation>
-    </message>
-    <message>
-        <source>Left alone because somebody else wrote them after the preview: %1.</source>
-        <translation>Unberührt, da jemand anderes sie nach der Vorschau geschrieben hat: %1.</translation>
-    </message>
-    <message>
-        <source>Refused by the cluster: %1.</source>
-        <translation>Vom Cluster abgelehnt: %1.</translation>
-    </message>
-    <message>
         <source>The first was %1. %2</source>
         <translation>Der erste war %1. %2</translation>
-    </message>
-    <message>
-        <source>It can be resumed only until this tab is closed.</source>
-        <translation>Fortsetzen ist nur möglich, bis dieser Tab geschlossen wird.</translation>
     </message>
     <message>
         <source>The key %1 stands twice in the file, in lines %2 and %3. Remove one of them.</source>
         <translation>Der Schlüssel %1 steht zweimal in der Datei, in den Zeilen %2 und %3. Entfernen Sie eine davon.</translation>
     </message>
     <message>
-        <source>Expiring now, but permanent after the copy: %1.</source>
-        <translation>Jetzt mit Ablauf, nach dem Kopieren dauerhaft: %1.</translation>
-    </message>
-    <message>
         <source>The v2 API does not list names that begin with “_”. Such keys are left out, unless you enter them under Hidden paths.</source>
         <translation>Die v2-API listet keine Namen auf, die mit „_“ beginnen. Solche Schlüssel werden ausgelassen, wenn Sie sie nicht unter „Versteckte Pfade“ eintragen.</translation>
+    </message>
+    <message>
+        <source>The rest was not written, as you chose.</source>
+        <translation>Der Rest wurde wie gewünscht nicht geschrieben.</translation>
+    </message>
+    <message>
+        <source>The destination could not be read or written. %1</source>
+        <translation>Das Ziel ließ sich nicht lesen oder schreiben. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be created.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wird angelegt.</numerusform>
+            <numerusform>%Ln Schlüssel werden angelegt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be overwritten.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wird überschrieben.</numerusform>
+            <numerusform>%Ln Schlüssel werden überschrieben.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will get a new lease with the same TTL.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel bekommt eine neue Lease mit gleicher TTL.</numerusform>
+            <numerusform>%Ln Schlüssel bekommen eine neue Lease mit gleicher TTL.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will get the same TTL.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel bekommt die gleiche TTL.</numerusform>
+            <numerusform>%Ln Schlüssel bekommen die gleiche TTL.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) whose lease has ended will be skipped.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel mit beendeter Lease wird übersprungen.</numerusform>
+            <numerusform>%Ln Schlüssel mit beendeter Lease werden übersprungen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expiring key(s) will be copied without a TTL.</source>
+        <translation>
+            <numerusform>%Ln ablaufender Schlüssel wird ohne TTL kopiert.</numerusform>
+            <numerusform>%Ln ablaufende Schlüssel werden ohne TTL kopiert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expiring key(s) will be skipped.</source>
+        <translation>
+            <numerusform>%Ln ablaufender Schlüssel wird übersprungen.</numerusform>
+            <numerusform>%Ln ablaufende Schlüssel werden übersprungen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The source has no history, so values that change after the preview are copied as they are then.</source>
+        <translation>Die Quelle hat keinen Verlauf. Werte, die sich nach der Vorschau ändern, werden daher im neuen Stand kopiert.</translation>
+    </message>
+    <message>
+        <source>“Conflicting” means that the destination&apos;s key is newer than the source or than an earlier preview.</source>
+        <translation>„Im Konflikt“ heißt: Der Schlüssel im Ziel ist neuer als die Quelle oder als eine frühere Vorschau.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln empty directories will become keys.</source>
+        <translation>
+            <numerusform>%Ln leeres Verzeichnis wird zum Schlüssel.</numerusform>
+            <numerusform>%Ln leere Verzeichnisse werden zu Schlüsseln.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln empty directories will be skipped.</source>
+        <translation>
+            <numerusform>%Ln leeres Verzeichnis wird übersprungen.</numerusform>
+            <numerusform>%Ln leere Verzeichnisse werden übersprungen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file was exported with %1, but now has %2. It was cut short or edited.</source>
+        <translation>Die Datei hatte beim Export %1, jetzt aber %2. Sie wurde gekürzt oder bearbeitet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln permanent key(s) will get a TTL and expire.</source>
+        <translation>
+            <numerusform>%Ln dauerhafter Schlüssel bekommt eine TTL und läuft ab.</numerusform>
+            <numerusform>%Ln dauerhafte Schlüssel bekommen eine TTL und laufen ab.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expiring key(s) in the destination will become permanent.</source>
+        <translation>
+            <numerusform>%Ln ablaufender Schlüssel im Ziel wird dauerhaft.</numerusform>
+            <numerusform>%Ln ablaufende Schlüssel im Ziel werden dauerhaft.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The character U+FFFD is in %Ln value(s). The v2 API sends it in place of bytes that are not UTF-8, and the original bytes cannot be read.</source>
+        <translation>
+            <numerusform>Das Zeichen U+FFFD steht in %Ln Wert. Die v2-API sendet es statt Bytes, die kein UTF-8 sind; die ursprünglichen Bytes sind nicht lesbar.</numerusform>
+            <numerusform>Das Zeichen U+FFFD steht in %Ln Werten. Die v2-API sendet es statt Bytes, die kein UTF-8 sind; die ursprünglichen Bytes sind nicht lesbar.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be skipped, because the destination cannot store the name or the value.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wird übersprungen, weil das Ziel Name oder Wert nicht speichern kann.</numerusform>
+            <numerusform>%Ln Schlüssel werden übersprungen, weil das Ziel Name oder Wert nicht speichern kann.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only a part of this can be undone, because at most %1 of former values are kept.</source>
+        <translation>Nur ein Teil lässt sich rückgängig machen, weil höchstens %1 an früheren Werten aufbewahrt werden.</translation>
+    </message>
+    <message>
+        <source>There are no such keys.</source>
+        <translation>Es gibt keine solchen Schlüssel.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be exported.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wird exportiert.</numerusform>
+            <numerusform>%Ln Schlüssel werden exportiert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At most %Ln key(s) will be exported. How many match is not known yet.</source>
+        <translation>
+            <numerusform>Höchstens %Ln Schlüssel wird exportiert. Ob er passt, ist noch unbekannt.</numerusform>
+            <numerusform>Höchstens %Ln Schlüssel werden exportiert. Wie viele passen, ist noch unbekannt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The number of keys is not known before the export.</source>
+        <translation>Die Zahl der Schlüssel ist vor dem Export unbekannt.</translation>
+    </message>
+    <message>
+        <source>The number of keys is not known. %1</source>
+        <translation>Die Zahl der Schlüssel ist unbekannt. %1</translation>
+    </message>
+    <message>
+        <source>This revision was compacted, or has not been reached yet.</source>
+        <translation>Diese Revision wurde kompaktiert oder ist noch nicht erreicht.</translation>
+    </message>
+    <message>
+        <source>The keys keep their names.</source>
+        <translation>Die Schlüssel behalten ihre Namen.</translation>
+    </message>
+    <message>
+        <source>The keys keep their prefix “%1”.</source>
+        <translation>Die Schlüssel behalten ihr Präfix „%1“.</translation>
+    </message>
+    <message>
+        <source>The copies get the prefix “%1”.</source>
+        <translation>Die Kopien bekommen das Präfix „%1“.</translation>
+    </message>
+    <message>
+        <source>The copies lose the prefix “%1”.</source>
+        <translation>Die Kopien verlieren das Präfix „%1“.</translation>
+    </message>
+    <message>
+        <source>The copies get the prefix “%2” in place of “%1”.</source>
+        <translation>Die Kopien bekommen das Präfix „%2“ statt „%1“.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied %Ln key(s).</source>
+        <translation>
+            <numerusform>%Ln Schlüssel kopiert.</numerusform>
+            <numerusform>%Ln Schlüssel kopiert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied at least %Ln key(s).</source>
+        <translation>
+            <numerusform>Mindestens %Ln Schlüssel kopiert.</numerusform>
+            <numerusform>Mindestens %Ln Schlüssel kopiert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The copy from %1 is not finished.</source>
+        <translation>Das Kopieren aus %1 ist nicht fertig.</translation>
+    </message>
+    <message numerus="yes">
+        <source>It has written %Ln key(s).</source>
+        <translation>
+            <numerusform>Bisher wurde %Ln Schlüssel geschrieben.</numerusform>
+            <numerusform>Bisher wurden %Ln Schlüssel geschrieben.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It has written at least %Ln key(s).</source>
+        <translation>
+            <numerusform>Bisher wurde mindestens %Ln Schlüssel geschrieben.</numerusform>
+            <numerusform>Bisher wurden mindestens %Ln Schlüssel geschrieben.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No answer came for %Ln key(s).</source>
+        <translation>
+            <numerusform>Für %Ln Schlüssel kam keine Antwort.</numerusform>
+            <numerusform>Für %Ln Schlüssel kam keine Antwort.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resume finds out what was written.</source>
+        <translation>Beim Fortsetzen zeigt sich, was geschrieben wurde.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) that somebody else changed after the preview.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel übersprungen, den jemand nach der Vorschau geändert hat.</numerusform>
+            <numerusform>%Ln Schlüssel übersprungen, die jemand nach der Vorschau geändert hat.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster refused %Ln key(s).</source>
+        <translation>
+            <numerusform>Der Cluster hat %Ln Schlüssel abgelehnt.</numerusform>
+            <numerusform>Der Cluster hat %Ln Schlüssel abgelehnt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The copy can be resumed only until this tab is closed.</source>
+        <translation>Das Kopieren lässt sich nur fortsetzen, bis dieser Tab geschlossen wird.</translation>
     </message>
 </context>
 <context>
@@ -4742,10 +5352,6 @@ Lease %2, dezimal %3</translation>
         <translation>Prüfen Sie den Port des Endpunkts.</translation>
     </message>
     <message>
-        <source>kubectl leads only to the first endpoint.</source>
-        <translation>kubectl führt nur zum ersten Endpunkt.</translation>
-    </message>
-    <message>
         <source>Remove the other endpoints.</source>
         <translation>Entfernen Sie die übrigen Endpunkte.</translation>
     </message>
@@ -4771,6 +5377,10 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>If this happens again, check the pod and its node.</source>
         <translation>Wenn das wieder geschieht, prüfen Sie den Pod und seinen Node.</translation>
+    </message>
+    <message>
+        <source>kubectl forwards only the first endpoint.</source>
+        <translation>kubectl leitet nur den ersten Endpunkt weiter.</translation>
     </message>
 </context>
 <context>
@@ -4916,10 +5526,6 @@ Lease %2, dezimal %3</translation>
         <translation>sonst</translation>
     </message>
     <message>
-        <source>and never, because nothing is compared</source>
-        <translation>und nie, da nichts verglichen wird</translation>
-    </message>
-    <message>
         <source>nested transaction: its comparisons held</source>
         <translation>geschachtelte Transaktion: Vergleiche trafen zu</translation>
     </message>
@@ -4972,10 +5578,6 @@ Lease %2, dezimal %3</translation>
         <translation>Die v2-API kann nur den Schlüssel vergleichen, den sie schreibt.</translation>
     </message>
     <message>
-        <source>%1 of %2 operations, %3 of %4.</source>
-        <translation>%1 von %2 Operationen, %3 von %4.</translation>
-    </message>
-    <message>
         <source>%1 The server refuses this unless its limits were raised.</source>
         <translation>%1 Der Server lehnt das ab, sofern seine Limits nicht erhöht wurden.</translation>
     </message>
@@ -5022,6 +5624,14 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>This is a command for a shell. Keep only the lines that etcdctl txn reads.</source>
         <translation>Das ist ein Befehl für eine Shell. Behalten Sie nur die Zeilen, die etcdctl txn liest.</translation>
+    </message>
+    <message>
+        <source>Never, because nothing is compared</source>
+        <translation>Nie, weil nichts verglichen wird</translation>
+    </message>
+    <message>
+        <source>%1 of at most %2 operations, %3 of at most %4.</source>
+        <translation>%1 von höchstens %2 Operationen, %3 von höchstens %4.</translation>
     </message>
 </context>
 <context>
@@ -5071,10 +5681,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
 <context>
     <name>etcdscope::AccessQuestion</name>
     <message>
-        <source>type a key; empty = every key</source>
-        <translation>Schlüssel eingeben; leer = alle</translation>
-    </message>
-    <message>
         <source>Keys that are asked about</source>
         <translation>Abgefragte Schlüssel</translation>
     </message>
@@ -5115,10 +5721,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>Rolle %1 zuweisen…</translation>
     </message>
     <message>
-        <source>This holds once authentication is on. Now everybody may do everything.</source>
-        <translation>Das gilt, sobald die Authentifizierung an ist. Jetzt darf jeder alles.</translation>
-    </message>
-    <message>
         <source>No permission of this role covers it.</source>
         <translation>Kein Recht dieser Rolle deckt das ab.</translation>
     </message>
@@ -5131,12 +5733,20 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>Keine Rolle von %1 deckt das ab. Die Rolle %2 täte es.</translation>
     </message>
     <message>
-        <source>Through %1, but only %2</source>
-        <translation>Über %1, aber nur %2</translation>
-    </message>
-    <message>
         <source>Through %1, by the permission for %2</source>
         <translation>Über %1, durch das Recht für %2</translation>
+    </message>
+    <message>
+        <source>a key, or empty for all keys</source>
+        <translation>Schlüssel; leer für alle</translation>
+    </message>
+    <message>
+        <source>This applies once authentication is on.</source>
+        <translation>Das gilt, sobald die Authentifizierung an ist.</translation>
+    </message>
+    <message>
+        <source>Through %1, but only for %2</source>
+        <translation>Über %1, aber nur für %2</translation>
     </message>
 </context>
 <context>
@@ -5178,10 +5788,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>&amp;Passwort ändern…</translation>
     </message>
     <message>
-        <source>&amp;Give or Take a Role…</source>
-        <translation>Rolle &amp;zuweisen oder entziehen…</translation>
-    </message>
-    <message>
         <source>New &amp;Permission…</source>
         <translation>Neues Re&amp;cht…</translation>
     </message>
@@ -5208,18 +5814,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
     <message>
         <source>Turn On…</source>
         <translation>Einschalten…</translation>
-    </message>
-    <message>
-        <source>API</source>
-        <translation>API</translation>
-    </message>
-    <message>
-        <source>Users of the v3 API</source>
-        <translation>Benutzer der v3-API</translation>
-    </message>
-    <message>
-        <source>Users of the v2 API</source>
-        <translation>Benutzer der v2-API</translation>
     </message>
     <message numerus="yes">
         <source>%n user(s)</source>
@@ -5254,10 +5848,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
     <message>
         <source>Authentication is off</source>
         <translation>Authentifizierung ist aus</translation>
-    </message>
-    <message>
-        <source>This list is of %1. %2</source>
-        <translation>Stand dieser Liste: %1. %2</translation>
     </message>
     <message>
         <source>Only users with the role root see the users.</source>
@@ -5348,10 +5938,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>Rechte von %1 geändert</translation>
     </message>
     <message>
-        <source>Nothing was sent, because somebody else has changed this user or role. Read again what your change would do now.</source>
-        <translation>Nichts wurde gesendet, da jemand anderes diesen Benutzer oder diese Rolle geändert hat. Lesen Sie nach, was Ihre Änderung jetzt bewirken würde.</translation>
-    </message>
-    <message>
         <source>%1 of %2 steps were done.</source>
         <translation>%1 von %2 Schritten wurden ausgeführt.</translation>
     </message>
@@ -5366,6 +5952,18 @@ Verbindet sich nur mit Ihren Clustern.</translation>
     <message>
         <source>This store has no users.</source>
         <translation>Dieser Speicher hat keine Benutzer.</translation>
+    </message>
+    <message>
+        <source>&amp;Give or Revoke a Role…</source>
+        <translation>Rolle &amp;zuweisen oder entziehen…</translation>
+    </message>
+    <message>
+        <source>This list was last read at %1. %2</source>
+        <translation>Diese Liste wurde zuletzt um %1 gelesen. %2</translation>
+    </message>
+    <message>
+        <source>Nothing was sent, because somebody else has changed this user or role. Check what your change would do now.</source>
+        <translation>Nichts wurde gesendet, weil jemand diesen Benutzer oder diese Rolle geändert hat. Prüfen Sie, was Ihre Änderung jetzt bewirkt.</translation>
     </message>
 </context>
 <context>
@@ -5418,10 +6016,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>Solange die Authentifizierung an ist, müssen der Benutzer root und seine Rolle root bleiben.</translation>
     </message>
     <message>
-        <source>This tab is signed in as %1. Afterwards only another user with the role root can take this back.</source>
-        <translation>Dieser Tab ist als %1 angemeldet. Danach kann das nur ein anderer Benutzer mit der Rolle root zurücknehmen.</translation>
-    </message>
-    <message>
         <source>Every client without a login has this role.</source>
         <translation>Jeder Client ohne Anmeldung hat diese Rolle.</translation>
     </message>
@@ -5442,10 +6036,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>&amp;Benutzer</translation>
     </message>
     <message>
-        <source>&amp;Once more</source>
-        <translation>&amp;Wiederholen</translation>
-    </message>
-    <message>
         <source>etcd takes at most 72 bytes of a password.</source>
         <translation>etcd nimmt höchstens 72 Bytes eines Passworts.</translation>
     </message>
@@ -5456,10 +6046,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
     <message>
         <source>The two passwords differ.</source>
         <translation>Die Passwörter stimmen nicht überein.</translation>
-    </message>
-    <message>
-        <source>The %1 API has its own users, but this tab has one login for both. With another password than the present one, this tab can lose its %1 keys.</source>
-        <translation>Die %1-API hat eigene Benutzer, dieser Tab aber nur eine Anmeldung für beide. Mit einem anderen als dem jetzigen Passwort kann dieser Tab den Zugriff auf seine %1-Schlüssel verlieren.</translation>
     </message>
     <message>
         <source>Enter a name.</source>
@@ -5526,10 +6112,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>Programme mit dem alten Passwort sind sofort ausgesperrt.</translation>
     </message>
     <message>
-        <source>This tab goes on with the new password. A password in the keychain stays the old one.</source>
-        <translation>Dieser Tab arbeitet mit dem neuen Passwort weiter. Im Schlüsselbund bleibt das alte.</translation>
-    </message>
-    <message>
         <source>Delete the role %1 from %2?</source>
         <translation>Rolle %1 aus %2 löschen?</translation>
     </message>
@@ -5550,10 +6132,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>Existiert nicht mehr.</translation>
     </message>
     <message>
-        <source>Give or take a role in %1</source>
-        <translation>Rolle in %1 zuweisen oder entziehen</translation>
-    </message>
-    <message>
         <source>Give Role</source>
         <translation>Rolle zuweisen</translation>
     </message>
@@ -5566,16 +6144,8 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>Wählen Sie eine Rolle.</translation>
     </message>
     <message>
-        <source>Take the role %1 from %2 in %3?</source>
-        <translation>Benutzer %2 in %3 die Rolle %1 entziehen?</translation>
-    </message>
-    <message>
         <source>Give the role %1 to %2 in %3?</source>
         <translation>Benutzer %2 in %3 die Rolle %1 zuweisen?</translation>
-    </message>
-    <message>
-        <source>Take Role</source>
-        <translation>Rolle entziehen</translation>
     </message>
     <message>
         <source>Turn authentication on in %1?</source>
@@ -5633,17 +6203,37 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <source>Everybody who reaches the cluster may then read, change and delete everything.</source>
         <translation>Jeder, der den Cluster erreicht, darf dann alles lesen, ändern und löschen.</translation>
     </message>
+    <message>
+        <source>This tab is signed in as %1. Afterwards only another user with the role root can undo this.</source>
+        <translation>Dieser Tab ist als %1 angemeldet. Danach kann nur ein anderer Benutzer mit der Rolle root das rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>&amp;Repeat</source>
+        <translation>&amp;Wiederholen</translation>
+    </message>
+    <message>
+        <source>The %1 API has its own users, but this tab has one login for both. With a different password, this tab can lose access to its %1 keys.</source>
+        <translation>Die %1-API hat eigene Benutzer, aber dieser Tab hat eine Anmeldung für beide. Mit einem anderen Passwort kann er den Zugriff auf seine %1-Schlüssel verlieren.</translation>
+    </message>
+    <message>
+        <source>This tab goes on with the new password. A password saved in the keychain is not updated.</source>
+        <translation>Dieser Tab arbeitet mit dem neuen Passwort weiter. Ein Passwort im Schlüsselbund wird nicht aktualisiert.</translation>
+    </message>
+    <message>
+        <source>Give or revoke a role in %1</source>
+        <translation>Rolle in %1 zuweisen oder entziehen</translation>
+    </message>
+    <message>
+        <source>Revoke the role %1 from %2 in %3?</source>
+        <translation>%2 in %3 die Rolle %1 entziehen?</translation>
+    </message>
+    <message>
+        <source>Revoke Role</source>
+        <translation>Rolle entziehen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AcquireSheet</name>
-    <message>
-        <source>Keep &amp;renewing it while this tab is open</source>
-        <translation>E&amp;rneuern, solange dieser Tab offen ist</translation>
-    </message>
-    <message>
-        <source>Recipe</source>
-        <translation>Verfahren</translation>
-    </message>
     <message>
         <source>%1, below %2</source>
         <translation>%1, unter %2</translation>
@@ -5677,10 +6267,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>Der Eintrag bleibt, auch wenn Etcdscope beendet wird oder abstürzt. Dann muss ihn jemand aufbrechen.</translation>
     </message>
     <message>
-        <source>If others are ahead</source>
-        <translation>Wenn andere zuerst dran sind</translation>
-    </message>
-    <message>
         <source>Wait</source>
         <translation>Warten</translation>
     </message>
@@ -5701,28 +6287,12 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>Kandidieren</translation>
     </message>
     <message>
-        <source>Acquire</source>
-        <translation>Sperren</translation>
-    </message>
-    <message>
         <source>Campaign in an election in %1</source>
         <translation>Bei einer Wahl in %1 kandidieren</translation>
     </message>
     <message>
         <source>Take a lock in %1</source>
         <translation>Sperre in %1 nehmen</translation>
-    </message>
-    <message>
-        <source>Rec&amp;ipe</source>
-        <translation>&amp;Verfahren</translation>
-    </message>
-    <message>
-        <source>&amp;Name of the election</source>
-        <translation>&amp;Name der Wahl</translation>
-    </message>
-    <message>
-        <source>&amp;Name of the lock</source>
-        <translation>&amp;Name der Sperre</translation>
     </message>
     <message>
         <source>C&amp;andidate</source>
@@ -5733,16 +6303,8 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>&amp;Endet</translation>
     </message>
     <message>
-        <source>If &amp;others are ahead</source>
-        <translation>&amp;Wenn andere zuerst dran sind</translation>
-    </message>
-    <message>
         <source>Your entry “%1” is kept.</source>
         <translation>Ihre Eingabe „%1“ bleibt erhalten.</translation>
-    </message>
-    <message>
-        <source>Choose another recipe.</source>
-        <translation>Wählen Sie ein anderes Verfahren.</translation>
     </message>
     <message>
         <source>This name is not valid (%1).</source>
@@ -5755,6 +6317,38 @@ Verbindet sich nur mit Ihren Clustern.</translation>
     <message>
         <source>Enter a name for the candidate.</source>
         <translation>Geben Sie einen Namen für den Kandidaten ein.</translation>
+    </message>
+    <message>
+        <source>&amp;Renew while this tab is open</source>
+        <translation>E&amp;rneuern, solange der Tab offen ist</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>If occupied</source>
+        <translation>Wenn belegt</translation>
+    </message>
+    <message>
+        <source>Take Lock</source>
+        <translation>Sperre nehmen</translation>
+    </message>
+    <message>
+        <source>K&amp;ind</source>
+        <translation>&amp;Art</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>&amp;Name</translation>
+    </message>
+    <message>
+        <source>If &amp;occupied</source>
+        <translation>&amp;Wenn belegt</translation>
+    </message>
+    <message>
+        <source>Choose another kind.</source>
+        <translation>Wählen Sie eine andere Art.</translation>
     </message>
 </context>
 <context>
@@ -5821,8 +6415,27 @@ Nicht verfügbar: %2</translation>
         <translation>Ein Member löst NOSPACE aus, wenn seine Datenbank die Quota erreicht, und CORRUPT, wenn seine Daten von denen der anderen abweichen. Ein Alarm bleibt, bis ihn jemand aufhebt.</translation>
     </message>
     <message>
-        <source>not told</source>
-        <translation>nicht gemeldet</translation>
+        <source>not known</source>
+        <translation>unbekannt</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ApiSwitch</name>
+    <message>
+        <source>The v2 and the v3 API of etcd each have their own keys and users.</source>
+        <translation>Die v2- und die v3-API von etcd haben jeweils eigene Schlüssel und Benutzer.</translation>
+    </message>
+    <message>
+        <source>v2 API</source>
+        <translation>v2-API</translation>
+    </message>
+    <message>
+        <source>v3 API</source>
+        <translation>v3-API</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
     </message>
 </context>
 <context>
@@ -5834,11 +6447,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This address belongs to the production connection “%1”. This session is treated as production, too.</source>
         <translation>Diese Adresse gehört zur Produktionsverbindung „%1“. Auch diese Sitzung gilt als Produktion.</translation>
-    </message>
-    <message>
-        <source>%1 could not be reopened because its saved address is damaged. Enter the address below.</source>
-        <comment>a tab of an earlier run</comment>
-        <translation>%1 ließ sich nicht wieder öffnen, da die gespeicherte Adresse beschädigt ist. Geben Sie die Adresse unten ein.</translation>
     </message>
     <message>
         <source>There is no connection named %1.</source>
@@ -5860,23 +6468,17 @@ Nicht verfügbar: %2</translation>
         <source>No screenshot: %1 cannot be written.</source>
         <translation>Kein Screenshot: %1 lässt sich nicht schreiben.</translation>
     </message>
+    <message>
+        <source>%1 could not be reopened because its saved address is damaged. Enter the address again.</source>
+        <comment>a tab of an earlier run</comment>
+        <translation>%1 ließ sich nicht wieder öffnen, weil die gespeicherte Adresse beschädigt ist. Geben Sie die Adresse erneut ein.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ApplyBar</name>
     <message>
-        <source>Leave Them Out</source>
-        <translation>Diese auslassen</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>Stopp</translation>
-    </message>
-    <message numerus="yes">
-        <source>The keys were read. Written after all: %Ln change(s).</source>
-        <translation>
-            <numerusform>Die Schlüssel wurden gelesen. Doch geschrieben: %Ln Änderung.</numerusform>
-            <numerusform>Die Schlüssel wurden gelesen. Doch geschrieben: %Ln Änderungen.</numerusform>
-        </translation>
     </message>
     <message>
         <source>It is written only if the key has not changed.</source>
@@ -5977,8 +6579,19 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>A transaction takes %1 operations and %2. All keys are checked before the first part, and each part compares its keys again.</source>
-        <translation>Eine Transaktion fasst %1 Operationen und %2. Vor dem ersten Teil werden alle Schlüssel geprüft, und jeder Teil vergleicht seine Schlüssel erneut.</translation>
+        <source>Leave Out Conflicts</source>
+        <translation>Konflikte auslassen</translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster answers again: %Ln change(s) had been written after all.</source>
+        <translation>
+            <numerusform>Der Cluster antwortet wieder: %Ln Änderung wurde doch geschrieben.</numerusform>
+            <numerusform>Der Cluster antwortet wieder: %Ln Änderungen wurden doch geschrieben.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A transaction holds at most %1 operations and %2. All keys are checked before the first part, and again as they are written.</source>
+        <translation>Eine Transaktion fasst höchstens %1 Operationen und %2. Alle Schlüssel werden vor dem ersten Teil geprüft, und noch einmal beim Schreiben.</translation>
     </message>
 </context>
 <context>
@@ -5998,10 +6611,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>None</source>
         <translation>Keiner</translation>
-    </message>
-    <message>
-        <source>Leave empty to sign in with the client certificate, if the cluster supports it.</source>
-        <translation>Leer lassen, um sich mit dem Client-Zertifikat anzumelden, sofern der Cluster das unterstützt.</translation>
     </message>
     <message>
         <source>In the keychain</source>
@@ -6026,10 +6635,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Sa&amp;ve passwords:</source>
         <translation>Pass&amp;wörter speichern:</translation>
-    </message>
-    <message>
-        <source>Authentication</source>
-        <translation>Anmeldung</translation>
     </message>
     <message>
         <source>Asked when you connect</source>
@@ -6057,6 +6662,14 @@ Nicht verfügbar: %2</translation>
         <comment>why</comment>
         <translation>Der Schlüsselbund ist nicht verfügbar (%1).</translation>
     </message>
+    <message>
+        <source>Leave empty if the cluster has no users, or knows you by a client certificate.</source>
+        <translation>Leer lassen, wenn der Cluster keine Benutzer hat oder Sie am Client-Zertifikat erkennt.</translation>
+    </message>
+    <message>
+        <source>Basics</source>
+        <translation>Grunddaten</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BreakSheet</name>
@@ -6077,14 +6690,6 @@ Nicht verfügbar: %2</translation>
         <translation>Kandidat %2 aus „%1“ in %3 entfernen?</translation>
     </message>
     <message>
-        <source>This deletes the key %1 if it has not changed since.</source>
-        <translation>Das löscht den Schlüssel %1, sofern er sich seither nicht geändert hat.</translation>
-    </message>
-    <message>
-        <source>The holder is not told and may continue as if it still had it.</source>
-        <translation>Der Inhaber erfährt es nicht und macht womöglich weiter, als wäre er noch Inhaber.</translation>
-    </message>
-    <message>
         <source>The holder stays the same. The client is not told and may go on waiting.</source>
         <translation>Der Inhaber bleibt derselbe. Der Client erfährt es nicht und wartet womöglich weiter.</translation>
     </message>
@@ -6097,10 +6702,6 @@ Nicht verfügbar: %2</translation>
         <translation>Niemand wartet.</translation>
     </message>
     <message>
-        <source>Revoking its lease tells a client that watches its session. That also deletes all other keys of the lease.</source>
-        <translation>Wird seine Lease widerrufen, erfährt es ein Client, der seine Session beobachtet. Das löscht auch alle anderen Schlüssel der Lease.</translation>
-    </message>
-    <message>
         <source>Revoke the Lease…</source>
         <translation>Lease widerrufen…</translation>
     </message>
@@ -6111,6 +6712,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Remove</source>
         <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>This deletes the key %1 unless it changes in the meantime.</source>
+        <translation>Das löscht den Schlüssel %1, sofern er sich nicht inzwischen ändert.</translation>
+    </message>
+    <message>
+        <source>The leader is not stopped. What happens next depends on the program that keeps the key. Patroni holds a new election, which can end in a failover. For a planned change, use patronictl switchover.</source>
+        <translation>Der Leader wird nicht gestoppt. Was folgt, hängt vom Programm ab, das den Schlüssel führt. Patroni wählt neu, was zu einem Failover führen kann. Für einen geplanten Wechsel nehmen Sie patronictl switchover.</translation>
+    </message>
+    <message>
+        <source>The holder is not told and may continue as if it still had the lock.</source>
+        <translation>Der Inhaber erfährt es nicht und macht vielleicht weiter, als hätte er die Sperre noch.</translation>
+    </message>
+    <message>
+        <source>A client notices sooner if you revoke its lease. That also deletes all other keys of the lease.</source>
+        <translation>Ein Client merkt es eher, wenn Sie seine Lease widerrufen. Das löscht auch alle anderen Schlüssel der Lease.</translation>
     </message>
 </context>
 <context>
@@ -6270,10 +6887,6 @@ Nicht verfügbar: %2</translation>
         <translation>Keine vorgemerkte Änderung ist ausgewählt.</translation>
     </message>
     <message>
-        <source>Nothing was staged or left out.</source>
-        <translation>Nichts wurde vorgemerkt oder ausgelassen.</translation>
-    </message>
-    <message>
         <source>Nothing is staged.</source>
         <translation>Nichts ist vorgemerkt.</translation>
     </message>
@@ -6285,20 +6898,12 @@ Nicht verfügbar: %2</translation>
         <source>Select a row in “What I changed”.</source>
         <translation>Wählen Sie eine Zeile in „Meine Änderungen“.</translation>
     </message>
-    <message>
-        <source>Undo stages the opposite for %1. You review it first.</source>
-        <translation>„Rückgängig“ merkt das Gegenteil für %1 vor. Sie prüfen es zuerst.</translation>
-    </message>
     <message numerus="yes">
         <source>Discarded %Ln staged change(s).</source>
         <translation>
             <numerusform>%Ln vorgemerkte Änderung verworfen.</numerusform>
             <numerusform>%Ln vorgemerkte Änderungen verworfen.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Bring Back</source>
-        <translation>Zurückholen</translation>
     </message>
     <message>
         <source>Remove this list and all its former values from this computer? Nothing in it can be undone then.</source>
@@ -6308,13 +6913,21 @@ Nicht verfügbar: %2</translation>
         <source>Forget</source>
         <translation>Vergessen</translation>
     </message>
+    <message>
+        <source>There is no staging step to undo.</source>
+        <translation>Beim Vormerken gibt es nichts rückgängig zu machen.</translation>
+    </message>
+    <message>
+        <source>The undo is staged first, so that you can review it.</source>
+        <translation>Das Rückgängigmachen wird erst zur Prüfung vorgemerkt.</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ChangesWorkspace</name>
-    <message>
-        <source>API</source>
-        <translation>API</translation>
-    </message>
     <message>
         <source>Undo Last C&amp;hange</source>
         <translation>Letzte Änderung rück&amp;gängig</translation>
@@ -6324,19 +6937,8 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Letzte Änderung wiederholen</translation>
     </message>
     <message>
-        <source>%1 · %2 staged</source>
-        <translation>%1 · %2 vorgemerkt</translation>
-    </message>
-    <message>
         <source>Redo</source>
         <translation>Wiederholen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Took back the last step of staging. %Ln change(s) left.</source>
-        <translation>
-            <numerusform>Letztes Vormerken zurückgenommen. %Ln Änderung bleibt.</numerusform>
-            <numerusform>Letztes Vormerken zurückgenommen. %Ln Änderungen bleiben.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Redo…</source>
@@ -6351,10 +6953,6 @@ Nicht verfügbar: %2</translation>
         <translation>Rückgängig…</translation>
     </message>
     <message>
-        <source>To take back an earlier write, use “What I changed”.</source>
-        <translation>Frühere Schreibvorgänge nehmen Sie in „Meine Änderungen“ zurück.</translation>
-    </message>
-    <message>
         <source>A key is still being written.</source>
         <translation>Ein Schlüssel wird noch geschrieben.</translation>
     </message>
@@ -6365,6 +6963,17 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Changes</source>
         <translation>Änderungen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Undid the last staging step. %Ln change(s) staged.</source>
+        <translation>
+            <numerusform>Letztes Vormerken rückgängig gemacht. %Ln Änderung vorgemerkt.</numerusform>
+            <numerusform>Letztes Vormerken rückgängig gemacht. %Ln Änderungen vorgemerkt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>To undo an earlier write, use “What I changed”.</source>
+        <translation>Frühere Schreibvorgänge machen Sie unter „Meine Änderungen“ rückgängig.</translation>
     </message>
 </context>
 <context>
@@ -6390,6 +6999,41 @@ Nicht verfügbar: %2</translation>
         <source>quota %1</source>
         <translation>Quota %1</translation>
     </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>Von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>scale 0 to %1</source>
+        <translation>Skala 0 bis %1</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation> · </translation>
+    </message>
+    <message>
+        <source>Waiting for data…</source>
+        <translation>Warten auf Daten…</translation>
+    </message>
+    <message>
+        <source>No data</source>
+        <translation>Keine Daten</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChartLegend</name>
+    <message>
+        <source>Legend</source>
+        <translation>Legende</translation>
+    </message>
+    <message>
+        <source>%1 (selected)</source>
+        <translation>%1 (ausgewählt)</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ClusterBoard</name>
@@ -6400,10 +7044,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Addresses of metrics</source>
         <translation>Metrik-Adressen</translation>
-    </message>
-    <message>
-        <source>Addresses of metrics, such as http://10.0.0.3:2381, with blanks between them; then Enter</source>
-        <translation>Metrik-Adressen wie http://10.0.0.3:2381, durch Leerzeichen getrennt; dann Enter</translation>
     </message>
     <message>
         <source>Time span</source>
@@ -6464,10 +7104,6 @@ Nicht verfügbar: %2</translation>
         <source>All is well</source>
         <translation>Alles in Ordnung</translation>
     </message>
-    <message>
-        <source>Not everything can be seen</source>
-        <translation>Nicht alles ist einsehbar</translation>
-    </message>
     <message numerus="yes">
         <source>%n member(s), %1 with a vote</source>
         <translation>
@@ -6492,16 +7128,16 @@ Nicht verfügbar: %2</translation>
         <translation> · </translation>
     </message>
     <message>
-        <source>Thick blue: %1</source>
-        <translation>Dicke blaue Linie: %1</translation>
-    </message>
-    <message>
-        <source>grey: other members</source>
-        <translation>grau: andere Member</translation>
-    </message>
-    <message>
         <source>values at %1</source>
         <translation>Werte um %1</translation>
+    </message>
+    <message>
+        <source>Addresses of metrics, separated by spaces, such as http://10.0.0.3:2381</source>
+        <translation>Metrik-Adressen, durch Leerzeichen getrennt, etwa http://10.0.0.3:2381</translation>
+    </message>
+    <message>
+        <source>Not all members can be checked</source>
+        <translation>Nicht alle Member sind prüfbar</translation>
     </message>
 </context>
 <context>
@@ -6611,10 +7247,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Hashes werden gerade verglichen.</translation>
     </message>
     <message>
-        <source>Copied for a shell</source>
-        <translation>Für die Shell kopiert</translation>
-    </message>
-    <message>
         <source>An address of metrics looks like http://10.0.0.3:2381. It has no user and no query.</source>
         <translation>Eine Metrik-Adresse sieht aus wie http://10.0.0.3:2381, ohne Benutzer und ohne Query.</translation>
     </message>
@@ -6625,10 +7257,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Not every member told its hash. %1</source>
         <translation>Nicht jeder Member hat seinen Hash gemeldet. %1</translation>
-    </message>
-    <message>
-        <source>The hashes need a login. Yours was not sent to %1, because only the cluster has named these addresses.</source>
-        <translation>Die Hashes erfordern eine Anmeldung. Ihre wurde nicht an %1 gesendet, da nur der Cluster diese Adressen genannt hat.</translation>
     </message>
     <message>
         <source>, </source>
@@ -6675,12 +7303,20 @@ Nicht verfügbar: %2</translation>
         <translation>Cluster</translation>
     </message>
     <message>
-        <source>This store is no cluster.</source>
-        <translation>Dieser Speicher ist kein Cluster.</translation>
-    </message>
-    <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Copied the commands</source>
+        <translation>Befehle kopiert</translation>
+    </message>
+    <message>
+        <source>The hashes need a login. Yours was not sent to %1, because those addresses are not part of this connection.</source>
+        <translation>Die Hashes erfordern eine Anmeldung. Ihre wurde nicht an %1 gesendet, weil diese Adressen nicht zur Verbindung gehören.</translation>
+    </message>
+    <message>
+        <source>This store is not a cluster.</source>
+        <translation>Dieser Speicher ist kein Cluster.</translation>
     </message>
 </context>
 <context>
@@ -6719,6 +7355,99 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 (not available: %2)</source>
         <translation>%1 (nicht verfügbar: %2)</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <comment>a command, and what it is for</comment>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>statistics, member details, raft status</source>
+        <translation>Statistiken, Member-Details, Raft-Status</translation>
+    </message>
+    <message>
+        <source>quorum reads, linearizable reads, serializable reads, consistency</source>
+        <translation>Quorum-Lesen, linearisierbar lesen, serialisierbar lesen, Konsistenz</translation>
+    </message>
+    <message>
+        <source>learner</source>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>health, charts, metrics, statistics, versions</source>
+        <translation>Zustand, Diagramme, Metriken, Statistiken, Versionen</translation>
+    </message>
+    <message>
+        <source>users, roles, permissions, authentication</source>
+        <translation>Benutzer, Rollen, Berechtigungen, Authentifizierung</translation>
+    </message>
+    <message>
+        <source>staged changes, what I changed</source>
+        <translation>vorgemerkte Änderungen, Meine Änderungen</translation>
+    </message>
+    <message>
+        <source>elections</source>
+        <translation>Wahlen</translation>
+    </message>
+    <message>
+        <source>requests, writes only</source>
+        <translation>Anfragen, nur Schreibzugriffe</translation>
+    </message>
+    <message>
+        <source>backup</source>
+        <translation>Sicherung, Backup</translation>
+    </message>
+    <message>
+        <source>database size, largest keys, quota</source>
+        <translation>Datenbankgröße, größte Schlüssel, Quota</translation>
+    </message>
+    <message>
+        <source>txn, compare-and-swap, compare-and-delete, templates</source>
+        <translation>txn, Compare-and-Swap, Compare-and-Delete, Vorlagen</translation>
+    </message>
+    <message>
+        <source>put, in-order key</source>
+        <translation>put, fortlaufender Schlüssel</translation>
+    </message>
+    <message>
+        <source>regular expression, fuzzy search, match case</source>
+        <translation>regulärer Ausdruck, unscharfe Suche, Groß- und Kleinschreibung</translation>
+    </message>
+    <message>
+        <source>time to live, expiry, refresh TTL, remove TTL</source>
+        <translation>Lebensdauer, Ablauf, TTL auffrischen, TTL entfernen</translation>
+    </message>
+    <message>
+        <source>versions, restore a value</source>
+        <translation>Versionen, Wert wiederherstellen</translation>
+    </message>
+    <message>
+        <source>keys at a revision, restore a folder</source>
+        <translation>Schlüssel bei einer Revision, Ordner wiederherstellen</translation>
+    </message>
+    <message>
+        <source>move</source>
+        <translation>verschieben</translation>
+    </message>
+    <message>
+        <source>protobuf, FlatBuffers, format of values</source>
+        <translation>Protobuf, FlatBuffers, Format der Werte</translation>
+    </message>
+    <message>
+        <source>slots, txaioetcd</source>
+        <translation>Slots, txaioetcd</translation>
+    </message>
+    <message>
+        <source>differences, compare clusters</source>
+        <translation>Unterschiede, Cluster vergleichen</translation>
+    </message>
+    <message>
+        <source>migrate from v2 to v3</source>
+        <translation>von v2 nach v3 migrieren</translation>
+    </message>
+    <message>
+        <source>preferences, language, text size</source>
+        <translation>Optionen, Sprache, Textgröße</translation>
     </message>
 </context>
 <context>
@@ -6862,10 +7591,6 @@ Nicht verfügbar: %2</translation>
         <translation>Gelöscht lassen</translation>
     </message>
     <message>
-        <source>Puts your edit aside. You can bring it back.</source>
-        <translation>Legt Ihre Änderung beiseite. Sie können sie zurückholen.</translation>
-    </message>
-    <message>
         <source>Click Again to Overwrite %1</source>
         <comment>revision 812</comment>
         <translation>Erneuter Klick überschreibt %1</translation>
@@ -6877,6 +7602,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Overwrite Theirs…</source>
         <translation>Fremde überschreiben…</translation>
+    </message>
+    <message>
+        <source>Discards your edit. You can undo that.</source>
+        <translation>Verwirft Ihre Änderung. Das lässt sich rückgängig machen.</translation>
     </message>
 </context>
 <context>
@@ -6902,21 +7631,56 @@ Nicht verfügbar: %2</translation>
         <translation>Keine Konflikte: Die Änderungen überschneiden sich nicht.</translation>
     </message>
     <message>
-        <source>Conflicts (!): %1.</source>
-        <translation>Konflikte (!): %1.</translation>
-    </message>
-    <message>
-        <source>Changed (*): %1 mine, %2 theirs.</source>
-        <translation>Geändert (*): %1 meine, %2 fremde.</translation>
-    </message>
-    <message>
-        <source>Same change by both (=): %1.</source>
-        <translation>Von beiden gleich geändert (=): %1.</translation>
-    </message>
-    <message>
         <source>%1: %2.</source>
         <comment>whose value, a line of it</comment>
         <translation>%1: %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln conflict(s): both sides changed the lines marked “!”.</source>
+        <translation>
+            <numerusform>%Ln Konflikt: Zeilen mit „!“ haben beide Seiten geändert.</numerusform>
+            <numerusform>%Ln Konflikte: Zeilen mit „!“ haben beide Seiten geändert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only one side changed the lines marked “*”.</source>
+        <translation>Zeilen mit „*“ hat nur eine Seite geändert.</translation>
+    </message>
+    <message>
+        <source>Both made the same change to the lines marked “=”.</source>
+        <translation>Zeilen mit „=“ haben beide gleich geändert.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ConnectCard</name>
+    <message>
+        <source>Connect</source>
+        <translation>Verbinden</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>This address is not valid: %1</source>
+        <translation>Diese Adresse ist ungültig: %1</translation>
+    </message>
+    <message>
+        <source>Type an address, or paste a link or an etcdctl line with its certificates and user.</source>
+        <translation>Adresse eingeben, oder einen Link oder eine etcdctl-Zeile einfügen.</translation>
+    </message>
+    <message>
+        <source>A link to %1. It opens read-only.</source>
+        <translation>Ein Link zu %1. Er wird schreibgeschützt geöffnet.</translation>
+    </message>
+    <message>
+        <source>A link to %1 on %2. It opens read-only.</source>
+        <comment>a key, an address</comment>
+        <translation>Ein Link zu %1 auf %2. Er wird schreibgeschützt geöffnet.</translation>
+    </message>
+    <message>
+        <source>The text is covered because it has a password.</source>
+        <translation>Der Text ist verdeckt, weil er ein Passwort enthält.</translation>
     </message>
 </context>
 <context>
@@ -7016,10 +7780,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Verbindungen ließen sich nicht speichern. Etcdscope versucht es nach der nächsten Änderung erneut.</translation>
     </message>
     <message>
-        <source>Another program damaged the connections file. It was restored, and the damaged file was saved as %1.</source>
-        <translation>Ein anderes Programm hat die Verbindungsdatei beschädigt. Sie wurde wiederhergestellt, die beschädigte Datei als %1 gespeichert.</translation>
-    </message>
-    <message>
         <source>Another program changed the connections. The list is up to date.</source>
         <translation>Ein anderes Programm hat die Verbindungen geändert. Die Liste ist aktuell.</translation>
     </message>
@@ -7057,13 +7817,21 @@ Nicht verfügbar: %2</translation>
         <source>The user and password come from ETCDCTL_USER and ETCDCTL_PASSWORD. They are only sent to the cluster above.</source>
         <translation>Benutzer und Passwort stammen aus ETCDCTL_USER und ETCDCTL_PASSWORD. Sie werden nur an den obigen Cluster gesendet.</translation>
     </message>
+    <message>
+        <source>Another program damaged the connections file. It was written again, and the damaged file was saved as %1.</source>
+        <translation>Ein anderes Programm hat die Verbindungsdatei beschädigt. Sie wurde neu geschrieben, und die beschädigte Datei wurde als %1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>it needs a tunnel</source>
+        <translation>braucht einen Tunnel</translation>
+    </message>
+    <message>
+        <source>it needs a password</source>
+        <translation>braucht ein Passwort</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ConnectionsPage</name>
-    <message>
-        <source>Search connections</source>
-        <translation>Verbindungen suchen</translation>
-    </message>
     <message>
         <source>Search by name, folder, address, environment or user</source>
         <translation>Nach Name, Ordner, Adresse, Umgebung oder Benutzer suchen</translation>
@@ -7097,10 +7865,6 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Löschen</translation>
     </message>
     <message>
-        <source>&amp;New Connection</source>
-        <translation>&amp;Neue Verbindung</translation>
-    </message>
-    <message>
         <source>New &amp;Folder</source>
         <translation>Neuer &amp;Ordner</translation>
     </message>
@@ -7116,14 +7880,6 @@ Nicht verfügbar: %2</translation>
         <source>%1 (copy)</source>
         <comment>a connection</comment>
         <translation>%1 (Kopie)</translation>
-    </message>
-    <message>
-        <source>No connections yet</source>
-        <translation>Noch keine Verbindungen</translation>
-    </message>
-    <message>
-        <source>Save a connection to find it here again, or open an address below.</source>
-        <translation>Speichern Sie eine Verbindung, um sie hier wiederzufinden, oder öffnen Sie unten eine Adresse.</translation>
     </message>
     <message>
         <source>No matches</source>
@@ -7152,26 +7908,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Select only one connection.</source>
         <translation>Wählen Sie nur eine Verbindung.</translation>
-    </message>
-    <message>
-        <source>Nothing selected</source>
-        <translation>Nichts ausgewählt</translation>
-    </message>
-    <message>
-        <source>Select a connection to see its details.</source>
-        <translation>Wählen Sie eine Verbindung, um ihre Details zu sehen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n selected</source>
-        <comment>connections and folders</comment>
-        <translation>
-            <numerusform>%n ausgewählt</numerusform>
-            <numerusform>%n ausgewählt</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>You can open, move or delete them together.</source>
-        <translation>Sie können sie gemeinsam öffnen, verschieben oder löschen.</translation>
     </message>
     <message>
         <source>New folder</source>
@@ -7249,6 +7985,86 @@ Nicht verfügbar: %2</translation>
         <source>Saved to %1 without passwords.</source>
         <translation>Ohne Passwörter in %1 gespeichert.</translation>
     </message>
+    <message>
+        <source>Find a connection</source>
+        <translation>Verbindung suchen</translation>
+    </message>
+    <message>
+        <source>Check &amp;Health</source>
+        <translation>&amp;Zustand prüfen</translation>
+    </message>
+    <message>
+        <source>Check &amp;All</source>
+        <translation>&amp;Alle prüfen</translation>
+    </message>
+    <message>
+        <source>Find a Connection</source>
+        <translation>Verbindung suchen</translation>
+    </message>
+    <message>
+        <source>Show Unsaved &amp;Work</source>
+        <translation>Un&amp;gespeichertes zeigen</translation>
+    </message>
+    <message>
+        <source>Di&amp;scard Unsaved Work…</source>
+        <translation>Ungespeichertes &amp;verwerfen…</translation>
+    </message>
+    <message>
+        <source>&amp;Remove from List</source>
+        <translation>Aus der &amp;Liste entfernen</translation>
+    </message>
+    <message>
+        <source>&amp;New Connection…</source>
+        <translation>&amp;Neue Verbindung…</translation>
+    </message>
+    <message>
+        <source>This is not a saved connection.</source>
+        <translation>Das ist keine gespeicherte Verbindung.</translation>
+    </message>
+    <message>
+        <source>No unsaved work is waiting here.</source>
+        <translation>Hier wartet keine ungespeicherte Arbeit.</translation>
+    </message>
+    <message>
+        <source>Select a recent address or file.</source>
+        <translation>Wählen Sie eine zuletzt geöffnete Adresse oder Datei.</translation>
+    </message>
+    <message>
+        <source>Save or discard the unsaved work first.</source>
+        <translation>Speichern oder verwerfen Sie zuerst die ungespeicherte Arbeit.</translation>
+    </message>
+    <message>
+        <source>Discard Unsaved Work</source>
+        <translation>Ungespeichertes verwerfen</translation>
+    </message>
+    <message>
+        <source>Discard the unsaved work for %1?</source>
+        <translation>Die ungespeicherte Arbeit für %1 verwerfen?</translation>
+    </message>
+    <message>
+        <source>The cluster is not changed. This cannot be undone.</source>
+        <translation>Der Cluster wird nicht verändert. Das lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>&amp;Verwerfen</translation>
+    </message>
+    <message>
+        <source>Import, export and folders</source>
+        <translation>Import, Export und Ordner</translation>
+    </message>
+    <message>
+        <source>Behind SSH or a proxy?</source>
+        <translation>Hinter SSH oder Proxy?</translation>
+    </message>
+    <message>
+        <source>Got connections from a colleague?</source>
+        <translation>Verbindungen von Kollegen erhalten?</translation>
+    </message>
+    <message>
+        <source>More actions</source>
+        <translation>Weitere Aktionen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CopyPage</name>
@@ -7297,22 +8113,6 @@ Nicht verfügbar: %2</translation>
         <translation>Immer überschreiben</translation>
     </message>
     <message>
-        <source>A key is conflicting if it was written after the preview. In the cluster that the source comes from, also if it was written after the source&apos;s revision.</source>
-        <translation>Ein Schlüssel hat einen Konflikt, wenn er nach der Vorschau geschrieben wurde; im Cluster, aus dem die Quelle stammt, auch wenn er nach deren Revision geschrieben wurde.</translation>
-    </message>
-    <message>
-        <source>Same time to live</source>
-        <translation>Gleiche TTL</translation>
-    </message>
-    <message>
-        <source>Never expire</source>
-        <translation>Nie ablaufen</translation>
-    </message>
-    <message>
-        <source>Leave them out</source>
-        <translation>Auslassen</translation>
-    </message>
-    <message>
         <source>The v3 API has no directories. Such a key ends with “/” and has an empty value.</source>
         <translation>Die v3-API hat keine Verzeichnisse. Ein solcher Schlüssel endet auf „/“ und hat einen leeren Wert.</translation>
     </message>
@@ -7331,22 +8131,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Enter another prefix, or an older revision.</source>
         <translation>Geben Sie ein anderes Präfix oder eine ältere Revision ein.</translation>
-    </message>
-    <message>
-        <source>The new prefix must not lie within the source.</source>
-        <translation>Das neue Präfix darf nicht innerhalb der Quelle liegen.</translation>
-    </message>
-    <message>
-        <source>Copying…</source>
-        <translation>Kopie läuft…</translation>
-    </message>
-    <message>
-        <source>The copy is not finished</source>
-        <translation>Die Kopie ist nicht fertig</translation>
-    </message>
-    <message>
-        <source>Comparing…</source>
-        <translation>Vergleicht…</translation>
     </message>
     <message>
         <source>Import a file, or copy keys into this cluster</source>
@@ -7392,21 +8176,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Schlüssel werden in mehreren Transaktionen geschrieben. Sie können die Kopie stoppen, fortsetzen und rückgängig machen.</translation>
     </message>
     <message>
-        <source>This overwrites %1.</source>
-        <translation>Das überschreibt %1.</translation>
-    </message>
-    <message>
-        <source>Copy %1 in %2?</source>
-        <translation>In %2 kopieren: %1?</translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln Key(s)</source>
-        <translation>
-            <numerusform>%Ln Schlüssel kopieren</numerusform>
-            <numerusform>%Ln Schlüssel kopieren</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Open %1 in another tab first.</source>
         <translation>Öffnen Sie zuerst %1 in einem weiteren Tab.</translation>
     </message>
@@ -7434,16 +8203,79 @@ Nicht verfügbar: %2</translation>
         <source>Copying: %1</source>
         <translation>Kopie läuft: %1</translation>
     </message>
+    <message>
+        <source>A key is conflicting if somebody wrote it after the preview. When keys are copied into the cluster that they come from, a write after the source&apos;s revision counts too.</source>
+        <translation>Ein Schlüssel ist im Konflikt, wenn ihn jemand nach der Vorschau geschrieben hat. Beim Kopieren in den Cluster, aus dem die Schlüssel stammen, zählt auch ein Schreiben nach der Revision der Quelle.</translation>
+    </message>
+    <message>
+        <source>Keep their TTL</source>
+        <translation>TTL behalten</translation>
+    </message>
+    <message>
+        <source>Copy without a TTL</source>
+        <translation>Ohne TTL kopieren</translation>
+    </message>
+    <message>
+        <source>The new prefix must not begin with the prefix of the source.</source>
+        <translation>Das neue Präfix darf nicht mit dem Präfix der Quelle beginnen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) within %1?</source>
+        <translation>
+            <numerusform>%Ln Schlüssel innerhalb von %1 kopieren?</numerusform>
+            <numerusform>%Ln Schlüssel innerhalb von %1 kopieren?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from v3 to v2 in %1?</source>
+        <translation>
+            <numerusform>%Ln Schlüssel in %1 von v3 nach v2 kopieren?</numerusform>
+            <numerusform>%Ln Schlüssel in %1 von v3 nach v2 kopieren?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from v2 to v3 in %1?</source>
+        <translation>
+            <numerusform>%Ln Schlüssel in %1 von v2 nach v3 kopieren?</numerusform>
+            <numerusform>%Ln Schlüssel in %1 von v2 nach v3 kopieren?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from %1 to %2?</source>
+        <translation>
+            <numerusform>%Ln Schlüssel von %1 nach %2 kopieren?</numerusform>
+            <numerusform>%Ln Schlüssel von %1 nach %2 kopieren?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The values are those of revision %1.</source>
+        <translation>Die Werte sind die von Revision %1.</translation>
+    </message>
+    <message>
+        <source>This overwrites more than %1.</source>
+        <translation>Das überschreibt mehr als %1.</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::CredentialView</name>
+    <message>
+        <source>Value as JWT</source>
+        <translation>Wert als JWT</translation>
+    </message>
+    <message>
+        <source>Value as certificate</source>
+        <translation>Wert als Zertifikat</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DeleteKeySheet</name>
     <message>
         <source>Delete</source>
         <translation>Löschen</translation>
-    </message>
-    <message>
-        <source>Not staged: another key is staged to get this name. Delete this key now, or leave that renaming out.</source>
-        <translation>Nicht vorgemerkt: Ein anderer Schlüssel ist für diesen Namen vorgemerkt. Löschen Sie diesen Schlüssel sofort, oder lassen Sie jene Umbenennung aus.</translation>
     </message>
     <message>
         <source>Loading…</source>
@@ -7462,12 +8294,16 @@ Nicht verfügbar: %2</translation>
 %2</translation>
     </message>
     <message>
-        <source>Its value has %2 and was written at %1. If somebody changes it first, nothing is deleted.</source>
-        <translation>Sein Wert hat %2 und wurde bei %1 geschrieben. Ändert ihn jemand vorher, wird nichts gelöscht.</translation>
-    </message>
-    <message>
         <source>Your unsaved edit is kept.</source>
         <translation>Ihre ungespeicherte Änderung bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Not staged: a staged renaming gives this name to another key. Discard it in Changes, or delete this key now.</source>
+        <translation>Nicht vorgemerkt: Eine vorgemerkte Umbenennung gibt diesen Namen einem anderen Schlüssel. Verwerfen Sie sie in „Änderungen“, oder löschen Sie diesen Schlüssel jetzt.</translation>
+    </message>
+    <message>
+        <source>Its value (%2) was written at %1. If somebody changes it first, nothing is deleted.</source>
+        <translation>Sein Wert (%2) wurde bei %1 geschrieben. Ändert ihn jemand vorher, wird nichts gelöscht.</translation>
     </message>
 </context>
 <context>
@@ -7627,14 +8463,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::DifferencesPage</name>
     <message>
-        <source>Stage for the Left</source>
-        <translation>Für links vormerken</translation>
-    </message>
-    <message>
-        <source>Stage for the Right</source>
-        <translation>Für rechts vormerken</translation>
-    </message>
-    <message>
         <source>Compare</source>
         <translation>Vergleichen</translation>
     </message>
@@ -7653,10 +8481,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Right prefi&amp;x</source>
         <translation>Rechtes Präfi&amp;x</translation>
-    </message>
-    <message>
-        <source>Comparing…</source>
-        <translation>Vergleicht…</translation>
     </message>
     <message>
         <source>Compare two folders or clusters</source>
@@ -7703,12 +8527,20 @@ Nicht verfügbar: %2</translation>
         <translation>Die Vergangenheit lässt sich nicht ändern.</translation>
     </message>
     <message>
-        <source>%1 with another value or TTL</source>
-        <translation>%1 mit anderem Wert oder anderer TTL</translation>
-    </message>
-    <message>
         <source>Both sides have the same names and values, and the same keys expire.</source>
         <translation>Beide Seiten haben dieselben Namen und Werte, und dieselben Schlüssel laufen ab.</translation>
+    </message>
+    <message>
+        <source>Stage Copy to Left</source>
+        <translation>Nach links vormerken</translation>
+    </message>
+    <message>
+        <source>Stage Copy to Right</source>
+        <translation>Nach rechts vormerken</translation>
+    </message>
+    <message>
+        <source>%1 different</source>
+        <translation>%1 verschieden</translation>
     </message>
 </context>
 <context>
@@ -7741,10 +8573,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::DowngradePage</name>
     <message>
-        <source>not told</source>
-        <translation>nicht gemeldet</translation>
-    </message>
-    <message>
         <source>Member</source>
         <translation>Member</translation>
     </message>
@@ -7759,10 +8587,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Members</source>
         <translation>Member</translation>
-    </message>
-    <message>
-        <source>A member of etcd 3.5 refuses to start while a downgrade is enabled. Do not restart one with 3.5 before you have cancelled it.</source>
-        <translation>Ein Member mit etcd 3.5 startet nicht, solange ein Downgrade aktiviert ist. Starten Sie keinen mit 3.5 neu, bevor Sie es abgebrochen haben.</translation>
     </message>
     <message>
         <source>A downgrade to %1 is enabled</source>
@@ -7807,6 +8631,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The cluster still works at an older version. It moves up by itself some seconds after all members run the newer one.</source>
         <translation>Der Cluster arbeitet noch mit einer älteren Version. Er wechselt von selbst, einige Sekunden nachdem alle Member die neuere ausführen.</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>A member of etcd 3.5 refuses to start while a downgrade is enabled. Do not restart one with 3.5 before you have disabled it.</source>
+        <translation>Ein Member mit etcd 3.5 startet nicht, solange ein Downgrade aktiviert ist. Deaktivieren Sie es, bevor Sie einen mit 3.5 neu starten.</translation>
     </message>
 </context>
 <context>
@@ -7865,10 +8697,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::EndpointsGroup</name>
     <message>
-        <source>Endpoints</source>
-        <translation>Endpunkte</translation>
-    </message>
-    <message>
         <source>SRV domain</source>
         <translation>SRV-Domain</translation>
     </message>
@@ -7925,20 +8753,12 @@ Nicht verfügbar: %2</translation>
         <translation>v2</translation>
     </message>
     <message>
-        <source>Only to the endpoints above</source>
-        <translation>Nur zu den obigen Endpunkten</translation>
-    </message>
-    <message>
         <source>Never</source>
         <translation>Nie</translation>
     </message>
     <message>
         <source>To any host, without the password</source>
         <translation>Zu jedem Host, ohne Passwort</translation>
-    </message>
-    <message>
-        <source>&amp;Endpoints:</source>
-        <translation>&amp;Endpunkte:</translation>
     </message>
     <message>
         <source>SRV &amp;domain:</source>
@@ -7967,10 +8787,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Redirects:</source>
         <translation>&amp;Umleitungen:</translation>
-    </message>
-    <message>
-        <source>Enter an endpoint or an SRV domain.</source>
-        <translation>Geben Sie einen Endpunkt oder eine SRV-Domain ein.</translation>
     </message>
     <message>
         <source>Line %1: %2</source>
@@ -8002,6 +8818,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Replaces /v2, as in python-etcd.</source>
         <translation>Ersetzt /v2, wie in python-etcd.</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Only to this connection&apos;s addresses</source>
+        <translation>Nur zu den Adressen dieser Verbindung</translation>
+    </message>
+    <message>
+        <source>DNS and API</source>
+        <translation>DNS und API</translation>
+    </message>
+    <message>
+        <source>Enter an address, or an SRV domain under “DNS and API”.</source>
+        <translation>Geben Sie eine Adresse ein, oder unter „DNS und API“ eine SRV-Domain.</translation>
+    </message>
+    <message>
+        <source>&amp;Address:</source>
+        <translation>&amp;Adresse:</translation>
     </message>
 </context>
 <context>
@@ -8042,10 +8878,6 @@ Nicht verfügbar: %2</translation>
         <translation>verpasst</translation>
     </message>
     <message>
-        <source>another history</source>
-        <translation>anderer Verlauf</translation>
-    </message>
-    <message>
         <source>The cluster&apos;s data was replaced</source>
         <translation>Die Daten des Clusters wurden ersetzt</translation>
     </message>
@@ -8082,14 +8914,6 @@ Nicht verfügbar: %2</translation>
         <translation>derselbe Wert</translation>
     </message>
     <message>
-        <source>%1 → %2</source>
-        <translation>%1 → %2</translation>
-    </message>
-    <message>
-        <source>Seen</source>
-        <translation>Gesehen</translation>
-    </message>
-    <message>
         <source>Revision</source>
         <translation>Revision</translation>
     </message>
@@ -8104,6 +8928,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Value</source>
         <translation>Wert</translation>
+    </message>
+    <message>
+        <source>data replaced</source>
+        <translation>Daten ersetzt</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
     </message>
 </context>
 <context>
@@ -8129,23 +8961,23 @@ Nicht verfügbar: %2</translation>
         <translation>Der Cluster hatte diese Änderungen nicht mehr, als der Watch sie anforderte. Ob sie seine Schlüssel betreffen, ist unbekannt.</translation>
     </message>
     <message>
-        <source>the value before is not known</source>
-        <translation>der vorige Wert ist unbekannt</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln row(s)</source>
-        <translation>
-            <numerusform>%Ln Zeile</numerusform>
-            <numerusform>%Ln Zeilen</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 · %2 older ones dropped</source>
         <translation>%1 · %2 ältere verworfen</translation>
     </message>
     <message>
-        <source>No event has this text</source>
-        <translation>Kein Ereignis enthält diesen Text</translation>
+        <source>previous value not known</source>
+        <translation>vorheriger Wert unbekannt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln event(s)</source>
+        <translation>
+            <numerusform>%Ln Ereignis</numerusform>
+            <numerusform>%Ln Ereignisse</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No matching events</source>
+        <translation>Keine passenden Ereignisse</translation>
     </message>
 </context>
 <context>
@@ -8191,10 +9023,6 @@ Nicht verfügbar: %2</translation>
         <translation>Startet die TTL neu, ohne Watcher zu benachrichtigen</translation>
     </message>
     <message>
-        <source>Collects a new or removed TTL in Changes instead of writing it</source>
-        <translation>Merkt eine neue oder entfernte TTL in „Änderungen“ vor, statt sie zu schreiben</translation>
-    </message>
-    <message>
         <source>Refreshes after each third of the TTL until you open something else</source>
         <translation>Erneuert nach jedem Drittel der TTL, bis Sie etwas anderes öffnen</translation>
     </message>
@@ -8214,16 +9042,16 @@ Nicht verfügbar: %2</translation>
         <source>Set TTL</source>
         <translation>TTL setzen</translation>
     </message>
+    <message>
+        <source>Stages the change of the TTL instead of writing it</source>
+        <translation>Merkt die Änderung der TTL vor, statt sie zu schreiben</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ExportPage</name>
     <message>
         <source>JSON Lines</source>
         <translation>JSON Lines</translation>
-    </message>
-    <message>
-        <source>A line for each key, with its exact bytes and its time to live. Only this format can be imported.</source>
-        <translation>Eine Zeile je Schlüssel, mit exakten Bytes und TTL. Nur dieses Format lässt sich importieren.</translation>
     </message>
     <message>
         <source>YAML of decoded values</source>
@@ -8274,10 +9102,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nur Schlüssel, deren Name zu „%1“ passt.</translation>
     </message>
     <message>
-        <source>Without the Search</source>
-        <translation>Ohne die Suche</translation>
-    </message>
-    <message>
         <source>Only you can read the file. It has no address, user or password of the connection.</source>
         <translation>Nur Sie können die Datei lesen. Sie enthält weder Adresse noch Benutzer oder Passwort der Verbindung.</translation>
     </message>
@@ -8305,6 +9129,42 @@ Nicht verfügbar: %2</translation>
         <source>Exported %1 at %2 to %3 (%4). %5</source>
         <translation>%1 bei %2 nach %3 exportiert (%4). %5</translation>
     </message>
+    <message>
+        <source>One line per key, with its exact bytes and its TTL. Only this format can be imported.</source>
+        <translation>Eine Zeile pro Schlüssel, mit den genauen Bytes und der TTL. Nur dieses Format lässt sich importieren.</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>First keys</source>
+        <translation>Erste Schlüssel</translation>
+    </message>
+    <message>
+        <source>Count Again</source>
+        <translation>Erneut zählen</translation>
+    </message>
+    <message>
+        <source>Counting the keys…</source>
+        <translation>Schlüssel werden gezählt…</translation>
+    </message>
+    <message>
+        <source>Stop Counting</source>
+        <translation>Zählen beenden</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+    <message>
+        <source>Ignore the Search</source>
+        <translation>Suche ignorieren</translation>
+    </message>
+    <message>
+        <source>Empty directories are exported in addition to the keys.</source>
+        <translation>Leere Verzeichnisse werden zusätzlich zu den Schlüsseln exportiert.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FieldSheet</name>
@@ -8331,6 +9191,93 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>All files (*)</source>
         <translation>Alle Dateien (*)</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::FileOpener</name>
+    <message>
+        <source>The file %1 does not exist.</source>
+        <translation>Die Datei %1 existiert nicht.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2.</source>
+        <translation>%1 ist nicht lesbar: %2.</translation>
+    </message>
+    <message>
+        <source>%1 is not a file. In the data folder of a member, choose member/snap/db.</source>
+        <translation>%1 ist keine Datei. Wählen Sie member/snap/db im Datenordner eines Members.</translation>
+    </message>
+    <message>
+        <source>A running etcd has locked %1. Stop that member, or save a snapshot of it and open that.</source>
+        <translation>Ein laufendes etcd hat %1 gesperrt. Stoppen Sie diesen Member, oder speichern Sie einen Snapshot davon und öffnen Sie den.</translation>
+    </message>
+    <message>
+        <source>%1 is not a snapshot of etcd 3. If it is compressed, unpack it first.</source>
+        <translation>%1 ist kein Snapshot von etcd 3. Falls die Datei komprimiert ist, entpacken Sie sie zuerst.</translation>
+    </message>
+    <message>
+        <source>%1 is a bbolt database, but not one of etcd.</source>
+        <translation>%1 ist eine bbolt-Datenbank, aber keine von etcd.</translation>
+    </message>
+    <message>
+        <source>%1 is incomplete: the end of the file is missing.</source>
+        <translation>%1 ist unvollständig: Das Dateiende fehlt.</translation>
+    </message>
+    <message>
+        <source>%1 changed while it was read. Open it again when it is complete.</source>
+        <translation>%1 hat sich beim Lesen geändert. Öffnen Sie die Datei erneut, wenn sie vollständig ist.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged and cannot be opened.</source>
+        <translation>%1 ist beschädigt und lässt sich nicht öffnen.</translation>
+    </message>
+    <message>
+        <source>%1 is compressed or an archive. Unpack it, and open what is in it.</source>
+        <translation>%1 ist komprimiert oder ein Archiv. Entpacken Sie die Datei, und öffnen Sie ihren Inhalt.</translation>
+    </message>
+    <message>
+        <source>%1 is an export as YAML or as a script. Only exports as JSON Lines can be imported.</source>
+        <translation>%1 ist ein Export als YAML oder als Skript. Nur Exporte als JSON Lines lassen sich importieren.</translation>
+    </message>
+    <message>
+        <source>%1 is a write-ahead log of etcd, which Etcdscope cannot read. To see the keys, open the member&apos;s data directory.</source>
+        <translation>%1 ist ein Write-Ahead-Log von etcd. Etcdscope kann es nicht lesen. Die Schlüssel sehen Sie, wenn Sie das Datenverzeichnis des Members öffnen.</translation>
+    </message>
+    <message>
+        <source>%1 is a log of etcd, which Etcdscope cannot show.</source>
+        <translation>%1 ist ein Log von etcd. Etcdscope kann es nicht anzeigen.</translation>
+    </message>
+    <message>
+        <source>%1 is a certificate or a key. Choose it on the TLS page of a connection.</source>
+        <translation>%1 ist ein Zertifikat oder ein privater Schlüssel. Wählen Sie die Datei in einer Verbindung unter TLS.</translation>
+    </message>
+    <message>
+        <source>%1 is not a data directory of etcd 3: it has no file member/snap/db.</source>
+        <translation>%1 ist kein Datenverzeichnis von etcd 3: Die Datei member/snap/db fehlt.</translation>
+    </message>
+    <message>
+        <source>%1 is not a snapshot, an export, a recording or a file of connections.</source>
+        <translation>%1 ist kein Snapshot, kein Export, keine Aufzeichnung und keine Datei mit Verbindungen.</translation>
+    </message>
+    <message>
+        <source>Drop one file at a time.</source>
+        <translation>Legen Sie immer nur eine Datei ab.</translation>
+    </message>
+    <message>
+        <source>Open a Data Directory</source>
+        <translation>Datenverzeichnis öffnen</translation>
+    </message>
+    <message>
+        <source>Open a File</source>
+        <translation>Datei öffnen</translation>
+    </message>
+    <message>
+        <source>%1 is an export of keys. Open the cluster to import it into. You will see a preview first.</source>
+        <translation>%1 ist ein Export von Schlüsseln. Öffnen Sie den Cluster, in den er importiert werden soll. Sie sehen zuerst eine Vorschau.</translation>
+    </message>
+    <message>
+        <source>%1 is a recording of a watch. Open any cluster, or the playground, to replay it. That writes nothing.</source>
+        <translation>%1 ist die Aufzeichnung eines Watch. Öffnen Sie einen Cluster oder die Spielwiese, um sie abzuspielen. Dabei wird nichts geschrieben.</translation>
     </message>
 </context>
 <context>
@@ -8495,10 +9442,6 @@ Nicht verfügbar: %2</translation>
         <translation>Regel entfernen</translation>
     </message>
     <message>
-        <source>Keep Rule</source>
-        <translation>Regel speichern</translation>
-    </message>
-    <message>
         <source>Detect</source>
         <translation>Erkennen</translation>
     </message>
@@ -8519,12 +9462,16 @@ Nicht verfügbar: %2</translation>
         <translation>Schema wird gelesen…</translation>
     </message>
     <message>
-        <source>* stands for any bytes. Of several rules, the most exact one counts. Rules are kept for this connection and change no value.</source>
-        <translation>* steht für beliebige Bytes. Von mehreren Regeln gilt die genaueste. Regeln werden für diese Verbindung gespeichert und ändern keinen Wert.</translation>
-    </message>
-    <message>
         <source>This pattern does not match %1.</source>
         <translation>Dieses Muster passt nicht zu %1.</translation>
+    </message>
+    <message>
+        <source>Save Rule</source>
+        <translation>Regel speichern</translation>
+    </message>
+    <message>
+        <source>* matches any characters. If several rules match, the most specific one wins. Rules are saved for this connection and change no value.</source>
+        <translation>* steht für beliebige Zeichen. Passen mehrere Regeln, gilt die genaueste. Regeln werden für diese Verbindung gespeichert und ändern keinen Wert.</translation>
     </message>
 </context>
 <context>
@@ -8589,14 +9536,6 @@ Nicht verfügbar: %2</translation>
         <translation>Beim Start öffnen</translation>
     </message>
     <message>
-        <source>&amp;Keep unsaved edits, the journal and key names on disk</source>
-        <translation>Entwürfe, &amp;Journal und Schlüsselnamen auf Festplatte sichern</translation>
-    </message>
-    <message>
-        <source>Keep unsaved edits, the journal and key names on disk</source>
-        <translation>Entwürfe, Journal und Schlüsselnamen auf Festplatte sichern</translation>
-    </message>
-    <message>
         <source>None. Use “/” for subfolders.</source>
         <translation>Keiner. Unterordner mit „/“.</translation>
     </message>
@@ -8619,10 +9558,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Environment:</source>
         <translation>&amp;Umgebung:</translation>
-    </message>
-    <message>
-        <source>General</source>
-        <translation>Allgemein</translation>
     </message>
     <message>
         <source>&amp;Default</source>
@@ -8664,6 +9599,18 @@ Nicht verfügbar: %2</translation>
         <source>&amp;Custom…</source>
         <translation>&amp;Eigene…</translation>
     </message>
+    <message>
+        <source>&amp;Keep unsaved edits, undo history and key names on disk</source>
+        <translation>Änderungen, Rückgängig-Verlauf und Schlüsselnamen auf der Festplatte &amp;behalten</translation>
+    </message>
+    <message>
+        <source>Keep unsaved edits, undo history and key names on disk</source>
+        <translation>Änderungen, Rückgängig-Verlauf und Schlüsselnamen auf der Festplatte behalten</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::GrantSheet</name>
@@ -8680,10 +9627,6 @@ Nicht verfügbar: %2</translation>
         <translation>Anlegen</translation>
     </message>
     <message>
-        <source>any</source>
-        <translation>beliebig</translation>
-    </message>
-    <message>
         <source>&amp;TTL</source>
         <translation>&amp;TTL</translation>
     </message>
@@ -8694,6 +9637,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>An ID is a hexadecimal number from 1 to 7fffffffffffffff.</source>
         <translation>Eine ID ist eine Hexadezimalzahl von 1 bis 7fffffffffffffff.</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>automatisch</translation>
     </message>
 </context>
 <context>
@@ -8826,6 +9773,33 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 at %2. Load again to see changes.</source>
         <translation>%1 bei %2. Neu laden, um Änderungen zu sehen.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ImageView</name>
+    <message>
+        <source>%1 images cannot be shown, because Qt&apos;s plugin for them is missing.</source>
+        <translation>%1-Bilder lassen sich nicht anzeigen, weil das Qt-Plugin dafür fehlt.</translation>
+    </message>
+    <message>
+        <source>%1 × %2 pixels</source>
+        <translation>%1 × %2 Pixel</translation>
+    </message>
+    <message>
+        <source>This image is too large to show: %1. The limit is %2 megapixels.</source>
+        <translation>Dieses Bild ist zu groß zum Anzeigen: %1. Die Grenze liegt bei %2 Megapixeln.</translation>
+    </message>
+    <message>
+        <source>This %1 image is damaged or incomplete.</source>
+        <translation>Dieses %1-Bild ist beschädigt oder unvollständig.</translation>
+    </message>
+    <message>
+        <source>%1 · frame 1 of %2</source>
+        <translation>%1 · Bild 1 von %2</translation>
+    </message>
+    <message>
+        <source>Value as image</source>
+        <translation>Wert als Bild</translation>
     </message>
 </context>
 <context>
@@ -9099,10 +10073,6 @@ Nicht verfügbar: %2</translation>
         <translation>Was Sie schreiben, erscheint hier und lässt sich zurücknehmen.</translation>
     </message>
     <message>
-        <source>You have changed no such key.</source>
-        <translation>Sie haben keinen solchen Schlüssel geändert.</translation>
-    </message>
-    <message>
         <source>This list and the stage are kept until you close this tab.</source>
         <translation>Diese Liste und Vorgemerktes bleiben, bis Sie den Tab schließen.</translation>
     </message>
@@ -9130,6 +10100,10 @@ Nicht verfügbar: %2</translation>
         <source>Undo This Key…</source>
         <translation>Diesen Schlüssel zurücksetzen…</translation>
     </message>
+    <message>
+        <source>None of the keys that you changed matches.</source>
+        <translation>Keiner der geänderten Schlüssel passt.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyActions</name>
@@ -9156,10 +10130,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Sta&amp;ge</source>
         <translation>Vor&amp;merken</translation>
-    </message>
-    <message>
-        <source>Re&amp;vert Edit</source>
-        <translation>Änderung ver&amp;werfen</translation>
     </message>
     <message>
         <source>&amp;Rename…</source>
@@ -9393,6 +10363,30 @@ Nicht verfügbar: %2</translation>
         <source>The v2 API cannot do this in one step. Create a new key and delete this one.</source>
         <translation>Die v2-API kann das nicht in einem Schritt. Legen Sie einen neuen Schlüssel an und löschen Sie diesen.</translation>
     </message>
+    <message>
+        <source>Discard &amp;Edit</source>
+        <translation>Änderung &amp;verwerfen</translation>
+    </message>
+    <message>
+        <source>Set &amp;TTL…</source>
+        <translation>&amp;TTL setzen…</translation>
+    </message>
+    <message>
+        <source>Search &amp;in Values</source>
+        <translation>&amp;In Werten suchen</translation>
+    </message>
+    <message>
+        <source>Schema and Key Pattern…</source>
+        <translation>Schema und Schlüsselmuster…</translation>
+    </message>
+    <message>
+        <source>Fit the Key Column</source>
+        <translation>Schlüsselspalte anpassen</translation>
+    </message>
+    <message>
+        <source>This is only staged. Apply or discard it in Changes.</source>
+        <translation>Das ist nur vorgemerkt. In „Änderungen“ anwenden oder verwerfen.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyBrowser</name>
@@ -9440,17 +10434,13 @@ Nicht verfügbar: %2</translation>
         <source>Lease</source>
         <translation>Lease</translation>
     </message>
+    <message>
+        <source>Fit the Key Column</source>
+        <translation>Schlüsselspalte anpassen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyCopier</name>
-    <message>
-        <source>Key copied</source>
-        <translation>Schlüssel kopiert</translation>
-    </message>
-    <message>
-        <source>Key copied, with \xNN for special bytes</source>
-        <translation>Schlüssel kopiert, mit \xNN für besondere Bytes</translation>
-    </message>
     <message numerus="yes">
         <source>%n key(s) copied</source>
         <translation>
@@ -9525,10 +10515,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>%1 copied</source>
-        <translation>%1 kopiert</translation>
-    </message>
-    <message>
         <source>%1 numbers copied</source>
         <translation>%1 Zahlen kopiert</translation>
     </message>
@@ -9540,6 +10526,22 @@ Nicht verfügbar: %2</translation>
         <source>Nothing was copied. %1</source>
         <translation>Nichts kopiert. %1</translation>
     </message>
+    <message>
+        <source>Key copied: %1</source>
+        <translation>Schlüssel kopiert: %1</translation>
+    </message>
+    <message>
+        <source>Key copied, with \xNN for special bytes: %1</source>
+        <translation>Schlüssel kopiert, mit \xNN für besondere Bytes: %1</translation>
+    </message>
+    <message>
+        <source>Revision copied: %1</source>
+        <translation>Revision kopiert: %1</translation>
+    </message>
+    <message>
+        <source>Index copied: %1</source>
+        <translation>Index kopiert: %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyFinder</name>
@@ -9550,14 +10552,6 @@ Nicht verfügbar: %2</translation>
 </context>
 <context>
     <name>etcdscope::KeyFooter</name>
-    <message>
-        <source>Undo</source>
-        <translation>Rückgängig</translation>
-    </message>
-    <message>
-        <source>Revert</source>
-        <translation>Verwerfen</translation>
-    </message>
     <message>
         <source>Save…</source>
         <translation>Speichern…</translation>
@@ -9575,28 +10569,28 @@ Nicht verfügbar: %2</translation>
         <translation>Dieser Benutzer darf diesen Schlüssel nicht schreiben</translation>
     </message>
     <message>
-        <source>%1, unsaved. This user may not write this key</source>
-        <translation>%1, ungespeichert. Dieser Benutzer darf diesen Schlüssel nicht schreiben</translation>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
     </message>
     <message>
-        <source>%1, unsaved, a new key</source>
-        <translation>%1, ungespeichert, neuer Schlüssel</translation>
+        <source>Not saved: this user may not write this key</source>
+        <translation>Ungespeichert: kein Schreibrecht</translation>
     </message>
     <message>
-        <source>%1, unsaved, based on %2</source>
-        <translation>%1, ungespeichert, Basis: %2</translation>
+        <source>Not saved: new key</source>
+        <translation>Ungespeichert: neu</translation>
     </message>
     <message>
-        <source>Edited</source>
-        <translation>Geändert</translation>
+        <source>Not saved</source>
+        <translation>Ungespeichert</translation>
     </message>
     <message>
-        <source>1 byte changed</source>
-        <translation>1 Byte geändert</translation>
+        <source>Not saved: 1 byte changed</source>
+        <translation>Ungespeichert: 1 Byte</translation>
     </message>
     <message>
-        <source>%1 bytes changed</source>
-        <translation>%1 Bytes geändert</translation>
+        <source>Not saved: %1 bytes changed</source>
+        <translation>Ungespeichert: %1 Bytes</translation>
     </message>
 </context>
 <context>
@@ -9616,10 +10610,6 @@ Nicht verfügbar: %2</translation>
 </context>
 <context>
     <name>etcdscope::KeyHeader</name>
-    <message>
-        <source>Copy</source>
-        <translation>Kopieren</translation>
-    </message>
     <message>
         <source>More actions for the key</source>
         <translation>Weitere Aktionen für den Schlüssel</translation>
@@ -9692,16 +10682,20 @@ Nicht verfügbar: %2</translation>
         <source>Value: %1</source>
         <translation>Wert: %1</translation>
     </message>
+    <message>
+        <source>Copy Key</source>
+        <translation>Schlüssel kopieren</translation>
+    </message>
+    <message>
+        <source>Copies the name of the key. Its value is under Copy As.</source>
+        <translation>Kopiert den Namen des Schlüssels. Sein Wert steht unter „Kopieren als“.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyHistoryPage</name>
     <message>
         <source>Copy Value</source>
         <translation>Wert kopieren</translation>
-    </message>
-    <message>
-        <source>All Keys Then</source>
-        <translation>Alle damals</translation>
     </message>
     <message>
         <source>Stage</source>
@@ -9732,18 +10726,6 @@ Nicht verfügbar: %2</translation>
         <translation>Erneut versuchen</translation>
     </message>
     <message>
-        <source>against now</source>
-        <translation>gegen jetzt</translation>
-    </message>
-    <message>
-        <source>against previous</source>
-        <translation>gegen vorige</translation>
-    </message>
-    <message>
-        <source>against %1</source>
-        <translation>gegen %1</translation>
-    </message>
-    <message>
         <source>History</source>
         <translation>Verlauf</translation>
     </message>
@@ -9770,10 +10752,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The v2 API keeps no old values. These are the ones that this program has kept.</source>
         <translation>Die v2-API bewahrt keine alten Werte auf. Diese hier hat das Programm aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>Only the newest versions were read. All Keys Then leads further back.</source>
-        <translation>Nur die neuesten Versionen wurden gelesen. „Alle damals“ führt weiter zurück.</translation>
     </message>
     <message>
         <source>Never changed since r %1.</source>
@@ -9816,10 +10794,6 @@ Nicht verfügbar: %2</translation>
         <translation>Dieser Benutzer darf diesen Schlüssel nicht schreiben.</translation>
     </message>
     <message>
-        <source>Save or revert your edit first.</source>
-        <translation>Speichern oder verwerfen Sie zuerst Ihre Änderung.</translation>
-    </message>
-    <message>
         <source>The key has this value now.</source>
         <translation>Der Schlüssel hat jetzt diesen Wert.</translation>
     </message>
@@ -9830,10 +10804,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Restoring creates the key again.</source>
         <translation>Zurückholen legt den Schlüssel neu an.</translation>
-    </message>
-    <message>
-        <source>This value is no text. Copy it from the Hex view.</source>
-        <translation>Dieser Wert ist kein Text. Kopieren Sie ihn aus der Hex-Ansicht.</translation>
     </message>
     <message>
         <source>lease %1</source>
@@ -9848,8 +10818,40 @@ Nicht verfügbar: %2</translation>
         <translation>Zurückholen entfernt die Lease: Der Schlüssel hatte damals keine.</translation>
     </message>
     <message>
-        <source>Restoring puts the key on its lease of that time, %1.</source>
-        <translation>Zurückholen bindet den Schlüssel an seine damalige Lease, %1.</translation>
+        <source>Value of %1 copied</source>
+        <translation>Wert von %1 kopiert</translation>
+    </message>
+    <message>
+        <source>Keys at This Revision</source>
+        <translation>Schlüssel bei dieser Revision</translation>
+    </message>
+    <message>
+        <source>Compare with now</source>
+        <translation>Gegen jetzt</translation>
+    </message>
+    <message>
+        <source>Compare with previous</source>
+        <translation>Gegen vorige</translation>
+    </message>
+    <message>
+        <source>Compare with %1</source>
+        <translation>Gegen %1</translation>
+    </message>
+    <message>
+        <source>Only the newest versions were read. For older ones, use “Keys at This Revision”.</source>
+        <translation>Nur die neuesten Versionen wurden gelesen. Ältere zeigt „Schlüssel bei dieser Revision“.</translation>
+    </message>
+    <message>
+        <source>Save or discard your edit first.</source>
+        <translation>Erst Ihre Änderung speichern oder verwerfen.</translation>
+    </message>
+    <message>
+        <source>Restoring attaches the key to the lease it had then, %1.</source>
+        <translation>Zurückholen hängt den Schlüssel an seine damalige Lease %1.</translation>
+    </message>
+    <message>
+        <source>This value is not text. Copy it from the Hex view.</source>
+        <translation>Dieser Wert ist kein Text. Kopieren Sie ihn aus der Hex-Ansicht.</translation>
     </message>
 </context>
 <context>
@@ -9918,14 +10920,6 @@ Nicht verfügbar: %2</translation>
         <translation>Neu anlegen</translation>
     </message>
     <message>
-        <source>Put My Edit Aside</source>
-        <translation>Änderung beiseitelegen</translation>
-    </message>
-    <message>
-        <source>Nothing was written. %1</source>
-        <translation>Nichts wurde geschrieben. %1</translation>
-    </message>
-    <message>
         <source>Allow Writing…</source>
         <translation>Schreiben erlauben…</translation>
     </message>
@@ -9950,20 +10944,24 @@ Nicht verfügbar: %2</translation>
         <translation>Der Cluster hat nicht geantwortet; ob Ihre Änderung gespeichert ist, ist unbekannt. %1 Erneutes Speichern ist sicher: Es gelingt nur, wenn der Schlüssel noch bei %2 steht.</translation>
     </message>
     <message>
-        <source>Your edit was put aside.</source>
-        <translation>Ihre Änderung wurde beiseitegelegt.</translation>
-    </message>
-    <message>
-        <source>Bring It Back</source>
-        <translation>Zurückholen</translation>
-    </message>
-    <message>
         <source>Nothing was deleted because somebody else saved %1. It is shown now.</source>
         <translation>Nichts wurde gelöscht, da jemand anderes %1 gespeichert hat. Dieser Stand wird jetzt angezeigt.</translation>
     </message>
     <message>
         <source>Somebody else already deleted this key.</source>
         <translation>Jemand anderes hat diesen Schlüssel bereits gelöscht.</translation>
+    </message>
+    <message>
+        <source>Discard My Edit</source>
+        <translation>Meine Änderung verwerfen</translation>
+    </message>
+    <message>
+        <source>Your edit was discarded.</source>
+        <translation>Ihre Änderung wurde verworfen.</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
     </message>
 </context>
 <context>
@@ -10050,14 +11048,6 @@ Nicht verfügbar: %2</translation>
         <translation>Jemand anderes hat %1 gespeichert. Dieser Stand wird jetzt angezeigt</translation>
     </message>
     <message>
-        <source>Deleted at %1</source>
-        <translation>Gelöscht bei %1</translation>
-    </message>
-    <message>
-        <source>Saved at %1</source>
-        <translation>Gespeichert bei %1</translation>
-    </message>
-    <message>
         <source>The key is being saved.</source>
         <translation>Der Schlüssel wird gerade gespeichert.</translation>
     </message>
@@ -10076,6 +11066,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No value is open.</source>
         <translation>Kein Wert ist geöffnet.</translation>
+    </message>
+    <message>
+        <source>new key, not written yet</source>
+        <translation>neuer Schlüssel, noch nicht geschrieben</translation>
     </message>
 </context>
 <context>
@@ -10169,19 +11163,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::KeyTreeDelegate</name>
     <message>
-        <source>%1, %2</source>
-        <comment>format, size</comment>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>binary, 1 byte</source>
-        <translation>binär, 1 Byte</translation>
-    </message>
-    <message>
-        <source>binary, %1 bytes</source>
-        <translation>binär, %1 Bytes</translation>
-    </message>
-    <message>
         <source>lock</source>
         <translation>Sperre</translation>
     </message>
@@ -10256,6 +11237,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>lease not known</source>
         <translation>Lease nicht bekannt</translation>
+    </message>
+    <message>
+        <source>new, staged</source>
+        <translation>neu, vorgemerkt</translation>
+    </message>
+    <message>
+        <source>new folder, staged and not written yet</source>
+        <translation>neuer Ordner, vorgemerkt und noch nicht geschrieben</translation>
+    </message>
+    <message>
+        <source>new key, staged and not written yet</source>
+        <translation>neuer Schlüssel, vorgemerkt und noch nicht geschrieben</translation>
     </message>
 </context>
 <context>
@@ -10357,20 +11350,16 @@ Nicht verfügbar: %2</translation>
         <translation>Restzeit</translation>
     </message>
     <message>
-        <source>0 s: its keys are deleted</source>
-        <translation>0 s: Schlüssel werden gelöscht</translation>
-    </message>
-    <message>
-        <source>%1 ago</source>
-        <translation>vor %1</translation>
-    </message>
-    <message>
         <source>now</source>
         <translation>jetzt</translation>
     </message>
     <message>
         <source>lowest seen: %1</source>
         <translation>Tiefstwert: %1</translation>
+    </message>
+    <message>
+        <source>Scale: 0 to %1, since %2</source>
+        <translation>Skala: 0 bis %1, seit %2</translation>
     </message>
 </context>
 <context>
@@ -10457,6 +11446,10 @@ Nicht verfügbar: %2</translation>
         <source>Show in Locks</source>
         <translation>In „Sperren“ zeigen</translation>
     </message>
+    <message>
+        <source>Attach Key…</source>
+        <translation>Schlüssel anhängen…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LeasePanel</name>
@@ -10471,14 +11464,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keys to change</source>
         <translation>Zu ändernde Schlüssel</translation>
-    </message>
-    <message>
-        <source>Change this key alone</source>
-        <translation>Nur diesen Schlüssel ändern</translation>
-    </message>
-    <message>
-        <source>Change all its keys</source>
-        <translation>Alle ihre Schlüssel ändern</translation>
     </message>
     <message>
         <source>Refreshing stopped: the key has left its lease</source>
@@ -10518,10 +11503,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Another client renews it, until you change the TTL.</source>
         <translation>Ein anderer Client erneuert sie, bis Sie die TTL ändern.</translation>
-    </message>
-    <message>
-        <source>Nothing was written. Without its holder&apos;s lease, this key would no longer end with its holder.</source>
-        <translation>Nichts wurde geschrieben. Ohne die Lease seines Inhabers würde dieser Schlüssel nicht mehr mit dem Inhaber enden.</translation>
     </message>
     <message>
         <source>Nothing was written. This window keeps its lease alive, but a new TTL is a new lease, which would expire. Stop keeping it alive first.</source>
@@ -10574,6 +11555,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Refreshing stopped. %1</source>
         <translation>Erneuern gestoppt. %1</translation>
+    </message>
+    <message>
+        <source>Only this key</source>
+        <translation>Nur dieser Schlüssel</translation>
+    </message>
+    <message>
+        <source>All keys of the lease</source>
+        <translation>Alle der Lease</translation>
+    </message>
+    <message>
+        <source>Nothing was written. This key is a lock, and must keep its holder&apos;s lease to expire with it.</source>
+        <translation>Nichts wurde geschrieben. Dieser Schlüssel ist eine Sperre und muss die Lease seines Inhabers behalten, um mit ihr abzulaufen.</translation>
     </message>
 </context>
 <context>
@@ -10683,10 +11676,6 @@ Nicht verfügbar: %2</translation>
         <translation>Aktiv</translation>
     </message>
     <message>
-        <source>Only named by keys</source>
-        <translation>Nur von Schlüsseln genannt</translation>
-    </message>
-    <message>
         <source>In the snapshot</source>
         <translation>Im Snapshot</translation>
     </message>
@@ -10697,10 +11686,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The leases and their times may be out of date. %1</source>
         <translation>Die Leases und ihre Zeiten können veraltet sein. %1</translation>
-    </message>
-    <message>
-        <source>A snapshot does not have the time that was left.</source>
-        <translation>Ein Snapshot enthält die Restzeit nicht.</translation>
     </message>
     <message>
         <source>Searching…</source>
@@ -10721,14 +11706,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No leases</source>
         <translation>Keine Leases</translation>
-    </message>
-    <message>
-        <source>Keys that should vanish by themselves need one.</source>
-        <translation>Schlüssel, die von selbst verschwinden sollen, brauchen eine.</translation>
-    </message>
-    <message>
-        <source>time asked for %1 of %2</source>
-        <translation>Zeit für %1 von %2 abgefragt</translation>
     </message>
     <message>
         <source>Select a lease first.</source>
@@ -10834,6 +11811,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The cluster does not tell this user which keys have a lease. Only the leases of locks, and of keys that were written while you watched, are shown. %1</source>
         <translation>Der Cluster sagt diesem Benutzer nicht, welche Schlüssel eine Lease haben. Zu sehen sind nur die Leases von Sperren und von Schlüsseln, die seit dem Öffnen geschrieben wurden. %1</translation>
+    </message>
+    <message>
+        <source>Missing from the snapshot</source>
+        <translation>Fehlen im Snapshot</translation>
+    </message>
+    <message>
+        <source>A snapshot does not record how much time a lease had left.</source>
+        <translation>Ein Snapshot enthält nicht die Restzeit der Leases.</translation>
+    </message>
+    <message>
+        <source>A lease deletes its keys when its time runs out.</source>
+        <translation>Eine Lease löscht ihre Schlüssel, wenn ihre Zeit abläuft.</translation>
+    </message>
+    <message>
+        <source>time left known for %1 of %2</source>
+        <translation>Restzeit für %1 von %2 bekannt</translation>
     </message>
 </context>
 <context>
@@ -11147,16 +12140,8 @@ Nicht verfügbar: %2</translation>
         <translation>Restzeit</translation>
     </message>
     <message>
-        <source>Waited, held</source>
-        <translation>Gewartet, gehalten</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Name</translation>
-    </message>
-    <message>
-        <source>Dashes: it waited. Solid: it was first.</source>
-        <translation>Gestrichelt: gewartet. Durchgezogen: vorn.</translation>
     </message>
     <message>
         <source>Earlier leaders and values</source>
@@ -11189,6 +12174,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A lock is advisory: any client can still write the keys that it protects.</source>
         <translation>Eine Sperre wird nicht erzwungen: Jeder Client kann die geschützten Schlüssel trotzdem schreiben.</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Zeitleiste</translation>
+    </message>
+    <message>
+        <source>Dashed: waiting. Solid: holding.</source>
+        <translation>Gestrichelt: wartet. Durchgezogen: hält.</translation>
+    </message>
+    <message>
+        <source>This key names a leader and expires unless it is renewed. Patroni keeps its leader this way, but etcd does not tell which program wrote the key.</source>
+        <translation>Dieser Schlüssel nennt einen Leader und läuft ab, wenn er nicht erneuert wird. So führt Patroni seinen Leader. Welches Programm ihn geschrieben hat, sagt etcd nicht.</translation>
     </message>
 </context>
 <context>
@@ -11290,10 +12287,6 @@ Nicht verfügbar: %2</translation>
         <translation>Gehalten</translation>
     </message>
     <message>
-        <source>Let go while you watched</source>
-        <translation>Inzwischen frei geworden</translation>
-    </message>
-    <message>
         <source>Clear</source>
         <translation>Leeren</translation>
     </message>
@@ -11326,16 +12319,8 @@ Nicht verfügbar: %2</translation>
         <translation>Dieser Tab oder sein Benutzer sieht nur einen Teil der v3-Schlüssel. Unter den übrigen kann es Sperren geben.</translation>
     </message>
     <message>
-        <source>v2: locks of python-etcd and elections appear here if they lie below %1.</source>
-        <translation>v2: Sperren von python-etcd und Wahlen erscheinen hier, wenn sie unter %1 liegen.</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>, </translation>
-    </message>
-    <message>
-        <source>v3: etcdctl lock, etcdctl elect, python-etcd3 and Kubernetes leases appear here.</source>
-        <translation>v3: Hier erscheinen etcdctl lock, etcdctl elect, python-etcd3 und Kubernetes-Leases.</translation>
     </message>
     <message>
         <source>No lock matches</source>
@@ -11344,14 +12329,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Loading…</source>
         <translation>Lädt…</translation>
-    </message>
-    <message>
-        <source>Nobody holds a lock of a known recipe</source>
-        <translation>Niemand hält eine Sperre bekannter Art</translation>
-    </message>
-    <message>
-        <source>No lock can be seen</source>
-        <translation>Keine Sperre sichtbar</translation>
     </message>
     <message>
         <source>Select a lock first.</source>
@@ -11404,14 +12381,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Only the leader of a v3 election can proclaim a value.</source>
         <translation>Nur der Leader einer v3-Wahl kann einen Wert verkünden.</translation>
-    </message>
-    <message>
-        <source>This key is no client of the lock. Look at it with Show Key.</source>
-        <translation>Dieser Schlüssel ist kein Client der Sperre. Sehen Sie ihn mit „Schlüssel zeigen“ an.</translation>
-    </message>
-    <message>
-        <source>Only a held lock with a lease can fence a transaction.</source>
-        <translation>Nur eine gehaltene Sperre mit Lease kann eine Transaktion absichern.</translation>
     </message>
     <message>
         <source>Its key has no lease.</source>
@@ -11484,6 +12453,42 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The cluster does not tell this user which keys have a lease. Only up to 2,000 keys whose names look like those of locks were read, so there may be more locks.</source>
         <translation>Der Cluster sagt diesem Benutzer nicht, welche Schlüssel eine Lease haben. Gelesen wurden nur bis zu 2.000 Schlüssel, deren Namen nach Sperren aussehen. Es kann also weitere Sperren geben.</translation>
+    </message>
+    <message>
+        <source>Released while you watched</source>
+        <translation>Inzwischen freigegeben</translation>
+    </message>
+    <message>
+        <source>v2: This list shows locks of python-etcd and elections below %1, and leader keys among the loaded keys.</source>
+        <translation>v2: Diese Liste zeigt Sperren von python-etcd und Wahlen unter %1 sowie Leader-Schlüssel unter den geladenen Schlüsseln.</translation>
+    </message>
+    <message>
+        <source>v3: This list shows locks and elections of etcdctl and python-etcd3, Kubernetes leases, and leader keys such as Patroni&apos;s.</source>
+        <translation>v3: Diese Liste zeigt Sperren und Wahlen von etcdctl und python-etcd3, Kubernetes-Leases und Leader-Schlüssel wie die von Patroni.</translation>
+    </message>
+    <message>
+        <source>No locks found</source>
+        <translation>Keine Sperren gefunden</translation>
+    </message>
+    <message>
+        <source>No locks found so far</source>
+        <translation>Bisher keine Sperren gefunden</translation>
+    </message>
+    <message>
+        <source>Remo&amp;ve Leader…</source>
+        <translation>Le&amp;ader entfernen…</translation>
+    </message>
+    <message>
+        <source>Only the program that keeps this key can take part.</source>
+        <translation>Nur das Programm, das diesen Schlüssel führt, kann teilnehmen.</translation>
+    </message>
+    <message>
+        <source>This key does not belong to a client of the lock. Look at it with Show Key.</source>
+        <translation>Dieser Schlüssel gehört keinem Client der Sperre. Sehen Sie ihn mit „Schlüssel zeigen“ an.</translation>
+    </message>
+    <message>
+        <source>This needs a lock that is held with a lease.</source>
+        <translation>Dazu muss die Sperre mit einer Lease gehalten werden.</translation>
     </message>
 </context>
 <context>
@@ -11635,10 +12640,6 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Verbindung öffnen…</translation>
     </message>
     <message>
-        <source>Open &amp;Snapshot…</source>
-        <translation>&amp;Snapshot öffnen…</translation>
-    </message>
-    <message>
         <source>Open &amp;Playground</source>
         <translation>S&amp;pielwiese öffnen</translation>
     </message>
@@ -11739,10 +12740,6 @@ Nicht verfügbar: %2</translation>
         <translation>Über &amp;Etcdscope</translation>
     </message>
     <message>
-        <source>Connections</source>
-        <translation>Verbindungen</translation>
-    </message>
-    <message>
         <source>Sessions</source>
         <translation>Sitzungen</translation>
     </message>
@@ -11760,6 +12757,15 @@ Nicht verfügbar: %2</translation>
         <source>%1 - Etcdscope</source>
         <comment>a session</comment>
         <translation>%1 - Etcdscope</translation>
+    </message>
+    <message>
+        <source>Open a &amp;File…</source>
+        <translation>&amp;Datei öffnen…</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <comment>the tab of the start page</comment>
+        <translation>Start</translation>
     </message>
 </context>
 <context>
@@ -11813,10 +12819,6 @@ Nicht verfügbar: %2</translation>
         <translation>Downgrade akt&amp;ivieren…</translation>
     </message>
     <message>
-        <source>Cance&amp;l Downgrade…</source>
-        <translation>Downgrade a&amp;bbrechen…</translation>
-    </message>
-    <message>
         <source>Show &amp;Progress</source>
         <translation>F&amp;ortschritt anzeigen</translation>
     </message>
@@ -11859,10 +12861,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A downgrade needs etcd 3.5 or newer.</source>
         <translation>Ein Downgrade erfordert etcd 3.5 oder neuer.</translation>
-    </message>
-    <message>
-        <source>The cluster does not take a downgrade now.</source>
-        <translation>Der Cluster nimmt derzeit kein Downgrade an.</translation>
     </message>
     <message>
         <source>No downgrade is enabled.</source>
@@ -11984,10 +12982,6 @@ Nicht verfügbar: %2</translation>
         <translation>Das Downgrade ist aktiviert</translation>
     </message>
     <message>
-        <source>The downgrade is cancelled</source>
-        <translation>Das Downgrade ist abgebrochen</translation>
-    </message>
-    <message>
         <source>No member has told its version.</source>
         <translation>Kein Member hat seine Version genannt.</translation>
     </message>
@@ -11998,6 +12992,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Disable Downgrade</source>
         <translation>Downgrade deaktivieren</translation>
+    </message>
+    <message>
+        <source>Disab&amp;le Downgrade…</source>
+        <translation>Downgrade deakti&amp;vieren…</translation>
+    </message>
+    <message>
+        <source>The cluster does not accept a downgrade now.</source>
+        <translation>Der Cluster nimmt jetzt kein Downgrade an.</translation>
+    </message>
+    <message>
+        <source>The downgrade is disabled</source>
+        <translation>Das Downgrade ist deaktiviert</translation>
     </message>
 </context>
 <context>
@@ -12105,10 +13111,6 @@ Nicht verfügbar: %2</translation>
         <translation>Leader wechseln</translation>
     </message>
     <message>
-        <source>&amp;Peer addresses, with commas between them</source>
-        <translation>&amp;Peer-Adressen, durch Kommas getrennt</translation>
-    </message>
-    <message>
         <source>https://10.0.0.6:2380</source>
         <translation>https://10.0.0.6:2380</translation>
     </message>
@@ -12193,16 +13195,8 @@ Nicht verfügbar: %2</translation>
         <translation>Die v2-API listet Learner wie Voter auf, diese Zahlen können also falsch sein. Eine Adressänderung kann einen Learner zum Voter machen.</translation>
     </message>
     <message>
-        <source>This can cost the cluster its quorum. Without a quorum, the change cannot be taken back.</source>
-        <translation>Das kann den Cluster sein Quorum kosten. Ohne Quorum lässt sich die Änderung nicht zurücknehmen.</translation>
-    </message>
-    <message>
         <source>Enter a peer address.</source>
         <translation>Geben Sie eine Peer-Adresse ein.</translation>
-    </message>
-    <message>
-        <source>An address has a scheme, a host and a port, and nothing else: https://10.0.0.6:2380</source>
-        <translation>Eine Adresse besteht nur aus Schema, Host und Port: https://10.0.0.6:2380</translation>
     </message>
     <message>
         <source>%1 already has the address %2.</source>
@@ -12243,6 +13237,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Only the leader can hand over, and it cannot be reached from here.</source>
         <translation>Nur der Leader kann übergeben, und er ist von hier nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>&amp;Peer addresses</source>
+        <translation>&amp;Peer-Adressen</translation>
+    </message>
+    <message>
+        <source>This can cost the cluster its quorum. Without a quorum, the change cannot be undone.</source>
+        <translation>Das kann den Cluster sein Quorum kosten. Ohne Quorum lässt sich die Änderung nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>An address has a scheme, a host and a port, and nothing else: https://10.0.0.6:2380. Separate several with commas.</source>
+        <translation>Eine Adresse hat Schema, Host und Port, sonst nichts: https://10.0.0.6:2380. Trennen Sie mehrere durch Kommas.</translation>
     </message>
 </context>
 <context>
@@ -12469,10 +13475,6 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Verzeichnis:</translation>
     </message>
     <message>
-        <source>This is the key you began earlier. You asked for “%1”.</source>
-        <translation>Diesen Schlüssel haben Sie früher begonnen. Angefordert haben Sie „%1“.</translation>
-    </message>
-    <message>
         <source>Use That Name</source>
         <translation>Diesen Namen nehmen</translation>
     </message>
@@ -12514,10 +13516,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nichts wurde geschrieben. Die Lease %1 existiert nicht. Soll der Schlüssel ablaufen, geben Sie stattdessen eine TTL ein.</translation>
     </message>
     <message>
-        <source>Nothing was written. %1</source>
-        <translation>Nichts wurde geschrieben. %1</translation>
-    </message>
-    <message>
         <source>Nothing was written. This user may not read the key, so its value cannot be checked first. Writing without checking overwrites any existing value.</source>
         <translation>Nichts wurde geschrieben. Dieser Benutzer darf den Schlüssel nicht lesen, daher lässt sich sein Wert nicht vorab prüfen. Ungeprüftes Schreiben überschreibt jeden vorhandenen Wert.</translation>
     </message>
@@ -12552,6 +13550,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The new key “%1” has not been created yet.</source>
         <translation>Der neue Schlüssel „%1“ wurde noch nicht angelegt.</translation>
+    </message>
+    <message>
+        <source>You began this key earlier and have not created it. Name it “%1” instead?</source>
+        <translation>Sie haben diesen Schlüssel begonnen und nicht angelegt. Soll er stattdessen „%1“ heißen?</translation>
     </message>
 </context>
 <context>
@@ -12671,6 +13673,13 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::OpenPlaces</name>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::PairList</name>
     <message>
         <source>Key in the destination</source>
@@ -12705,10 +13714,6 @@ Nicht verfügbar: %2</translation>
         <translation>Rechts</translation>
     </message>
     <message>
-        <source>other value</source>
-        <translation>anderer Wert</translation>
-    </message>
-    <message>
         <source>only right</source>
         <translation>nur rechts</translation>
     </message>
@@ -12723,30 +13728,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1, TTL %2</source>
         <translation>%1, TTL %2</translation>
-    </message>
-    <message>
-        <source>new: create</source>
-        <translation>neu: anlegen</translation>
-    </message>
-    <message>
-        <source>new: leave out</source>
-        <translation>neu: auslassen</translation>
-    </message>
-    <message>
-        <source>changed: overwrite</source>
-        <translation>anders: überschreiben</translation>
-    </message>
-    <message>
-        <source>changed: skip</source>
-        <translation>anders: überspringen</translation>
-    </message>
-    <message>
-        <source>conflicting: overwrite</source>
-        <translation>Konflikt: überschreiben</translation>
-    </message>
-    <message>
-        <source>conflicting: skip</source>
-        <translation>Konflikt: überspringen</translation>
     </message>
     <message>
         <source>cannot be stored</source>
@@ -12782,12 +13763,48 @@ Nicht verfügbar: %2</translation>
         <translation>Lease beendet</translation>
     </message>
     <message>
-        <source>other TTL</source>
-        <translation>andere TTL</translation>
+        <source>value differs</source>
+        <translation>Wert verschieden</translation>
     </message>
     <message>
-        <source>other value and TTL</source>
-        <translation>anderer Wert, andere TTL</translation>
+        <source>TTL differs</source>
+        <translation>TTL verschieden</translation>
+    </message>
+    <message>
+        <source>value and TTL differ</source>
+        <translation>Wert und TTL verschieden</translation>
+    </message>
+    <message>
+        <source>will be created</source>
+        <translation>wird angelegt</translation>
+    </message>
+    <message>
+        <source>skipped: empty directory</source>
+        <translation>übersprungen: leeres Verzeichnis</translation>
+    </message>
+    <message>
+        <source>skipped: lease has ended</source>
+        <translation>übersprungen: Lease beendet</translation>
+    </message>
+    <message>
+        <source>skipped: has a TTL</source>
+        <translation>übersprungen: hat TTL</translation>
+    </message>
+    <message>
+        <source>will be overwritten</source>
+        <translation>wird überschrieben</translation>
+    </message>
+    <message>
+        <source>skipped: already exists</source>
+        <translation>übersprungen: existiert</translation>
+    </message>
+    <message>
+        <source>conflict, will be overwritten</source>
+        <translation>Konflikt, wird überschrieben</translation>
+    </message>
+    <message>
+        <source>skipped: conflict</source>
+        <translation>übersprungen: Konflikt</translation>
     </message>
 </context>
 <context>
@@ -12809,8 +13826,8 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüssel werden geladen…</translation>
     </message>
     <message>
-        <source>No keys at that time</source>
-        <translation>Damals keine Schlüssel</translation>
+        <source>No keys at this revision</source>
+        <translation>Keine Schlüssel in dieser Revision</translation>
     </message>
 </context>
 <context>
@@ -12927,14 +13944,6 @@ Nicht verfügbar: %2</translation>
         <translation>/config/</translation>
     </message>
     <message>
-        <source>&amp;Until before</source>
-        <translation>&amp;Bis vor</translation>
-    </message>
-    <message>
-        <source>empty = no end</source>
-        <translation>leer = ohne Ende</translation>
-    </message>
-    <message>
         <source>Enter a key.</source>
         <translation>Geben Sie einen Schlüssel ein.</translation>
     </message>
@@ -12959,10 +13968,6 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüssel darin: %1</translation>
     </message>
     <message>
-        <source>The role may not do this with these keys anyway.</source>
-        <translation>Die Rolle darf das mit diesen Schlüsseln ohnehin nicht.</translation>
-    </message>
-    <message>
         <source>etcd has no rules that deny. These permissions do the same:</source>
         <translation>etcd kennt keine Verbotsregeln. Diese Rechte bewirken dasselbe:</translation>
     </message>
@@ -12973,14 +13978,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>revoked</source>
         <translation>entzogen</translation>
-    </message>
-    <message>
-        <source>Keys that are out: %1</source>
-        <translation>Ausgeschlossene Schlüssel: %1</translation>
-    </message>
-    <message>
-        <source>Keys that stay in: %1</source>
-        <translation>Weiterhin erlaubte Schlüssel: %1</translation>
     </message>
     <message>
         <source>etcd refuses a whole request that touches a denied key. A client that lists or watches the folder around them will fail.</source>
@@ -12997,6 +13994,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1, at least</source>
         <translation>mindestens %1</translation>
+    </message>
+    <message>
+        <source>&amp;End (excluded)</source>
+        <translation>&amp;Ende (exklusiv)</translation>
+    </message>
+    <message>
+        <source>no end</source>
+        <translation>kein Ende</translation>
+    </message>
+    <message>
+        <source>The role does not have this permission anyway.</source>
+        <translation>Die Rolle hat dieses Recht ohnehin nicht.</translation>
+    </message>
+    <message>
+        <source>Keys that are denied: %1</source>
+        <translation>Verbotene Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>Keys that stay allowed: %1</source>
+        <translation>Weiter erlaubte Schlüssel: %1</translation>
     </message>
 </context>
 <context>
@@ -13022,10 +14039,6 @@ Nicht verfügbar: %2</translation>
         <translation>Re&amp;vision</translation>
     </message>
     <message>
-        <source>now</source>
-        <translation>jetzt</translation>
-    </message>
-    <message>
         <source>Hidden pat&amp;hs</source>
         <translation>Verstec&amp;kte Pfade</translation>
     </message>
@@ -13046,10 +14059,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nur die von Ihnen ausgewählten Schlüssel.</translation>
     </message>
     <message>
-        <source>All with This Prefix</source>
-        <translation>Alle mit diesem Präfix</translation>
-    </message>
-    <message>
         <source>Choose a file.</source>
         <translation>Wählen Sie eine Datei.</translation>
     </message>
@@ -13058,12 +14067,20 @@ Nicht verfügbar: %2</translation>
         <translation>Wählen Sie eine Verbindung.</translation>
     </message>
     <message>
-        <source>Enter the revision as a number, or leave it empty for now.</source>
-        <translation>Geben Sie die Revision als Zahl ein, oder lassen Sie das Feld für den jetzigen Stand leer.</translation>
-    </message>
-    <message>
         <source>The hidden path %1 is not among the keys with this prefix.</source>
         <translation>Der versteckte Pfad %1 gehört nicht zu den Schlüsseln mit diesem Präfix.</translation>
+    </message>
+    <message>
+        <source>latest</source>
+        <translation>neueste</translation>
+    </message>
+    <message>
+        <source>Use the Whole Prefix</source>
+        <translation>Ganzes Präfix verwenden</translation>
+    </message>
+    <message>
+        <source>Enter the revision as a number, or leave it empty for the latest.</source>
+        <translation>Geben Sie die Revision als Zahl ein, oder lassen Sie das Feld für die neueste leer.</translation>
     </message>
 </context>
 <context>
@@ -13085,16 +14102,8 @@ Nicht verfügbar: %2</translation>
         <translation>Die letzten Revisionen</translation>
     </message>
     <message>
-        <source>Everything from a revision on</source>
-        <translation>Alles ab einer Revision</translation>
-    </message>
-    <message>
         <source>&amp;Number</source>
         <translation>An&amp;zahl</translation>
-    </message>
-    <message>
-        <source>&amp;Wait until it is removed from the databases (physical)</source>
-        <translation>&amp;Warten, bis der Verlauf aus den Datenbanken entfernt ist (physical)</translation>
     </message>
     <message>
         <source>Make room in %1, and end the alarm NOSPACE?</source>
@@ -13123,10 +14132,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A database has reached its quota, so the cluster only reads and deletes. Old revisions often take most of the space.</source>
         <translation>Eine Datenbank hat ihre Quota erreicht, daher erlaubt der Cluster nur noch Lesen und Löschen. Oft belegen alte Revisionen den meisten Platz.</translation>
-    </message>
-    <message>
-        <source>The files get smaller only by a defragmentation.</source>
-        <translation>Die Dateien werden erst durch Defragmentieren kleiner.</translation>
     </message>
     <message>
         <source>Requests also go to %1, with the login of this tab if it has one.</source>
@@ -13176,6 +14181,18 @@ Nicht verfügbar: %2</translation>
         <source>There is no member to defragment.</source>
         <translation>Es gibt keinen Member zum Defragmentieren.</translation>
     </message>
+    <message>
+        <source>Everything since a revision</source>
+        <translation>Alles ab einer Revision</translation>
+    </message>
+    <message>
+        <source>&amp;Wait until it is physically removed</source>
+        <translation>&amp;Warten, bis er physisch entfernt ist</translation>
+    </message>
+    <message>
+        <source>Only defragmenting makes the files smaller.</source>
+        <translation>Erst Defragmentieren verkleinert die Dateien.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PlaygroundLauncher</name>
@@ -13186,41 +14203,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>playground</source>
         <translation>Spielwiese</translation>
-    </message>
-    <message>
-        <source>Welcome to the playground.
-
-This is a real etcd on your computer. It is deleted when you close the tab.
-Change, delete and watch whatever you like.
-
-  /config     settings of a small tea shop, Kettle &amp; Fox, in many formats
-  /services   the shop&apos;s programs, one JSON document per instance
-  /live       changes every second
-  /sessions   keys with a lease, deleted when it expires
-  /metrics    a folder with 5,000 keys
-  /binary     values that are not text
-  /registry   an object as Kubernetes stores it
-  /odd        unusual keys (some others do not start with a slash)
-</source>
-        <translation>Willkommen auf der Spielwiese.
-
-Dies ist ein echtes etcd auf Ihrem Computer.
-Es wird gelöscht, wenn Sie den Tab schließen.
-Ändern, löschen und beobachten Sie, was Sie möchten.
-
-  /config     Einstellungen des Teeladens Kettle &amp; Fox, in vielen Formaten
-  /services   die Programme des Ladens, je Instanz ein JSON-Dokument
-  /live       ändert sich jede Sekunde
-  /sessions   Schlüssel mit Lease, die mit ihr ablaufen
-  /metrics    ein Ordner mit 5.000 Schlüsseln
-  /binary     Werte, die kein Text sind
-  /registry   ein Objekt, wie Kubernetes es speichert
-  /odd        ungewöhnliche Schlüssel (weitere beginnen ohne Schrägstrich)
-</translation>
-    </message>
-    <message>
-        <source>The sample data could not be created.</source>
-        <translation>Die Beispieldaten ließen sich nicht anlegen.</translation>
     </message>
     <message>
         <source>The playground&apos;s etcd has stopped.</source>
@@ -13242,12 +14224,12 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Auch suchen unter</translation>
     </message>
     <message>
-        <source>Prefixes with blanks between them, then Enter</source>
-        <translation>Präfixe, durch Leerzeichen getrennt, dann Enter</translation>
-    </message>
-    <message>
         <source>Not here?</source>
         <translation>Nicht dabei?</translation>
+    </message>
+    <message>
+        <source>Prefixes, separated by spaces</source>
+        <translation>Präfixe, durch Leerzeichen getrennt</translation>
     </message>
 </context>
 <context>
@@ -13255,115 +14237,6 @@ Es wird gelöscht, wenn Sie den Tab schließen.
     <message>
         <source>Name</source>
         <translation>Name</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::ProfileDetails</name>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>und %n weiterer</numerusform>
-            <numerusform>und %n weitere</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>client certificate %1</source>
-        <comment>a file</comment>
-        <translation>Client-Zertifikat %1</translation>
-    </message>
-    <message>
-        <source>authority %1</source>
-        <comment>a file</comment>
-        <translation>CA %1</translation>
-    </message>
-    <message>
-        <source>server name %1</source>
-        <translation>Servername %1</translation>
-    </message>
-    <message>
-        <source>server certificate accepted by fingerprint</source>
-        <translation>Serverzertifikat per Fingerabdruck akzeptiert</translation>
-    </message>
-    <message>
-        <source>None</source>
-        <translation>Keiner</translation>
-    </message>
-    <message>
-        <source>HTTP, %1:%2</source>
-        <translation>HTTP, %1:%2</translation>
-    </message>
-    <message>
-        <source>SOCKS 5, %1:%2</source>
-        <translation>SOCKS 5, %1:%2</translation>
-    </message>
-    <message>
-        <source>API v2</source>
-        <translation>API v2</translation>
-    </message>
-    <message>
-        <source>API v3</source>
-        <translation>API v3</translation>
-    </message>
-    <message>
-        <source>gRPC</source>
-        <translation>gRPC</translation>
-    </message>
-    <message>
-        <source>JSON gateway</source>
-        <translation>JSON-Gateway</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>, </translation>
-    </message>
-    <message>
-        <source>Folder</source>
-        <translation>Ordner</translation>
-    </message>
-    <message>
-        <source>Endpoints</source>
-        <translation>Endpunkte</translation>
-    </message>
-    <message>
-        <source>Transport</source>
-        <translation>Transport</translation>
-    </message>
-    <message>
-        <source>Prefixes</source>
-        <translation>Präfixe</translation>
-    </message>
-    <message>
-        <source>User</source>
-        <translation>Benutzer</translation>
-    </message>
-    <message>
-        <source>TLS</source>
-        <translation>TLS</translation>
-    </message>
-    <message>
-        <source>Proxy</source>
-        <translation>Proxy</translation>
-    </message>
-    <message>
-        <source>Tunnel</source>
-        <translation>Tunnel</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>Optionen</translation>
-    </message>
-    <message>
-        <source>SRV records of %1</source>
-        <comment>a domain</comment>
-        <translation>SRV-Einträge von %1</translation>
-    </message>
-    <message>
-        <source>read-only</source>
-        <translation>nur lesen</translation>
-    </message>
-    <message>
-        <source>opens at startup</source>
-        <translation>öffnet beim Start</translation>
     </message>
 </context>
 <context>
@@ -13465,6 +14338,31 @@ Es wird gelöscht, wenn Sie den Tab schließen.
     <message>
         <source>, </source>
         <translation>, </translation>
+    </message>
+    <message>
+        <source>Opened by address</source>
+        <translation>Per Adresse geöffnet</translation>
+    </message>
+    <message>
+        <source>Recent files</source>
+        <translation>Letzte Dateien</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Last known health</source>
+        <translation>Letzter bekannter Zustand</translation>
+    </message>
+    <message>
+        <source>Seen</source>
+        <comment>when the health was last known</comment>
+        <translation>Gesehen</translation>
+    </message>
+    <message>
+        <source>Unsaved work</source>
+        <translation>Ungespeichert</translation>
     </message>
 </context>
 <context>
@@ -13679,20 +14577,12 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Das lässt sich weder rückgängig machen noch vormerken: Die Werte sind zu groß zum Aufbewahren.</translation>
     </message>
     <message>
-        <source>With a lease: %1. They keep it.</source>
-        <translation>Mit Lease: %1. Sie behalten sie.</translation>
-    </message>
-    <message>
         <source>All keys are written in one step.</source>
         <translation>Alle Schlüssel werden in einem Schritt geschrieben.</translation>
     </message>
     <message>
         <source>Checking the new names…</source>
         <translation>Neue Namen werden geprüft…</translation>
-    </message>
-    <message>
-        <source>&amp;Skip %1 whose new names already exist</source>
-        <translation>%1 mit schon vergebenem neuen Namen über&amp;springen</translation>
     </message>
     <message numerus="yes">
         <source>Run in %n step(s). &amp;Other clients may see a partial result.</source>
@@ -13741,28 +14631,26 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <source>Keys with a lease keep it.</source>
         <translation>Schlüssel mit Lease behalten sie.</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln key(s) with a lease will keep it.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel mit Lease behält sie.</numerusform>
+            <numerusform>%Ln Schlüssel mit Lease behalten sie.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Skip %Ln key(s) whose new name is taken</source>
+        <translation>
+            <numerusform>%Ln Schlüssel über&amp;springen, dessen neuer Name belegt ist</numerusform>
+            <numerusform>%Ln Schlüssel über&amp;springen, deren neue Namen belegt sind</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplayBar</name>
     <message>
         <source>Speed</source>
         <translation>Tempo</translation>
-    </message>
-    <message>
-        <source>at once</source>
-        <translation>sofort</translation>
-    </message>
-    <message>
-        <source>API</source>
-        <translation>API</translation>
-    </message>
-    <message>
-        <source>Stages each key as the events so far have left it. Nothing is written yet.</source>
-        <translation>Merkt jeden Schlüssel so vor, wie ihn die bisherigen Ereignisse hinterlassen haben. Noch wird nichts geschrieben.</translation>
-    </message>
-    <message>
-        <source>Play from the Start</source>
-        <translation>Von vorn abspielen</translation>
     </message>
     <message>
         <source>Stop Comparing</source>
@@ -13781,20 +14669,32 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Nichts wurde vorgemerkt. %1</translation>
     </message>
     <message>
-        <source>Staged: %1. Keys that are the same here, keys of locks and empty directories are left out.</source>
-        <translation>Vorgemerkt: %1. Hier gleiche Schlüssel, Schlüssel von Sperren und leere Verzeichnisse werden ausgelassen.</translation>
-    </message>
-    <message>
-        <source>Left out, because a change is staged already: %1.</source>
-        <translation>Ausgelassen, da schon eine Änderung vorgemerkt ist: %1.</translation>
-    </message>
-    <message>
         <source>The recording has gaps, so changes may be missing.</source>
         <translation>Die Aufzeichnung hat Lücken, es können also Änderungen fehlen.</translation>
     </message>
     <message>
         <source>Review</source>
         <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>instant</source>
+        <translation>sofort</translation>
+    </message>
+    <message>
+        <source>Stages the result of the events played so far. Nothing is written yet.</source>
+        <translation>Merkt das Ergebnis der bisher abgespielten Ereignisse vor. Noch wird nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>Play Again</source>
+        <translation>Von vorn</translation>
+    </message>
+    <message>
+        <source>Staged %1. Unchanged keys, lock keys and empty directories were skipped.</source>
+        <translation>%1 vorgemerkt. Unveränderte Schlüssel, Schlüssel von Sperren und leere Verzeichnisse wurden übersprungen.</translation>
+    </message>
+    <message>
+        <source>Skipped %1 with a change already staged.</source>
+        <translation>Übersprungen, weil schon eine Änderung vorgemerkt ist: %1.</translation>
     </message>
 </context>
 <context>
@@ -13830,14 +14730,6 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <source>− would be deleted</source>
         <translation>− würde gelöscht</translation>
     </message>
-    <message>
-        <source>~ changes</source>
-        <translation>~ ändert sich</translation>
-    </message>
-    <message>
-        <source>+ comes back</source>
-        <translation>+ kommt zurück</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln difference(s)</source>
         <translation>
@@ -13863,14 +14755,6 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Jetzt</translation>
     </message>
     <message>
-        <source>~ loses its lease</source>
-        <translation>~ verliert seine Lease</translation>
-    </message>
-    <message>
-        <source>~ gets its former lease</source>
-        <translation>~ erhält seine frühere Lease</translation>
-    </message>
-    <message>
         <source>%1 · %2</source>
         <comment>a lease, a value</comment>
         <translation>%1 · %2</translation>
@@ -13882,6 +14766,22 @@ Es wird gelöscht, wenn Sie den Tab schließen.
     <message>
         <source>no lease</source>
         <translation>keine Lease</translation>
+    </message>
+    <message>
+        <source>+ would be restored</source>
+        <translation>+ würde wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>~ would change</source>
+        <translation>~ würde geändert</translation>
+    </message>
+    <message>
+        <source>~ would lose its lease</source>
+        <translation>~ verlöre seine Lease</translation>
+    </message>
+    <message>
+        <source>~ would get its former lease</source>
+        <translation>~ bekäme seine frühere Lease</translation>
     </message>
 </context>
 <context>
@@ -13903,10 +14803,6 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Was das Zurückholen ändert</translation>
     </message>
     <message>
-        <source>Staged first: you see everything once more before it is written.</source>
-        <translation>Wird nur vorgemerkt: Vor dem Schreiben sehen Sie alles noch einmal.</translation>
-    </message>
-    <message>
         <source>Comparing with now…</source>
         <translation>Vergleich mit jetzt läuft…</translation>
     </message>
@@ -13915,24 +14811,12 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Nicht verglichen</translation>
     </message>
     <message>
-        <source>Too much differs from now to compare it at once. Choose a later revision, or History at a smaller folder.</source>
-        <translation>Zu viel weicht von jetzt ab, um es auf einmal zu vergleichen. Wählen Sie eine spätere Revision oder „Verlauf“ bei einem kleineren Ordner.</translation>
-    </message>
-    <message>
         <source>The keys could not be compared with now. %1</source>
         <translation>Die Schlüssel ließen sich nicht mit jetzt vergleichen. %1</translation>
     </message>
     <message>
         <source>Changed since: %1</source>
         <translation>Seither geändert: %1</translation>
-    </message>
-    <message>
-        <source>Restoring changes nothing</source>
-        <translation>Zurückholen ändert nichts</translation>
-    </message>
-    <message>
-        <source>Restoring changes %1</source>
-        <translation>Zurückholen ändert %1</translation>
     </message>
     <message>
         <source>%1 · what restoring changes</source>
@@ -13962,16 +14846,35 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         </translation>
     </message>
     <message>
-        <source>Staged: %1. Left out, because a change is staged already: %2.</source>
-        <translation>Vorgemerkt: %1. Ausgelassen, da schon eine Änderung vorgemerkt ist: %2.</translation>
-    </message>
-    <message>
         <source>%1 · restoring removes its lease</source>
         <translation>%1 · das Zurückholen entfernt seine Lease</translation>
     </message>
     <message>
-        <source>%1 · restoring puts it on lease %2</source>
-        <translation>%1 · das Zurückholen bindet ihn an die Lease %2</translation>
+        <source>Nothing is written until you apply it in Changes.</source>
+        <translation>Geschrieben wird erst in „Änderungen“.</translation>
+    </message>
+    <message>
+        <source>Too many keys have changed to compare them at once. Choose a later revision, or open the history of a smaller folder.</source>
+        <translation>Zu viele Schlüssel haben sich geändert, um sie auf einmal zu vergleichen. Wählen Sie eine spätere Revision oder den Verlauf eines kleineren Ordners.</translation>
+    </message>
+    <message>
+        <source>No key has changed since</source>
+        <translation>Seitdem hat sich nichts geändert</translation>
+    </message>
+    <message>
+        <source>%1 · restoring attaches it to lease %2</source>
+        <translation>%1 · Zurückholen hängt ihn an Lease %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %1 of %Ln changed key(s)</source>
+        <translation>
+            <numerusform>%1 von %Ln geänderten zurückholen</numerusform>
+            <numerusform>%1 von %Ln geänderten zurückholen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Staged %1. Skipped %2 with another staged change.</source>
+        <translation>%1 vorgemerkt. %2 mit einer anderen vorgemerkten Änderung übersprungen.</translation>
     </message>
 </context>
 <context>
@@ -14034,16 +14937,16 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Revision</translation>
     </message>
     <message>
-        <source>bars: only changes seen since connecting</source>
-        <translation>Balken: nur seit dem Verbinden gesehene Änderungen</translation>
-    </message>
-    <message>
         <source>r %1</source>
         <translation>r %1</translation>
     </message>
     <message>
         <source>now</source>
         <translation>jetzt</translation>
+    </message>
+    <message>
+        <source>Bars show the changes since you connected</source>
+        <translation>Balken: Änderungen seit dem Verbinden</translation>
     </message>
 </context>
 <context>
@@ -14084,20 +14987,8 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         </translation>
     </message>
     <message>
-        <source>Its owner loses its place in a lock or an election. It is told only if it watches its session.</source>
-        <translation>Der Inhaber verliert seinen Platz in einer Sperre oder Wahl. Er erfährt es nur, wenn er seine Session beobachtet.</translation>
-    </message>
-    <message>
         <source>Its owner is alive and may write the keys again. To take a server out of service, stop its program.</source>
         <translation>Der Inhaber ist aktiv und kann die Schlüssel erneut schreiben. Um einen Server außer Betrieb zu nehmen, stoppen Sie sein Programm.</translation>
-    </message>
-    <message>
-        <source>Revoked the lease %1 with %2.</source>
-        <translation>Lease %1 widerrufen (%2).</translation>
-    </message>
-    <message>
-        <source>Nothing was deleted: the lease has got further keys. Please look at them first.</source>
-        <translation>Nichts wurde gelöscht: Die Lease hat weitere Schlüssel erhalten. Bitte sehen Sie sich diese zuerst an.</translation>
     </message>
     <message>
         <source>The cluster did not answer, so the lease %1 may or may not be revoked. %2</source>
@@ -14106,6 +14997,22 @@ Es wird gelöscht, wenn Sie den Tab schließen.
     <message>
         <source>The lease %1 was not revoked. %2</source>
         <translation>Die Lease %1 wurde nicht widerrufen. %2</translation>
+    </message>
+    <message>
+        <source>Its owner loses its place in a lock or an election. It notices that only if it watches its lease.</source>
+        <translation>Ihr Besitzer verliert seinen Platz in einer Sperre oder Wahl. Er merkt das nur, wenn er seine Lease beobachtet.</translation>
+    </message>
+    <message>
+        <source>Revoked the lease %1 and deleted %2.</source>
+        <translation>Lease %1 widerrufen und %2 gelöscht.</translation>
+    </message>
+    <message>
+        <source>Not revoked, as you chose.</source>
+        <translation>Wie gewünscht nicht widerrufen.</translation>
+    </message>
+    <message>
+        <source>Nothing was deleted: the lease has more keys now. Look at them first.</source>
+        <translation>Nichts wurde gelöscht: Die Lease hat jetzt mehr Schlüssel. Sehen Sie sich diese zuerst an.</translation>
     </message>
 </context>
 <context>
@@ -14217,16 +15124,16 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>„%1“ ist gescheitert. %2</translation>
     </message>
     <message>
-        <source>The members gave back %1.</source>
+        <source>No member was defragmented.</source>
+        <translation>Kein Member wurde defragmentiert.</translation>
+    </message>
+    <message>
+        <source>The members freed %1.</source>
         <translation>Die Member haben %1 freigegeben.</translation>
     </message>
     <message>
-        <source>Only a defragmentation makes the files smaller.</source>
+        <source>Only defragmenting makes the files smaller.</source>
         <translation>Erst Defragmentieren verkleinert die Dateien.</translation>
-    </message>
-    <message>
-        <source>No member was defragmented.</source>
-        <translation>Kein Member wurde defragmentiert.</translation>
     </message>
 </context>
 <context>
@@ -14248,10 +15155,6 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Die Transaktion kann %1 löschen. Diese ließen sich nicht zählen. %2</translation>
     </message>
     <message>
-        <source>It may delete %1: now %2.</source>
-        <translation>Die Transaktion kann %1 löschen: derzeit %2.</translation>
-    </message>
-    <message>
         <source>Up to 64 MiB of former values are kept for Undo.</source>
         <translation>Bis zu 64 MiB früherer Werte werden für „Rückgängig“ aufbewahrt.</translation>
     </message>
@@ -14263,20 +15166,16 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <source>Counting the keys…</source>
         <translation>Schlüssel werden gezählt…</translation>
     </message>
+    <message>
+        <source>It may delete %1. At present that is %2.</source>
+        <translation>Sie kann %1 löschen. Derzeit betrifft das %2.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SaveSheet</name>
     <message>
         <source>Comparing…</source>
         <translation>Vergleicht…</translation>
-    </message>
-    <message>
-        <source>Back to the Editor</source>
-        <translation>Zurück zum Editor</translation>
-    </message>
-    <message>
-        <source>Save Anyway to %1</source>
-        <translation>Trotzdem in %1 speichern</translation>
     </message>
     <message>
         <source>Save to %1</source>
@@ -14299,12 +15198,20 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Ihre Änderung</translation>
     </message>
     <message>
-        <source>%1, counted in the stored value. Saving it takes a second click.</source>
-        <translation>%1, gezählt im gespeicherten Wert. Zum Speichern ist ein zweiter Klick nötig.</translation>
-    </message>
-    <message>
         <source>The difference is still being calculated.</source>
         <translation>Der Unterschied wird noch berechnet.</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>Save Anyway</source>
+        <translation>Trotzdem speichern</translation>
+    </message>
+    <message>
+        <source>%1, counted in the stored value. Click twice to save it anyway.</source>
+        <translation>%1, gezählt im gespeicherten Wert. Zweimal klicken, um trotzdem zu speichern.</translation>
     </message>
 </context>
 <context>
@@ -14432,6 +15339,21 @@ Es wird gelöscht, wenn Sie den Tab schließen.
     <message>
         <source>Stop</source>
         <translation>Stopp</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SecretButton</name>
+    <message>
+        <source>The data of a Kubernetes Secret is hidden again when you select something else.</source>
+        <translation>Die Daten eines Kubernetes-Secrets werden wieder verborgen, sobald Sie etwas anderes auswählen.</translation>
+    </message>
+    <message>
+        <source>Hide Values</source>
+        <translation>Werte verbergen</translation>
+    </message>
+    <message>
+        <source>Show Values</source>
+        <translation>Werte zeigen</translation>
     </message>
 </context>
 <context>
@@ -14630,10 +15552,6 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>Dieser Endpunkt hat jetzt andere Daten, etwa weil der Cluster aus einem Backup wiederhergestellt wurde. Die Schlüssel wurden neu geladen. Vergleichen Sie Ihre ungespeicherten Änderungen vor dem Speichern.</translation>
     </message>
     <message>
-        <source>A snapshot is no connection.</source>
-        <translation>Ein Snapshot ist keine Verbindung.</translation>
-    </message>
-    <message>
         <source>This connection is already saved.</source>
         <translation>Diese Verbindung ist bereits gespeichert.</translation>
     </message>
@@ -14684,6 +15602,14 @@ Es wird gelöscht, wenn Sie den Tab schließen.
     <message>
         <source>A leap of this size can come from a backup that was restored with --bump-revision.</source>
         <translation>Ein so großer Sprung kann von einem Backup kommen, das mit --bump-revision wiederhergestellt wurde.</translation>
+    </message>
+    <message>
+        <source>A snapshot cannot be saved as a connection.</source>
+        <translation>Ein Snapshot lässt sich nicht als Verbindung speichern.</translation>
+    </message>
+    <message>
+        <source>The playground ends with its tab.</source>
+        <translation>Die Spielwiese endet mit ihrem Tab.</translation>
     </message>
 </context>
 <context>
@@ -14811,21 +15737,8 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>&amp;Proxy:</translation>
     </message>
     <message>
-        <source>Each connection can also refuse this. Tabs that are open keep their former setting.</source>
-        <translation>Lässt sich auch je Verbindung abschalten. Offene Tabs behalten ihre bisherige Einstellung.</translation>
-    </message>
-    <message>
         <source>On disk</source>
         <translation>Auf der Festplatte</translation>
-    </message>
-    <message>
-        <source>%1 in %2. Close a tab before you delete its work.</source>
-        <comment>a size, a folder</comment>
-        <translation>%1 in %2. Schließen Sie einen Tab, bevor Sie seine Daten löschen.</translation>
-    </message>
-    <message>
-        <source>At most favourites and recent keys are on disk.</source>
-        <translation>Auf der Festplatte liegen höchstens Favoriten und zuletzt geöffnete Schlüssel.</translation>
     </message>
     <message>
         <source>Language, size and font change when you next start Etcdscope.</source>
@@ -14867,6 +15780,19 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <source>Delete</source>
         <translation>Löschen</translation>
     </message>
+    <message>
+        <source>You can also turn this off for a single connection. A change does not affect open tabs.</source>
+        <translation>Das lässt sich auch für eine einzelne Verbindung abschalten. Eine Änderung gilt nicht für offene Tabs.</translation>
+    </message>
+    <message>
+        <source>Uses %1 in %2. The work of open tabs cannot be deleted.</source>
+        <comment>a size, a folder</comment>
+        <translation>Belegt %1 in %2. Die Arbeit offener Tabs lässt sich nicht löschen.</translation>
+    </message>
+    <message>
+        <source>No unsaved work and no lists of keys are on disk.</source>
+        <translation>Auf der Festplatte liegen weder ungespeicherte Arbeit noch Schlüssellisten.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SettleSheet</name>
@@ -14881,10 +15807,6 @@ Es wird gelöscht, wenn Sie den Tab schließen.
     <message>
         <source>Take Theirs</source>
         <translation>Fremde nehmen</translation>
-    </message>
-    <message>
-        <source>%1: %2 Your choice is staged, not written.</source>
-        <translation>%1: %2 Ihre Wahl wird vorgemerkt, nicht geschrieben.</translation>
     </message>
     <message>
         <source>Delete Theirs</source>
@@ -14905,6 +15827,14 @@ Es wird gelöscht, wenn Sie den Tab schließen.
     <message>
         <source>theirs</source>
         <translation>fremde</translation>
+    </message>
+    <message>
+        <source>Settle the conflict in %1</source>
+        <translation>Konflikt in %1 lösen</translation>
+    </message>
+    <message>
+        <source>%1 Your choice is staged, not written.</source>
+        <translation>%1 Ihre Wahl wird vorgemerkt, nicht geschrieben.</translation>
     </message>
 </context>
 <context>
@@ -14945,46 +15875,10 @@ Es wird gelöscht, wenn Sie den Tab schließen.
     </message>
 </context>
 <context>
-    <name>etcdscope::SnapshotOpener</name>
+    <name>etcdscope::SlotNames</name>
     <message>
-        <source>The file %1 does not exist.</source>
-        <translation>Die Datei %1 existiert nicht.</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: %2.</source>
-        <translation>%1 ist nicht lesbar: %2.</translation>
-    </message>
-    <message>
-        <source>%1 is not a file. In the data folder of a member, choose member/snap/db.</source>
-        <translation>%1 ist keine Datei. Wählen Sie member/snap/db im Datenordner eines Members.</translation>
-    </message>
-    <message>
-        <source>A running etcd has locked %1. Stop that member, or save a snapshot of it and open that.</source>
-        <translation>Ein laufendes etcd hat %1 gesperrt. Stoppen Sie diesen Member, oder speichern Sie einen Snapshot davon und öffnen Sie den.</translation>
-    </message>
-    <message>
-        <source>%1 is not a snapshot of etcd 3. If it is compressed, unpack it first.</source>
-        <translation>%1 ist kein Snapshot von etcd 3. Falls die Datei komprimiert ist, entpacken Sie sie zuerst.</translation>
-    </message>
-    <message>
-        <source>%1 is a bbolt database, but not one of etcd.</source>
-        <translation>%1 ist eine bbolt-Datenbank, aber keine von etcd.</translation>
-    </message>
-    <message>
-        <source>%1 is incomplete: the end of the file is missing.</source>
-        <translation>%1 ist unvollständig: Das Dateiende fehlt.</translation>
-    </message>
-    <message>
-        <source>%1 changed while it was read. Open it again when it is complete.</source>
-        <translation>%1 hat sich beim Lesen geändert. Öffnen Sie die Datei erneut, wenn sie vollständig ist.</translation>
-    </message>
-    <message>
-        <source>%1 is damaged and cannot be opened.</source>
-        <translation>%1 ist beschädigt und lässt sich nicht öffnen.</translation>
-    </message>
-    <message>
-        <source>Open Snapshot</source>
-        <translation>Snapshot öffnen</translation>
+        <source>Slot %1</source>
+        <translation>Slot %1</translation>
     </message>
 </context>
 <context>
@@ -15004,10 +15898,6 @@ Es wird gelöscht, wenn Sie den Tab schließen.
     <message>
         <source>Copy the Commands</source>
         <translation>Befehle kopieren</translation>
-    </message>
-    <message>
-        <source>%1 was neither made nor changed.</source>
-        <translation>%1 wurde weder angelegt noch geändert.</translation>
     </message>
     <message>
         <source>A snapshot is being saved</source>
@@ -15030,18 +15920,6 @@ Es wird gelöscht, wenn Sie den Tab schließen.
         <translation>%1 von %2, mit %3/s</translation>
     </message>
     <message>
-        <source>The checksum fits. Waiting for the disk…</source>
-        <translation>Die Prüfsumme stimmt. Wartet auf die Festplatte…</translation>
-    </message>
-    <message>
-        <source>%1 has %2, which came at %3/s. Its SHA-256 checksum fits. The file holds every v3 key and the hashes of all passwords, so only you may read it.
-
-To restore it, stop all members. Run the command for each member on its host, and start it with the new data directory.</source>
-        <translation>%1 hat %2, übertragen mit %3/s. Die SHA-256-Prüfsumme stimmt. Die Datei enthält alle v3-Schlüssel und die Hashes aller Passwörter, daher dürfen nur Sie sie lesen.
-
-Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den Befehl auf seinem Host aus und starten Sie ihn mit dem neuen Datenverzeichnis.</translation>
-    </message>
-    <message>
         <source>You cancelled it.</source>
         <translation>Sie haben abgebrochen.</translation>
     </message>
@@ -15050,16 +15928,32 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
         <translation>Die Übertragung brach nach %1 von %2 ab. %3</translation>
     </message>
     <message>
-        <source>It arrived damaged: its SHA-256 checksum is missing or does not fit.</source>
-        <translation>Er kam beschädigt an: Die SHA-256-Prüfsumme fehlt oder stimmt nicht.</translation>
-    </message>
-    <message>
-        <source>The disk is full, or takes no file this large. The snapshot needs %1.</source>
-        <translation>Die Festplatte ist voll oder nimmt keine so große Datei auf. Der Snapshot braucht %1.</translation>
-    </message>
-    <message>
         <source>The file cannot be written: %1</source>
         <translation>Die Datei lässt sich nicht schreiben: %1</translation>
+    </message>
+    <message>
+        <source>Nothing was written to %1.</source>
+        <translation>In %1 wurde nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>The checksum matches. Waiting for the disk…</source>
+        <translation>Die Prüfsumme stimmt. Warten auf die Platte…</translation>
+    </message>
+    <message>
+        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.
+
+To restore it, stop all members. Run the command for each member on its host, and start it with the new data directory.</source>
+        <translation>%2 mit %3/s in %1 gespeichert. Die SHA-256-Prüfsumme stimmt. Die Datei enthält alle v3-Schlüssel und die Hashes aller Passwörter, daher dürfen nur Sie sie lesen.
+
+Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den Befehl auf seinem Host aus und starten Sie ihn mit dem neuen Datenverzeichnis.</translation>
+    </message>
+    <message>
+        <source>It arrived damaged: its SHA-256 checksum is missing or does not match.</source>
+        <translation>Er kam beschädigt an: Seine SHA-256-Prüfsumme fehlt oder stimmt nicht.</translation>
+    </message>
+    <message>
+        <source>The disk is full, or does not allow a file this large. The snapshot needs %1.</source>
+        <translation>Die Platte ist voll oder erlaubt keine so große Datei. Der Snapshot braucht %1.</translation>
     </message>
 </context>
 <context>
@@ -15161,14 +16055,6 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
         <translation>SHA-256 wird geprüft…</translation>
     </message>
     <message>
-        <source>The SHA-256 fits.</source>
-        <translation>SHA-256 stimmt.</translation>
-    </message>
-    <message>
-        <source>The SHA-256 does not fit. The file is damaged.</source>
-        <translation>SHA-256 stimmt nicht. Die Datei ist beschädigt.</translation>
-    </message>
-    <message>
         <source>The SHA-256 could not be checked.</source>
         <translation>SHA-256 ließ sich nicht prüfen.</translation>
     </message>
@@ -15195,6 +16081,14 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
     <message>
         <source>A learner in this list may have been a voter. etcd 3.5 before 3.5.20 does not record a promotion in its database, and the file does not tell which 3.5 wrote it.</source>
         <translation>Ein Learner in dieser Liste kann ein Voter gewesen sein. etcd 3.5 vor 3.5.20 vermerkt das Hochstufen nicht in seiner Datenbank, und die Datei sagt nicht, welches 3.5 sie geschrieben hat.</translation>
+    </message>
+    <message>
+        <source>The SHA-256 matches.</source>
+        <translation>Die SHA-256 stimmt.</translation>
+    </message>
+    <message>
+        <source>The SHA-256 does not match. The file is damaged.</source>
+        <translation>Die SHA-256 stimmt nicht. Die Datei ist beschädigt.</translation>
     </message>
 </context>
 <context>
@@ -15272,10 +16166,6 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
         <translation>Gezählt werden nur die Schlüssel, die dieser Tab zeigt.</translation>
     </message>
     <message>
-        <source>The database file has %1. It also holds older revisions, free pages and etcd&apos;s own bookkeeping.</source>
-        <translation>Die Datenbankdatei hat %1. Sie enthält auch ältere Revisionen, freie Seiten und Verwaltungsdaten von etcd.</translation>
-    </message>
-    <message>
         <source>Writes count from the creation of each key.</source>
         <translation>Writes zählen ab dem Anlegen des jeweiligen Schlüssels.</translation>
     </message>
@@ -15290,6 +16180,10 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
     <message>
         <source>%1 %</source>
         <translation>%1 %</translation>
+    </message>
+    <message>
+        <source>The database file takes %1. It also holds older revisions, free pages and etcd&apos;s own bookkeeping.</source>
+        <translation>Die Datenbankdatei belegt %1. Sie enthält auch ältere Revisionen, freie Seiten und Verwaltungsdaten von etcd.</translation>
     </message>
 </context>
 <context>
@@ -15330,10 +16224,6 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
         <source>Nothing is staged</source>
         <translation>Nichts vorgemerkt</translation>
     </message>
-    <message>
-        <source>Stage edits, new keys, deletions and renamings in Keys. Then review and apply them here.</source>
-        <translation>Merken Sie in „Schlüssel“ Änderungen, neue Schlüssel, Löschungen und Umbenennungen vor. Hier prüfen Sie sie und wenden sie an.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln change(s) left out. A row and its indexes only change together.</source>
         <translation>
@@ -15348,10 +16238,6 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
     <message>
         <source>lease ended</source>
         <translation>Lease beendet</translation>
-    </message>
-    <message>
-        <source>may be written</source>
-        <translation>evtl. geschrieben</translation>
     </message>
     <message>
         <source>no permission</source>
@@ -15417,37 +16303,41 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
         <source>Enter a time such as “90 s” or “2 h”.</source>
         <translation>Geben Sie eine Dauer wie „90 s“ oder „2 h“ ein.</translation>
     </message>
+    <message>
+        <source>Here you review staged edits, new keys, deletions and renamings, and apply them together.</source>
+        <translation>Hier prüfen Sie vorgemerkte Änderungen, neue Schlüssel, Löschungen und Umbenennungen und wenden sie gemeinsam an.</translation>
+    </message>
+    <message>
+        <source>outcome unknown</source>
+        <translation>Ergebnis unbekannt</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::StartList</name>
+    <message>
+        <source>Stays here while work is waiting</source>
+        <translation>Bleibt, solange Arbeit wartet</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <comment>why</comment>
+        <translation>Nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>This work is open in a tab or in another window. Discard it there.</source>
+        <translation>Diese Arbeit ist in einem Tab oder einem anderen Fenster geöffnet. Verwerfen Sie sie dort.</translation>
+    </message>
+    <message>
+        <source>The work could not be discarded: %1</source>
+        <translation>Die Arbeit ließ sich nicht verwerfen: %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::StartPage</name>
-    <message>
-        <source>&amp;Open</source>
-        <translation>Ö&amp;ffnen</translation>
-    </message>
-    <message>
-        <source>Try the &amp;Playground</source>
-        <translation>S&amp;pielwiese testen</translation>
-    </message>
-    <message>
-        <source>&amp;Cancel</source>
-        <translation>Abb&amp;rechen</translation>
-    </message>
-    <message>
-        <source>Endpoint</source>
-        <translation>Endpunkt</translation>
-    </message>
-    <message>
-        <source>Client address of an etcd member. Separate several with commas.</source>
-        <translation>Client-Adresse eines etcd-Members. Mehrere mit Kommas trennen.</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>Öffnen</translation>
-    </message>
-    <message>
-        <source>Try the Playground</source>
-        <translation>Spielwiese testen</translation>
-    </message>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
@@ -15461,56 +16351,52 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
         <translation>Spielwiese startet</translation>
     </message>
     <message>
-        <source>Browse, watch and edit the keys of an etcd cluster.</source>
-        <translation>Schlüssel eines etcd-Clusters durchsuchen, beobachten und bearbeiten.</translation>
-    </message>
-    <message>
-        <source>Open a cluster</source>
-        <translation>Cluster öffnen</translation>
-    </message>
-    <message>
-        <source>Starts a local etcd with sample data. Closing its tab deletes it.</source>
-        <translation>Startet ein lokales etcd mit Beispieldaten. Beim Schließen des Tabs wird es gelöscht.</translation>
-    </message>
-    <message>
-        <source>Try it out</source>
-        <translation>Ausprobieren</translation>
-    </message>
-    <message>
-        <source>Open Snapshot…</source>
-        <translation>Snapshot öffnen…</translation>
-    </message>
-    <message>
-        <source>Reading the snapshot</source>
-        <translation>Snapshot wird gelesen</translation>
-    </message>
-    <message>
-        <source>Stops reading the snapshot</source>
-        <translation>Bricht das Lesen des Snapshots ab</translation>
-    </message>
-    <message>
-        <source>Look into a backup</source>
-        <translation>In ein Backup schauen</translation>
-    </message>
-    <message>
-        <source>Recent:</source>
-        <translation>Zuletzt:</translation>
-    </message>
-    <message>
         <source>Reading %1…</source>
         <translation>Liest %1…</translation>
     </message>
     <message>
-        <source>Shows the keys of a snapshot file. It needs no server.</source>
-        <translation>Zeigt die Schlüssel einer Snapshot-Datei. Ein Server ist nicht nötig.</translation>
+        <source>See what is in your etcd, and change it safely.</source>
+        <translation>Sehen Sie, was in Ihrem etcd steht, und ändern Sie es sicher.</translation>
     </message>
     <message>
-        <source>Host, host:port or URL. Separate several members with commas.</source>
-        <translation>Host, Host:Port oder URL. Mehrere Member mit Kommas trennen.</translation>
+        <source>Open a File</source>
+        <translation>Datei öffnen</translation>
     </message>
     <message>
-        <source>This address is not valid: %1</source>
-        <translation>Diese Adresse ist ungültig: %1</translation>
+        <source>Choose File…</source>
+        <translation>Datei…</translation>
+    </message>
+    <message>
+        <source>Choose Folder…</source>
+        <translation>Ordner…</translation>
+    </message>
+    <message>
+        <source>The data directory of a stopped member</source>
+        <translation>Das Datenverzeichnis eines gestoppten Members</translation>
+    </message>
+    <message>
+        <source>Reading the file</source>
+        <translation>Datei wird gelesen</translation>
+    </message>
+    <message>
+        <source>Stops reading the file</source>
+        <translation>Bricht das Lesen der Datei ab</translation>
+    </message>
+    <message>
+        <source>Playground</source>
+        <translation>Spielwiese</translation>
+    </message>
+    <message>
+        <source>An etcd on this computer, with sample data. It is deleted when you close its tab.</source>
+        <translation>Ein etcd mit Beispieldaten auf diesem Computer. Es wird mit seinem Tab gelöscht.</translation>
+    </message>
+    <message>
+        <source>Start Playground</source>
+        <translation>Spielwiese starten</translation>
+    </message>
+    <message>
+        <source>A snapshot, a data directory, an export or a recording. You can also drop it on this window.</source>
+        <translation>Snapshot, Datenverzeichnis, Export oder Aufzeichnung. Auch per Ziehen und Ablegen.</translation>
     </message>
 </context>
 <context>
@@ -15557,12 +16443,22 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
         <translation>Vergleich läuft: %1</translation>
     </message>
     <message>
-        <source>Nothing was staged. No key is deleted, and none can be copied this way.</source>
-        <translation>Nichts wurde vorgemerkt. Kein Schlüssel wird gelöscht, und keiner lässt sich so kopieren.</translation>
+        <source>Nothing was staged. These keys cannot be copied in this direction, and a copy never deletes keys.</source>
+        <translation>Nichts wurde vorgemerkt. Diese Schlüssel lassen sich nicht in diese Richtung kopieren, und Kopieren löscht nie Schlüssel.</translation>
     </message>
-    <message>
-        <source>Staged: %1. Left out, because a change is staged already: %2.</source>
-        <translation>Vorgemerkt: %1. Ausgelassen, da schon eine Änderung vorgemerkt ist: %2.</translation>
+    <message numerus="yes">
+        <source>Staged %Ln key(s).</source>
+        <translation>
+            <numerusform>%Ln Schlüssel vorgemerkt.</numerusform>
+            <numerusform>%Ln Schlüssel vorgemerkt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel mit vorgemerkter Änderung ausgelassen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
+            <numerusform>%Ln Schlüssel mit vorgemerkter Änderung ausgelassen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15651,22 +16547,6 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
         <translation>Ordner werden im Baum umbenannt oder gelöscht.</translation>
     </message>
     <message>
-        <source>Go to the cell of a field first. Keys are renamed in the tree.</source>
-        <translation>Gehen Sie zuerst in die Zelle eines Felds. Schlüssel werden im Baum umbenannt.</translation>
-    </message>
-    <message>
-        <source>This cannot be edited in one line. Open the key instead.</source>
-        <translation>Das lässt sich nicht einzeilig bearbeiten. Öffnen Sie stattdessen den Schlüssel.</translation>
-    </message>
-    <message>
-        <source>No staging can be undone. Applied changes are undone in Changes.</source>
-        <translation>Kein Vormerken lässt sich zurücknehmen. Angewendetes nehmen Sie in „Änderungen“ zurück.</translation>
-    </message>
-    <message>
-        <source>No staging was undone.</source>
-        <translation>Kein Vormerken wurde zurückgenommen.</translation>
-    </message>
-    <message>
         <source>A slot has no subfolders.</source>
         <translation>Ein Slot hat keine Unterordner.</translation>
     </message>
@@ -15727,6 +16607,22 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
     <message>
         <source>Nothing was staged. The index in slot %1 has “%2” for another row.</source>
         <translation>Nichts wurde vorgemerkt. Der Index in Slot %1 hat „%2“ für eine andere Zeile.</translation>
+    </message>
+    <message>
+        <source>Select a cell of a value first. To rename a key, use the tree.</source>
+        <translation>Wählen Sie zuerst die Zelle eines Werts. Schlüssel benennen Sie im Baum um.</translation>
+    </message>
+    <message>
+        <source>This cell cannot be edited here. Open the key instead.</source>
+        <translation>Diese Zelle lässt sich hier nicht bearbeiten. Öffnen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Nothing to undo here. To undo an applied change, go to Changes.</source>
+        <translation>Hier ist nichts rückgängig zu machen. Angewendete Änderungen machen Sie unter „Änderungen“ rückgängig.</translation>
+    </message>
+    <message>
+        <source>Nothing to redo.</source>
+        <translation>Nichts zu wiederholen.</translation>
     </message>
 </context>
 <context>
@@ -15851,10 +16747,6 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
         <translation>%1 gelesen.</translation>
     </message>
     <message>
-        <source>The rows may be old or missing. %1</source>
-        <translation>Die Zeilen können veraltet sein oder fehlen. %1</translation>
-    </message>
-    <message>
         <source>Try Again</source>
         <translation>Erneut versuchen</translation>
     </message>
@@ -15907,12 +16799,16 @@ Zum Wiederherstellen stoppen Sie alle Member. Führen Sie für jeden Member den 
         <translation>Slot %1 könnte ein Index sein. Änderungen wirken nicht auf ihn.</translation>
     </message>
     <message>
-        <source>Follow to the Row</source>
-        <translation>Zur Zeile springen</translation>
-    </message>
-    <message>
         <source>Select a row to see its value.</source>
         <translation>Wählen Sie eine Zeile, um ihren Wert zu sehen.</translation>
+    </message>
+    <message>
+        <source>Some rows may be outdated or missing. %1</source>
+        <translation>Manche Zeilen sind vielleicht veraltet oder fehlen. %1</translation>
+    </message>
+    <message>
+        <source>Go to the Row</source>
+        <translation>Zur Zeile</translation>
     </message>
 </context>
 <context>
@@ -16257,12 +17153,12 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>1 Tag</translation>
     </message>
     <message>
-        <source>none; or 90 s, 10 min, at 14:30</source>
-        <translation>ohne; oder 90 s, 10 min, 14:30</translation>
-    </message>
-    <message>
         <source>“%1” is not a valid TTL. Enter a number with a unit, for example 90 s, 10 min or 7 d, or a future time such as 14:30.</source>
         <translation>„%1“ ist keine gültige TTL. Geben Sie eine Zahl mit Einheit ein, z. B. 90 s, 10 min oder 7 d, oder eine künftige Uhrzeit wie 14:30.</translation>
+    </message>
+    <message>
+        <source>none, or e.g. 90 s, 10 min, 14:30</source>
+        <translation>keine, oder z. B. 90 s, 10 min, 14:30</translation>
     </message>
 </context>
 <context>
@@ -16282,10 +17178,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Does not expire</source>
         <translation>Läuft nicht ab</translation>
-    </message>
-    <message>
-        <source>Not staged: leave out its deletion in Changes first</source>
-        <translation>Nicht vorgemerkt: Lassen Sie zuerst die Löschung in „Änderungen“ aus</translation>
     </message>
     <message>
         <source>Staged</source>
@@ -16314,10 +17206,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Nothing was written because it expired or was deleted.</source>
         <translation>Nichts wurde geschrieben, da der Eintrag abgelaufen ist oder gelöscht wurde.</translation>
-    </message>
-    <message>
-        <source>Nothing was written. %1</source>
-        <translation>Nichts wurde geschrieben. %1</translation>
     </message>
     <message>
         <source>The cluster did not answer, so the TTL may or may not have changed. Reloading…</source>
@@ -16350,6 +17238,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Refreshing stopped, so it will expire. %1</source>
         <translation>Erneuern gestoppt, der Eintrag wird also ablaufen. %1</translation>
+    </message>
+    <message>
+        <source>Not staged: its deletion is staged already</source>
+        <translation>Nicht vorgemerkt: Sein Löschen ist schon vorgemerkt</translation>
     </message>
 </context>
 <context>
@@ -16590,10 +17482,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Die Vorlage hat Ihre Eingabe ersetzt.</translation>
     </message>
     <message>
-        <source>Bring It Back</source>
-        <translation>Zurückholen</translation>
-    </message>
-    <message>
         <source>Waiting for the cluster…</source>
         <translation>Wartet auf den Cluster…</translation>
     </message>
@@ -16637,6 +17525,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>A comparison failed at %1. Nothing was written.</source>
         <translation>Ein Vergleich traf bei %1 nicht zu. Nichts wurde geschrieben.</translation>
     </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TransferPage</name>
@@ -16664,10 +17556,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Eine Kopie ist nicht fertig. Siehe „Transfer“.</translation>
     </message>
     <message>
-        <source>Open the cluster that shall get the keys in another tab first.</source>
-        <translation>Öffnen Sie zuerst den Zielcluster in einem weiteren Tab.</translation>
-    </message>
-    <message>
         <source>Copy to</source>
         <translation>Kopieren nach</translation>
     </message>
@@ -16678,6 +17566,93 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Transfer</source>
         <translation>Transfer</translation>
+    </message>
+    <message>
+        <source>First open the destination cluster in another tab.</source>
+        <translation>Öffnen Sie zuerst den Ziel-Cluster in einem anderen Tab.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TroubleMenu</name>
+    <message>
+        <source>Cause Trouble</source>
+        <translation>Störung auslösen</translation>
+    </message>
+    <message>
+        <source>Stop the &amp;Leader</source>
+        <translation>&amp;Leader stoppen</translation>
+    </message>
+    <message>
+        <source>&amp;Start Stopped Members</source>
+        <translation>Gestoppte Member &amp;starten</translation>
+    </message>
+    <message>
+        <source>Fill the &amp;Quota</source>
+        <translation>&amp;Quota füllen</translation>
+    </message>
+    <message>
+        <source>Breaks the playground, so that you can practise the recovery</source>
+        <translation>Stört die Spielwiese, damit Sie die Behebung üben können</translation>
+    </message>
+    <message>
+        <source>No member was stopped: none says that it leads.</source>
+        <translation>Kein Member wurde gestoppt: Keiner meldet sich als Leader.</translation>
+    </message>
+    <message>
+        <source>%1 has ended by itself.</source>
+        <translation>%1 hat sich von selbst beendet.</translation>
+    </message>
+    <message>
+        <source>You have stopped the leader, %1.</source>
+        <translation>Sie haben den Leader %1 gestoppt.</translation>
+    </message>
+    <message>
+        <source>These members are stopped: %1.</source>
+        <translation>Diese Member sind gestoppt: %1.</translation>
+    </message>
+    <message>
+        <source>Start Again</source>
+        <translation>Wieder starten</translation>
+    </message>
+    <message>
+        <source>Filling the database…</source>
+        <translation>Die Datenbank wird gefüllt…</translation>
+    </message>
+    <message>
+        <source>Old versions of %1 have filled the quota.</source>
+        <translation>Alte Versionen von %1 haben die Quota gefüllt.</translation>
+    </message>
+    <message>
+        <source>Show What Helps</source>
+        <translation>Abhilfe zeigen</translation>
+    </message>
+    <message>
+        <source>The quota was not reached. Try again.</source>
+        <translation>Die Quota wurde nicht erreicht. Versuchen Sie es noch einmal.</translation>
+    </message>
+    <message>
+        <source>The quota could not be filled. %1</source>
+        <translation>Die Quota konnte nicht gefüllt werden. %1</translation>
+    </message>
+    <message>
+        <source>The playground&apos;s etcd has stopped.</source>
+        <translation>Das etcd der Spielwiese läuft nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Start the stopped members first.</source>
+        <translation>Starten Sie zuerst die gestoppten Member.</translation>
+    </message>
+    <message>
+        <source>Looking for the leader…</source>
+        <translation>Der Leader wird gesucht…</translation>
+    </message>
+    <message>
+        <source>All members are running.</source>
+        <translation>Alle Member laufen.</translation>
+    </message>
+    <message>
+        <source>The quota is full already.</source>
+        <translation>Die Quota ist schon voll.</translation>
     </message>
 </context>
 <context>
@@ -16763,10 +17738,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Pod oder Service</translation>
     </message>
     <message>
-        <source>Your user may not list these. Type the name.</source>
-        <translation>Ihr Benutzer darf diese Liste nicht abrufen. Geben Sie den Namen ein.</translation>
-    </message>
-    <message>
         <source>There are no proposals. %1</source>
         <comment>why</comment>
         <translation>Es gibt keine Vorschläge. %1</translation>
@@ -16818,6 +17789,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>For example %1</source>
         <translation>Zum Beispiel %1</translation>
+    </message>
+    <message>
+        <source>You are not allowed to list these. Type the name.</source>
+        <translation>Sie dürfen diese nicht auflisten. Geben Sie den Namen ein.</translation>
     </message>
 </context>
 <context>
@@ -17069,24 +18044,30 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>„Anwenden“ schreibt auch, was zuvor vorgemerkt wurde.</translation>
     </message>
     <message>
-        <source>Left out, because a change is staged already: %1. Apply that change or leave it out first.</source>
-        <translation>Ausgelassen, da schon eine Änderung vorgemerkt ist: %1. Wenden Sie diese zuerst an oder lassen Sie sie aus.</translation>
-    </message>
-    <message>
-        <source>Left out, because the former value is not known: %1.</source>
-        <translation>Ausgelassen, da der frühere Wert unbekannt ist: %1.</translation>
-    </message>
-    <message>
-        <source>Keys of locks are not brought back: nobody would release them.</source>
-        <translation>Schlüssel von Sperren werden nicht zurückgeholt: Niemand würde sie freigeben.</translation>
-    </message>
-    <message>
         <source>The keys are being read, to find out what was written.</source>
         <translation>Die Schlüssel werden gelesen, um festzustellen, was geschrieben wurde.</translation>
     </message>
     <message>
         <source>The lease that this change gave its keys is not known. Keys that exist keep the lease they have.</source>
         <translation>Es ist unbekannt, welche Lease diese Änderung ihren Schlüsseln gab. Vorhandene Schlüssel behalten ihre Lease.</translation>
+    </message>
+    <message>
+        <source>Keys of locks are not created again, because nobody would release them.</source>
+        <translation>Schlüssel von Sperren werden nicht wieder angelegt, weil niemand sie freigeben würde.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel mit vorgemerkter Änderung ausgelassen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
+            <numerusform>%Ln Schlüssel mit vorgemerkter Änderung ausgelassen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) whose former value is not known.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel ausgelassen, dessen früherer Wert unbekannt ist.</numerusform>
+            <numerusform>%Ln Schlüssel ausgelassen, deren frühere Werte unbekannt sind.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -17148,6 +18129,14 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>loading %1 %</source>
         <translation>lädt %1 %</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>Bild</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>Zertifikat</translation>
     </message>
 </context>
 <context>
@@ -17357,32 +18346,12 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>&amp;Umfang</translation>
     </message>
     <message>
-        <source>Every key that starts with it</source>
-        <translation>Alle Schlüssel, die so beginnen</translation>
-    </message>
-    <message>
-        <source>This key alone</source>
-        <translation>Nur dieser Schlüssel</translation>
-    </message>
-    <message>
         <source>A range from this key</source>
         <translation>Ein Bereich ab diesem Schlüssel</translation>
     </message>
     <message>
-        <source>&amp;Up to before</source>
-        <translation>Bis &amp;vor</translation>
-    </message>
-    <message>
         <source>empty = no end</source>
         <translation>leer = ohne Ende</translation>
-    </message>
-    <message>
-        <source>&amp;API</source>
-        <translation>A&amp;PI</translation>
-    </message>
-    <message>
-        <source>F&amp;rom</source>
-        <translation>&amp;Ab</translation>
     </message>
     <message>
         <source>now</source>
@@ -17407,14 +18376,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>&amp;Time-out</source>
         <translation>&amp;Timeout</translation>
-    </message>
-    <message>
-        <source>none; or 30 s, 5 min</source>
-        <translation>ohne; oder 30 s, 5 min</translation>
-    </message>
-    <message>
-        <source>&amp;Once: end after the first change</source>
-        <translation>&amp;Einmal: nach der ersten Änderung beenden</translation>
     </message>
     <message>
         <source>&amp;Notify me on the desktop</source>
@@ -17445,18 +18406,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Noch ist unbekannt, wie weit der Verlauf zurückreicht.</translation>
     </message>
     <message>
-        <source>From: a revision from %1 to %2, which is the next one.</source>
-        <translation>Ab: eine Revision von %1 bis %2 (die nächste).</translation>
-    </message>
-    <message>
-        <source>From: an index from %1 to %2, which is the next one. The v2 API keeps its last 1,000 events.</source>
-        <translation>Ab: ein Index von %1 bis %2 (der nächste). Die v2-API behält ihre letzten 1.000 Ereignisse.</translation>
-    </message>
-    <message>
-        <source>Enter a number from 1 on. Leave From empty to watch from now.</source>
-        <translation>Geben Sie eine Zahl ab 1 ein. Lassen Sie „Ab“ leer, um ab jetzt zu beobachten.</translation>
-    </message>
-    <message>
         <source>The cluster no longer has the changes before %1.</source>
         <translation>Der Cluster hat die Änderungen vor %1 nicht mehr.</translation>
     </message>
@@ -17469,12 +18418,48 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>%1 liegt in der Zukunft. Bis dahin bleibt der Watch stumm.</translation>
     </message>
     <message>
-        <source>The server has to read all %1 revisions since then. That can hold up other clients&apos; writes for seconds. History of a key does not.</source>
-        <translation>Der Server muss alle %1 Revisionen seither lesen. Das kann Schreibvorgänge anderer Clients sekundenlang aufhalten. Der Verlauf eines Schlüssels tut das nicht.</translation>
-    </message>
-    <message>
         <source>You may read only some of these keys. Each readable range gets its own watch.</source>
         <translation>Sie dürfen nur einige dieser Schlüssel lesen. Jeder lesbare Bereich bekommt einen eigenen Watch.</translation>
+    </message>
+    <message>
+        <source>All keys with this prefix</source>
+        <translation>Alle Schlüssel mit diesem Präfix</translation>
+    </message>
+    <message>
+        <source>Only this key</source>
+        <translation>Nur dieser Schlüssel</translation>
+    </message>
+    <message>
+        <source>En&amp;d (excluded)</source>
+        <translation>Ende (exklusi&amp;v)</translation>
+    </message>
+    <message>
+        <source>Sta&amp;rt at</source>
+        <translation>St&amp;art bei</translation>
+    </message>
+    <message>
+        <source>none, or such as 30 s</source>
+        <translation>keiner, oder z. B. 30 s</translation>
+    </message>
+    <message>
+        <source>St&amp;op after the first change</source>
+        <translation>Nach der &amp;ersten Änderung beenden</translation>
+    </message>
+    <message>
+        <source>A watch can start at any revision from %1 to %2.</source>
+        <translation>Ein Watch kann bei jeder Revision von %1 bis %2 starten.</translation>
+    </message>
+    <message>
+        <source>A watch can start at any index from %1 to %2. The v2 API keeps its last 1,000 events.</source>
+        <translation>Ein Watch kann bei jedem Index von %1 bis %2 starten. Die v2-API behält ihre letzten 1.000 Ereignisse.</translation>
+    </message>
+    <message>
+        <source>Start at 1 or later, or leave the field empty to start now.</source>
+        <translation>Starten Sie bei 1 oder später, oder lassen Sie das Feld leer, um jetzt zu starten.</translation>
+    </message>
+    <message>
+        <source>The server has to read all %1 revisions since then. That can hold up other clients&apos; writes for seconds. For one key, use History instead.</source>
+        <translation>Der Server muss alle %1 Revisionen seitdem lesen. Das kann andere Clients sekundenlang beim Schreiben aufhalten. Nutzen Sie für einen einzelnen Schlüssel „Verlauf“.</translation>
     </message>
 </context>
 <context>
@@ -17528,10 +18513,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>&amp;Verlauf</translation>
     </message>
     <message>
-        <source>&amp;All Keys Then</source>
-        <translation>&amp;Alle damals</translation>
-    </message>
-    <message>
         <source>&amp;Find</source>
         <translation>S&amp;uchen</translation>
     </message>
@@ -17569,10 +18550,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>No events</source>
         <translation>Keine Ereignisse</translation>
-    </message>
-    <message>
-        <source>Use New Watch…, or Watch This at a key or folder. Every change is listed here.</source>
-        <translation>Wählen Sie „Neuer Watch…“, oder „Beobachten“ bei einem Schlüssel oder Ordner. Jede Änderung erscheint hier.</translation>
     </message>
     <message numerus="yes">
         <source>Recording all watches in %1: %Ln event(s)</source>
@@ -17616,6 +18593,18 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Nothing changes in a snapshot. History and Time Travel show its past.</source>
         <translation>In einem Snapshot ändert sich nichts. „Verlauf“ und „Zeitreise“ zeigen seine Vergangenheit.</translation>
+    </message>
+    <message>
+        <source>Keys &amp;at This Revision</source>
+        <translation>Schlüssel bei dieser &amp;Revision</translation>
+    </message>
+    <message>
+        <source>This tab was reopened at %1. Changes made while it was closed were not watched.</source>
+        <translation>Dieser Tab ist seit %1 wieder offen. Änderungen, während er geschlossen war, wurden nicht beobachtet.</translation>
+    </message>
+    <message>
+        <source>Click New Watch…, or select a key or folder in Keys and choose Watch This.</source>
+        <translation>Klicken Sie auf „Neuer Watch…“, oder wählen Sie bei einem Schlüssel oder Ordner „Beobachten“.</translation>
     </message>
 </context>
 <context>
@@ -17671,22 +18660,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         </translation>
     </message>
     <message>
-        <source>%1
-
-This session does not keep edits on disk. Restore the edits to save them to the cluster, or delete them.</source>
-        <translation>%1
-
-Diese Sitzung sichert Änderungen nicht auf der Festplatte. Stellen Sie sie wieder her, um sie im Cluster zu speichern, oder löschen Sie sie.</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>Wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Löschen</translation>
-    </message>
-    <message>
         <source>Decide Later</source>
         <translation>Später entscheiden</translation>
     </message>
@@ -17698,36 +18671,52 @@ Diese Sitzung sichert Änderungen nicht auf der Festplatte. Stellen Sie sie wied
         <source>Unsaved edits in this tab are now kept on disk.</source>
         <translation>Ungespeicherte Änderungen dieses Tabs werden jetzt auf der Festplatte gesichert.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n unsaved edit(s) restored: %1</source>
-        <translation>
-            <numerusform>%n ungespeicherte Änderung wiederhergestellt: %1</numerusform>
-            <numerusform>%n ungespeicherte Änderungen wiederhergestellt: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Unsaved edits could not be saved to disk or restored. Do not close this window before you save them.</source>
-        <translation>Ungespeicherte Änderungen ließen sich nicht auf der Festplatte sichern oder wiederherstellen. Schließen Sie dieses Fenster nicht, bevor Sie sie speichern.</translation>
-    </message>
     <message>
         <source>Your choice could not be saved to disk. It lasts until this tab is closed.</source>
         <translation>Ihre Wahl ließ sich nicht auf der Festplatte speichern. Sie gilt, bis dieser Tab geschlossen wird.</translation>
-    </message>
-    <message>
-        <source>A change was interrupted last time. Its keys were read: there is nothing to undo.</source>
-        <translation>Beim letzten Mal wurde eine Änderung unterbrochen. Ihre Schlüssel wurden gelesen: Es gibt nichts rückgängig zu machen.</translation>
     </message>
     <message>
         <source>A change was interrupted last time. For some keys it is not known whether they were written. Their former values are in “What I changed”.</source>
         <translation>Beim letzten Mal wurde eine Änderung unterbrochen. Bei einigen Schlüsseln ist unbekannt, ob sie geschrieben wurden. Ihre früheren Werte stehen in „Meine Änderungen“.</translation>
     </message>
     <message>
-        <source>A change was interrupted last time. Its keys were read, and what it wrote can be undone in “What I changed”.</source>
-        <translation>Beim letzten Mal wurde eine Änderung unterbrochen. Ihre Schlüssel wurden gelesen. Was sie geschrieben hat, können Sie in „Meine Änderungen“ rückgängig machen.</translation>
+        <source>A change was interrupted last time. A check of its keys found nothing to undo.</source>
+        <translation>Beim letzten Mal wurde eine Änderung unterbrochen. Die Prüfung ihrer Schlüssel ergab nichts, was rückgängig zu machen wäre.</translation>
     </message>
     <message>
-        <source>The former values of a change could not be kept on disk. The change went on, and may only be undoable until this tab is closed.</source>
-        <translation>Die früheren Werte einer Änderung konnten nicht auf der Festplatte gesichert werden. Die Änderung lief weiter und lässt sich vielleicht nur rückgängig machen, bis dieser Tab geschlossen wird.</translation>
+        <source>A change was interrupted last time. What it wrote can be undone in “What I changed”.</source>
+        <translation>Beim letzten Mal wurde eine Änderung unterbrochen. Was sie geschrieben hat, lässt sich unter „Meine Änderungen“ rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>%1
+
+This session does not keep edits on disk. Continue editing to save them to the cluster, or discard them.</source>
+        <translation>%1
+
+Diese Sitzung speichert Änderungen nicht auf der Festplatte. Bearbeiten Sie sie weiter, um sie im Cluster zu speichern, oder verwerfen Sie sie.</translation>
+    </message>
+    <message>
+        <source>Continue Editing</source>
+        <translation>Weiter bearbeiten</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unsaved edit(s) from last time: %1</source>
+        <translation>
+            <numerusform>%n ungespeicherte Änderung vom letzten Mal: %1</numerusform>
+            <numerusform>%n ungespeicherte Änderungen vom letzten Mal: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unsaved edits cannot be kept on disk or read from there. Save them to the cluster before you close this window.</source>
+        <translation>Ungespeicherte Änderungen lassen sich nicht auf der Festplatte ablegen oder von dort lesen. Speichern Sie sie im Cluster, bevor Sie dieses Fenster schließen.</translation>
+    </message>
+    <message>
+        <source>The old values could not be kept on disk. The change went ahead, but Undo may only work until you close this tab.</source>
+        <translation>Die alten Werte ließen sich nicht auf der Festplatte ablegen. Die Änderung lief weiter, aber „Rückgängig“ geht vielleicht nur, bis Sie diesen Tab schließen.</translation>
     </message>
 </context>
 <context>
@@ -17770,6 +18759,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This session is read-only.</source>
         <translation>Diese Sitzung ist schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>%1 (v2)</source>
+        <translation>%1 (v2)</translation>
     </message>
 </context>
 </TS>

@@ -42,17 +42,28 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>No answer came. Outcome not known: %Ln change(s). Their keys are read as soon as the cluster answers. Applying again is safe.</source>
-        <translation>
-            <numerusform>No answer came. Outcome not known: %Ln change. Their keys are read as soon as the cluster answers. Applying again is safe.</numerusform>
-            <numerusform>No answer came. Outcome not known: %Ln changes. Their keys are read as soon as the cluster answers. Applying again is safe.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln older change(s) forgotten to make room</source>
         <translation>
             <numerusform>%Ln older change forgotten to make room</numerusform>
             <numerusform>%Ln older changes forgotten to make room</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No answer came, so the outcome of %Ln change(s) is not known. It is checked as soon as the cluster answers. Applying again is safe.</source>
+        <translation>
+            <numerusform>No answer came, so the outcome of %Ln change is not known. It is checked as soon as the cluster answers. Applying again is safe.</numerusform>
+            <numerusform>No answer came, so the outcome of %Ln changes is not known. It is checked as soon as the cluster answers. Applying again is safe.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>CredentialText</name>
+    <message numerus="yes">
+        <source>%Ln day(s)</source>
+        <comment>after “in” or before “ago”</comment>
+        <translation>
+            <numerusform>%Ln day</numerusform>
+            <numerusform>%Ln days</numerusform>
         </translation>
     </message>
 </context>
@@ -93,13 +104,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>This window is waiting, %n ahead.</source>
-        <translation>
-            <numerusform>This window is waiting, %n ahead.</numerusform>
-            <numerusform>This window is waiting, %n ahead.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Led by %1, with %Ln other candidate(s).</source>
         <translation>
             <numerusform>Led by %1, with %Ln other candidate.</numerusform>
@@ -111,6 +115,13 @@
         <translation>
             <numerusform>%1 Its lease has %Ln other key, which will expire after a release.</numerusform>
             <numerusform>%1 Its lease has %Ln other keys, which will expire after a release.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This window is waiting behind %n other(s).</source>
+        <translation>
+            <numerusform>This window is waiting behind %n other.</numerusform>
+            <numerusform>This window is waiting behind %n others.</numerusform>
         </translation>
     </message>
 </context>
@@ -188,6 +199,53 @@
     </message>
 </context>
 <context>
+    <name>RowStatus</name>
+    <message numerus="yes">
+        <source>Status from %1 of %n member(s)</source>
+        <translation>
+            <numerusform>Status from %1 of %n member</numerusform>
+            <numerusform>Status from %1 of %n members</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n member(s)</source>
+        <translation>
+            <numerusform>%n member</numerusform>
+            <numerusform>%n members</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln staged change(s)</source>
+        <translation>
+            <numerusform>%Ln staged change</numerusform>
+            <numerusform>%Ln staged changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln edited key(s)</source>
+        <translation>
+            <numerusform>%Ln edited key</numerusform>
+            <numerusform>%Ln edited keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n need(s) attention</source>
+        <comment>connections</comment>
+        <translation>
+            <numerusform>%n needs attention</numerusform>
+            <numerusform>%n need attention</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n did not answer</source>
+        <comment>connections</comment>
+        <translation>
+            <numerusform>%n did not answer</numerusform>
+            <numerusform>%n did not answer</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>SessionSummary</name>
     <message numerus="yes">
         <source>%1 key(s)</source>
@@ -254,6 +312,163 @@
     </message>
 </context>
 <context>
+    <name>TransferText</name>
+    <message numerus="yes">
+        <source>%Ln key(s) will be created.</source>
+        <translation>
+            <numerusform>%Ln key will be created.</numerusform>
+            <numerusform>%Ln keys will be created.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be overwritten.</source>
+        <translation>
+            <numerusform>%Ln key will be overwritten.</numerusform>
+            <numerusform>%Ln keys will be overwritten.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will get a new lease with the same TTL.</source>
+        <translation>
+            <numerusform>%Ln key will get a new lease with the same TTL.</numerusform>
+            <numerusform>%Ln keys will get a new lease with the same TTL.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will get the same TTL.</source>
+        <translation>
+            <numerusform>%Ln key will get the same TTL.</numerusform>
+            <numerusform>%Ln keys will get the same TTL.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) whose lease has ended will be skipped.</source>
+        <translation>
+            <numerusform>%Ln key whose lease has ended will be skipped.</numerusform>
+            <numerusform>%Ln keys whose lease has ended will be skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expiring key(s) will be copied without a TTL.</source>
+        <translation>
+            <numerusform>%Ln expiring key will be copied without a TTL.</numerusform>
+            <numerusform>%Ln expiring keys will be copied without a TTL.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expiring key(s) will be skipped.</source>
+        <translation>
+            <numerusform>%Ln expiring key will be skipped.</numerusform>
+            <numerusform>%Ln expiring keys will be skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln empty directories will become keys.</source>
+        <translation>
+            <numerusform>%Ln empty directory will become a key.</numerusform>
+            <numerusform>%Ln empty directories will become keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln empty directories will be skipped.</source>
+        <translation>
+            <numerusform>%Ln empty directory will be skipped.</numerusform>
+            <numerusform>%Ln empty directories will be skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln permanent key(s) will get a TTL and expire.</source>
+        <translation>
+            <numerusform>%Ln permanent key will get a TTL and expire.</numerusform>
+            <numerusform>%Ln permanent keys will get a TTL and expire.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expiring key(s) in the destination will become permanent.</source>
+        <translation>
+            <numerusform>%Ln expiring key in the destination will become permanent.</numerusform>
+            <numerusform>%Ln expiring keys in the destination will become permanent.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The character U+FFFD is in %Ln value(s). The v2 API sends it in place of bytes that are not UTF-8, and the original bytes cannot be read.</source>
+        <translation>
+            <numerusform>The character U+FFFD is in %Ln value. The v2 API sends it in place of bytes that are not UTF-8, and the original bytes cannot be read.</numerusform>
+            <numerusform>The character U+FFFD is in %Ln values. The v2 API sends it in place of bytes that are not UTF-8, and the original bytes cannot be read.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be skipped, because the destination cannot store the name or the value.</source>
+        <translation>
+            <numerusform>%Ln key will be skipped, because the destination cannot store the name or the value.</numerusform>
+            <numerusform>%Ln keys will be skipped, because the destination cannot store the name or the value.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be exported.</source>
+        <translation>
+            <numerusform>%Ln key will be exported.</numerusform>
+            <numerusform>%Ln keys will be exported.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At most %Ln key(s) will be exported. How many match is not known yet.</source>
+        <translation>
+            <numerusform>At most %Ln key will be exported. Whether it matches is not known yet.</numerusform>
+            <numerusform>At most %Ln keys will be exported. How many match is not known yet.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied %Ln key(s).</source>
+        <translation>
+            <numerusform>Copied %Ln key.</numerusform>
+            <numerusform>Copied %Ln keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied at least %Ln key(s).</source>
+        <translation>
+            <numerusform>Copied at least %Ln key.</numerusform>
+            <numerusform>Copied at least %Ln keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It has written %Ln key(s).</source>
+        <translation>
+            <numerusform>It has written %Ln key.</numerusform>
+            <numerusform>It has written %Ln keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It has written at least %Ln key(s).</source>
+        <translation>
+            <numerusform>It has written at least %Ln key.</numerusform>
+            <numerusform>It has written at least %Ln keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No answer came for %Ln key(s).</source>
+        <translation>
+            <numerusform>No answer came for %Ln key.</numerusform>
+            <numerusform>No answer came for %Ln keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) that somebody else changed after the preview.</source>
+        <translation>
+            <numerusform>Skipped %Ln key that somebody else changed after the preview.</numerusform>
+            <numerusform>Skipped %Ln keys that somebody else changed after the preview.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster refused %Ln key(s).</source>
+        <translation>
+            <numerusform>The cluster refused %Ln key.</numerusform>
+            <numerusform>The cluster refused %Ln keys.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::AccessWorkspace</name>
     <message numerus="yes">
         <source>%n user(s)</source>
@@ -282,13 +497,6 @@
 </context>
 <context>
     <name>etcdscope::ApplyBar</name>
-    <message numerus="yes">
-        <source>The keys were read. Written after all: %Ln change(s).</source>
-        <translation>
-            <numerusform>The keys were read. Written after all: %Ln change.</numerusform>
-            <numerusform>The keys were read. Written after all: %Ln changes.</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>Settle %Ln conflict(s) first.</source>
         <translation>
@@ -331,6 +539,13 @@
             <numerusform>They are written in %Ln parts. Other clients may see a partial result. If a part fails, the parts that were written stay, and the rest stays staged.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The cluster answers again: %Ln change(s) had been written after all.</source>
+        <translation>
+            <numerusform>The cluster answers again: %Ln change had been written after all.</numerusform>
+            <numerusform>The cluster answers again: %Ln changes had been written after all.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ChangesView</name>
@@ -345,10 +560,10 @@
 <context>
     <name>etcdscope::ChangesWorkspace</name>
     <message numerus="yes">
-        <source>Took back the last step of staging. %Ln change(s) left.</source>
+        <source>Undid the last staging step. %Ln change(s) staged.</source>
         <translation>
-            <numerusform>Took back the last step of staging. %Ln change left.</numerusform>
-            <numerusform>Took back the last step of staging. %Ln changes left.</numerusform>
+            <numerusform>Undid the last staging step. %Ln change is staged.</numerusform>
+            <numerusform>Undid the last staging step. %Ln changes are staged.</numerusform>
         </translation>
     </message>
 </context>
@@ -370,6 +585,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::ConflictView</name>
+    <message numerus="yes">
+        <source>%Ln conflict(s): both sides changed the lines marked “!”.</source>
+        <translation>
+            <numerusform>%Ln conflict: both sides changed the lines marked “!”.</numerusform>
+            <numerusform>%Ln conflicts: both sides changed the lines marked “!”.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::Connections</name>
     <message numerus="yes">
         <source>Another program also changed %n connection(s). Where both changed the same field, your entry was kept: %1</source>
@@ -381,14 +606,6 @@
 </context>
 <context>
     <name>etcdscope::ConnectionsPage</name>
-    <message numerus="yes">
-        <source>%n selected</source>
-        <comment>connections and folders</comment>
-        <translation>
-            <numerusform>%n selected</numerusform>
-            <numerusform>%n selected</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>Delete %n connection(s)?</source>
         <translation>
@@ -415,10 +632,31 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Copy %Ln Key(s)</source>
+        <source>Copy %Ln key(s) within %1?</source>
         <translation>
-            <numerusform>Copy %Ln Key</numerusform>
-            <numerusform>Copy %Ln Keys</numerusform>
+            <numerusform>Copy %Ln key within %1?</numerusform>
+            <numerusform>Copy %Ln keys within %1?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from v3 to v2 in %1?</source>
+        <translation>
+            <numerusform>Copy %Ln key from v3 to v2 in %1?</numerusform>
+            <numerusform>Copy %Ln keys from v3 to v2 in %1?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from v2 to v3 in %1?</source>
+        <translation>
+            <numerusform>Copy %Ln key from v2 to v3 in %1?</numerusform>
+            <numerusform>Copy %Ln keys from v2 to v3 in %1?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from %1 to %2?</source>
+        <translation>
+            <numerusform>Copy %Ln key from %1 to %2?</numerusform>
+            <numerusform>Copy %Ln keys from %1 to %2?</numerusform>
         </translation>
     </message>
 </context>
@@ -435,10 +673,10 @@
 <context>
     <name>etcdscope::EventPanel</name>
     <message numerus="yes">
-        <source>%Ln row(s)</source>
+        <source>%Ln event(s)</source>
         <translation>
-            <numerusform>%Ln row</numerusform>
-            <numerusform>%Ln rows</numerusform>
+            <numerusform>%Ln event</numerusform>
+            <numerusform>%Ln events</numerusform>
         </translation>
     </message>
 </context>
@@ -570,16 +808,6 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::ProfileDetails</name>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>and %n more</numerusform>
-            <numerusform>and %n more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::ProfileTreeModel</name>
     <message numerus="yes">
         <source>%n connection(s)</source>
@@ -608,6 +836,20 @@
             <numerusform>Run in %n steps. &amp;Other clients may see a partial result.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln key(s) with a lease will keep it.</source>
+        <translation>
+            <numerusform>%Ln key with a lease will keep it.</numerusform>
+            <numerusform>%Ln keys with a lease will keep their leases.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Skip %Ln key(s) whose new name is taken</source>
+        <translation>
+            <numerusform>&amp;Skip %Ln key whose new name is taken</numerusform>
+            <numerusform>&amp;Skip %Ln keys whose new names are taken</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestoreModel</name>
@@ -626,6 +868,13 @@
         <translation>
             <numerusform>Stage %Ln Key</numerusform>
             <numerusform>Stage %Ln Keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %1 of %Ln changed key(s)</source>
+        <translation>
+            <numerusform>Restore %1 of %Ln changed key</numerusform>
+            <numerusform>Restore %1 of %Ln changed keys</numerusform>
         </translation>
     </message>
 </context>
@@ -653,6 +902,23 @@
         <translation>
             <numerusform>%Ln change left out. A row and its indexes only change together.</numerusform>
             <numerusform>%Ln changes left out. A row and its indexes only change together.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SurveyPage</name>
+    <message numerus="yes">
+        <source>Staged %Ln key(s).</source>
+        <translation>
+            <numerusform>Staged %Ln key.</numerusform>
+            <numerusform>Staged %Ln keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <translation>
+            <numerusform>Left out %Ln key with a staged change. Apply or discard what is staged first.</numerusform>
+            <numerusform>Left out %Ln keys with staged changes. Apply or discard what is staged first.</numerusform>
         </translation>
     </message>
 </context>
@@ -743,6 +1009,20 @@
             <numerusform>The undo is staged: %Ln changes. Nothing is written until you apply.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <translation>
+            <numerusform>Left out %Ln key with a staged change. Apply or discard what is staged first.</numerusform>
+            <numerusform>Left out %Ln keys with staged changes. Apply or discard what is staged first.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) whose former value is not known.</source>
+        <translation>
+            <numerusform>Left out %Ln key whose former value is not known.</numerusform>
+            <numerusform>Left out %Ln keys whose former values are not known.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::WatchWorkspace</name>
@@ -771,10 +1051,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n unsaved edit(s) restored: %1</source>
+        <source>%n unsaved edit(s) from last time: %1</source>
         <translation>
-            <numerusform>%n unsaved edit restored: %1</numerusform>
-            <numerusform>%n unsaved edits restored: %1</numerusform>
+            <numerusform>%n unsaved edit from last time: %1</numerusform>
+            <numerusform>%n unsaved edits from last time: %1</numerusform>
         </translation>
     </message>
 </context>

@@ -36,10 +36,6 @@
         <translation>%1 及其后所有键</translation>
     </message>
     <message>
-        <source>%1 until before %2</source>
-        <translation>%1 至 %2（不含）</translation>
-    </message>
-    <message>
         <source>; </source>
         <translation>；</translation>
     </message>
@@ -94,6 +90,10 @@
     <message>
         <source>%1 gains and loses no key.</source>
         <translation>%1 可访问的键不变。</translation>
+    </message>
+    <message>
+        <source>%1 up to %2 (excluded)</source>
+        <translation>%1 至 %2（不含）</translation>
     </message>
 </context>
 <context>
@@ -395,6 +395,10 @@
         <source>Rejected by the cluster:</source>
         <translation>被集群拒绝：</translation>
     </message>
+    <message>
+        <source>The rest was not written, as you chose. %1</source>
+        <translation>已按你的选择，未写入其余部分。%1</translation>
+    </message>
 </context>
 <context>
     <name>ChangeText</name>
@@ -407,20 +411,8 @@
         <translation>发送了事务</translation>
     </message>
     <message>
-        <source>Took back: %1</source>
-        <translation>撤销了：%1</translation>
-    </message>
-    <message>
-        <source>Did again: %1</source>
-        <translation>重做了：%1</translation>
-    </message>
-    <message>
         <source>%1 in %2</source>
         <translation>%2 中的 %1</translation>
-    </message>
-    <message>
-        <source>Took back a change of %1</source>
-        <translation>撤销了对 %1 的变更</translation>
     </message>
     <message>
         <source>Revoked the lease of %1</source>
@@ -461,18 +453,6 @@
     <message>
         <source>no answer came</source>
         <translation>未收到响应</translation>
-    </message>
-    <message>
-        <source>taken back at %1</source>
-        <translation>已在%1 撤销</translation>
-    </message>
-    <message>
-        <source>taken back</source>
-        <translation>已撤销</translation>
-    </message>
-    <message>
-        <source>partly taken back</source>
-        <translation>已部分撤销</translation>
     </message>
     <message>
         <source>%1 cannot be undone</source>
@@ -545,10 +525,6 @@
         <translation>此键已不存在。</translation>
     </message>
     <message>
-        <source>The new name exists, since %1. A renaming never overwrites a key.</source>
-        <translation>新名称自%1 起已存在。重命名绝不会覆盖已有的键。</translation>
-    </message>
-    <message>
         <source>This key exists now. It was written at %1.</source>
         <translation>此键现已存在，写入于%1。</translation>
     </message>
@@ -563,10 +539,6 @@
     <message>
         <source>A lease has ended.</source>
         <translation>有租约已结束。</translation>
-    </message>
-    <message>
-        <source>Others write the same values too often. Try again.</source>
-        <translation>他人写入这些值过于频繁。请重试。</translation>
     </message>
     <message>
         <source>%1 has changed meanwhile.</source>
@@ -602,19 +574,9 @@
         <source>The transaction is too large for this server. %1</source>
         <translation>事务超出此服务器的大小上限。%1</translation>
     </message>
-    <message numerus="yes">
-        <source>No answer came. Outcome not known: %Ln change(s). Their keys are read as soon as the cluster answers. Applying again is safe.</source>
-        <translation>
-            <numerusform>未收到响应，%Ln 项变更的结果未知。集群恢复响应后会立即读取这些键。再次应用是安全的。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Stopped. %1</source>
         <translation>已停止。%1</translation>
-    </message>
-    <message>
-        <source>Broke a lock: deleted %1</source>
-        <translation>强制释放了锁：删除了 %1</translation>
     </message>
     <message>
         <source>interrupted; reading what was written</source>
@@ -637,6 +599,56 @@
     <message>
         <source>edited, %1</source>
         <translation>已编辑，%1</translation>
+    </message>
+    <message>
+        <source>Undid the deletion of %1</source>
+        <translation>已撤销删除：%1</translation>
+    </message>
+    <message>
+        <source>Undid the creation of %1</source>
+        <translation>已撤销创建：%1</translation>
+    </message>
+    <message>
+        <source>Undid the renaming of %1</source>
+        <translation>已撤销重命名：%1</translation>
+    </message>
+    <message>
+        <source>Undid the change to %1</source>
+        <translation>已撤销修改：%1</translation>
+    </message>
+    <message>
+        <source>Broke a lock by deleting %1</source>
+        <translation>已删除 %1 以强制释放锁</translation>
+    </message>
+    <message>
+        <source>undone at %1</source>
+        <translation>已在%1 撤销</translation>
+    </message>
+    <message>
+        <source>undone</source>
+        <translation>已撤销</translation>
+    </message>
+    <message>
+        <source>partly undone</source>
+        <translation>已部分撤销</translation>
+    </message>
+    <message>
+        <source>A key with the new name was written at %1. Renaming never overwrites a key.</source>
+        <translation>使用新名称的键已在%1 写入。重命名从不覆盖键。</translation>
+    </message>
+    <message>
+        <source>Others keep writing these keys. Try again.</source>
+        <translation>其他人正在不断写入这些键。请重试。</translation>
+    </message>
+    <message>
+        <source>Not written, as you chose. Everything stays staged.</source>
+        <translation>已按你的选择，未写入。所有变更仍保持暂存。</translation>
+    </message>
+    <message numerus="yes">
+        <source>No answer came, so the outcome of %Ln change(s) is not known. It is checked as soon as the cluster answers. Applying again is safe.</source>
+        <translation>
+            <numerusform>未收到应答，因此 %Ln 项变更的结果未知。集群恢复应答后将立即核实。再次应用是安全的。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -820,10 +832,6 @@
         <translation>--%1 需要 --measure。</translation>
     </message>
     <message>
-        <source>Unexpected argument: %1</source>
-        <translation>多余的参数：%1</translation>
-    </message>
-    <message>
         <source>Only one link can be opened.</source>
         <translation>只能打开一个链接。</translation>
     </message>
@@ -847,6 +855,22 @@ Try &apos;%1 --help&apos;.
         <translation>%1：%2
 请参阅“%1 --help”。
 </translation>
+    </message>
+    <message>
+        <source>Neither a link nor a file that exists: %1</source>
+        <translation>既不是链接，也不是存在的文件：%1</translation>
+    </message>
+    <message>
+        <source>Only one file can be opened.</source>
+        <translation>只能打开一个文件。</translation>
+    </message>
+    <message>
+        <source>A file cannot be used together with --%1.</source>
+        <translation>文件不能与 --%1 同时使用。</translation>
+    </message>
+    <message>
+        <source>A snapshot, a data directory, an export, a recording or a file of connections.</source>
+        <translation>快照、数据目录、导出文件、录制文件或连接文件。</translation>
     </message>
 </context>
 <context>
@@ -1146,6 +1170,172 @@ Try &apos;%1 --help&apos;.
     </message>
 </context>
 <context>
+    <name>CredentialText</name>
+    <message numerus="yes">
+        <source>%Ln day(s)</source>
+        <comment>after “in” or before “ago”</comment>
+        <translation>
+            <numerusform>%Ln 天</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>expired %1 ago</source>
+        <translation>%1 前过期</translation>
+    </message>
+    <message>
+        <source>begins in %1</source>
+        <translation>%1 后生效</translation>
+    </message>
+    <message>
+        <source>expires in %1</source>
+        <translation>%1 后过期</translation>
+    </message>
+    <message>
+        <source>Validity</source>
+        <translation>有效性</translation>
+    </message>
+    <message>
+        <source>Valid from</source>
+        <translation>生效时间</translation>
+    </message>
+    <message>
+        <source>Valid until</source>
+        <translation>到期时间</translation>
+    </message>
+    <message>
+        <source>of an unknown type</source>
+        <translation>未知类型</translation>
+    </message>
+    <message>
+        <source>%1, %2 bits</source>
+        <translation>%1，%2 位</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>主体</translation>
+    </message>
+    <message>
+        <source>Issuer</source>
+        <translation>颁发者</translation>
+    </message>
+    <message>
+        <source>Alt. names</source>
+        <translation>备用名称</translation>
+    </message>
+    <message>
+        <source>Used for</source>
+        <translation>用途</translation>
+    </message>
+    <message>
+        <source>signing certificates (CA)</source>
+        <translation>签发证书（CA）</translation>
+    </message>
+    <message>
+        <source>TLS servers</source>
+        <translation>TLS 服务器</translation>
+    </message>
+    <message>
+        <source>TLS clients</source>
+        <translation>TLS 客户端</translation>
+    </message>
+    <message>
+        <source>Public key</source>
+        <translation>公钥</translation>
+    </message>
+    <message>
+        <source>Serial number</source>
+        <translation>序列号</translation>
+    </message>
+    <message>
+        <source>SHA-256</source>
+        <translation>SHA-256</translation>
+    </message>
+    <message>
+        <source>Private key</source>
+        <translation>私钥</translation>
+    </message>
+    <message>
+        <source>Other content</source>
+        <translation>其他内容</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>not shown in this view</source>
+        <translation>此视图中不显示</translation>
+    </message>
+    <message>
+        <source>Certificate %1 of %2</source>
+        <translation>第 %1 个证书，共 %2 个</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>证书</translation>
+    </message>
+    <message>
+        <source>damaged or incomplete</source>
+        <translation>已损坏或不完整</translation>
+    </message>
+    <message>
+        <source>Certificate %1 cannot be read.</source>
+        <translation>无法读取第 %1 个证书。</translation>
+    </message>
+    <message>
+        <source>The certificate cannot be read.</source>
+        <translation>无法读取证书。</translation>
+    </message>
+    <message>
+        <source>Certificate %1 has expired.</source>
+        <translation>第 %1 个证书已过期。</translation>
+    </message>
+    <message>
+        <source>The certificate has expired.</source>
+        <translation>证书已过期。</translation>
+    </message>
+    <message>
+        <source>Certificate %1 is not valid yet.</source>
+        <translation>第 %1 个证书尚未生效。</translation>
+    </message>
+    <message>
+        <source>The certificate is not valid yet.</source>
+        <translation>证书尚未生效。</translation>
+    </message>
+    <message>
+        <source>Issued</source>
+        <translation>签发时间</translation>
+    </message>
+    <message>
+        <source>Header</source>
+        <translation>头部</translation>
+    </message>
+    <message>
+        <source>Claims</source>
+        <translation>声明</translation>
+    </message>
+    <message>
+        <source>The signature is not checked. Anybody could have written these claims.</source>
+        <translation>签名未经验证。这些声明可能由任何人写入。</translation>
+    </message>
+    <message>
+        <source>This token has no signature. Anybody could have written these claims.</source>
+        <translation>此令牌没有签名。这些声明可能由任何人写入。</translation>
+    </message>
+    <message>
+        <source>The token has expired.</source>
+        <translation>令牌已过期。</translation>
+    </message>
+    <message>
+        <source>The token is not valid yet.</source>
+        <translation>令牌尚未生效。</translation>
+    </message>
+</context>
+<context>
     <name>DecodingText</name>
     <message>
         <source>unexpected end</source>
@@ -1372,10 +1562,6 @@ Try &apos;%1 --help&apos;.
         <translation>对象内的名称与键不一致。API 服务器会将原对象通告为已删除，控制器会移除属于它的内容。</translation>
     </message>
     <message>
-        <source>The API server announces the object as deleted, without waiting for finalizers. Controllers remove what belongs to it, and Undo does not bring that back.</source>
-        <translation>API 服务器会将该对象通告为已删除，且不等待 finalizer。控制器会移除属于它的内容，撤销无法找回这些内容。</translation>
-    </message>
-    <message>
         <source>etcd deletes the object when its time is up, without waiting for finalizers, unless the API server writes it again before.</source>
         <translation>到期后 etcd 会删除该对象，且不等待 finalizer，除非 API 服务器在此之前重新写入它。</translation>
     </message>
@@ -1414,6 +1600,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Not all keys were examined, so there may be more. Your answer holds for them too, but a copy or an import asks again if it finds worse.</source>
         <translation>并未检查所有键，因此可能还有更多。您的回答对它们同样有效，但复制或导入若发现更严重的情况会再次询问。</translation>
+    </message>
+    <message>
+        <source>The API server announces the object as deleted, without waiting for finalizers. Controllers remove what belongs to it, and Undo does not create that again.</source>
+        <translation>API 服务器会将该对象通告为已删除，且不等待 finalizer。控制器会移除属于它的内容，撤销不会重新创建这些内容。</translation>
     </message>
 </context>
 <context>
@@ -1733,10 +1923,6 @@ Try &apos;%1 --help&apos;.
         <translation>“集群”工作区中的“处理 NOSPACE…”可腾出空间并解除告警。</translation>
     </message>
     <message>
-        <source>You cancelled the write to Kubernetes objects.</source>
-        <translation>您已取消对 Kubernetes 对象的写入。</translation>
-    </message>
-    <message>
         <source>The alarm CORRUPT is raised: the cluster refuses all writes.</source>
         <translation>已触发 CORRUPT 告警：集群拒绝所有写入。</translation>
     </message>
@@ -1747,6 +1933,14 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The member was reached, but could not finish. Check that a majority of the members is running and not overloaded.</source>
         <translation>已连接到该成员，但它未能完成请求。请检查多数成员是否在运行且没有过载。</translation>
+    </message>
+    <message>
+        <source>Not written, as you chose.</source>
+        <translation>已按你的选择，未写入。</translation>
+    </message>
+    <message>
+        <source>Nothing was written. %1</source>
+        <translation>未写入任何内容。%1</translation>
     </message>
 </context>
 <context>
@@ -1818,10 +2012,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>One more failure loses the quorum.</source>
         <translation>再有一个成员故障就会失去法定人数。</translation>
-    </message>
-    <message>
-        <source>%1 Bring the missing members back before any other work.</source>
-        <translation>%1请先恢复缺失的成员，再做其他操作。</translation>
     </message>
     <message>
         <source>The members have different data.</source>
@@ -1922,10 +2112,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>%1 holds %2 that it does not use.</source>
         <translation>%1 占用了 %2 未使用的空间。</translation>
-    </message>
-    <message>
-        <source>Defragmenting gives the space back. The member does not answer meanwhile.</source>
-        <translation>碎片整理可以释放这些空间。整理期间该成员不会响应。</translation>
     </message>
     <message>
         <source>The database of %1 fills %2 of its quota.</source>
@@ -2032,10 +2218,6 @@ Try &apos;%1 --help&apos;.
         <translation>%1 要求登录。</translation>
     </message>
     <message>
-        <source>Yours was not sent to %1, because only the cluster has named this address.</source>
-        <translation>你的登录信息未发送到 %1，因为此地址仅由集群告知。</translation>
-    </message>
-    <message>
         <source>%1 does not tell this user its status.</source>
         <translation>%1 不向此用户提供状态。</translation>
     </message>
@@ -2080,16 +2262,8 @@ Try &apos;%1 --help&apos;.
         <translation>集群的工作版本低于其成员运行的版本。</translation>
     </message>
     <message>
-        <source>That is so while a downgrade is enabled, and for some seconds after it was cancelled or after an upgrade.</source>
-        <translation>启用降级期间会如此，取消降级或完成升级后的几秒内也会如此。</translation>
-    </message>
-    <message>
         <source>A downgrade to %1 is enabled.</source>
         <translation>已启用到 %1 的降级。</translation>
-    </message>
-    <message>
-        <source>Once their storage has that version, replace the members with etcd %1, one at a time. Or cancel the downgrade.</source>
-        <translation>待成员的存储达到该版本后，逐个将其替换为 etcd %1。也可以取消降级。</translation>
     </message>
     <message>
         <source>They are %1. Finish the upgrade or the downgrade, one member at a time.</source>
@@ -2130,6 +2304,26 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>“End NOSPACE…” does both, but also discards all older revisions.</source>
         <translation>“处理 NOSPACE…”会完成这两步，但也会丢弃所有更早的修订版本。</translation>
+    </message>
+    <message>
+        <source>%1 Start the missing members before any other work.</source>
+        <translation>%1 请先启动缺失的成员，再做其他操作。</translation>
+    </message>
+    <message>
+        <source>That is so while a downgrade is enabled, and for some seconds after it was disabled or after an upgrade.</source>
+        <translation>降级启用期间，以及停用降级或升级后的几秒内，都会如此。</translation>
+    </message>
+    <message>
+        <source>Once their storage has that version, replace the members with etcd %1, one at a time. Or disable the downgrade.</source>
+        <translation>待成员的存储达到该版本后，逐个替换为 etcd %1。或者停用降级。</translation>
+    </message>
+    <message>
+        <source>Defragmenting frees the space. The member does not answer meanwhile.</source>
+        <translation>碎片整理可释放这些空间。期间该成员不会响应。</translation>
+    </message>
+    <message>
+        <source>Yours was not sent to %1, because that address is not part of this connection.</source>
+        <translation>您的登录信息未发送到 %1，因为该地址不属于此连接。</translation>
     </message>
 </context>
 <context>
@@ -2468,10 +2662,6 @@ Lease %2, in decimal %3</source>
         <translation>每 %1 一次</translation>
     </message>
     <message>
-        <source>nobody seen</source>
-        <translation>未发现</translation>
-    </message>
-    <message>
         <source>not renewed for %1</source>
         <translation>已有 %1 未续约</translation>
     </message>
@@ -2537,8 +2727,12 @@ Lease %2, in decimal %3</source>
         <translation>%1%2</translation>
     </message>
     <message>
-        <source>ended, not known when</source>
+        <source>ended at an unknown time</source>
         <translation>已结束，时间未知</translation>
+    </message>
+    <message>
+        <source>nobody so far</source>
+        <translation>目前没有</translation>
     </message>
 </context>
 <context>
@@ -2546,6 +2740,32 @@ Lease %2, in decimal %3</source>
     <message>
         <source>[… %1 …]</source>
         <translation>[… %1 …]</translation>
+    </message>
+</context>
+<context>
+    <name>LineText</name>
+    <message>
+        <source>binary, %1</source>
+        <comment>a size</comment>
+        <translation>二进制，%1</translation>
+    </message>
+    <message>
+        <source>not %1, %2</source>
+        <translation>不是 %1，%2</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>format, size</comment>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <comment>a changed field, the number of others</comment>
+        <translation>%1，另有 %2 处</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>（空）</translation>
     </message>
 </context>
 <context>
@@ -2631,10 +2851,6 @@ Lease %2, in decimal %3</source>
         <translation>未列出</translation>
     </message>
     <message>
-        <source>In this recipe, waiting clients leave no key.</source>
-        <translation>在这种实现方式中，等待的客户端不会留下键。</translation>
-    </message>
-    <message>
         <source>nobody</source>
         <translation>无</translation>
     </message>
@@ -2668,22 +2884,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>has stopped renewing</source>
         <translation>已停止续约</translation>
-    </message>
-    <message>
-        <source>not of this lock, but blocks it</source>
-        <translation>不属于此锁，但阻塞了它</translation>
-    </message>
-    <message>
-        <source>waits since %1</source>
-        <translation>等待始于 %1</translation>
-    </message>
-    <message>
-        <source>leads since %1</source>
-        <translation>任期始于 %1</translation>
-    </message>
-    <message>
-        <source>holds it since %1</source>
-        <translation>持有始于 %1</translation>
     </message>
     <message>
         <source>not known</source>
@@ -2773,12 +2973,6 @@ Lease %2, in decimal %3</source>
         <source>This window&apos;s candidate is joining…</source>
         <translation>本窗口的候选者正在加入…</translation>
     </message>
-    <message numerus="yes">
-        <source>This window is waiting, %n ahead.</source>
-        <translation>
-            <numerusform>本窗口正在等待，前面还有 %n 个。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>This window is releasing the lock…</source>
         <translation>本窗口正在释放锁…</translation>
@@ -2844,6 +3038,40 @@ Lease %2, in decimal %3</source>
     <message>
         <source>Resigned from “%1”.</source>
         <translation>已从“%1”卸任。</translation>
+    </message>
+    <message>
+        <source>v3 · leader key on a lease</source>
+        <translation>v3 · 绑定租约的 Leader 键</translation>
+    </message>
+    <message>
+        <source>v2 · leader key with a TTL</source>
+        <translation>v2 · 带 TTL 的 Leader 键</translation>
+    </message>
+    <message>
+        <source>Clients that wait for it leave no key, so they cannot be listed.</source>
+        <translation>等待中的客户端不会留下键，因此无法列出。</translation>
+    </message>
+    <message>
+        <source>blocks the lock, but is not its client</source>
+        <translation>阻塞此锁，但不是其客户端</translation>
+    </message>
+    <message>
+        <source>waiting since %1</source>
+        <translation>自 %1 起等待</translation>
+    </message>
+    <message>
+        <source>leader since %1</source>
+        <translation>自 %1 起为 Leader</translation>
+    </message>
+    <message>
+        <source>holder since %1</source>
+        <translation>自 %1 起持有</translation>
+    </message>
+    <message numerus="yes">
+        <source>This window is waiting behind %n other(s).</source>
+        <translation>
+            <numerusform>此窗口正在等待，前面还有 %n 个。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3050,10 +3278,6 @@ Lease %2, in decimal %3</source>
         </translation>
     </message>
     <message>
-        <source>%1 Unless more run, that is no quorum: nothing can be written.</source>
-        <translation>%1除非还有更多成员在运行，否则达不到法定人数，无法写入。</translation>
-    </message>
-    <message>
         <source>%1 No member may fail.</source>
         <translation>%1不能容忍任何成员故障。</translation>
     </message>
@@ -3122,10 +3346,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>for %1</source>
         <translation>已持续 %1</translation>
-    </message>
-    <message>
-        <source>its peers miss it too</source>
-        <translation>其对等成员也连不上它</translation>
     </message>
     <message>
         <source>has no leader</source>
@@ -3263,6 +3483,14 @@ Lease %2, in decimal %3</source>
         <source>, </source>
         <translation>，</translation>
     </message>
+    <message>
+        <source>%1 That is no quorum, so nothing can be written unless more run.</source>
+        <translation>%1 未达到法定人数，除非有更多成员运行，否则无法写入。</translation>
+    </message>
+    <message>
+        <source>nor by the other members</source>
+        <translation>其他成员也连不上</translation>
+    </message>
 </context>
 <context>
     <name>Menus</name>
@@ -3279,12 +3507,20 @@ Lease %2, in decimal %3</source>
         <translation>复制为(&amp;A)</translation>
     </message>
     <message>
-        <source>Export, Import and Copy</source>
-        <translation>导出、导入和复制</translation>
-    </message>
-    <message>
         <source>Read-Only When &amp;Idle</source>
         <translation>空闲时转为只读(&amp;I)</translation>
+    </message>
+    <message>
+        <source>History, &amp;Watch and Compare</source>
+        <translation>历史、监听与比较(&amp;W)</translation>
+    </message>
+    <message>
+        <source>&amp;Files and Transfer</source>
+        <translation>文件与传输(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Folders and &amp;Loading</source>
+        <translation>文件夹与加载(&amp;L)</translation>
     </message>
 </context>
 <context>
@@ -3514,10 +3750,6 @@ Lease %2, in decimal %3</source>
         <translation>尝试写入：创建一个租约再吊销</translation>
     </message>
     <message>
-        <source>Not begun</source>
-        <translation>未开始</translation>
-    </message>
-    <message>
         <source>Checking health, %1</source>
         <translation>正在检查健康状况，%1</translation>
     </message>
@@ -3532,10 +3764,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>Done</source>
         <translation>完成</translation>
-    </message>
-    <message>
-        <source>Was gone already</source>
-        <translation>早已不存在</translation>
     </message>
     <message>
         <source>Quota not known</source>
@@ -3554,12 +3782,20 @@ Lease %2, in decimal %3</source>
         <translation>%1 占用最高，达 %2%</translation>
     </message>
     <message>
-        <source>%1 → %2, gave back %3</source>
-        <translation>%1 → %2，释放了 %3</translation>
-    </message>
-    <message>
         <source>file %1, in use %2</source>
         <translation>文件 %1，已用 %2</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>等待者</translation>
+    </message>
+    <message>
+        <source>Already compacted</source>
+        <translation>此前已压缩</translation>
+    </message>
+    <message>
+        <source>%1 → %2, freed %3</source>
+        <translation>%1 → %2，释放了 %3</translation>
     </message>
 </context>
 <context>
@@ -3599,6 +3835,25 @@ Lease %2, in decimal %3</source>
         <translation>
             <numerusform>%1 及另外 %n 个</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>RecentFile</name>
+    <message>
+        <source>Snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>Data directory</source>
+        <translation>数据目录</translation>
+    </message>
+    <message>
+        <source>Export of keys</source>
+        <translation>键的导出文件</translation>
+    </message>
+    <message>
+        <source>Recording of a watch</source>
+        <translation>监听的录制文件</translation>
     </message>
 </context>
 <context>
@@ -3664,6 +3919,109 @@ Lease %2, in decimal %3</source>
     <message>
         <source>This user may not read %1. %2 Open the cluster with prefixes this user may read.</source>
         <translation>此用户无权读取%1。%2请用此用户有权读取的前缀打开集群。</translation>
+    </message>
+</context>
+<context>
+    <name>RowStatus</name>
+    <message>
+        <source>last answered %1</source>
+        <comment>a time ago</comment>
+        <translation>上次响应：%1</translation>
+    </message>
+    <message>
+        <source>The members could not be listed</source>
+        <translation>无法列出成员</translation>
+    </message>
+    <message numerus="yes">
+        <source>Status from %1 of %n member(s)</source>
+        <translation>
+            <numerusform>%n 个成员中有 %1 个报告了状态</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n member(s)</source>
+        <translation>
+            <numerusform>%n 个成员</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>the size of a database, its quota</comment>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>All is well</source>
+        <translation>一切正常</translation>
+    </message>
+    <message>
+        <source>All was well</source>
+        <translation>当时一切正常</translation>
+    </message>
+    <message>
+        <source>Only partly known</source>
+        <translation>仅部分已知</translation>
+    </message>
+    <message>
+        <source>No answer</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>Cannot connect</source>
+        <translation>无法连接</translation>
+    </message>
+    <message>
+        <source>Not known yet</source>
+        <translation>尚未知晓</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln staged change(s)</source>
+        <translation>
+            <numerusform>%Ln 项已暂存的变更</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln edited key(s)</source>
+        <translation>
+            <numerusform>%Ln 个已编辑的键</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>just now</source>
+        <translation>刚刚</translation>
+    </message>
+    <message>
+        <source>%1 min ago</source>
+        <translation>%1 分钟前</translation>
+    </message>
+    <message>
+        <source>%1 h ago</source>
+        <translation>%1 小时前</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>昨天</translation>
+    </message>
+    <message>
+        <source>%1 days ago</source>
+        <translation>%1 天前</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n need(s) attention</source>
+        <comment>connections</comment>
+        <translation>
+            <numerusform>%n 个需要注意</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n did not answer</source>
+        <comment>connections</comment>
+        <translation>
+            <numerusform>%n 个无响应</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
     </message>
 </context>
 <context>
@@ -4102,12 +4460,12 @@ Lease %2, in decimal %3</source>
         <translation>带通知</translation>
     </message>
     <message>
-        <source>%1 was not read to its end: %2. Resume tries to go on.</source>
-        <translation>%1 未读完：%2。点击“继续”可尝试接着读取。</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 was not read to its end: %2. Click Resume to try again.</source>
+        <translation>%1 未读取完毕：%2。点击“继续”重试。</translation>
     </message>
 </context>
 <context>
@@ -4232,12 +4590,12 @@ Lease %2, in decimal %3</source>
         <translation>正在过期</translation>
     </message>
     <message>
-        <source>as %1 has it, may be stale</source>
-        <translation>来自 %1，可能已过时</translation>
+        <source>read from %1, may be stale</source>
+        <translation>读自 %1，可能已过时</translation>
     </message>
     <message>
-        <source>as one member has it, may be stale</source>
-        <translation>来自单个成员，可能已过时</translation>
+        <source>read from one member, may be stale</source>
+        <translation>读自单个成员，可能已过时</translation>
     </message>
 </context>
 <context>
@@ -4366,6 +4724,135 @@ Lease %2, in decimal %3</source>
     </message>
 </context>
 <context>
+    <name>Tour</name>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Open /config/payments/limits.json. Change a number and
+press Ctrl+S. Ctrl+H shows the older versions.</source>
+        <translation>打开 /config/payments/limits.json，修改一个数字后
+按 Ctrl+S。按 Ctrl+H 可查看旧版本。</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>A watch on /live/ is running. Select an event to see
+what has changed.</source>
+        <translation>对 /live/ 的监听正在运行。选择一个事件，
+查看发生了什么变化。</translation>
+    </message>
+    <message>
+        <source>Leases</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>Revoke the lease of /service/shop-db/leader. Within
+seconds, the other database server takes over.</source>
+        <translation>吊销 /service/shop-db/leader 的租约。
+几秒之内，另一台数据库服务器就会接管。</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>Break the lock /locks/nightly-report. The next client
+in the queue gets it.</source>
+        <translation>强制释放锁 /locks/nightly-report。
+队列中的下一个客户端会获得它。</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>变更</translation>
+    </message>
+    <message>
+        <source>One change is staged. Apply it, then undo it.</source>
+        <translation>已暂存一项变更。先应用，再撤销。</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Click Cause Trouble at the top right. Stop the leader or
+fill the quota, then practise the recovery.</source>
+        <translation>点击右上角的“制造故障”，停止 Leader 或写满配额，
+然后练习恢复。</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>访问控制</translation>
+    </message>
+    <message>
+        <source>Select alice, and see what she may do to /config/shop/.
+The password of every user is “%1”.</source>
+        <translation>选择 alice，看看她对 /config/shop/ 有哪些权限。
+所有用户的密码都是“%1”。</translation>
+    </message>
+    <message>
+        <source>Transfer</source>
+        <translation>传输</translation>
+    </message>
+    <message>
+        <source>Under Differences, compare /config/features/ with
+/staging/features/.</source>
+        <translation>在“差异”中比较 /config/features/ 和
+/staging/features/。</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Select one of your requests, and copy it as a command.</source>
+        <translation>选择你的一个请求，把它复制为命令。</translation>
+    </message>
+    <message>
+        <source>Welcome to the playground.
+
+This is a real etcd cluster on your computer. Break what
+you like: closing the tab deletes it.
+</source>
+        <translation>欢迎来到演练场。
+
+这是运行在本机上的真实 etcd 集群。
+请随意尝试：关闭标签页后它即被删除。
+</translation>
+    </message>
+    <message>
+        <source>It has only one member, because this computer has too
+little free memory or disk space for three.
+</source>
+        <translation>它只有一个成员，因为本机的可用内存或磁盘空间
+不足以运行三个。
+</translation>
+    </message>
+    <message>
+        <source>More to see in the keys of the tea shop Kettle &amp; Fox:
+  /config     many formats, a certificate and a JWT
+  /binary     an image, and other values that are not text
+  /services   select a folder to see it as a table
+  /metrics    a folder with 5,000 keys
+  /registry   Kubernetes objects, with a Secret
+  /odd        unusual names
+The first rows of the tree are a typed table and its index.
+</source>
+        <translation>茶店 Kettle &amp; Fox 的键里还有更多内容：
+  /config     多种格式、一张证书和一个 JWT
+  /binary     一张图片和其他非文本的值
+  /services   选择文件夹即可按表格查看
+  /metrics    含 5,000 个键的文件夹
+  /registry   Kubernetes 对象，其中有一个 Secret
+  /odd        不寻常的名称
+树的最前几行是一张类型化表及其索引。
+</translation>
+    </message>
+</context>
+<context>
     <name>TransferText</name>
     <message>
         <source>The source does not have this revision: it was compacted, or has not been reached yet. Start again with the keys as they are now.</source>
@@ -4378,10 +4865,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>The session was made read-only.</source>
         <translation>会话已被设为只读。</translation>
-    </message>
-    <message>
-        <source>The destination has failed. %1</source>
-        <translation>目标出错。%1</translation>
     </message>
     <message>
         <source>The tab of the other connection was closed.</source>
@@ -4448,66 +4931,6 @@ Lease %2, in decimal %3</source>
         <translation>没有要写入的内容。</translation>
     </message>
     <message>
-        <source>To create: %1. To overwrite: %2.</source>
-        <translation>将创建：%1。将覆盖：%2。</translation>
-    </message>
-    <message>
-        <source>With a new lease of the same time: %1.</source>
-        <translation>绑定相同时长的新租约：%1。</translation>
-    </message>
-    <message>
-        <source>With the same time to live: %1.</source>
-        <translation>保持相同的 TTL：%1。</translation>
-    </message>
-    <message>
-        <source>Left out because their lease has ended: %1.</source>
-        <translation>因租约已结束而排除：%1。</translation>
-    </message>
-    <message>
-        <source>Expiring in the source, but never here: %1.</source>
-        <translation>在来源中会过期，在这里永不过期：%1。</translation>
-    </message>
-    <message>
-        <source>Left out because they expire: %1.</source>
-        <translation>因会过期而排除：%1。</translation>
-    </message>
-    <message>
-        <source>The source has no history, so Copy takes the values that the keys have then.</source>
-        <translation>来源没有历史，因此“复制”取的是执行时各键的值。</translation>
-    </message>
-    <message>
-        <source>A conflicting key was written later than the source or an earlier preview was read.</source>
-        <translation>冲突的键是在读取来源或之前的预览之后被写入的。</translation>
-    </message>
-    <message>
-        <source>Empty directories that become keys: %1.</source>
-        <translation>转为键的空目录：%1。</translation>
-    </message>
-    <message>
-        <source>Empty directories left out: %1.</source>
-        <translation>排除的空目录：%1。</translation>
-    </message>
-    <message>
-        <source>The file was exported with %1, but has %2. It was cut short or edited.</source>
-        <translation>文件导出时有 %1，现在却有 %2。它被截断或编辑过。</translation>
-    </message>
-    <message>
-        <source>Permanent now, but expiring after the copy: %1.</source>
-        <translation>目前永久有效，复制后会过期：%1。</translation>
-    </message>
-    <message>
-        <source>Values with the character U+FFFD: %1. The v2 API sends it in place of bytes that are not UTF-8, and the original bytes cannot be read.</source>
-        <translation>含字符 U+FFFD 的值：%1。v2 API 用它代替非 UTF-8 字节，原始字节无法读取。</translation>
-    </message>
-    <message>
-        <source>Left out because the destination cannot store their name or value: %1.</source>
-        <translation>因目标无法存储其键名或值而排除：%1。</translation>
-    </message>
-    <message>
-        <source>Only a part of this can be undone, because the journal holds %1.</source>
-        <translation>修改记录只能容纳 %1，因此只能撤销其中一部分。</translation>
-    </message>
-    <message>
         <source>These hidden paths do not exist: %1.</source>
         <translation>以下隐藏路径不存在：%1。</translation>
     </message>
@@ -4516,64 +4939,220 @@ Lease %2, in decimal %3</source>
         <translation>，</translation>
     </message>
     <message>
-        <source>keys of %1 under the same names</source>
-        <translation>%1 的键（名称不变）</translation>
-    </message>
-    <message>
-        <source>“%1” of %2 to “%3”</source>
-        <translation>%2 的“%1”到“%3”</translation>
-    </message>
-    <message>
-        <source>Copied %1.</source>
-        <translation>已复制 %1。</translation>
-    </message>
-    <message>
-        <source>The copy of %1 is not finished.</source>
-        <translation>复制尚未完成：%1。</translation>
-    </message>
-    <message>
-        <source>Written: %1.</source>
-        <translation>已写入：%1。</translation>
-    </message>
-    <message>
-        <source>Written: at least %1.</source>
-        <translation>已写入：至少 %1。</translation>
-    </message>
-    <message>
-        <source>Sent without an answer: %1. Resuming finds out what became of them.</source>
-        <translation>已发送但无响应：%1。继续后会查明它们的结果。</translation>
-    </message>
-    <message>
-        <source>Sent without an answer: %1.</source>
-        <translation>已发送但无响应：%1。</translation>
-    </message>
-    <message>
-        <source>Left alone because somebody else wrote them after the preview: %1.</source>
-        <translation>因他人在预览后写入而未改动：%1。</translation>
-    </message>
-    <message>
-        <source>Refused by the cluster: %1.</source>
-        <translation>被集群拒绝：%1。</translation>
-    </message>
-    <message>
         <source>The first was %1. %2</source>
         <translation>第一个是 %1。%2</translation>
-    </message>
-    <message>
-        <source>It can be resumed only until this tab is closed.</source>
-        <translation>只有在本标签页关闭之前才能继续。</translation>
     </message>
     <message>
         <source>The key %1 stands twice in the file, in lines %2 and %3. Remove one of them.</source>
         <translation>键 %1 在文件中出现了两次，分别在第 %2 行和第 %3 行。请删除其中一行。</translation>
     </message>
     <message>
-        <source>Expiring now, but permanent after the copy: %1.</source>
-        <translation>现在会过期，复制后将永久保留：%1。</translation>
-    </message>
-    <message>
         <source>The v2 API does not list names that begin with “_”. Such keys are left out, unless you enter them under Hidden paths.</source>
         <translation>v2 API 不会列出以“_”开头的名称。除非在“隐藏路径”中输入，否则这些键会被略过。</translation>
+    </message>
+    <message>
+        <source>The rest was not written, as you chose.</source>
+        <translation>已按你的选择，未写入其余部分。</translation>
+    </message>
+    <message>
+        <source>The destination could not be read or written. %1</source>
+        <translation>无法读取或写入目标。%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be created.</source>
+        <translation>
+            <numerusform>将创建 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be overwritten.</source>
+        <translation>
+            <numerusform>将覆盖 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will get a new lease with the same TTL.</source>
+        <translation>
+            <numerusform>%Ln 个键将获得 TTL 相同的新租约。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will get the same TTL.</source>
+        <translation>
+            <numerusform>%Ln 个键将获得相同的 TTL。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) whose lease has ended will be skipped.</source>
+        <translation>
+            <numerusform>将跳过 %Ln 个租约已结束的键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expiring key(s) will be copied without a TTL.</source>
+        <translation>
+            <numerusform>%Ln 个会过期的键将不带 TTL 复制。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expiring key(s) will be skipped.</source>
+        <translation>
+            <numerusform>将跳过 %Ln 个会过期的键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The source has no history, so values that change after the preview are copied as they are then.</source>
+        <translation>来源没有历史，因此预览之后变化的值将按复制时的状态复制。</translation>
+    </message>
+    <message>
+        <source>“Conflicting” means that the destination&apos;s key is newer than the source or than an earlier preview.</source>
+        <translation>“冲突”表示目标中的键比来源或之前的预览更新。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln empty directories will become keys.</source>
+        <translation>
+            <numerusform>%Ln 个空目录将变为键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln empty directories will be skipped.</source>
+        <translation>
+            <numerusform>将跳过 %Ln 个空目录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file was exported with %1, but now has %2. It was cut short or edited.</source>
+        <translation>该文件导出时有 %1，但现在有 %2 个。它已被截断或编辑。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln permanent key(s) will get a TTL and expire.</source>
+        <translation>
+            <numerusform>%Ln 个永久键将获得 TTL 并过期。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expiring key(s) in the destination will become permanent.</source>
+        <translation>
+            <numerusform>目标中 %Ln 个会过期的键将变为永久键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The character U+FFFD is in %Ln value(s). The v2 API sends it in place of bytes that are not UTF-8, and the original bytes cannot be read.</source>
+        <translation>
+            <numerusform>%Ln 个值含有字符 U+FFFD。v2 API 用它代替非 UTF-8 的字节，原始字节无法读取。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be skipped, because the destination cannot store the name or the value.</source>
+        <translation>
+            <numerusform>将跳过 %Ln 个键，因为目标无法存储其名称或值。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only a part of this can be undone, because at most %1 of former values are kept.</source>
+        <translation>只能撤销其中一部分，因为最多保留 %1 的原值。</translation>
+    </message>
+    <message>
+        <source>There are no such keys.</source>
+        <translation>没有这样的键。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be exported.</source>
+        <translation>
+            <numerusform>将导出 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At most %Ln key(s) will be exported. How many match is not known yet.</source>
+        <translation>
+            <numerusform>最多导出 %Ln 个键。匹配的数量尚未知。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The number of keys is not known before the export.</source>
+        <translation>导出之前无法得知键的数量。</translation>
+    </message>
+    <message>
+        <source>The number of keys is not known. %1</source>
+        <translation>键的数量未知。%1</translation>
+    </message>
+    <message>
+        <source>This revision was compacted, or has not been reached yet.</source>
+        <translation>该修订版本已被压缩，或尚未到达。</translation>
+    </message>
+    <message>
+        <source>The keys keep their names.</source>
+        <translation>键保留原有名称。</translation>
+    </message>
+    <message>
+        <source>The keys keep their prefix “%1”.</source>
+        <translation>键保留前缀“%1”。</translation>
+    </message>
+    <message>
+        <source>The copies get the prefix “%1”.</source>
+        <translation>副本将加上前缀“%1”。</translation>
+    </message>
+    <message>
+        <source>The copies lose the prefix “%1”.</source>
+        <translation>副本将去掉前缀“%1”。</translation>
+    </message>
+    <message>
+        <source>The copies get the prefix “%2” in place of “%1”.</source>
+        <translation>副本将使用前缀“%2”代替“%1”。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied %Ln key(s).</source>
+        <translation>
+            <numerusform>已复制 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied at least %Ln key(s).</source>
+        <translation>
+            <numerusform>已复制至少 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The copy from %1 is not finished.</source>
+        <translation>从 %1 的复制尚未完成。</translation>
+    </message>
+    <message numerus="yes">
+        <source>It has written %Ln key(s).</source>
+        <translation>
+            <numerusform>已写入 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It has written at least %Ln key(s).</source>
+        <translation>
+            <numerusform>已写入至少 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No answer came for %Ln key(s).</source>
+        <translation>
+            <numerusform>%Ln 个键未收到应答。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resume finds out what was written.</source>
+        <translation>继续后即可查明写入了哪些内容。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) that somebody else changed after the preview.</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个在预览后被他人修改的键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster refused %Ln key(s).</source>
+        <translation>
+            <numerusform>集群拒绝了 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The copy can be resumed only until this tab is closed.</source>
+        <translation>只能在关闭此标签页之前继续复制。</translation>
     </message>
 </context>
 <context>
@@ -4712,10 +5291,6 @@ Lease %2, in decimal %3</source>
         <translation>请检查端点的端口。</translation>
     </message>
     <message>
-        <source>kubectl leads only to the first endpoint.</source>
-        <translation>kubectl 只能连到第一个端点。</translation>
-    </message>
-    <message>
         <source>Remove the other endpoints.</source>
         <translation>请删除其他端点。</translation>
     </message>
@@ -4741,6 +5316,10 @@ Lease %2, in decimal %3</source>
     <message>
         <source>If this happens again, check the pod and its node.</source>
         <translation>如果再次发生，请检查 Pod 及其所在节点。</translation>
+    </message>
+    <message>
+        <source>kubectl forwards only the first endpoint.</source>
+        <translation>kubectl 只转发第一个端点。</translation>
     </message>
 </context>
 <context>
@@ -4886,10 +5465,6 @@ Lease %2, in decimal %3</source>
         <translation>否则</translation>
     </message>
     <message>
-        <source>and never, because nothing is compared</source>
-        <translation>以下永不执行，因为没有比较条件</translation>
-    </message>
-    <message>
         <source>nested transaction: its comparisons held</source>
         <translation>嵌套事务：比较全部成立</translation>
     </message>
@@ -4942,10 +5517,6 @@ Lease %2, in decimal %3</source>
         <translation>v2 API 只能比较它要写入的那个键。</translation>
     </message>
     <message>
-        <source>%1 of %2 operations, %3 of %4.</source>
-        <translation>操作 %1 / %2 个，大小 %3 / %4。</translation>
-    </message>
-    <message>
         <source>%1 The server refuses this unless its limits were raised.</source>
         <translation>%1除非服务器调高了上限，否则会被拒绝。</translation>
     </message>
@@ -4992,6 +5563,14 @@ Lease %2, in decimal %3</source>
     <message>
         <source>This is a command for a shell. Keep only the lines that etcdctl txn reads.</source>
         <translation>这是一条 shell 命令。请只保留 etcdctl txn 读取的那些行。</translation>
+    </message>
+    <message>
+        <source>Never, because nothing is compared</source>
+        <translation>从不执行，因为没有比较条件</translation>
+    </message>
+    <message>
+        <source>%1 of at most %2 operations, %3 of at most %4.</source>
+        <translation>%1 个操作（最多 %2 个），%3（最多 %4）。</translation>
     </message>
 </context>
 <context>
@@ -5041,10 +5620,6 @@ TLS：%3
 <context>
     <name>etcdscope::AccessQuestion</name>
     <message>
-        <source>type a key; empty = every key</source>
-        <translation>输入键；留空 = 所有键</translation>
-    </message>
-    <message>
         <source>Keys that are asked about</source>
         <translation>要查询的键</translation>
     </message>
@@ -5085,10 +5660,6 @@ TLS：%3
         <translation>授予角色 %1…</translation>
     </message>
     <message>
-        <source>This holds once authentication is on. Now everybody may do everything.</source>
-        <translation>开启认证后才生效。目前任何人都可执行任何操作。</translation>
-    </message>
-    <message>
         <source>No permission of this role covers it.</source>
         <translation>此角色的权限均不涵盖此项。</translation>
     </message>
@@ -5101,12 +5672,20 @@ TLS：%3
         <translation>%1 的角色均无此权限。角色 %2 有此权限。</translation>
     </message>
     <message>
-        <source>Through %1, but only %2</source>
-        <translation>来自 %1，但仅限 %2</translation>
-    </message>
-    <message>
         <source>Through %1, by the permission for %2</source>
         <translation>来自角色 %1 的权限：%2</translation>
+    </message>
+    <message>
+        <source>a key, or empty for all keys</source>
+        <translation>输入键，留空表示所有键</translation>
+    </message>
+    <message>
+        <source>This applies once authentication is on.</source>
+        <translation>启用认证后才会生效。</translation>
+    </message>
+    <message>
+        <source>Through %1, but only for %2</source>
+        <translation>通过 %1，但仅限 %2</translation>
     </message>
 </context>
 <context>
@@ -5148,10 +5727,6 @@ TLS：%3
         <translation>修改密码(&amp;C)…</translation>
     </message>
     <message>
-        <source>&amp;Give or Take a Role…</source>
-        <translation>授予或收回角色(&amp;G)…</translation>
-    </message>
-    <message>
         <source>New &amp;Permission…</source>
         <translation>新建权限(&amp;P)…</translation>
     </message>
@@ -5178,18 +5753,6 @@ TLS：%3
     <message>
         <source>Turn On…</source>
         <translation>开启…</translation>
-    </message>
-    <message>
-        <source>API</source>
-        <translation>API</translation>
-    </message>
-    <message>
-        <source>Users of the v3 API</source>
-        <translation>v3 API 的用户</translation>
-    </message>
-    <message>
-        <source>Users of the v2 API</source>
-        <translation>v2 API 的用户</translation>
     </message>
     <message numerus="yes">
         <source>%n user(s)</source>
@@ -5222,10 +5785,6 @@ TLS：%3
     <message>
         <source>Authentication is off</source>
         <translation>认证已关闭</translation>
-    </message>
-    <message>
-        <source>This list is of %1. %2</source>
-        <translation>这是 %1 的列表。%2</translation>
     </message>
     <message>
         <source>Only users with the role root see the users.</source>
@@ -5316,10 +5875,6 @@ TLS：%3
         <translation>已修改 %1 的权限</translation>
     </message>
     <message>
-        <source>Nothing was sent, because somebody else has changed this user or role. Read again what your change would do now.</source>
-        <translation>他人已修改此用户或角色，因此未发送任何内容。请重新确认你的修改现在会有什么效果。</translation>
-    </message>
-    <message>
         <source>%1 of %2 steps were done.</source>
         <translation>已完成 %1 步，共 %2 步。</translation>
     </message>
@@ -5334,6 +5889,18 @@ TLS：%3
     <message>
         <source>This store has no users.</source>
         <translation>此存储没有用户。</translation>
+    </message>
+    <message>
+        <source>&amp;Give or Revoke a Role…</source>
+        <translation>授予或收回角色(&amp;G)…</translation>
+    </message>
+    <message>
+        <source>This list was last read at %1. %2</source>
+        <translation>此列表最后读取于 %1。%2</translation>
+    </message>
+    <message>
+        <source>Nothing was sent, because somebody else has changed this user or role. Check what your change would do now.</source>
+        <translation>未发送任何内容，因为其他人修改了此用户或角色。请检查您的变更现在会产生什么效果。</translation>
     </message>
 </context>
 <context>
@@ -5386,10 +5953,6 @@ TLS：%3
         <translation>认证开启期间，必须保留 root 用户及其 root 角色。</translation>
     </message>
     <message>
-        <source>This tab is signed in as %1. Afterwards only another user with the role root can take this back.</source>
-        <translation>本标签页以 %1 登录。此后只有其他拥有 root 角色的用户才能撤销此操作。</translation>
-    </message>
-    <message>
         <source>Every client without a login has this role.</source>
         <translation>所有未登录的客户端都拥有此角色。</translation>
     </message>
@@ -5410,10 +5973,6 @@ TLS：%3
         <translation>用户(&amp;U)</translation>
     </message>
     <message>
-        <source>&amp;Once more</source>
-        <translation>再次输入(&amp;O)</translation>
-    </message>
-    <message>
         <source>etcd takes at most 72 bytes of a password.</source>
         <translation>etcd 的密码最长 72 字节。</translation>
     </message>
@@ -5424,10 +5983,6 @@ TLS：%3
     <message>
         <source>The two passwords differ.</source>
         <translation>两次输入的密码不一致。</translation>
-    </message>
-    <message>
-        <source>The %1 API has its own users, but this tab has one login for both. With another password than the present one, this tab can lose its %1 keys.</source>
-        <translation>%1 API 有独立的用户，但本标签页对两者使用同一登录信息。如果密码与现有密码不同，本标签页可能无法再访问 %1 的键。</translation>
     </message>
     <message>
         <source>Enter a name.</source>
@@ -5494,10 +6049,6 @@ TLS：%3
         <translation>使用旧密码的程序将立即无法访问。</translation>
     </message>
     <message>
-        <source>This tab goes on with the new password. A password in the keychain stays the old one.</source>
-        <translation>本标签页将改用新密码。密钥环中的密码仍是旧的。</translation>
-    </message>
-    <message>
         <source>Delete the role %1 from %2?</source>
         <translation>从 %2 删除角色 %1？</translation>
     </message>
@@ -5518,10 +6069,6 @@ TLS：%3
         <translation>它已不存在。</translation>
     </message>
     <message>
-        <source>Give or take a role in %1</source>
-        <translation>在 %1 中授予或收回角色</translation>
-    </message>
-    <message>
         <source>Give Role</source>
         <translation>授予角色</translation>
     </message>
@@ -5534,16 +6081,8 @@ TLS：%3
         <translation>请选择角色。</translation>
     </message>
     <message>
-        <source>Take the role %1 from %2 in %3?</source>
-        <translation>在 %3 中收回 %2 的角色 %1？</translation>
-    </message>
-    <message>
         <source>Give the role %1 to %2 in %3?</source>
         <translation>在 %3 中将角色 %1 授予 %2？</translation>
-    </message>
-    <message>
-        <source>Take Role</source>
-        <translation>收回角色</translation>
     </message>
     <message>
         <source>Turn authentication on in %1?</source>
@@ -5601,17 +6140,37 @@ TLS：%3
         <source>Everybody who reaches the cluster may then read, change and delete everything.</source>
         <translation>此后任何能连到集群的人都可以读取、修改和删除所有内容。</translation>
     </message>
+    <message>
+        <source>This tab is signed in as %1. Afterwards only another user with the role root can undo this.</source>
+        <translation>此标签页以 %1 登录。之后只有其他拥有 root 角色的用户才能撤销此操作。</translation>
+    </message>
+    <message>
+        <source>&amp;Repeat</source>
+        <translation>再次输入(&amp;R)</translation>
+    </message>
+    <message>
+        <source>The %1 API has its own users, but this tab has one login for both. With a different password, this tab can lose access to its %1 keys.</source>
+        <translation>%1 API 有自己的用户，但此标签页对两个 API 使用同一登录信息。若密码不同，此标签页可能无法访问其 %1 键。</translation>
+    </message>
+    <message>
+        <source>This tab goes on with the new password. A password saved in the keychain is not updated.</source>
+        <translation>此标签页将继续使用新密码。密钥环中保存的密码不会更新。</translation>
+    </message>
+    <message>
+        <source>Give or revoke a role in %1</source>
+        <translation>在 %1 中授予或收回角色</translation>
+    </message>
+    <message>
+        <source>Revoke the role %1 from %2 in %3?</source>
+        <translation>在 %3 中收回 %2 的角色 %1？</translation>
+    </message>
+    <message>
+        <source>Revoke Role</source>
+        <translation>收回角色</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AcquireSheet</name>
-    <message>
-        <source>Keep &amp;renewing it while this tab is open</source>
-        <translation>本标签页打开期间持续续约(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Recipe</source>
-        <translation>实现方式</translation>
-    </message>
     <message>
         <source>%1, below %2</source>
         <translation>%1，位于 %2 下</translation>
@@ -5645,10 +6204,6 @@ TLS：%3
         <translation>即使 Etcdscope 退出或崩溃，它也会一直存在，届时只能由人强制释放。</translation>
     </message>
     <message>
-        <source>If others are ahead</source>
-        <translation>已被占用时</translation>
-    </message>
-    <message>
         <source>Wait</source>
         <translation>等待</translation>
     </message>
@@ -5669,28 +6224,12 @@ TLS：%3
         <translation>竞选</translation>
     </message>
     <message>
-        <source>Acquire</source>
-        <translation>获取</translation>
-    </message>
-    <message>
         <source>Campaign in an election in %1</source>
         <translation>在 %1 中参加选举</translation>
     </message>
     <message>
         <source>Take a lock in %1</source>
         <translation>在 %1 中获取锁</translation>
-    </message>
-    <message>
-        <source>Rec&amp;ipe</source>
-        <translation>实现方式(&amp;I)</translation>
-    </message>
-    <message>
-        <source>&amp;Name of the election</source>
-        <translation>选举名称(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Name of the lock</source>
-        <translation>锁名称(&amp;N)</translation>
     </message>
     <message>
         <source>C&amp;andidate</source>
@@ -5701,16 +6240,8 @@ TLS：%3
         <translation>结束时机(&amp;D)</translation>
     </message>
     <message>
-        <source>If &amp;others are ahead</source>
-        <translation>已被占用时(&amp;O)</translation>
-    </message>
-    <message>
         <source>Your entry “%1” is kept.</source>
         <translation>你输入的“%1”已保留。</translation>
-    </message>
-    <message>
-        <source>Choose another recipe.</source>
-        <translation>请选择其他实现方式。</translation>
     </message>
     <message>
         <source>This name is not valid (%1).</source>
@@ -5723,6 +6254,38 @@ TLS：%3
     <message>
         <source>Enter a name for the candidate.</source>
         <translation>请输入候选者名称。</translation>
+    </message>
+    <message>
+        <source>&amp;Renew while this tab is open</source>
+        <translation>此标签页打开期间自动续约(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>If occupied</source>
+        <translation>若已被占用</translation>
+    </message>
+    <message>
+        <source>Take Lock</source>
+        <translation>获取锁</translation>
+    </message>
+    <message>
+        <source>K&amp;ind</source>
+        <translation>类型(&amp;I)</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>名称(&amp;N)</translation>
+    </message>
+    <message>
+        <source>If &amp;occupied</source>
+        <translation>若已被占用(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Choose another kind.</source>
+        <translation>请选择其他类型。</translation>
     </message>
 </context>
 <context>
@@ -5788,8 +6351,27 @@ Not available: %2</source>
         <translation>成员的数据库达到配额时会触发 NOSPACE，数据与其他成员不一致时会触发 CORRUPT。告警会一直保留，直到有人解除。</translation>
     </message>
     <message>
-        <source>not told</source>
-        <translation>未告知</translation>
+        <source>not known</source>
+        <translation>未知</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ApiSwitch</name>
+    <message>
+        <source>The v2 and the v3 API of etcd each have their own keys and users.</source>
+        <translation>etcd 的 v2 和 v3 API 各有自己的键和用户。</translation>
+    </message>
+    <message>
+        <source>v2 API</source>
+        <translation>v2 API</translation>
+    </message>
+    <message>
+        <source>v3 API</source>
+        <translation>v3 API</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
     </message>
 </context>
 <context>
@@ -5801,11 +6383,6 @@ Not available: %2</source>
     <message>
         <source>This address belongs to the production connection “%1”. This session is treated as production, too.</source>
         <translation>此地址属于生产连接“%1”，本会话也按生产环境对待。</translation>
-    </message>
-    <message>
-        <source>%1 could not be reopened because its saved address is damaged. Enter the address below.</source>
-        <comment>a tab of an earlier run</comment>
-        <translation>保存的地址已损坏，无法重新打开 %1。请在下方输入地址。</translation>
     </message>
     <message>
         <source>There is no connection named %1.</source>
@@ -5827,22 +6404,17 @@ Not available: %2</source>
         <source>No screenshot: %1 cannot be written.</source>
         <translation>未截图：无法写入 %1。</translation>
     </message>
+    <message>
+        <source>%1 could not be reopened because its saved address is damaged. Enter the address again.</source>
+        <comment>a tab of an earlier run</comment>
+        <translation>无法重新打开 %1，因为保存的地址已损坏。请重新输入地址。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ApplyBar</name>
     <message>
-        <source>Leave Them Out</source>
-        <translation>排除它们</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>停止</translation>
-    </message>
-    <message numerus="yes">
-        <source>The keys were read. Written after all: %Ln change(s).</source>
-        <translation>
-            <numerusform>已读取这些键。确认已写入 %Ln 项变更。</numerusform>
-        </translation>
     </message>
     <message>
         <source>It is written only if the key has not changed.</source>
@@ -5937,8 +6509,18 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>A transaction takes %1 operations and %2. All keys are checked before the first part, and each part compares its keys again.</source>
-        <translation>一个事务最多容纳 %1 个操作、%2。写入第一批前会检查所有键，每批写入时还会再次比较各自的键。</translation>
+        <source>Leave Out Conflicts</source>
+        <translation>排除冲突项</translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster answers again: %Ln change(s) had been written after all.</source>
+        <translation>
+            <numerusform>集群已恢复应答：%Ln 项变更其实已写入。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A transaction holds at most %1 operations and %2. All keys are checked before the first part, and again as they are written.</source>
+        <translation>一个事务最多容纳 %1 个操作和 %2。所有键会在写入第一部分之前检查，写入时再检查一次。</translation>
     </message>
 </context>
 <context>
@@ -5958,10 +6540,6 @@ Not available: %2</source>
     <message>
         <source>None</source>
         <translation>无</translation>
-    </message>
-    <message>
-        <source>Leave empty to sign in with the client certificate, if the cluster supports it.</source>
-        <translation>留空则用客户端证书登录（需集群支持）。</translation>
     </message>
     <message>
         <source>In the keychain</source>
@@ -5986,10 +6564,6 @@ Not available: %2</source>
     <message>
         <source>Sa&amp;ve passwords:</source>
         <translation>保存密码(&amp;V)：</translation>
-    </message>
-    <message>
-        <source>Authentication</source>
-        <translation>认证</translation>
     </message>
     <message>
         <source>Asked when you connect</source>
@@ -6017,6 +6591,14 @@ Not available: %2</source>
         <comment>why</comment>
         <translation>密钥环不可用（%1）。</translation>
     </message>
+    <message>
+        <source>Leave empty if the cluster has no users, or knows you by a client certificate.</source>
+        <translation>如果集群没有用户，或通过客户端证书识别您，请留空。</translation>
+    </message>
+    <message>
+        <source>Basics</source>
+        <translation>基本</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BreakSheet</name>
@@ -6037,14 +6619,6 @@ Not available: %2</source>
         <translation>在 %3 中将候选者 %2 从“%1”移除？</translation>
     </message>
     <message>
-        <source>This deletes the key %1 if it has not changed since.</source>
-        <translation>如果键 %1 此后没有变化，将删除它。</translation>
-    </message>
-    <message>
-        <source>The holder is not told and may continue as if it still had it.</source>
-        <translation>持有者不会收到通知，可能误以为自己仍然持有而继续运行。</translation>
-    </message>
-    <message>
         <source>The holder stays the same. The client is not told and may go on waiting.</source>
         <translation>持有者不变。该客户端不会收到通知，可能会继续等待。</translation>
     </message>
@@ -6057,10 +6631,6 @@ Not available: %2</source>
         <translation>无人等待。</translation>
     </message>
     <message>
-        <source>Revoking its lease tells a client that watches its session. That also deletes all other keys of the lease.</source>
-        <translation>若客户端监听了自己的会话，吊销其租约即可让它得知，但该租约的其他键也会全部删除。</translation>
-    </message>
-    <message>
         <source>Revoke the Lease…</source>
         <translation>吊销租约…</translation>
     </message>
@@ -6071,6 +6641,22 @@ Not available: %2</source>
     <message>
         <source>Remove</source>
         <translation>移除</translation>
+    </message>
+    <message>
+        <source>This deletes the key %1 unless it changes in the meantime.</source>
+        <translation>这将删除键 %1，除非它在此期间发生变化。</translation>
+    </message>
+    <message>
+        <source>The leader is not stopped. What happens next depends on the program that keeps the key. Patroni holds a new election, which can end in a failover. For a planned change, use patronictl switchover.</source>
+        <translation>Leader 不会被停止。后续行为取决于维护此键的程序。Patroni 会重新选举，可能导致故障转移。计划内的切换请使用 patronictl switchover。</translation>
+    </message>
+    <message>
+        <source>The holder is not told and may continue as if it still had the lock.</source>
+        <translation>持有者不会收到通知，可能会像仍持有锁一样继续运行。</translation>
+    </message>
+    <message>
+        <source>A client notices sooner if you revoke its lease. That also deletes all other keys of the lease.</source>
+        <translation>吊销其租约可让客户端更早察觉，但这也会删除该租约的所有其他键。</translation>
     </message>
 </context>
 <context>
@@ -6230,10 +6816,6 @@ Not available: %2</source>
         <translation>未选择暂存的变更。</translation>
     </message>
     <message>
-        <source>Nothing was staged or left out.</source>
-        <translation>尚未暂存或排除任何内容。</translation>
-    </message>
-    <message>
         <source>Nothing is staged.</source>
         <translation>没有暂存的变更。</translation>
     </message>
@@ -6245,19 +6827,11 @@ Not available: %2</source>
         <source>Select a row in “What I changed”.</source>
         <translation>请在“我的修改”中选择一行。</translation>
     </message>
-    <message>
-        <source>Undo stages the opposite for %1. You review it first.</source>
-        <translation>撤销会先暂存反向变更（%1），供你检查。</translation>
-    </message>
     <message numerus="yes">
         <source>Discarded %Ln staged change(s).</source>
         <translation>
             <numerusform>已丢弃 %Ln 项暂存的变更。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Bring Back</source>
-        <translation>找回</translation>
     </message>
     <message>
         <source>Remove this list and all its former values from this computer? Nothing in it can be undone then.</source>
@@ -6267,13 +6841,21 @@ Not available: %2</source>
         <source>Forget</source>
         <translation>清除</translation>
     </message>
+    <message>
+        <source>There is no staging step to undo.</source>
+        <translation>没有可撤销的暂存步骤。</translation>
+    </message>
+    <message>
+        <source>The undo is staged first, so that you can review it.</source>
+        <translation>撤销会先暂存，供你检查。</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ChangesWorkspace</name>
-    <message>
-        <source>API</source>
-        <translation>API</translation>
-    </message>
     <message>
         <source>Undo Last C&amp;hange</source>
         <translation>撤销上次变更(&amp;H)</translation>
@@ -6283,18 +6865,8 @@ Not available: %2</source>
         <translation>重做上次变更(&amp;L)</translation>
     </message>
     <message>
-        <source>%1 · %2 staged</source>
-        <translation>%1 · 已暂存 %2 项</translation>
-    </message>
-    <message>
         <source>Redo</source>
         <translation>重做</translation>
-    </message>
-    <message numerus="yes">
-        <source>Took back the last step of staging. %Ln change(s) left.</source>
-        <translation>
-            <numerusform>已撤回上一步暂存操作，还剩 %Ln 项变更。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Redo…</source>
@@ -6309,10 +6881,6 @@ Not available: %2</source>
         <translation>撤销…</translation>
     </message>
     <message>
-        <source>To take back an earlier write, use “What I changed”.</source>
-        <translation>要撤销更早的写入，请使用“我的修改”。</translation>
-    </message>
-    <message>
         <source>A key is still being written.</source>
         <translation>还有键正在写入。</translation>
     </message>
@@ -6323,6 +6891,16 @@ Not available: %2</source>
     <message>
         <source>Changes</source>
         <translation>变更</translation>
+    </message>
+    <message numerus="yes">
+        <source>Undid the last staging step. %Ln change(s) staged.</source>
+        <translation>
+            <numerusform>已撤销上一个暂存步骤。暂存了 %Ln 项变更。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>To undo an earlier write, use “What I changed”.</source>
+        <translation>要撤销更早的写入，请使用“我的修改”。</translation>
     </message>
 </context>
 <context>
@@ -6348,6 +6926,41 @@ Not available: %2</source>
         <source>quota %1</source>
         <translation>配额 %1</translation>
     </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>scale 0 to %1</source>
+        <translation>刻度 0 至 %1</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation> · </translation>
+    </message>
+    <message>
+        <source>Waiting for data…</source>
+        <translation>正在等待数据…</translation>
+    </message>
+    <message>
+        <source>No data</source>
+        <translation>无数据</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChartLegend</name>
+    <message>
+        <source>Legend</source>
+        <translation>图例</translation>
+    </message>
+    <message>
+        <source>%1 (selected)</source>
+        <translation>%1（已选中）</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ClusterBoard</name>
@@ -6358,10 +6971,6 @@ Not available: %2</source>
     <message>
         <source>Addresses of metrics</source>
         <translation>指标地址</translation>
-    </message>
-    <message>
-        <source>Addresses of metrics, such as http://10.0.0.3:2381, with blanks between them; then Enter</source>
-        <translation>指标地址，如 http://10.0.0.3:2381，用空格分隔，按 Enter 确认</translation>
     </message>
     <message>
         <source>Time span</source>
@@ -6421,10 +7030,6 @@ Not available: %2</source>
         <source>All is well</source>
         <translation>一切正常</translation>
     </message>
-    <message>
-        <source>Not everything can be seen</source>
-        <translation>部分情况无法获知</translation>
-    </message>
     <message numerus="yes">
         <source>%n member(s), %1 with a vote</source>
         <translation>
@@ -6448,16 +7053,16 @@ Not available: %2</source>
         <translation> · </translation>
     </message>
     <message>
-        <source>Thick blue: %1</source>
-        <translation>蓝色粗线：%1</translation>
-    </message>
-    <message>
-        <source>grey: other members</source>
-        <translation>灰色：其他成员</translation>
-    </message>
-    <message>
         <source>values at %1</source>
         <translation>%1 时的数值</translation>
+    </message>
+    <message>
+        <source>Addresses of metrics, separated by spaces, such as http://10.0.0.3:2381</source>
+        <translation>指标地址，以空格分隔，例如 http://10.0.0.3:2381</translation>
+    </message>
+    <message>
+        <source>Not all members can be checked</source>
+        <translation>无法检查所有成员</translation>
     </message>
 </context>
 <context>
@@ -6567,10 +7172,6 @@ Not available: %2</source>
         <translation>正在比较哈希。</translation>
     </message>
     <message>
-        <source>Copied for a shell</source>
-        <translation>已复制为 shell 命令</translation>
-    </message>
-    <message>
         <source>An address of metrics looks like http://10.0.0.3:2381. It has no user and no query.</source>
         <translation>指标地址形如 http://10.0.0.3:2381，不含用户和查询参数。</translation>
     </message>
@@ -6581,10 +7182,6 @@ Not available: %2</source>
     <message>
         <source>Not every member told its hash. %1</source>
         <translation>部分成员未返回哈希。%1</translation>
-    </message>
-    <message>
-        <source>The hashes need a login. Yours was not sent to %1, because only the cluster has named these addresses.</source>
-        <translation>获取哈希需要登录。你的登录信息未发送到 %1，因为这些地址仅由集群告知。</translation>
     </message>
     <message>
         <source>, </source>
@@ -6631,12 +7228,20 @@ Not available: %2</source>
         <translation>集群</translation>
     </message>
     <message>
-        <source>This store is no cluster.</source>
-        <translation>此存储不是集群。</translation>
-    </message>
-    <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Copied the commands</source>
+        <translation>已复制命令</translation>
+    </message>
+    <message>
+        <source>The hashes need a login. Yours was not sent to %1, because those addresses are not part of this connection.</source>
+        <translation>获取哈希需要登录。您的登录信息未发送到 %1，因为这些地址不属于此连接。</translation>
+    </message>
+    <message>
+        <source>This store is not a cluster.</source>
+        <translation>此存储不是集群。</translation>
     </message>
 </context>
 <context>
@@ -6675,6 +7280,99 @@ Not available: %2</source>
     <message>
         <source>%1 (not available: %2)</source>
         <translation>%1（不可用：%2）</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <comment>a command, and what it is for</comment>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>statistics, member details, raft status</source>
+        <translation>统计信息, 成员详情, Raft 状态</translation>
+    </message>
+    <message>
+        <source>quorum reads, linearizable reads, serializable reads, consistency</source>
+        <translation>法定人数读取, 线性一致读, 可串行化读, 一致性</translation>
+    </message>
+    <message>
+        <source>learner</source>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>health, charts, metrics, statistics, versions</source>
+        <translation>健康状况, 图表, 指标, 统计信息, 版本</translation>
+    </message>
+    <message>
+        <source>users, roles, permissions, authentication</source>
+        <translation>用户, 角色, 权限, 身份验证</translation>
+    </message>
+    <message>
+        <source>staged changes, what I changed</source>
+        <translation>暂存的变更, 我的变更</translation>
+    </message>
+    <message>
+        <source>elections</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>requests, writes only</source>
+        <translation>请求, 仅写入</translation>
+    </message>
+    <message>
+        <source>backup</source>
+        <translation>备份</translation>
+    </message>
+    <message>
+        <source>database size, largest keys, quota</source>
+        <translation>数据库大小, 最大的键, 配额</translation>
+    </message>
+    <message>
+        <source>txn, compare-and-swap, compare-and-delete, templates</source>
+        <translation>txn, 比较并交换, 比较并删除, 模板</translation>
+    </message>
+    <message>
+        <source>put, in-order key</source>
+        <translation>put, 有序键</translation>
+    </message>
+    <message>
+        <source>regular expression, fuzzy search, match case</source>
+        <translation>正则表达式, 模糊搜索, 区分大小写</translation>
+    </message>
+    <message>
+        <source>time to live, expiry, refresh TTL, remove TTL</source>
+        <translation>生存时间, 过期, 刷新 TTL, 移除 TTL</translation>
+    </message>
+    <message>
+        <source>versions, restore a value</source>
+        <translation>版本, 恢复值</translation>
+    </message>
+    <message>
+        <source>keys at a revision, restore a folder</source>
+        <translation>某个修订版本的键, 恢复文件夹</translation>
+    </message>
+    <message>
+        <source>move</source>
+        <translation>移动</translation>
+    </message>
+    <message>
+        <source>protobuf, FlatBuffers, format of values</source>
+        <translation>protobuf, FlatBuffers, 值的格式</translation>
+    </message>
+    <message>
+        <source>slots, txaioetcd</source>
+        <translation>槽位, txaioetcd</translation>
+    </message>
+    <message>
+        <source>differences, compare clusters</source>
+        <translation>差异, 比较集群</translation>
+    </message>
+    <message>
+        <source>migrate from v2 to v3</source>
+        <translation>从 v2 迁移到 v3</translation>
+    </message>
+    <message>
+        <source>preferences, language, text size</source>
+        <translation>首选项, 语言, 文字大小</translation>
     </message>
 </context>
 <context>
@@ -6818,10 +7516,6 @@ Not available: %2</source>
         <translation>保持删除</translation>
     </message>
     <message>
-        <source>Puts your edit aside. You can bring it back.</source>
-        <translation>搁置你的编辑，之后可以找回。</translation>
-    </message>
-    <message>
         <source>Click Again to Overwrite %1</source>
         <comment>revision 812</comment>
         <translation>再次点击以覆盖%1</translation>
@@ -6833,6 +7527,10 @@ Not available: %2</source>
     <message>
         <source>Overwrite Theirs…</source>
         <translation>覆盖对方的…</translation>
+    </message>
+    <message>
+        <source>Discards your edit. You can undo that.</source>
+        <translation>丢弃你的编辑。此操作可以撤销。</translation>
     </message>
 </context>
 <context>
@@ -6858,21 +7556,55 @@ Not available: %2</source>
         <translation>无冲突：双方的修改不重叠。</translation>
     </message>
     <message>
-        <source>Conflicts (!): %1.</source>
-        <translation>%1 处冲突（以 ! 标出）。</translation>
-    </message>
-    <message>
-        <source>Changed (*): %1 mine, %2 theirs.</source>
-        <translation>修改（*）：我的 %1，对方的 %2。</translation>
-    </message>
-    <message>
-        <source>Same change by both (=): %1.</source>
-        <translation>双方相同的修改（=）：%1。</translation>
-    </message>
-    <message>
         <source>%1: %2.</source>
         <comment>whose value, a line of it</comment>
         <translation>%1：%2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln conflict(s): both sides changed the lines marked “!”.</source>
+        <translation>
+            <numerusform>%Ln 处冲突：标有“!”的行双方都修改了。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only one side changed the lines marked “*”.</source>
+        <translation>标有“*”的行只有一方修改。</translation>
+    </message>
+    <message>
+        <source>Both made the same change to the lines marked “=”.</source>
+        <translation>标有“=”的行，双方做了相同的修改。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ConnectCard</name>
+    <message>
+        <source>Connect</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>This address is not valid: %1</source>
+        <translation>此地址无效：%1</translation>
+    </message>
+    <message>
+        <source>Type an address, or paste a link or an etcdctl line with its certificates and user.</source>
+        <translation>输入地址，或粘贴链接或带有证书和用户的 etcdctl 命令行。</translation>
+    </message>
+    <message>
+        <source>A link to %1. It opens read-only.</source>
+        <translation>指向 %1 的链接，将以只读方式打开。</translation>
+    </message>
+    <message>
+        <source>A link to %1 on %2. It opens read-only.</source>
+        <comment>a key, an address</comment>
+        <translation>指向 %2 上的 %1 的链接，将以只读方式打开。</translation>
+    </message>
+    <message>
+        <source>The text is covered because it has a password.</source>
+        <translation>文本包含密码，因此已被遮盖。</translation>
     </message>
 </context>
 <context>
@@ -6972,10 +7704,6 @@ Not available: %2</source>
         <translation>无法保存连接。Etcdscope 会在下次更改后重试。</translation>
     </message>
     <message>
-        <source>Another program damaged the connections file. It was restored, and the damaged file was saved as %1.</source>
-        <translation>连接文件被其他程序损坏，现已恢复。损坏的文件已另存为 %1。</translation>
-    </message>
-    <message>
         <source>Another program changed the connections. The list is up to date.</source>
         <translation>其他程序修改了连接，列表已更新。</translation>
     </message>
@@ -7012,13 +7740,21 @@ Not available: %2</source>
         <source>The user and password come from ETCDCTL_USER and ETCDCTL_PASSWORD. They are only sent to the cluster above.</source>
         <translation>用户和密码来自 ETCDCTL_USER 和 ETCDCTL_PASSWORD，只会发送给上方的集群。</translation>
     </message>
+    <message>
+        <source>Another program damaged the connections file. It was written again, and the damaged file was saved as %1.</source>
+        <translation>另一个程序损坏了连接文件。该文件已重新写入，损坏的文件已另存为 %1。</translation>
+    </message>
+    <message>
+        <source>it needs a tunnel</source>
+        <translation>需要隧道</translation>
+    </message>
+    <message>
+        <source>it needs a password</source>
+        <translation>需要密码</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ConnectionsPage</name>
-    <message>
-        <source>Search connections</source>
-        <translation>搜索连接</translation>
-    </message>
     <message>
         <source>Search by name, folder, address, environment or user</source>
         <translation>按名称、文件夹、地址、环境或用户搜索</translation>
@@ -7052,10 +7788,6 @@ Not available: %2</source>
         <translation>删除(&amp;D)</translation>
     </message>
     <message>
-        <source>&amp;New Connection</source>
-        <translation>新建连接(&amp;N)</translation>
-    </message>
-    <message>
         <source>New &amp;Folder</source>
         <translation>新建文件夹(&amp;F)</translation>
     </message>
@@ -7071,14 +7803,6 @@ Not available: %2</source>
         <source>%1 (copy)</source>
         <comment>a connection</comment>
         <translation>%1（副本）</translation>
-    </message>
-    <message>
-        <source>No connections yet</source>
-        <translation>还没有连接</translation>
-    </message>
-    <message>
-        <source>Save a connection to find it here again, or open an address below.</source>
-        <translation>保存连接后即可在这里找到，也可以在下方直接打开地址。</translation>
     </message>
     <message>
         <source>No matches</source>
@@ -7107,25 +7831,6 @@ Not available: %2</source>
     <message>
         <source>Select only one connection.</source>
         <translation>请只选择一个连接。</translation>
-    </message>
-    <message>
-        <source>Nothing selected</source>
-        <translation>未选择</translation>
-    </message>
-    <message>
-        <source>Select a connection to see its details.</source>
-        <translation>选择连接以查看详情。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n selected</source>
-        <comment>connections and folders</comment>
-        <translation>
-            <numerusform>已选择 %n 项</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>You can open, move or delete them together.</source>
-        <translation>可以一起打开、移动或删除。</translation>
     </message>
     <message>
         <source>New folder</source>
@@ -7201,6 +7906,86 @@ Not available: %2</source>
         <source>Saved to %1 without passwords.</source>
         <translation>已保存到 %1，不含密码。</translation>
     </message>
+    <message>
+        <source>Find a connection</source>
+        <translation>查找连接</translation>
+    </message>
+    <message>
+        <source>Check &amp;Health</source>
+        <translation>检查健康状况(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Check &amp;All</source>
+        <translation>全部检查(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Find a Connection</source>
+        <translation>查找连接</translation>
+    </message>
+    <message>
+        <source>Show Unsaved &amp;Work</source>
+        <translation>显示未保存的工作(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Di&amp;scard Unsaved Work…</source>
+        <translation>放弃未保存的工作(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>&amp;Remove from List</source>
+        <translation>从列表中移除(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;New Connection…</source>
+        <translation>新建连接(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>This is not a saved connection.</source>
+        <translation>这不是已保存的连接。</translation>
+    </message>
+    <message>
+        <source>No unsaved work is waiting here.</source>
+        <translation>这里没有未保存的工作。</translation>
+    </message>
+    <message>
+        <source>Select a recent address or file.</source>
+        <translation>请选择最近的地址或文件。</translation>
+    </message>
+    <message>
+        <source>Save or discard the unsaved work first.</source>
+        <translation>请先保存或放弃未保存的工作。</translation>
+    </message>
+    <message>
+        <source>Discard Unsaved Work</source>
+        <translation>放弃未保存的工作</translation>
+    </message>
+    <message>
+        <source>Discard the unsaved work for %1?</source>
+        <translation>要放弃 %1 的未保存工作吗？</translation>
+    </message>
+    <message>
+        <source>The cluster is not changed. This cannot be undone.</source>
+        <translation>集群不会被更改。此操作无法撤销。</translation>
+    </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>丢弃(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Import, export and folders</source>
+        <translation>导入、导出和文件夹</translation>
+    </message>
+    <message>
+        <source>Behind SSH or a proxy?</source>
+        <translation>需要通过 SSH 或代理？</translation>
+    </message>
+    <message>
+        <source>Got connections from a colleague?</source>
+        <translation>从同事那里获得了连接？</translation>
+    </message>
+    <message>
+        <source>More actions</source>
+        <translation>更多操作</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CopyPage</name>
@@ -7249,22 +8034,6 @@ Not available: %2</source>
         <translation>始终覆盖</translation>
     </message>
     <message>
-        <source>A key is conflicting if it was written after the preview. In the cluster that the source comes from, also if it was written after the source&apos;s revision.</source>
-        <translation>预览之后被写入的键算作冲突。如果目标就是来源所属的集群，在来源的修订版本之后被写入的键也算。</translation>
-    </message>
-    <message>
-        <source>Same time to live</source>
-        <translation>保持相同的 TTL</translation>
-    </message>
-    <message>
-        <source>Never expire</source>
-        <translation>永不过期</translation>
-    </message>
-    <message>
-        <source>Leave them out</source>
-        <translation>排除</translation>
-    </message>
-    <message>
         <source>The v3 API has no directories. Such a key ends with “/” and has an empty value.</source>
         <translation>v3 API 没有目录。这样的键以“/”结尾，值为空。</translation>
     </message>
@@ -7283,22 +8052,6 @@ Not available: %2</source>
     <message>
         <source>Enter another prefix, or an older revision.</source>
         <translation>请输入其他前缀，或更早的修订版本。</translation>
-    </message>
-    <message>
-        <source>The new prefix must not lie within the source.</source>
-        <translation>新前缀不能位于来源之内。</translation>
-    </message>
-    <message>
-        <source>Copying…</source>
-        <translation>正在复制…</translation>
-    </message>
-    <message>
-        <source>The copy is not finished</source>
-        <translation>复制尚未完成</translation>
-    </message>
-    <message>
-        <source>Comparing…</source>
-        <translation>正在比较…</translation>
     </message>
     <message>
         <source>Import a file, or copy keys into this cluster</source>
@@ -7343,20 +8096,6 @@ Not available: %2</source>
         <translation>这些键将分多个事务写入。可以停止、继续和撤销此次复制。</translation>
     </message>
     <message>
-        <source>This overwrites %1.</source>
-        <translation>这将覆盖 %1。</translation>
-    </message>
-    <message>
-        <source>Copy %1 in %2?</source>
-        <translation>在 %2 中复制 %1？</translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln Key(s)</source>
-        <translation>
-            <numerusform>复制 %Ln 个键</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Open %1 in another tab first.</source>
         <translation>请先在另一个标签页中打开 %1。</translation>
     </message>
@@ -7384,16 +8123,75 @@ Not available: %2</source>
         <source>Copying: %1</source>
         <translation>正在复制：%1</translation>
     </message>
+    <message>
+        <source>A key is conflicting if somebody wrote it after the preview. When keys are copied into the cluster that they come from, a write after the source&apos;s revision counts too.</source>
+        <translation>如果有人在预览之后写入了某个键，该键即为冲突。复制回键的来源集群时，来源修订版本之后的写入也算在内。</translation>
+    </message>
+    <message>
+        <source>Keep their TTL</source>
+        <translation>保留 TTL</translation>
+    </message>
+    <message>
+        <source>Copy without a TTL</source>
+        <translation>不带 TTL 复制</translation>
+    </message>
+    <message>
+        <source>The new prefix must not begin with the prefix of the source.</source>
+        <translation>新前缀不能以来源的前缀开头。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) within %1?</source>
+        <translation>
+            <numerusform>在 %1 内复制 %Ln 个键？</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from v3 to v2 in %1?</source>
+        <translation>
+            <numerusform>在 %1 中将 %Ln 个键从 v3 复制到 v2？</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from v2 to v3 in %1?</source>
+        <translation>
+            <numerusform>在 %1 中将 %Ln 个键从 v2 复制到 v3？</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from %1 to %2?</source>
+        <translation>
+            <numerusform>将 %Ln 个键从 %1 复制到 %2？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The values are those of revision %1.</source>
+        <translation>使用修订版本 %1 的值。</translation>
+    </message>
+    <message>
+        <source>This overwrites more than %1.</source>
+        <translation>这将覆盖超过 %1。</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::CredentialView</name>
+    <message>
+        <source>Value as JWT</source>
+        <translation>以 JWT 显示的值</translation>
+    </message>
+    <message>
+        <source>Value as certificate</source>
+        <translation>以证书显示的值</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DeleteKeySheet</name>
     <message>
         <source>Delete</source>
         <translation>删除</translation>
-    </message>
-    <message>
-        <source>Not staged: another key is staged to get this name. Delete this key now, or leave that renaming out.</source>
-        <translation>未暂存：已暂存将另一个键改为此名称。请立即删除此键，或排除那项重命名。</translation>
     </message>
     <message>
         <source>Loading…</source>
@@ -7412,12 +8210,16 @@ Not available: %2</source>
 %2</translation>
     </message>
     <message>
-        <source>Its value has %2 and was written at %1. If somebody changes it first, nothing is deleted.</source>
-        <translation>其值大小为 %2，写入于%1。如果有人抢先修改，则不会删除。</translation>
-    </message>
-    <message>
         <source>Your unsaved edit is kept.</source>
         <translation>你未保存的编辑会保留。</translation>
+    </message>
+    <message>
+        <source>Not staged: a staged renaming gives this name to another key. Discard it in Changes, or delete this key now.</source>
+        <translation>未暂存：一个已暂存的重命名会把此名称给另一个键。请在“变更”中丢弃它，或立即删除此键。</translation>
+    </message>
+    <message>
+        <source>Its value (%2) was written at %1. If somebody changes it first, nothing is deleted.</source>
+        <translation>其值（%2）写入于%1。如果有人先更改了它，则不会删除任何内容。</translation>
     </message>
 </context>
 <context>
@@ -7577,14 +8379,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::DifferencesPage</name>
     <message>
-        <source>Stage for the Left</source>
-        <translation>暂存到左侧</translation>
-    </message>
-    <message>
-        <source>Stage for the Right</source>
-        <translation>暂存到右侧</translation>
-    </message>
-    <message>
         <source>Compare</source>
         <translation>比较</translation>
     </message>
@@ -7603,10 +8397,6 @@ Not available: %2</source>
     <message>
         <source>Right prefi&amp;x</source>
         <translation>右侧前缀(&amp;X)</translation>
-    </message>
-    <message>
-        <source>Comparing…</source>
-        <translation>正在比较…</translation>
     </message>
     <message>
         <source>Compare two folders or clusters</source>
@@ -7653,12 +8443,20 @@ Not available: %2</source>
         <translation>历史状态无法修改。</translation>
     </message>
     <message>
-        <source>%1 with another value or TTL</source>
-        <translation>值或 TTL 不同 %1</translation>
-    </message>
-    <message>
         <source>Both sides have the same names and values, and the same keys expire.</source>
         <translation>两侧的名称和值相同，会过期的键也相同。</translation>
+    </message>
+    <message>
+        <source>Stage Copy to Left</source>
+        <translation>暂存到左侧</translation>
+    </message>
+    <message>
+        <source>Stage Copy to Right</source>
+        <translation>暂存到右侧</translation>
+    </message>
+    <message>
+        <source>%1 different</source>
+        <translation>%1 个不同</translation>
     </message>
 </context>
 <context>
@@ -7691,10 +8489,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::DowngradePage</name>
     <message>
-        <source>not told</source>
-        <translation>未告知</translation>
-    </message>
-    <message>
         <source>Member</source>
         <translation>成员</translation>
     </message>
@@ -7709,10 +8503,6 @@ Not available: %2</source>
     <message>
         <source>Members</source>
         <translation>成员</translation>
-    </message>
-    <message>
-        <source>A member of etcd 3.5 refuses to start while a downgrade is enabled. Do not restart one with 3.5 before you have cancelled it.</source>
-        <translation>启用降级期间，etcd 3.5 的成员会拒绝启动。取消降级之前，请勿用 3.5 重启成员。</translation>
     </message>
     <message>
         <source>A downgrade to %1 is enabled</source>
@@ -7757,6 +8547,14 @@ Not available: %2</source>
     <message>
         <source>The cluster still works at an older version. It moves up by itself some seconds after all members run the newer one.</source>
         <translation>集群仍以较旧的版本工作。所有成员都运行较新版本几秒后，它会自动升上去。</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>A member of etcd 3.5 refuses to start while a downgrade is enabled. Do not restart one with 3.5 before you have disabled it.</source>
+        <translation>降级启用期间，etcd 3.5 的成员会拒绝启动。停用降级之前，请勿用 3.5 重启成员。</translation>
     </message>
 </context>
 <context>
@@ -7814,10 +8612,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::EndpointsGroup</name>
     <message>
-        <source>Endpoints</source>
-        <translation>端点</translation>
-    </message>
-    <message>
         <source>SRV domain</source>
         <translation>SRV 域名</translation>
     </message>
@@ -7874,20 +8668,12 @@ Not available: %2</source>
         <translation>v2</translation>
     </message>
     <message>
-        <source>Only to the endpoints above</source>
-        <translation>仅限上述端点</translation>
-    </message>
-    <message>
         <source>Never</source>
         <translation>从不</translation>
     </message>
     <message>
         <source>To any host, without the password</source>
         <translation>任意主机，但不带密码</translation>
-    </message>
-    <message>
-        <source>&amp;Endpoints:</source>
-        <translation>端点(&amp;E)：</translation>
     </message>
     <message>
         <source>SRV &amp;domain:</source>
@@ -7916,10 +8702,6 @@ Not available: %2</source>
     <message>
         <source>&amp;Redirects:</source>
         <translation>重定向(&amp;R)：</translation>
-    </message>
-    <message>
-        <source>Enter an endpoint or an SRV domain.</source>
-        <translation>请输入端点或 SRV 域名。</translation>
     </message>
     <message>
         <source>Line %1: %2</source>
@@ -7951,6 +8733,26 @@ Not available: %2</source>
     <message>
         <source>Replaces /v2, as in python-etcd.</source>
         <translation>替换 /v2，与 python-etcd 相同。</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Only to this connection&apos;s addresses</source>
+        <translation>仅限此连接的地址</translation>
+    </message>
+    <message>
+        <source>DNS and API</source>
+        <translation>DNS 和 API</translation>
+    </message>
+    <message>
+        <source>Enter an address, or an SRV domain under “DNS and API”.</source>
+        <translation>请输入地址，或在“DNS 和 API”中输入 SRV 域名。</translation>
+    </message>
+    <message>
+        <source>&amp;Address:</source>
+        <translation>地址(&amp;A)：</translation>
     </message>
 </context>
 <context>
@@ -7991,10 +8793,6 @@ Not available: %2</source>
         <translation>遗漏</translation>
     </message>
     <message>
-        <source>another history</source>
-        <translation>历史已更换</translation>
-    </message>
-    <message>
         <source>The cluster&apos;s data was replaced</source>
         <translation>集群数据已被替换</translation>
     </message>
@@ -8031,14 +8829,6 @@ Not available: %2</source>
         <translation>值未变</translation>
     </message>
     <message>
-        <source>%1 → %2</source>
-        <translation>%1 → %2</translation>
-    </message>
-    <message>
-        <source>Seen</source>
-        <translation>收到时间</translation>
-    </message>
-    <message>
         <source>Revision</source>
         <translation>修订版本</translation>
     </message>
@@ -8053,6 +8843,14 @@ Not available: %2</source>
     <message>
         <source>Value</source>
         <translation>值</translation>
+    </message>
+    <message>
+        <source>data replaced</source>
+        <translation>数据已替换</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
     </message>
 </context>
 <context>
@@ -8078,22 +8876,22 @@ Not available: %2</source>
         <translation>监听请求这些变更时，集群已不再保留它们。它们可能涉及所监听的键，也可能不涉及。</translation>
     </message>
     <message>
-        <source>the value before is not known</source>
-        <translation>之前的值未知</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln row(s)</source>
-        <translation>
-            <numerusform>%Ln 行</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 · %2 older ones dropped</source>
         <translation>%1 · 已丢弃较早的 %2 行</translation>
     </message>
     <message>
-        <source>No event has this text</source>
-        <translation>没有包含此文本的事件</translation>
+        <source>previous value not known</source>
+        <translation>先前的值未知</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln event(s)</source>
+        <translation>
+            <numerusform>%Ln 个事件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No matching events</source>
+        <translation>没有匹配的事件</translation>
     </message>
 </context>
 <context>
@@ -8139,10 +8937,6 @@ Not available: %2</source>
         <translation>重新开始 TTL 计时，不通知监听方</translation>
     </message>
     <message>
-        <source>Collects a new or removed TTL in Changes instead of writing it</source>
-        <translation>将设置或移除 TTL 的操作放入“变更”，暂不写入</translation>
-    </message>
-    <message>
         <source>Refreshes after each third of the TTL until you open something else</source>
         <translation>每过 TTL 的三分之一刷新一次，直到你打开其他内容</translation>
     </message>
@@ -8162,16 +8956,16 @@ Not available: %2</source>
         <source>Set TTL</source>
         <translation>设置 TTL</translation>
     </message>
+    <message>
+        <source>Stages the change of the TTL instead of writing it</source>
+        <translation>暂存对 TTL 的更改，而不是写入</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ExportPage</name>
     <message>
         <source>JSON Lines</source>
         <translation>JSON Lines</translation>
-    </message>
-    <message>
-        <source>A line for each key, with its exact bytes and its time to live. Only this format can be imported.</source>
-        <translation>每个键一行，含原始字节和 TTL。只有这种格式可以导入。</translation>
     </message>
     <message>
         <source>YAML of decoded values</source>
@@ -8222,10 +9016,6 @@ Not available: %2</source>
         <translation>仅限键名匹配“%1”的键。</translation>
     </message>
     <message>
-        <source>Without the Search</source>
-        <translation>不按搜索筛选</translation>
-    </message>
-    <message>
         <source>Only you can read the file. It has no address, user or password of the connection.</source>
         <translation>只有你可以读取该文件。其中不含连接的地址、用户或密码。</translation>
     </message>
@@ -8253,6 +9043,42 @@ Not available: %2</source>
         <source>Exported %1 at %2 to %3 (%4). %5</source>
         <translation>已将 %1（%2）导出到 %3（%4）。%5</translation>
     </message>
+    <message>
+        <source>One line per key, with its exact bytes and its TTL. Only this format can be imported.</source>
+        <translation>每个键一行，包含其确切字节和 TTL。只有此格式可以导入。</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>First keys</source>
+        <translation>开头的键</translation>
+    </message>
+    <message>
+        <source>Count Again</source>
+        <translation>重新计数</translation>
+    </message>
+    <message>
+        <source>Counting the keys…</source>
+        <translation>正在统计键…</translation>
+    </message>
+    <message>
+        <source>Stop Counting</source>
+        <translation>停止计数</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>以及另外 %1 个</translation>
+    </message>
+    <message>
+        <source>Ignore the Search</source>
+        <translation>忽略搜索</translation>
+    </message>
+    <message>
+        <source>Empty directories are exported in addition to the keys.</source>
+        <translation>除键之外，空目录也会导出。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FieldSheet</name>
@@ -8279,6 +9105,93 @@ Not available: %2</source>
     <message>
         <source>All files (*)</source>
         <translation>所有文件 (*)</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::FileOpener</name>
+    <message>
+        <source>The file %1 does not exist.</source>
+        <translation>文件 %1 不存在。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2.</source>
+        <translation>无法读取 %1：%2。</translation>
+    </message>
+    <message>
+        <source>%1 is not a file. In the data folder of a member, choose member/snap/db.</source>
+        <translation>%1 不是文件。请在成员的数据文件夹中选择 member/snap/db。</translation>
+    </message>
+    <message>
+        <source>A running etcd has locked %1. Stop that member, or save a snapshot of it and open that.</source>
+        <translation>%1 已被运行中的 etcd 锁定。请停止该成员，或保存它的快照再打开。</translation>
+    </message>
+    <message>
+        <source>%1 is not a snapshot of etcd 3. If it is compressed, unpack it first.</source>
+        <translation>%1 不是 etcd 3 的快照。如果是压缩包，请先解压。</translation>
+    </message>
+    <message>
+        <source>%1 is a bbolt database, but not one of etcd.</source>
+        <translation>%1 是 bbolt 数据库，但不是 etcd 的。</translation>
+    </message>
+    <message>
+        <source>%1 is incomplete: the end of the file is missing.</source>
+        <translation>%1 不完整：文件末尾缺失。</translation>
+    </message>
+    <message>
+        <source>%1 changed while it was read. Open it again when it is complete.</source>
+        <translation>%1 在读取期间发生了变化。请等文件写完再打开。</translation>
+    </message>
+    <message>
+        <source>%1 is damaged and cannot be opened.</source>
+        <translation>%1 已损坏，无法打开。</translation>
+    </message>
+    <message>
+        <source>%1 is compressed or an archive. Unpack it, and open what is in it.</source>
+        <translation>%1 是压缩文件或归档文件。请先解压，再打开其中的内容。</translation>
+    </message>
+    <message>
+        <source>%1 is an export as YAML or as a script. Only exports as JSON Lines can be imported.</source>
+        <translation>%1 是 YAML 或脚本格式的导出文件。只有 JSON Lines 格式的导出文件可以导入。</translation>
+    </message>
+    <message>
+        <source>%1 is a write-ahead log of etcd, which Etcdscope cannot read. To see the keys, open the member&apos;s data directory.</source>
+        <translation>%1 是 etcd 的预写日志，Etcdscope 无法读取。要查看键，请打开该成员的数据目录。</translation>
+    </message>
+    <message>
+        <source>%1 is a log of etcd, which Etcdscope cannot show.</source>
+        <translation>%1 是 etcd 的日志，Etcdscope 无法显示。</translation>
+    </message>
+    <message>
+        <source>%1 is a certificate or a key. Choose it on the TLS page of a connection.</source>
+        <translation>%1 是证书或私钥。请在连接的 TLS 页面中选择它。</translation>
+    </message>
+    <message>
+        <source>%1 is not a data directory of etcd 3: it has no file member/snap/db.</source>
+        <translation>%1 不是 etcd 3 的数据目录：其中没有 member/snap/db 文件。</translation>
+    </message>
+    <message>
+        <source>%1 is not a snapshot, an export, a recording or a file of connections.</source>
+        <translation>%1 不是快照、导出文件、录制文件或连接文件。</translation>
+    </message>
+    <message>
+        <source>Drop one file at a time.</source>
+        <translation>请一次只拖放一个文件。</translation>
+    </message>
+    <message>
+        <source>Open a Data Directory</source>
+        <translation>打开数据目录</translation>
+    </message>
+    <message>
+        <source>Open a File</source>
+        <translation>打开文件</translation>
+    </message>
+    <message>
+        <source>%1 is an export of keys. Open the cluster to import it into. You will see a preview first.</source>
+        <translation>%1 是键的导出文件。请打开要导入的目标集群，导入前会先显示预览。</translation>
+    </message>
+    <message>
+        <source>%1 is a recording of a watch. Open any cluster, or the playground, to replay it. That writes nothing.</source>
+        <translation>%1 是监听的录制文件。打开任意集群或演练场即可回放，不会写入任何内容。</translation>
     </message>
 </context>
 <context>
@@ -8443,10 +9356,6 @@ Not available: %2</source>
         <translation>移除规则</translation>
     </message>
     <message>
-        <source>Keep Rule</source>
-        <translation>保存规则</translation>
-    </message>
-    <message>
         <source>Detect</source>
         <translation>自动检测</translation>
     </message>
@@ -8467,12 +9376,16 @@ Not available: %2</source>
         <translation>正在读取 Schema…</translation>
     </message>
     <message>
-        <source>* stands for any bytes. Of several rules, the most exact one counts. Rules are kept for this connection and change no value.</source>
-        <translation>* 代表任意字节。多条规则匹配时，以最精确的为准。规则随此连接保存，不会改动任何值。</translation>
-    </message>
-    <message>
         <source>This pattern does not match %1.</source>
         <translation>此模式不匹配 %1。</translation>
+    </message>
+    <message>
+        <source>Save Rule</source>
+        <translation>保存规则</translation>
+    </message>
+    <message>
+        <source>* matches any characters. If several rules match, the most specific one wins. Rules are saved for this connection and change no value.</source>
+        <translation>* 匹配任意字符。多条规则匹配时，以最具体的为准。规则随此连接保存，不会修改任何值。</translation>
     </message>
 </context>
 <context>
@@ -8537,14 +9450,6 @@ Not available: %2</source>
         <translation>启动时打开</translation>
     </message>
     <message>
-        <source>&amp;Keep unsaved edits, the journal and key names on disk</source>
-        <translation>在磁盘上保留未保存的编辑、修改记录和键名(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Keep unsaved edits, the journal and key names on disk</source>
-        <translation>在磁盘上保留未保存的编辑、修改记录和键名</translation>
-    </message>
-    <message>
         <source>None. Use “/” for subfolders.</source>
         <translation>无。用“/”分隔子文件夹。</translation>
     </message>
@@ -8567,10 +9472,6 @@ Not available: %2</source>
     <message>
         <source>&amp;Environment:</source>
         <translation>环境(&amp;E)：</translation>
-    </message>
-    <message>
-        <source>General</source>
-        <translation>常规</translation>
     </message>
     <message>
         <source>&amp;Default</source>
@@ -8612,6 +9513,18 @@ Not available: %2</source>
         <source>&amp;Custom…</source>
         <translation>自定义(&amp;C)…</translation>
     </message>
+    <message>
+        <source>&amp;Keep unsaved edits, undo history and key names on disk</source>
+        <translation>在磁盘上保留未保存的编辑、撤销历史和键名(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Keep unsaved edits, undo history and key names on disk</source>
+        <translation>在磁盘上保留未保存的编辑、撤销历史和键名</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::GrantSheet</name>
@@ -8628,10 +9541,6 @@ Not available: %2</source>
         <translation>创建</translation>
     </message>
     <message>
-        <source>any</source>
-        <translation>任意</translation>
-    </message>
-    <message>
         <source>&amp;TTL</source>
         <translation>&amp;TTL</translation>
     </message>
@@ -8642,6 +9551,10 @@ Not available: %2</source>
     <message>
         <source>An ID is a hexadecimal number from 1 to 7fffffffffffffff.</source>
         <translation>ID 是 1 到 7fffffffffffffff 之间的十六进制数。</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>自动</translation>
     </message>
 </context>
 <context>
@@ -8774,6 +9687,33 @@ Not available: %2</source>
     <message>
         <source>%1 at %2. Load again to see changes.</source>
         <translation>%1（%2）。重新加载可查看变化。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ImageView</name>
+    <message>
+        <source>%1 images cannot be shown, because Qt&apos;s plugin for them is missing.</source>
+        <translation>缺少相应的 Qt 插件，无法显示 %1 图片。</translation>
+    </message>
+    <message>
+        <source>%1 × %2 pixels</source>
+        <translation>%1 × %2 像素</translation>
+    </message>
+    <message>
+        <source>This image is too large to show: %1. The limit is %2 megapixels.</source>
+        <translation>图片过大，无法显示：%1。上限为 %2 百万像素。</translation>
+    </message>
+    <message>
+        <source>This %1 image is damaged or incomplete.</source>
+        <translation>此 %1 图片已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>%1 · frame 1 of %2</source>
+        <translation>%1 · 第 1 帧，共 %2 帧</translation>
+    </message>
+    <message>
+        <source>Value as image</source>
+        <translation>以图片显示的值</translation>
     </message>
 </context>
 <context>
@@ -9045,10 +9985,6 @@ Not available: %2</source>
         <translation>你的写入会显示在这里，并且可以撤销。</translation>
     </message>
     <message>
-        <source>You have changed no such key.</source>
-        <translation>你没有修改过这样的键。</translation>
-    </message>
-    <message>
         <source>This list and the stage are kept until you close this tab.</source>
         <translation>此列表和暂存的变更仅保留到本标签页关闭。</translation>
     </message>
@@ -9076,6 +10012,10 @@ Not available: %2</source>
         <source>Undo This Key…</source>
         <translation>撤销此键…</translation>
     </message>
+    <message>
+        <source>None of the keys that you changed matches.</source>
+        <translation>你修改过的键中没有匹配项。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyActions</name>
@@ -9102,10 +10042,6 @@ Not available: %2</source>
     <message>
         <source>Sta&amp;ge</source>
         <translation>暂存(&amp;G)</translation>
-    </message>
-    <message>
-        <source>Re&amp;vert Edit</source>
-        <translation>还原编辑(&amp;V)</translation>
     </message>
     <message>
         <source>&amp;Rename…</source>
@@ -9339,6 +10275,30 @@ Not available: %2</source>
         <source>The v2 API cannot do this in one step. Create a new key and delete this one.</source>
         <translation>v2 API 无法一步完成此操作。请新建一个键，再删除此键。</translation>
     </message>
+    <message>
+        <source>Discard &amp;Edit</source>
+        <translation>丢弃编辑(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Set &amp;TTL…</source>
+        <translation>设置 TTL(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>Search &amp;in Values</source>
+        <translation>在值中搜索(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Schema and Key Pattern…</source>
+        <translation>Schema 与键模式…</translation>
+    </message>
+    <message>
+        <source>Fit the Key Column</source>
+        <translation>自动调整键列宽度</translation>
+    </message>
+    <message>
+        <source>This is only staged. Apply or discard it in Changes.</source>
+        <translation>它只是已暂存。请在“变更”中应用或丢弃。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyBrowser</name>
@@ -9386,17 +10346,13 @@ Not available: %2</source>
         <source>Lease</source>
         <translation>租约</translation>
     </message>
+    <message>
+        <source>Fit the Key Column</source>
+        <translation>自动调整键列宽度</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyCopier</name>
-    <message>
-        <source>Key copied</source>
-        <translation>已复制键</translation>
-    </message>
-    <message>
-        <source>Key copied, with \xNN for special bytes</source>
-        <translation>已复制键，特殊字节写作 \xNN</translation>
-    </message>
     <message numerus="yes">
         <source>%n key(s) copied</source>
         <translation>
@@ -9464,10 +10420,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>%1 copied</source>
-        <translation>已复制 %1</translation>
-    </message>
-    <message>
         <source>%1 numbers copied</source>
         <translation>已复制 %1 个数字</translation>
     </message>
@@ -9479,6 +10431,22 @@ Not available: %2</source>
         <source>Nothing was copied. %1</source>
         <translation>未复制。%1</translation>
     </message>
+    <message>
+        <source>Key copied: %1</source>
+        <translation>已复制键：%1</translation>
+    </message>
+    <message>
+        <source>Key copied, with \xNN for special bytes: %1</source>
+        <translation>已复制键，特殊字节写作 \xNN：%1</translation>
+    </message>
+    <message>
+        <source>Revision copied: %1</source>
+        <translation>已复制修订版本：%1</translation>
+    </message>
+    <message>
+        <source>Index copied: %1</source>
+        <translation>已复制索引：%1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyFinder</name>
@@ -9489,14 +10457,6 @@ Not available: %2</source>
 </context>
 <context>
     <name>etcdscope::KeyFooter</name>
-    <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
-    </message>
-    <message>
-        <source>Revert</source>
-        <translation>还原</translation>
-    </message>
     <message>
         <source>Save…</source>
         <translation>保存…</translation>
@@ -9514,28 +10474,28 @@ Not available: %2</source>
         <translation>此用户无权写入此键</translation>
     </message>
     <message>
-        <source>%1, unsaved. This user may not write this key</source>
-        <translation>%1，未保存。此用户无权写入此键</translation>
+        <source>Discard</source>
+        <translation>放弃</translation>
     </message>
     <message>
-        <source>%1, unsaved, a new key</source>
-        <translation>%1，未保存，新键</translation>
+        <source>Not saved: this user may not write this key</source>
+        <translation>未保存：此用户无权写入此键</translation>
     </message>
     <message>
-        <source>%1, unsaved, based on %2</source>
-        <translation>%1，未保存，基于%2</translation>
+        <source>Not saved: new key</source>
+        <translation>未保存：新键</translation>
     </message>
     <message>
-        <source>Edited</source>
-        <translation>已编辑</translation>
+        <source>Not saved</source>
+        <translation>未保存</translation>
     </message>
     <message>
-        <source>1 byte changed</source>
-        <translation>已修改 1 字节</translation>
+        <source>Not saved: 1 byte changed</source>
+        <translation>未保存：更改了 1 字节</translation>
     </message>
     <message>
-        <source>%1 bytes changed</source>
-        <translation>已修改 %1 字节</translation>
+        <source>Not saved: %1 bytes changed</source>
+        <translation>未保存：更改了 %1 字节</translation>
     </message>
 </context>
 <context>
@@ -9555,10 +10515,6 @@ Not available: %2</source>
 </context>
 <context>
     <name>etcdscope::KeyHeader</name>
-    <message>
-        <source>Copy</source>
-        <translation>复制</translation>
-    </message>
     <message>
         <source>More actions for the key</source>
         <translation>更多键操作</translation>
@@ -9631,16 +10587,20 @@ Not available: %2</source>
         <source>Value: %1</source>
         <translation>值：%1</translation>
     </message>
+    <message>
+        <source>Copy Key</source>
+        <translation>复制键</translation>
+    </message>
+    <message>
+        <source>Copies the name of the key. Its value is under Copy As.</source>
+        <translation>复制键名。键的值在“复制为”中。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyHistoryPage</name>
     <message>
         <source>Copy Value</source>
         <translation>复制值</translation>
-    </message>
-    <message>
-        <source>All Keys Then</source>
-        <translation>当时的所有键</translation>
     </message>
     <message>
         <source>Stage</source>
@@ -9671,18 +10631,6 @@ Not available: %2</source>
         <translation>重试</translation>
     </message>
     <message>
-        <source>against now</source>
-        <translation>对比当前</translation>
-    </message>
-    <message>
-        <source>against previous</source>
-        <translation>对比上一版本</translation>
-    </message>
-    <message>
-        <source>against %1</source>
-        <translation>对比 %1</translation>
-    </message>
-    <message>
         <source>History</source>
         <translation>历史</translation>
     </message>
@@ -9709,10 +10657,6 @@ Not available: %2</source>
     <message>
         <source>The v2 API keeps no old values. These are the ones that this program has kept.</source>
         <translation>v2 API 不保留旧值。这些是本程序保留下来的。</translation>
-    </message>
-    <message>
-        <source>Only the newest versions were read. All Keys Then leads further back.</source>
-        <translation>只读取了最新的若干版本。更早的可通过“当时的所有键”查看。</translation>
     </message>
     <message>
         <source>Never changed since r %1.</source>
@@ -9755,10 +10699,6 @@ Not available: %2</source>
         <translation>此用户无权写入此键。</translation>
     </message>
     <message>
-        <source>Save or revert your edit first.</source>
-        <translation>请先保存或还原你的编辑。</translation>
-    </message>
-    <message>
         <source>The key has this value now.</source>
         <translation>此键当前就是这个值。</translation>
     </message>
@@ -9769,10 +10709,6 @@ Not available: %2</source>
     <message>
         <source>Restoring creates the key again.</source>
         <translation>恢复会重新创建此键。</translation>
-    </message>
-    <message>
-        <source>This value is no text. Copy it from the Hex view.</source>
-        <translation>此值不是文本。请从“十六进制”视图复制。</translation>
     </message>
     <message>
         <source>lease %1</source>
@@ -9787,8 +10723,40 @@ Not available: %2</source>
         <translation>恢复会解除租约：该键当时没有租约。</translation>
     </message>
     <message>
-        <source>Restoring puts the key on its lease of that time, %1.</source>
-        <translation>恢复会将该键绑定到当时的租约 %1。</translation>
+        <source>Value of %1 copied</source>
+        <translation>已复制%1的值</translation>
+    </message>
+    <message>
+        <source>Keys at This Revision</source>
+        <translation>此修订版本的键</translation>
+    </message>
+    <message>
+        <source>Compare with now</source>
+        <translation>与当前比较</translation>
+    </message>
+    <message>
+        <source>Compare with previous</source>
+        <translation>与上一版本比较</translation>
+    </message>
+    <message>
+        <source>Compare with %1</source>
+        <translation>与%1比较</translation>
+    </message>
+    <message>
+        <source>Only the newest versions were read. For older ones, use “Keys at This Revision”.</source>
+        <translation>只读取了最新的版本。更早的版本请使用“此修订版本的键”。</translation>
+    </message>
+    <message>
+        <source>Save or discard your edit first.</source>
+        <translation>请先保存或丢弃你的编辑。</translation>
+    </message>
+    <message>
+        <source>Restoring attaches the key to the lease it had then, %1.</source>
+        <translation>恢复会将键附加到它当时的租约 %1。</translation>
+    </message>
+    <message>
+        <source>This value is not text. Copy it from the Hex view.</source>
+        <translation>此值不是文本。请从十六进制视图复制。</translation>
     </message>
 </context>
 <context>
@@ -9857,14 +10825,6 @@ Not available: %2</source>
         <translation>重新创建</translation>
     </message>
     <message>
-        <source>Put My Edit Aside</source>
-        <translation>搁置我的编辑</translation>
-    </message>
-    <message>
-        <source>Nothing was written. %1</source>
-        <translation>未写入任何内容。%1</translation>
-    </message>
-    <message>
         <source>Allow Writing…</source>
         <translation>允许写入…</translation>
     </message>
@@ -9889,20 +10849,24 @@ Not available: %2</source>
         <translation>集群未响应，你的编辑可能已保存，也可能没有。%1再次保存是安全的：只有此键仍处于%2 时才会成功。</translation>
     </message>
     <message>
-        <source>Your edit was put aside.</source>
-        <translation>你的编辑已搁置。</translation>
-    </message>
-    <message>
-        <source>Bring It Back</source>
-        <translation>找回</translation>
-    </message>
-    <message>
         <source>Nothing was deleted because somebody else saved %1. It is shown now.</source>
         <translation>他人保存了%1，因此未删除。现在显示的就是它。</translation>
     </message>
     <message>
         <source>Somebody else already deleted this key.</source>
         <translation>此键已被他人删除。</translation>
+    </message>
+    <message>
+        <source>Discard My Edit</source>
+        <translation>丢弃我的编辑</translation>
+    </message>
+    <message>
+        <source>Your edit was discarded.</source>
+        <translation>你的编辑已丢弃。</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
     </message>
 </context>
 <context>
@@ -9989,14 +10953,6 @@ Not available: %2</source>
         <translation>他人保存了%1，现在显示的就是它</translation>
     </message>
     <message>
-        <source>Deleted at %1</source>
-        <translation>已在%1 删除</translation>
-    </message>
-    <message>
-        <source>Saved at %1</source>
-        <translation>已在%1 保存</translation>
-    </message>
-    <message>
         <source>The key is being saved.</source>
         <translation>正在保存此键。</translation>
     </message>
@@ -10015,6 +10971,10 @@ Not available: %2</source>
     <message>
         <source>No value is open.</source>
         <translation>没有打开的值。</translation>
+    </message>
+    <message>
+        <source>new key, not written yet</source>
+        <translation>新键，尚未写入</translation>
     </message>
 </context>
 <context>
@@ -10107,19 +11067,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::KeyTreeDelegate</name>
     <message>
-        <source>%1, %2</source>
-        <comment>format, size</comment>
-        <translation>%1，%2</translation>
-    </message>
-    <message>
-        <source>binary, 1 byte</source>
-        <translation>二进制，1 字节</translation>
-    </message>
-    <message>
-        <source>binary, %1 bytes</source>
-        <translation>二进制，%1 字节</translation>
-    </message>
-    <message>
         <source>lock</source>
         <translation>锁</translation>
     </message>
@@ -10194,6 +11141,18 @@ Not available: %2</source>
     <message>
         <source>lease not known</source>
         <translation>租约未知</translation>
+    </message>
+    <message>
+        <source>new, staged</source>
+        <translation>新建，已暂存</translation>
+    </message>
+    <message>
+        <source>new folder, staged and not written yet</source>
+        <translation>新文件夹，已暂存，尚未写入</translation>
+    </message>
+    <message>
+        <source>new key, staged and not written yet</source>
+        <translation>新键，已暂存，尚未写入</translation>
     </message>
 </context>
 <context>
@@ -10295,20 +11254,16 @@ Not available: %2</source>
         <translation>剩余时间</translation>
     </message>
     <message>
-        <source>0 s: its keys are deleted</source>
-        <translation>归零时删除绑定的键</translation>
-    </message>
-    <message>
-        <source>%1 ago</source>
-        <translation>%1 前</translation>
-    </message>
-    <message>
         <source>now</source>
         <translation>现在</translation>
     </message>
     <message>
         <source>lowest seen: %1</source>
         <translation>观察到的最低值：%1</translation>
+    </message>
+    <message>
+        <source>Scale: 0 to %1, since %2</source>
+        <translation>刻度：0 至 %1，自 %2 起</translation>
     </message>
 </context>
 <context>
@@ -10395,6 +11350,10 @@ Not available: %2</source>
         <source>Show in Locks</source>
         <translation>在“锁”中显示</translation>
     </message>
+    <message>
+        <source>Attach Key…</source>
+        <translation>绑定键…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LeasePanel</name>
@@ -10409,14 +11368,6 @@ Not available: %2</source>
     <message>
         <source>Keys to change</source>
         <translation>要修改的键</translation>
-    </message>
-    <message>
-        <source>Change this key alone</source>
-        <translation>仅修改此键</translation>
-    </message>
-    <message>
-        <source>Change all its keys</source>
-        <translation>修改其所有键</translation>
     </message>
     <message>
         <source>Refreshing stopped: the key has left its lease</source>
@@ -10455,10 +11406,6 @@ Not available: %2</source>
     <message>
         <source>Another client renews it, until you change the TTL.</source>
         <translation>其他客户端在为其续约，直到你修改 TTL。</translation>
-    </message>
-    <message>
-        <source>Nothing was written. Without its holder&apos;s lease, this key would no longer end with its holder.</source>
-        <translation>未写入任何内容。脱离持有者的租约后，此键将不再随持有者一起结束。</translation>
     </message>
     <message>
         <source>Nothing was written. This window keeps its lease alive, but a new TTL is a new lease, which would expire. Stop keeping it alive first.</source>
@@ -10511,6 +11458,18 @@ Not available: %2</source>
     <message>
         <source>Refreshing stopped. %1</source>
         <translation>刷新已停止。%1</translation>
+    </message>
+    <message>
+        <source>Only this key</source>
+        <translation>仅此键</translation>
+    </message>
+    <message>
+        <source>All keys of the lease</source>
+        <translation>租约的所有键</translation>
+    </message>
+    <message>
+        <source>Nothing was written. This key is a lock, and must keep its holder&apos;s lease to expire with it.</source>
+        <translation>未写入任何内容。此键是一个锁，必须保留持有者的租约才能随之过期。</translation>
     </message>
 </context>
 <context>
@@ -10620,10 +11579,6 @@ Not available: %2</source>
         <translation>有效</translation>
     </message>
     <message>
-        <source>Only named by keys</source>
-        <translation>仅被键引用</translation>
-    </message>
-    <message>
         <source>In the snapshot</source>
         <translation>快照中</translation>
     </message>
@@ -10634,10 +11589,6 @@ Not available: %2</source>
     <message>
         <source>The leases and their times may be out of date. %1</source>
         <translation>租约及其时间可能已过时。%1</translation>
-    </message>
-    <message>
-        <source>A snapshot does not have the time that was left.</source>
-        <translation>快照中没有当时的剩余时间。</translation>
     </message>
     <message>
         <source>Searching…</source>
@@ -10658,14 +11609,6 @@ Not available: %2</source>
     <message>
         <source>No leases</source>
         <translation>没有租约</translation>
-    </message>
-    <message>
-        <source>Keys that should vanish by themselves need one.</source>
-        <translation>需要自动消失的键才用到租约。</translation>
-    </message>
-    <message>
-        <source>time asked for %1 of %2</source>
-        <translation>已查询时间：%1 / %2</translation>
     </message>
     <message>
         <source>Select a lease first.</source>
@@ -10771,6 +11714,22 @@ Not available: %2</source>
     <message>
         <source>The cluster does not tell this user which keys have a lease. Only the leases of locks, and of keys that were written while you watched, are shown. %1</source>
         <translation>集群不向此用户透露哪些键带有租约。只显示锁的租约，以及打开之后写入的键的租约。%1</translation>
+    </message>
+    <message>
+        <source>Missing from the snapshot</source>
+        <translation>快照中缺失</translation>
+    </message>
+    <message>
+        <source>A snapshot does not record how much time a lease had left.</source>
+        <translation>快照不记录租约的剩余时间。</translation>
+    </message>
+    <message>
+        <source>A lease deletes its keys when its time runs out.</source>
+        <translation>租约到期时会删除其绑定的键。</translation>
+    </message>
+    <message>
+        <source>time left known for %1 of %2</source>
+        <translation>已知剩余时间：%1 / %2</translation>
     </message>
 </context>
 <context>
@@ -11082,16 +12041,8 @@ Not available: %2</source>
         <translation>剩余时间</translation>
     </message>
     <message>
-        <source>Waited, held</source>
-        <translation>等待 / 持有</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>名称</translation>
-    </message>
-    <message>
-        <source>Dashes: it waited. Solid: it was first.</source>
-        <translation>虚线：等待中。实线：排在首位。</translation>
     </message>
     <message>
         <source>Earlier leaders and values</source>
@@ -11124,6 +12075,18 @@ Not available: %2</source>
     <message>
         <source>A lock is advisory: any client can still write the keys that it protects.</source>
         <translation>锁只是建议性的：任何客户端仍可写入它所保护的键。</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Dashed: waiting. Solid: holding.</source>
+        <translation>虚线：等待。实线：持有。</translation>
+    </message>
+    <message>
+        <source>This key names a leader and expires unless it is renewed. Patroni keeps its leader this way, but etcd does not tell which program wrote the key.</source>
+        <translation>此键记录 Leader 的名称，不续约就会过期。Patroni 以这种方式保存其 Leader，但 etcd 不会说明是哪个程序写入了此键。</translation>
     </message>
 </context>
 <context>
@@ -11225,10 +12188,6 @@ Not available: %2</source>
         <translation>已被持有</translation>
     </message>
     <message>
-        <source>Let go while you watched</source>
-        <translation>查看期间释放</translation>
-    </message>
-    <message>
         <source>Clear</source>
         <translation>清除</translation>
     </message>
@@ -11261,16 +12220,8 @@ Not available: %2</source>
         <translation>本标签页或其用户只能看到部分 v3 键，其余的键中可能还有锁。</translation>
     </message>
     <message>
-        <source>v2: locks of python-etcd and elections appear here if they lie below %1.</source>
-        <translation>v2：位于 %1 下的 python-etcd 锁和选举会显示在这里。</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>、</translation>
-    </message>
-    <message>
-        <source>v3: etcdctl lock, etcdctl elect, python-etcd3 and Kubernetes leases appear here.</source>
-        <translation>v3：etcdctl lock、etcdctl elect、python-etcd3 的锁和 Kubernetes 租约会显示在这里。</translation>
     </message>
     <message>
         <source>No lock matches</source>
@@ -11279,14 +12230,6 @@ Not available: %2</source>
     <message>
         <source>Loading…</source>
         <translation>正在加载…</translation>
-    </message>
-    <message>
-        <source>Nobody holds a lock of a known recipe</source>
-        <translation>无人持有已知实现方式的锁</translation>
-    </message>
-    <message>
-        <source>No lock can be seen</source>
-        <translation>看不到任何锁</translation>
     </message>
     <message>
         <source>Select a lock first.</source>
@@ -11339,14 +12282,6 @@ Not available: %2</source>
     <message>
         <source>Only the leader of a v3 election can proclaim a value.</source>
         <translation>只有 v3 选举的 Leader 才能宣告值。</translation>
-    </message>
-    <message>
-        <source>This key is no client of the lock. Look at it with Show Key.</source>
-        <translation>此键不是该锁的客户端。请用“查看键”查看。</translation>
-    </message>
-    <message>
-        <source>Only a held lock with a lease can fence a transaction.</source>
-        <translation>只有已被持有且带租约的锁才能为事务提供防护。</translation>
     </message>
     <message>
         <source>Its key has no lease.</source>
@@ -11419,6 +12354,42 @@ Not available: %2</source>
     <message>
         <source>The cluster does not tell this user which keys have a lease. Only up to 2,000 keys whose names look like those of locks were read, so there may be more locks.</source>
         <translation>集群不向此用户透露哪些键带有租约。最多只读取了 2,000 个名称像锁的键，因此可能还有其他锁。</translation>
+    </message>
+    <message>
+        <source>Released while you watched</source>
+        <translation>查看期间已释放</translation>
+    </message>
+    <message>
+        <source>v2: This list shows locks of python-etcd and elections below %1, and leader keys among the loaded keys.</source>
+        <translation>v2：此列表显示 %1 下的 python-etcd 锁和选举，以及已加载键中的 Leader 键。</translation>
+    </message>
+    <message>
+        <source>v3: This list shows locks and elections of etcdctl and python-etcd3, Kubernetes leases, and leader keys such as Patroni&apos;s.</source>
+        <translation>v3：此列表显示 etcdctl 和 python-etcd3 的锁与选举、Kubernetes 租约，以及 Patroni 等程序的 Leader 键。</translation>
+    </message>
+    <message>
+        <source>No locks found</source>
+        <translation>未找到锁</translation>
+    </message>
+    <message>
+        <source>No locks found so far</source>
+        <translation>目前未找到锁</translation>
+    </message>
+    <message>
+        <source>Remo&amp;ve Leader…</source>
+        <translation>移除 Leader(&amp;V)…</translation>
+    </message>
+    <message>
+        <source>Only the program that keeps this key can take part.</source>
+        <translation>只有维护此键的程序才能参与。</translation>
+    </message>
+    <message>
+        <source>This key does not belong to a client of the lock. Look at it with Show Key.</source>
+        <translation>此键不属于该锁的客户端。请用“显示键”查看。</translation>
+    </message>
+    <message>
+        <source>This needs a lock that is held with a lease.</source>
+        <translation>这需要一个通过租约持有的锁。</translation>
     </message>
 </context>
 <context>
@@ -11570,10 +12541,6 @@ Not available: %2</source>
         <translation>打开连接(&amp;O)…</translation>
     </message>
     <message>
-        <source>Open &amp;Snapshot…</source>
-        <translation>打开快照(&amp;S)…</translation>
-    </message>
-    <message>
         <source>Open &amp;Playground</source>
         <translation>打开演练场(&amp;P)</translation>
     </message>
@@ -11674,10 +12641,6 @@ Not available: %2</source>
         <translation>关于 Etcdscope(&amp;A)</translation>
     </message>
     <message>
-        <source>Connections</source>
-        <translation>连接</translation>
-    </message>
-    <message>
         <source>Sessions</source>
         <translation>会话</translation>
     </message>
@@ -11695,6 +12658,15 @@ Not available: %2</source>
         <source>%1 - Etcdscope</source>
         <comment>a session</comment>
         <translation>%1 - Etcdscope</translation>
+    </message>
+    <message>
+        <source>Open a &amp;File…</source>
+        <translation>打开文件(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <comment>the tab of the start page</comment>
+        <translation>开始</translation>
     </message>
 </context>
 <context>
@@ -11748,10 +12720,6 @@ Not available: %2</source>
         <translation>启用降级(&amp;E)…</translation>
     </message>
     <message>
-        <source>Cance&amp;l Downgrade…</source>
-        <translation>取消降级(&amp;L)…</translation>
-    </message>
-    <message>
         <source>Show &amp;Progress</source>
         <translation>显示进度(&amp;P)</translation>
     </message>
@@ -11794,10 +12762,6 @@ Not available: %2</source>
     <message>
         <source>A downgrade needs etcd 3.5 or newer.</source>
         <translation>降级需要 etcd 3.5 或更高版本。</translation>
-    </message>
-    <message>
-        <source>The cluster does not take a downgrade now.</source>
-        <translation>集群目前不接受降级。</translation>
     </message>
     <message>
         <source>No downgrade is enabled.</source>
@@ -11918,10 +12882,6 @@ Not available: %2</source>
         <translation>已启用降级</translation>
     </message>
     <message>
-        <source>The downgrade is cancelled</source>
-        <translation>已取消降级</translation>
-    </message>
-    <message>
         <source>No member has told its version.</source>
         <translation>没有成员告知其版本。</translation>
     </message>
@@ -11932,6 +12892,18 @@ Not available: %2</source>
     <message>
         <source>Disable Downgrade</source>
         <translation>停用降级</translation>
+    </message>
+    <message>
+        <source>Disab&amp;le Downgrade…</source>
+        <translation>停用降级(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>The cluster does not accept a downgrade now.</source>
+        <translation>集群目前不接受降级。</translation>
+    </message>
+    <message>
+        <source>The downgrade is disabled</source>
+        <translation>降级已停用</translation>
     </message>
 </context>
 <context>
@@ -12039,10 +13011,6 @@ Not available: %2</source>
         <translation>转移 Leader</translation>
     </message>
     <message>
-        <source>&amp;Peer addresses, with commas between them</source>
-        <translation>对等地址，用逗号分隔(&amp;P)</translation>
-    </message>
-    <message>
         <source>https://10.0.0.6:2380</source>
         <translation>https://10.0.0.6:2380</translation>
     </message>
@@ -12127,16 +13095,8 @@ Not available: %2</source>
         <translation>v2 API 会把 Learner 列为投票成员，因此这些数字可能有误。修改 Learner 的地址可能使其变为投票成员。</translation>
     </message>
     <message>
-        <source>This can cost the cluster its quorum. Without a quorum, the change cannot be taken back.</source>
-        <translation>这可能使集群失去法定人数。失去法定人数后，此变更将无法撤销。</translation>
-    </message>
-    <message>
         <source>Enter a peer address.</source>
         <translation>请输入对等地址。</translation>
-    </message>
-    <message>
-        <source>An address has a scheme, a host and a port, and nothing else: https://10.0.0.6:2380</source>
-        <translation>地址只能包含协议、主机和端口：https://10.0.0.6:2380</translation>
     </message>
     <message>
         <source>%1 already has the address %2.</source>
@@ -12177,6 +13137,18 @@ Not available: %2</source>
     <message>
         <source>Only the leader can hand over, and it cannot be reached from here.</source>
         <translation>只有 Leader 才能发起转移，但本机无法访问它。</translation>
+    </message>
+    <message>
+        <source>&amp;Peer addresses</source>
+        <translation>Peer 地址(&amp;P)</translation>
+    </message>
+    <message>
+        <source>This can cost the cluster its quorum. Without a quorum, the change cannot be undone.</source>
+        <translation>这可能使集群失去法定人数。没有法定人数，此变更将无法撤销。</translation>
+    </message>
+    <message>
+        <source>An address has a scheme, a host and a port, and nothing else: https://10.0.0.6:2380. Separate several with commas.</source>
+        <translation>地址只包含协议、主机和端口：https://10.0.0.6:2380。多个地址用逗号分隔。</translation>
     </message>
 </context>
 <context>
@@ -12403,10 +13375,6 @@ Not available: %2</source>
         <translation>目录(&amp;D)：</translation>
     </message>
     <message>
-        <source>This is the key you began earlier. You asked for “%1”.</source>
-        <translation>这是你之前未建完的键。你这次要建的是“%1”。</translation>
-    </message>
-    <message>
         <source>Use That Name</source>
         <translation>使用该名称</translation>
     </message>
@@ -12448,10 +13416,6 @@ Not available: %2</source>
         <translation>未写入任何内容。租约 %1 不存在。要创建会过期的键，请改填 TTL。</translation>
     </message>
     <message>
-        <source>Nothing was written. %1</source>
-        <translation>未写入任何内容。%1</translation>
-    </message>
-    <message>
         <source>Nothing was written. This user may not read the key, so its value cannot be checked first. Writing without checking overwrites any existing value.</source>
         <translation>未写入任何内容。此用户无权读取该键，因此无法先检查其值。不经检查写入会覆盖已有的值。</translation>
     </message>
@@ -12486,6 +13450,10 @@ Not available: %2</source>
     <message>
         <source>The new key “%1” has not been created yet.</source>
         <translation>新键“%1”尚未创建。</translation>
+    </message>
+    <message>
+        <source>You began this key earlier and have not created it. Name it “%1” instead?</source>
+        <translation>你之前开始编写此键，但尚未创建。要改名为“%1”吗？</translation>
     </message>
 </context>
 <context>
@@ -12604,6 +13572,13 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::OpenPlaces</name>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::PairList</name>
     <message>
         <source>Key in the destination</source>
@@ -12638,10 +13613,6 @@ Not available: %2</source>
         <translation>右侧</translation>
     </message>
     <message>
-        <source>other value</source>
-        <translation>值不同</translation>
-    </message>
-    <message>
         <source>only right</source>
         <translation>仅右侧</translation>
     </message>
@@ -12656,30 +13627,6 @@ Not available: %2</source>
     <message>
         <source>%1, TTL %2</source>
         <translation>%1，TTL %2</translation>
-    </message>
-    <message>
-        <source>new: create</source>
-        <translation>新键：创建</translation>
-    </message>
-    <message>
-        <source>new: leave out</source>
-        <translation>新键：排除</translation>
-    </message>
-    <message>
-        <source>changed: overwrite</source>
-        <translation>有变化：覆盖</translation>
-    </message>
-    <message>
-        <source>changed: skip</source>
-        <translation>有变化：跳过</translation>
-    </message>
-    <message>
-        <source>conflicting: overwrite</source>
-        <translation>冲突：覆盖</translation>
-    </message>
-    <message>
-        <source>conflicting: skip</source>
-        <translation>冲突：跳过</translation>
     </message>
     <message>
         <source>cannot be stored</source>
@@ -12715,12 +13662,48 @@ Not available: %2</source>
         <translation>租约已结束</translation>
     </message>
     <message>
-        <source>other TTL</source>
+        <source>value differs</source>
+        <translation>值不同</translation>
+    </message>
+    <message>
+        <source>TTL differs</source>
         <translation>TTL 不同</translation>
     </message>
     <message>
-        <source>other value and TTL</source>
-        <translation>值和 TTL 都不同</translation>
+        <source>value and TTL differ</source>
+        <translation>值和 TTL 不同</translation>
+    </message>
+    <message>
+        <source>will be created</source>
+        <translation>将创建</translation>
+    </message>
+    <message>
+        <source>skipped: empty directory</source>
+        <translation>跳过：空目录</translation>
+    </message>
+    <message>
+        <source>skipped: lease has ended</source>
+        <translation>跳过：租约已结束</translation>
+    </message>
+    <message>
+        <source>skipped: has a TTL</source>
+        <translation>跳过：带有 TTL</translation>
+    </message>
+    <message>
+        <source>will be overwritten</source>
+        <translation>将覆盖</translation>
+    </message>
+    <message>
+        <source>skipped: already exists</source>
+        <translation>跳过：已存在</translation>
+    </message>
+    <message>
+        <source>conflict, will be overwritten</source>
+        <translation>冲突，将覆盖</translation>
+    </message>
+    <message>
+        <source>skipped: conflict</source>
+        <translation>跳过：冲突</translation>
     </message>
 </context>
 <context>
@@ -12742,8 +13725,8 @@ Not available: %2</source>
         <translation>正在加载键…</translation>
     </message>
     <message>
-        <source>No keys at that time</source>
-        <translation>当时没有键</translation>
+        <source>No keys at this revision</source>
+        <translation>此修订版本没有键</translation>
     </message>
 </context>
 <context>
@@ -12860,14 +13843,6 @@ Not available: %2</source>
         <translation>/config/</translation>
     </message>
     <message>
-        <source>&amp;Until before</source>
-        <translation>终点，不含(&amp;U)</translation>
-    </message>
-    <message>
-        <source>empty = no end</source>
-        <translation>留空 = 无终点</translation>
-    </message>
-    <message>
         <source>Enter a key.</source>
         <translation>请输入键。</translation>
     </message>
@@ -12892,10 +13867,6 @@ Not available: %2</source>
         <translation>其中的键：%1</translation>
     </message>
     <message>
-        <source>The role may not do this with these keys anyway.</source>
-        <translation>该角色本来就不能对这些键执行此操作。</translation>
-    </message>
-    <message>
         <source>etcd has no rules that deny. These permissions do the same:</source>
         <translation>etcd 没有拒绝规则。以下权限可达到同样效果：</translation>
     </message>
@@ -12906,14 +13877,6 @@ Not available: %2</source>
     <message>
         <source>revoked</source>
         <translation>已收回</translation>
-    </message>
-    <message>
-        <source>Keys that are out: %1</source>
-        <translation>被禁止的键：%1</translation>
-    </message>
-    <message>
-        <source>Keys that stay in: %1</source>
-        <translation>仍可访问的键：%1</translation>
     </message>
     <message>
         <source>etcd refuses a whole request that touches a denied key. A client that lists or watches the folder around them will fail.</source>
@@ -12930,6 +13893,26 @@ Not available: %2</source>
     <message>
         <source>%1, at least</source>
         <translation>至少有 %1</translation>
+    </message>
+    <message>
+        <source>&amp;End (excluded)</source>
+        <translation>终点，不含(&amp;E)</translation>
+    </message>
+    <message>
+        <source>no end</source>
+        <translation>无终点</translation>
+    </message>
+    <message>
+        <source>The role does not have this permission anyway.</source>
+        <translation>该角色本来就没有此权限。</translation>
+    </message>
+    <message>
+        <source>Keys that are denied: %1</source>
+        <translation>被禁止的键：%1</translation>
+    </message>
+    <message>
+        <source>Keys that stay allowed: %1</source>
+        <translation>仍然允许的键：%1</translation>
     </message>
 </context>
 <context>
@@ -12955,10 +13938,6 @@ Not available: %2</source>
         <translation>修订版本(&amp;V)</translation>
     </message>
     <message>
-        <source>now</source>
-        <translation>当前</translation>
-    </message>
-    <message>
         <source>Hidden pat&amp;hs</source>
         <translation>隐藏路径(&amp;H)</translation>
     </message>
@@ -12979,10 +13958,6 @@ Not available: %2</source>
         <translation>仅限你选中的键。</translation>
     </message>
     <message>
-        <source>All with This Prefix</source>
-        <translation>此前缀下的所有键</translation>
-    </message>
-    <message>
         <source>Choose a file.</source>
         <translation>请选择文件。</translation>
     </message>
@@ -12991,12 +13966,20 @@ Not available: %2</source>
         <translation>请选择连接。</translation>
     </message>
     <message>
-        <source>Enter the revision as a number, or leave it empty for now.</source>
-        <translation>请输入数字形式的修订版本，留空表示当前。</translation>
-    </message>
-    <message>
         <source>The hidden path %1 is not among the keys with this prefix.</source>
         <translation>隐藏路径 %1 不在此前缀之下。</translation>
+    </message>
+    <message>
+        <source>latest</source>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>Use the Whole Prefix</source>
+        <translation>使用整个前缀</translation>
+    </message>
+    <message>
+        <source>Enter the revision as a number, or leave it empty for the latest.</source>
+        <translation>请输入数字形式的修订版本，或留空以使用最新版本。</translation>
     </message>
 </context>
 <context>
@@ -13018,16 +14001,8 @@ Not available: %2</source>
         <translation>最近若干个修订版本</translation>
     </message>
     <message>
-        <source>Everything from a revision on</source>
-        <translation>从某个修订版本起的全部历史</translation>
-    </message>
-    <message>
         <source>&amp;Number</source>
         <translation>数值(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Wait until it is removed from the databases (physical)</source>
-        <translation>等待从数据库中实际删除（physical）(&amp;W)</translation>
     </message>
     <message>
         <source>Make room in %1, and end the alarm NOSPACE?</source>
@@ -13056,10 +14031,6 @@ Not available: %2</source>
     <message>
         <source>A database has reached its quota, so the cluster only reads and deletes. Old revisions often take most of the space.</source>
         <translation>有数据库已达到配额，集群只能读取和删除。大部分空间往往被旧的修订版本占用。</translation>
-    </message>
-    <message>
-        <source>The files get smaller only by a defragmentation.</source>
-        <translation>只有碎片整理才能让文件变小。</translation>
     </message>
     <message>
         <source>Requests also go to %1, with the login of this tab if it has one.</source>
@@ -13109,6 +14080,18 @@ Not available: %2</source>
         <source>There is no member to defragment.</source>
         <translation>没有可做碎片整理的成员。</translation>
     </message>
+    <message>
+        <source>Everything since a revision</source>
+        <translation>某个修订版本起的全部</translation>
+    </message>
+    <message>
+        <source>&amp;Wait until it is physically removed</source>
+        <translation>等待物理删除完成(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Only defragmenting makes the files smaller.</source>
+        <translation>只有碎片整理才能缩小文件。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PlaygroundLauncher</name>
@@ -13119,40 +14102,6 @@ Not available: %2</source>
     <message>
         <source>playground</source>
         <translation>演练场</translation>
-    </message>
-    <message>
-        <source>Welcome to the playground.
-
-This is a real etcd on your computer. It is deleted when you close the tab.
-Change, delete and watch whatever you like.
-
-  /config     settings of a small tea shop, Kettle &amp; Fox, in many formats
-  /services   the shop&apos;s programs, one JSON document per instance
-  /live       changes every second
-  /sessions   keys with a lease, deleted when it expires
-  /metrics    a folder with 5,000 keys
-  /binary     values that are not text
-  /registry   an object as Kubernetes stores it
-  /odd        unusual keys (some others do not start with a slash)
-</source>
-        <translation>欢迎来到演练场。
-
-这是运行在本机上的真实 etcd，关闭标签页后即被删除。
-可以随意修改、删除和监听。
-
-  /config     小茶铺 Kettle &amp; Fox 的配置，格式多样
-  /services   茶铺的各个程序，每个实例一份 JSON 文档
-  /live       每秒都在变化
-  /sessions   带租约的键，租约到期即被删除
-  /metrics    含 5,000 个键的文件夹
-  /binary     非文本的值
-  /registry   按 Kubernetes 的方式存储的对象
-  /odd        不寻常的键（另有一些不以斜杠开头）
-</translation>
-    </message>
-    <message>
-        <source>The sample data could not be created.</source>
-        <translation>无法创建示例数据。</translation>
     </message>
     <message>
         <source>The playground&apos;s etcd has stopped.</source>
@@ -13174,12 +14123,12 @@ Change, delete and watch whatever you like.
         <translation>同时查找以下前缀</translation>
     </message>
     <message>
-        <source>Prefixes with blanks between them, then Enter</source>
-        <translation>前缀之间用空格分隔，按 Enter 确认</translation>
-    </message>
-    <message>
         <source>Not here?</source>
         <translation>没找到？</translation>
+    </message>
+    <message>
+        <source>Prefixes, separated by spaces</source>
+        <translation>前缀，以空格分隔</translation>
     </message>
 </context>
 <context>
@@ -13187,114 +14136,6 @@ Change, delete and watch whatever you like.
     <message>
         <source>Name</source>
         <translation>名称</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::ProfileDetails</name>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>及另外 %n 个</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>client certificate %1</source>
-        <comment>a file</comment>
-        <translation>客户端证书 %1</translation>
-    </message>
-    <message>
-        <source>authority %1</source>
-        <comment>a file</comment>
-        <translation>CA 证书 %1</translation>
-    </message>
-    <message>
-        <source>server name %1</source>
-        <translation>服务器名称 %1</translation>
-    </message>
-    <message>
-        <source>server certificate accepted by fingerprint</source>
-        <translation>已按指纹接受服务器证书</translation>
-    </message>
-    <message>
-        <source>None</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>HTTP, %1:%2</source>
-        <translation>HTTP，%1:%2</translation>
-    </message>
-    <message>
-        <source>SOCKS 5, %1:%2</source>
-        <translation>SOCKS 5，%1:%2</translation>
-    </message>
-    <message>
-        <source>API v2</source>
-        <translation>API v2</translation>
-    </message>
-    <message>
-        <source>API v3</source>
-        <translation>API v3</translation>
-    </message>
-    <message>
-        <source>gRPC</source>
-        <translation>gRPC</translation>
-    </message>
-    <message>
-        <source>JSON gateway</source>
-        <translation>JSON 网关</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>，</translation>
-    </message>
-    <message>
-        <source>Folder</source>
-        <translation>文件夹</translation>
-    </message>
-    <message>
-        <source>Endpoints</source>
-        <translation>端点</translation>
-    </message>
-    <message>
-        <source>Transport</source>
-        <translation>传输方式</translation>
-    </message>
-    <message>
-        <source>Prefixes</source>
-        <translation>前缀</translation>
-    </message>
-    <message>
-        <source>User</source>
-        <translation>用户</translation>
-    </message>
-    <message>
-        <source>TLS</source>
-        <translation>TLS</translation>
-    </message>
-    <message>
-        <source>Proxy</source>
-        <translation>代理</translation>
-    </message>
-    <message>
-        <source>Tunnel</source>
-        <translation>隧道</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>选项</translation>
-    </message>
-    <message>
-        <source>SRV records of %1</source>
-        <comment>a domain</comment>
-        <translation>%1 的 SRV 记录</translation>
-    </message>
-    <message>
-        <source>read-only</source>
-        <translation>只读</translation>
-    </message>
-    <message>
-        <source>opens at startup</source>
-        <translation>启动时打开</translation>
     </message>
 </context>
 <context>
@@ -13395,6 +14236,31 @@ Change, delete and watch whatever you like.
     <message>
         <source>, </source>
         <translation>，</translation>
+    </message>
+    <message>
+        <source>Opened by address</source>
+        <translation>按地址打开</translation>
+    </message>
+    <message>
+        <source>Recent files</source>
+        <translation>最近的文件</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Last known health</source>
+        <translation>最近已知的健康状况</translation>
+    </message>
+    <message>
+        <source>Seen</source>
+        <comment>when the health was last known</comment>
+        <translation>收到时间</translation>
+    </message>
+    <message>
+        <source>Unsaved work</source>
+        <translation>未保存的工作</translation>
     </message>
 </context>
 <context>
@@ -13608,20 +14474,12 @@ Change, delete and watch whatever you like.
         <translation>值太大，无法保留，因此不能撤销或暂存。</translation>
     </message>
     <message>
-        <source>With a lease: %1. They keep it.</source>
-        <translation>带租约的：%1。它们仍绑定原租约。</translation>
-    </message>
-    <message>
         <source>All keys are written in one step.</source>
         <translation>所有键一步写入。</translation>
     </message>
     <message>
         <source>Checking the new names…</source>
         <translation>正在检查新名称…</translation>
-    </message>
-    <message>
-        <source>&amp;Skip %1 whose new names already exist</source>
-        <translation>跳过新名称已存在的 %1(&amp;S)</translation>
     </message>
     <message numerus="yes">
         <source>Run in %n step(s). &amp;Other clients may see a partial result.</source>
@@ -13669,28 +14527,24 @@ Change, delete and watch whatever you like.
         <source>Keys with a lease keep it.</source>
         <translation>带租约的键仍绑定原租约。</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln key(s) with a lease will keep it.</source>
+        <translation>
+            <numerusform>%Ln 个带租约的键将保留租约。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Skip %Ln key(s) whose new name is taken</source>
+        <translation>
+            <numerusform>跳过 %Ln 个新名称已被占用的键(&amp;S)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplayBar</name>
     <message>
         <source>Speed</source>
         <translation>速度</translation>
-    </message>
-    <message>
-        <source>at once</source>
-        <translation>立即</translation>
-    </message>
-    <message>
-        <source>API</source>
-        <translation>API</translation>
-    </message>
-    <message>
-        <source>Stages each key as the events so far have left it. Nothing is written yet.</source>
-        <translation>按目前已回放事件的结果暂存每个键，暂不写入。</translation>
-    </message>
-    <message>
-        <source>Play from the Start</source>
-        <translation>从头回放</translation>
     </message>
     <message>
         <source>Stop Comparing</source>
@@ -13709,20 +14563,32 @@ Change, delete and watch whatever you like.
         <translation>未暂存任何内容。%1</translation>
     </message>
     <message>
-        <source>Staged: %1. Keys that are the same here, keys of locks and empty directories are left out.</source>
-        <translation>已暂存：%1。与此处相同的键、锁的键和空目录已排除。</translation>
-    </message>
-    <message>
-        <source>Left out, because a change is staged already: %1.</source>
-        <translation>%1已有暂存的变更，已排除。</translation>
-    </message>
-    <message>
         <source>The recording has gaps, so changes may be missing.</source>
         <translation>录制内容不连续，可能缺少部分变更。</translation>
     </message>
     <message>
         <source>Review</source>
         <translation>查看</translation>
+    </message>
+    <message>
+        <source>instant</source>
+        <translation>立即</translation>
+    </message>
+    <message>
+        <source>Stages the result of the events played so far. Nothing is written yet.</source>
+        <translation>暂存目前已播放事件的结果。此时不会写入任何内容。</translation>
+    </message>
+    <message>
+        <source>Play Again</source>
+        <translation>重新播放</translation>
+    </message>
+    <message>
+        <source>Staged %1. Unchanged keys, lock keys and empty directories were skipped.</source>
+        <translation>已暂存 %1。未变化的键、锁的键和空目录已跳过。</translation>
+    </message>
+    <message>
+        <source>Skipped %1 with a change already staged.</source>
+        <translation>已跳过 %1，因为已有暂存的更改。</translation>
     </message>
 </context>
 <context>
@@ -13758,14 +14624,6 @@ Change, delete and watch whatever you like.
         <source>− would be deleted</source>
         <translation>− 将被删除</translation>
     </message>
-    <message>
-        <source>~ changes</source>
-        <translation>~ 将被修改</translation>
-    </message>
-    <message>
-        <source>+ comes back</source>
-        <translation>+ 将被恢复</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln difference(s)</source>
         <translation>
@@ -13790,14 +14648,6 @@ Change, delete and watch whatever you like.
         <translation>当前</translation>
     </message>
     <message>
-        <source>~ loses its lease</source>
-        <translation>~ 将解除租约</translation>
-    </message>
-    <message>
-        <source>~ gets its former lease</source>
-        <translation>~ 将绑定原来的租约</translation>
-    </message>
-    <message>
         <source>%1 · %2</source>
         <comment>a lease, a value</comment>
         <translation>%1 · %2</translation>
@@ -13809,6 +14659,22 @@ Change, delete and watch whatever you like.
     <message>
         <source>no lease</source>
         <translation>无租约</translation>
+    </message>
+    <message>
+        <source>+ would be restored</source>
+        <translation>+ 将被恢复</translation>
+    </message>
+    <message>
+        <source>~ would change</source>
+        <translation>~ 将被变更</translation>
+    </message>
+    <message>
+        <source>~ would lose its lease</source>
+        <translation>~ 将失去租约</translation>
+    </message>
+    <message>
+        <source>~ would get its former lease</source>
+        <translation>~ 将恢复原租约</translation>
     </message>
 </context>
 <context>
@@ -13830,10 +14696,6 @@ Change, delete and watch whatever you like.
         <translation>恢复带来的变更</translation>
     </message>
     <message>
-        <source>Staged first: you see everything once more before it is written.</source>
-        <translation>先暂存：写入前你还能再检查一遍。</translation>
-    </message>
-    <message>
         <source>Comparing with now…</source>
         <translation>正在与当前比较…</translation>
     </message>
@@ -13842,24 +14704,12 @@ Change, delete and watch whatever you like.
         <translation>未比较</translation>
     </message>
     <message>
-        <source>Too much differs from now to compare it at once. Choose a later revision, or History at a smaller folder.</source>
-        <translation>与当前差异太多，无法一次比较。请选择较晚的修订版本，或在较小的文件夹上打开“历史”。</translation>
-    </message>
-    <message>
         <source>The keys could not be compared with now. %1</source>
         <translation>无法将这些键与当前比较。%1</translation>
     </message>
     <message>
         <source>Changed since: %1</source>
         <translation>此后有变化的：%1</translation>
-    </message>
-    <message>
-        <source>Restoring changes nothing</source>
-        <translation>恢复不会带来任何变更</translation>
-    </message>
-    <message>
-        <source>Restoring changes %1</source>
-        <translation>恢复将变更 %1</translation>
     </message>
     <message>
         <source>%1 · what restoring changes</source>
@@ -13888,16 +14738,34 @@ Change, delete and watch whatever you like.
         </translation>
     </message>
     <message>
-        <source>Staged: %1. Left out, because a change is staged already: %2.</source>
-        <translation>已暂存：%1。另有 %2已有暂存的变更，已排除。</translation>
-    </message>
-    <message>
         <source>%1 · restoring removes its lease</source>
         <translation>%1 · 恢复会解除其租约</translation>
     </message>
     <message>
-        <source>%1 · restoring puts it on lease %2</source>
-        <translation>%1 · 恢复会将其绑定到租约 %2</translation>
+        <source>Nothing is written until you apply it in Changes.</source>
+        <translation>在“变更”中应用之前不会写入任何内容。</translation>
+    </message>
+    <message>
+        <source>Too many keys have changed to compare them at once. Choose a later revision, or open the history of a smaller folder.</source>
+        <translation>变化的键太多，无法一次比较。请选择较晚的修订版本，或打开较小文件夹的历史。</translation>
+    </message>
+    <message>
+        <source>No key has changed since</source>
+        <translation>此后没有键发生变化</translation>
+    </message>
+    <message>
+        <source>%1 · restoring attaches it to lease %2</source>
+        <translation>%1 · 恢复会将其附加到租约 %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %1 of %Ln changed key(s)</source>
+        <translation>
+            <numerusform>恢复 %Ln 个已更改键中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Staged %1. Skipped %2 with another staged change.</source>
+        <translation>已暂存 %1。跳过了已有其他暂存更改的 %2。</translation>
     </message>
 </context>
 <context>
@@ -13960,16 +14828,16 @@ Change, delete and watch whatever you like.
         <translation>修订版本</translation>
     </message>
     <message>
-        <source>bars: only changes seen since connecting</source>
-        <translation>柱形：仅含连接以来看到的变更</translation>
-    </message>
-    <message>
         <source>r %1</source>
         <translation>r %1</translation>
     </message>
     <message>
         <source>now</source>
         <translation>当前</translation>
+    </message>
+    <message>
+        <source>Bars show the changes since you connected</source>
+        <translation>柱形表示连接以来的更改</translation>
     </message>
 </context>
 <context>
@@ -14009,20 +14877,8 @@ Change, delete and watch whatever you like.
         </translation>
     </message>
     <message>
-        <source>Its owner loses its place in a lock or an election. It is told only if it watches its session.</source>
-        <translation>租约所有者将失去在锁或选举中的位置，且只有监听了自己的会话才会得知。</translation>
-    </message>
-    <message>
         <source>Its owner is alive and may write the keys again. To take a server out of service, stop its program.</source>
         <translation>租约所有者仍在运行，可能会再次写入这些键。要让某个服务器下线，请停止其程序。</translation>
-    </message>
-    <message>
-        <source>Revoked the lease %1 with %2.</source>
-        <translation>已吊销租约 %1，并删除 %2。</translation>
-    </message>
-    <message>
-        <source>Nothing was deleted: the lease has got further keys. Please look at them first.</source>
-        <translation>未删除任何内容：该租约又绑定了新的键。请先查看。</translation>
     </message>
     <message>
         <source>The cluster did not answer, so the lease %1 may or may not be revoked. %2</source>
@@ -14031,6 +14887,22 @@ Change, delete and watch whatever you like.
     <message>
         <source>The lease %1 was not revoked. %2</source>
         <translation>租约 %1 未吊销。%2</translation>
+    </message>
+    <message>
+        <source>Its owner loses its place in a lock or an election. It notices that only if it watches its lease.</source>
+        <translation>其所有者将失去在锁或选举中的位置。只有监视自身租约的客户端才会察觉。</translation>
+    </message>
+    <message>
+        <source>Revoked the lease %1 and deleted %2.</source>
+        <translation>已吊销租约 %1，并删除了 %2。</translation>
+    </message>
+    <message>
+        <source>Not revoked, as you chose.</source>
+        <translation>已按你的选择，未吊销。</translation>
+    </message>
+    <message>
+        <source>Nothing was deleted: the lease has more keys now. Look at them first.</source>
+        <translation>未删除任何内容：该租约现在有了更多的键。请先查看。</translation>
     </message>
 </context>
 <context>
@@ -14142,16 +15014,16 @@ Change, delete and watch whatever you like.
         <translation>“%1”失败。%2</translation>
     </message>
     <message>
-        <source>The members gave back %1.</source>
-        <translation>各成员共释放了 %1。</translation>
-    </message>
-    <message>
-        <source>Only a defragmentation makes the files smaller.</source>
-        <translation>只有碎片整理才能让文件变小。</translation>
-    </message>
-    <message>
         <source>No member was defragmented.</source>
         <translation>未对任何成员做碎片整理。</translation>
+    </message>
+    <message>
+        <source>The members freed %1.</source>
+        <translation>成员共释放了 %1。</translation>
+    </message>
+    <message>
+        <source>Only defragmenting makes the files smaller.</source>
+        <translation>只有碎片整理才能缩小文件。</translation>
     </message>
 </context>
 <context>
@@ -14173,10 +15045,6 @@ Change, delete and watch whatever you like.
         <translation>可能删除：%1。无法统计数量。%2</translation>
     </message>
     <message>
-        <source>It may delete %1: now %2.</source>
-        <translation>可能删除：%1（目前有 %2）。</translation>
-    </message>
-    <message>
         <source>Up to 64 MiB of former values are kept for Undo.</source>
         <translation>最多保留 64 MiB 的旧值用于撤销。</translation>
     </message>
@@ -14188,20 +15056,16 @@ Change, delete and watch whatever you like.
         <source>Counting the keys…</source>
         <translation>正在统计键…</translation>
     </message>
+    <message>
+        <source>It may delete %1. At present that is %2.</source>
+        <translation>它可能删除%1。目前涉及 %2。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SaveSheet</name>
     <message>
         <source>Comparing…</source>
         <translation>正在比较…</translation>
-    </message>
-    <message>
-        <source>Back to the Editor</source>
-        <translation>返回编辑器</translation>
-    </message>
-    <message>
-        <source>Save Anyway to %1</source>
-        <translation>仍然保存到 %1</translation>
     </message>
     <message>
         <source>Save to %1</source>
@@ -14224,12 +15088,20 @@ Change, delete and watch whatever you like.
         <translation>你的编辑</translation>
     </message>
     <message>
-        <source>%1, counted in the stored value. Saving it takes a second click.</source>
-        <translation>%1（按存储的值计算）。需再点击一次才会保存。</translation>
-    </message>
-    <message>
         <source>The difference is still being calculated.</source>
         <translation>仍在计算差异。</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>Save Anyway</source>
+        <translation>仍然保存</translation>
+    </message>
+    <message>
+        <source>%1, counted in the stored value. Click twice to save it anyway.</source>
+        <translation>%1（按存储的值计数）。点击两次可仍然保存。</translation>
     </message>
 </context>
 <context>
@@ -14357,6 +15229,21 @@ Change, delete and watch whatever you like.
     <message>
         <source>Stop</source>
         <translation>停止</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SecretButton</name>
+    <message>
+        <source>The data of a Kubernetes Secret is hidden again when you select something else.</source>
+        <translation>选择其他内容后，Kubernetes Secret 的数据会再次隐藏。</translation>
+    </message>
+    <message>
+        <source>Hide Values</source>
+        <translation>隐藏值</translation>
+    </message>
+    <message>
+        <source>Show Values</source>
+        <translation>显示值</translation>
     </message>
 </context>
 <context>
@@ -14555,10 +15442,6 @@ Change, delete and watch whatever you like.
         <translation>此端点的数据已经不同，例如集群从备份恢复过。已重新加载键。保存未保存的编辑之前，请先比较。</translation>
     </message>
     <message>
-        <source>A snapshot is no connection.</source>
-        <translation>快照不是连接。</translation>
-    </message>
-    <message>
         <source>This connection is already saved.</source>
         <translation>此连接已保存。</translation>
     </message>
@@ -14609,6 +15492,14 @@ Change, delete and watch whatever you like.
     <message>
         <source>A leap of this size can come from a backup that was restored with --bump-revision.</source>
         <translation>如此大的跳跃可能来自使用 --bump-revision 恢复的备份。</translation>
+    </message>
+    <message>
+        <source>A snapshot cannot be saved as a connection.</source>
+        <translation>快照不能保存为连接。</translation>
+    </message>
+    <message>
+        <source>The playground ends with its tab.</source>
+        <translation>演练场会随标签页一起结束。</translation>
     </message>
 </context>
 <context>
@@ -14736,21 +15627,8 @@ Change, delete and watch whatever you like.
         <translation>代理(&amp;P)：</translation>
     </message>
     <message>
-        <source>Each connection can also refuse this. Tabs that are open keep their former setting.</source>
-        <translation>每个连接也可以单独关闭此项。已打开的标签页沿用原设置。</translation>
-    </message>
-    <message>
         <source>On disk</source>
         <translation>磁盘数据</translation>
-    </message>
-    <message>
-        <source>%1 in %2. Close a tab before you delete its work.</source>
-        <comment>a size, a folder</comment>
-        <translation>%1，位于 %2。要删除某个标签页的数据，请先关闭它。</translation>
-    </message>
-    <message>
-        <source>At most favourites and recent keys are on disk.</source>
-        <translation>磁盘上最多只有收藏和最近打开的键。</translation>
     </message>
     <message>
         <source>Language, size and font change when you next start Etcdscope.</source>
@@ -14792,6 +15670,19 @@ Change, delete and watch whatever you like.
         <source>Delete</source>
         <translation>删除</translation>
     </message>
+    <message>
+        <source>You can also turn this off for a single connection. A change does not affect open tabs.</source>
+        <translation>也可以只为单个连接关闭此项。更改不影响已打开的标签页。</translation>
+    </message>
+    <message>
+        <source>Uses %1 in %2. The work of open tabs cannot be deleted.</source>
+        <comment>a size, a folder</comment>
+        <translation>在 %2 中占用 %1。无法删除已打开标签页的工作。</translation>
+    </message>
+    <message>
+        <source>No unsaved work and no lists of keys are on disk.</source>
+        <translation>磁盘上没有未保存的工作，也没有键列表。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SettleSheet</name>
@@ -14806,10 +15697,6 @@ Change, delete and watch whatever you like.
     <message>
         <source>Take Theirs</source>
         <translation>采用对方的</translation>
-    </message>
-    <message>
-        <source>%1: %2 Your choice is staged, not written.</source>
-        <translation>%1：%2你的选择只会暂存，不会写入。</translation>
     </message>
     <message>
         <source>Delete Theirs</source>
@@ -14830,6 +15717,14 @@ Change, delete and watch whatever you like.
     <message>
         <source>theirs</source>
         <translation>对方的</translation>
+    </message>
+    <message>
+        <source>Settle the conflict in %1</source>
+        <translation>解决 %1 的冲突</translation>
+    </message>
+    <message>
+        <source>%1 Your choice is staged, not written.</source>
+        <translation>%1你的选择会被暂存，而不会写入。</translation>
     </message>
 </context>
 <context>
@@ -14870,46 +15765,10 @@ Change, delete and watch whatever you like.
     </message>
 </context>
 <context>
-    <name>etcdscope::SnapshotOpener</name>
+    <name>etcdscope::SlotNames</name>
     <message>
-        <source>The file %1 does not exist.</source>
-        <translation>文件 %1 不存在。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: %2.</source>
-        <translation>无法读取 %1：%2。</translation>
-    </message>
-    <message>
-        <source>%1 is not a file. In the data folder of a member, choose member/snap/db.</source>
-        <translation>%1 不是文件。请在成员的数据文件夹中选择 member/snap/db。</translation>
-    </message>
-    <message>
-        <source>A running etcd has locked %1. Stop that member, or save a snapshot of it and open that.</source>
-        <translation>%1 已被运行中的 etcd 锁定。请停止该成员，或保存它的快照再打开。</translation>
-    </message>
-    <message>
-        <source>%1 is not a snapshot of etcd 3. If it is compressed, unpack it first.</source>
-        <translation>%1 不是 etcd 3 的快照。如果是压缩包，请先解压。</translation>
-    </message>
-    <message>
-        <source>%1 is a bbolt database, but not one of etcd.</source>
-        <translation>%1 是 bbolt 数据库，但不是 etcd 的。</translation>
-    </message>
-    <message>
-        <source>%1 is incomplete: the end of the file is missing.</source>
-        <translation>%1 不完整：文件末尾缺失。</translation>
-    </message>
-    <message>
-        <source>%1 changed while it was read. Open it again when it is complete.</source>
-        <translation>%1 在读取期间发生了变化。请等文件写完再打开。</translation>
-    </message>
-    <message>
-        <source>%1 is damaged and cannot be opened.</source>
-        <translation>%1 已损坏，无法打开。</translation>
-    </message>
-    <message>
-        <source>Open Snapshot</source>
-        <translation>打开快照</translation>
+        <source>Slot %1</source>
+        <translation>槽位 %1</translation>
     </message>
 </context>
 <context>
@@ -14929,10 +15788,6 @@ Change, delete and watch whatever you like.
     <message>
         <source>Copy the Commands</source>
         <translation>复制命令</translation>
-    </message>
-    <message>
-        <source>%1 was neither made nor changed.</source>
-        <translation>未创建或改动 %1。</translation>
     </message>
     <message>
         <source>A snapshot is being saved</source>
@@ -14955,18 +15810,6 @@ Change, delete and watch whatever you like.
         <translation>%1 / %2，%3/s</translation>
     </message>
     <message>
-        <source>The checksum fits. Waiting for the disk…</source>
-        <translation>校验和匹配。正在等待磁盘写入…</translation>
-    </message>
-    <message>
-        <source>%1 has %2, which came at %3/s. Its SHA-256 checksum fits. The file holds every v3 key and the hashes of all passwords, so only you may read it.
-
-To restore it, stop all members. Run the command for each member on its host, and start it with the new data directory.</source>
-        <translation>%1 大小为 %2，传输速度 %3/s，SHA-256 校验和匹配。文件包含所有 v3 键和所有密码的哈希，因此只有你可以读取。
-
-恢复时，请先停止所有成员，在每个成员的主机上运行对应的命令，再用新的数据目录启动。</translation>
-    </message>
-    <message>
         <source>You cancelled it.</source>
         <translation>你已取消。</translation>
     </message>
@@ -14975,16 +15818,32 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>传输到 %1 时中断，共 %2。%3</translation>
     </message>
     <message>
-        <source>It arrived damaged: its SHA-256 checksum is missing or does not fit.</source>
+        <source>The file cannot be written: %1</source>
+        <translation>无法写入文件：%1</translation>
+    </message>
+    <message>
+        <source>Nothing was written to %1.</source>
+        <translation>未向 %1 写入任何内容。</translation>
+    </message>
+    <message>
+        <source>The checksum matches. Waiting for the disk…</source>
+        <translation>校验和匹配。正在等待磁盘…</translation>
+    </message>
+    <message>
+        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.
+
+To restore it, stop all members. Run the command for each member on its host, and start it with the new data directory.</source>
+        <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和匹配。该文件包含所有 v3 键和所有密码的哈希，因此只有您可以读取。
+
+要恢复快照，请先停止所有成员。在每个成员的主机上运行对应的命令，再用新的数据目录启动它。</translation>
+    </message>
+    <message>
+        <source>It arrived damaged: its SHA-256 checksum is missing or does not match.</source>
         <translation>收到的快照已损坏：SHA-256 校验和缺失或不匹配。</translation>
     </message>
     <message>
-        <source>The disk is full, or takes no file this large. The snapshot needs %1.</source>
-        <translation>磁盘已满，或不支持这么大的文件。快照需要 %1。</translation>
-    </message>
-    <message>
-        <source>The file cannot be written: %1</source>
-        <translation>无法写入文件：%1</translation>
+        <source>The disk is full, or does not allow a file this large. The snapshot needs %1.</source>
+        <translation>磁盘已满，或不允许这么大的文件。快照需要 %1。</translation>
     </message>
 </context>
 <context>
@@ -15086,14 +15945,6 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>正在校验 SHA-256…</translation>
     </message>
     <message>
-        <source>The SHA-256 fits.</source>
-        <translation>SHA-256 匹配。</translation>
-    </message>
-    <message>
-        <source>The SHA-256 does not fit. The file is damaged.</source>
-        <translation>SHA-256 不匹配，文件已损坏。</translation>
-    </message>
-    <message>
         <source>The SHA-256 could not be checked.</source>
         <translation>无法校验 SHA-256。</translation>
     </message>
@@ -15120,6 +15971,14 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>A learner in this list may have been a voter. etcd 3.5 before 3.5.20 does not record a promotion in its database, and the file does not tell which 3.5 wrote it.</source>
         <translation>此列表中的 Learner 可能已是投票成员。3.5.20 之前的 etcd 3.5 不会在数据库中记录提升，而文件也未说明它由哪个 3.5 版本写入。</translation>
+    </message>
+    <message>
+        <source>The SHA-256 matches.</source>
+        <translation>SHA-256 匹配。</translation>
+    </message>
+    <message>
+        <source>The SHA-256 does not match. The file is damaged.</source>
+        <translation>SHA-256 不匹配。文件已损坏。</translation>
     </message>
 </context>
 <context>
@@ -15197,10 +16056,6 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>只统计本标签页显示的键。</translation>
     </message>
     <message>
-        <source>The database file has %1. It also holds older revisions, free pages and etcd&apos;s own bookkeeping.</source>
-        <translation>数据库文件大小为 %1，其中还包含旧的修订版本、空闲页和 etcd 自身的元数据。</translation>
-    </message>
-    <message>
         <source>Writes count from the creation of each key.</source>
         <translation>写入次数从各键创建时算起。</translation>
     </message>
@@ -15215,6 +16070,10 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>%1 %</source>
         <translation>%1%</translation>
+    </message>
+    <message>
+        <source>The database file takes %1. It also holds older revisions, free pages and etcd&apos;s own bookkeeping.</source>
+        <translation>数据库文件占用 %1。其中还包含旧的修订版本、空闲页和 etcd 自身的管理数据。</translation>
     </message>
 </context>
 <context>
@@ -15254,10 +16113,6 @@ To restore it, stop all members. Run the command for each member on its host, an
         <source>Nothing is staged</source>
         <translation>没有暂存的变更</translation>
     </message>
-    <message>
-        <source>Stage edits, new keys, deletions and renamings in Keys. Then review and apply them here.</source>
-        <translation>先在“键”中暂存编辑、新建、删除和重命名，再到这里检查并应用。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln change(s) left out. A row and its indexes only change together.</source>
         <translation>
@@ -15271,10 +16126,6 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>lease ended</source>
         <translation>租约已结束</translation>
-    </message>
-    <message>
-        <source>may be written</source>
-        <translation>可能已写入</translation>
     </message>
     <message>
         <source>no permission</source>
@@ -15340,37 +16191,41 @@ To restore it, stop all members. Run the command for each member on its host, an
         <source>Enter a time such as “90 s” or “2 h”.</source>
         <translation>请输入时长，如“90 s”或“2 h”。</translation>
     </message>
+    <message>
+        <source>Here you review staged edits, new keys, deletions and renamings, and apply them together.</source>
+        <translation>在这里检查暂存的编辑、新键、删除和重命名，并一起应用。</translation>
+    </message>
+    <message>
+        <source>outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::StartList</name>
+    <message>
+        <source>Stays here while work is waiting</source>
+        <translation>有未保存的工作时会保留在此</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>正在检查…</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <comment>why</comment>
+        <translation>未检查：%1</translation>
+    </message>
+    <message>
+        <source>This work is open in a tab or in another window. Discard it there.</source>
+        <translation>此工作已在某个标签页或另一个窗口中打开。请在那里放弃。</translation>
+    </message>
+    <message>
+        <source>The work could not be discarded: %1</source>
+        <translation>无法放弃该工作：%1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::StartPage</name>
-    <message>
-        <source>&amp;Open</source>
-        <translation>打开(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Try the &amp;Playground</source>
-        <translation>试用演练场(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Cancel</source>
-        <translation>取消(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Endpoint</source>
-        <translation>端点</translation>
-    </message>
-    <message>
-        <source>Client address of an etcd member. Separate several with commas.</source>
-        <translation>etcd 成员的客户端地址。多个地址用逗号分隔。</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>打开</translation>
-    </message>
-    <message>
-        <source>Try the Playground</source>
-        <translation>试用演练场</translation>
-    </message>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
@@ -15384,56 +16239,52 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>正在启动演练场</translation>
     </message>
     <message>
-        <source>Browse, watch and edit the keys of an etcd cluster.</source>
-        <translation>浏览、监听和编辑 etcd 集群中的键。</translation>
-    </message>
-    <message>
-        <source>Open a cluster</source>
-        <translation>打开集群</translation>
-    </message>
-    <message>
-        <source>Starts a local etcd with sample data. Closing its tab deletes it.</source>
-        <translation>启动带示例数据的本地 etcd，关闭其标签页即删除。</translation>
-    </message>
-    <message>
-        <source>Try it out</source>
-        <translation>上手试用</translation>
-    </message>
-    <message>
-        <source>Open Snapshot…</source>
-        <translation>打开快照…</translation>
-    </message>
-    <message>
-        <source>Reading the snapshot</source>
-        <translation>正在读取快照</translation>
-    </message>
-    <message>
-        <source>Stops reading the snapshot</source>
-        <translation>停止读取快照</translation>
-    </message>
-    <message>
-        <source>Look into a backup</source>
-        <translation>查看备份</translation>
-    </message>
-    <message>
-        <source>Recent:</source>
-        <translation>最近：</translation>
-    </message>
-    <message>
         <source>Reading %1…</source>
         <translation>正在读取 %1…</translation>
     </message>
     <message>
-        <source>Shows the keys of a snapshot file. It needs no server.</source>
-        <translation>显示快照文件中的键，无需服务器。</translation>
+        <source>See what is in your etcd, and change it safely.</source>
+        <translation>查看 etcd 中的内容，并安全地修改。</translation>
     </message>
     <message>
-        <source>Host, host:port or URL. Separate several members with commas.</source>
-        <translation>主机、host:port 或 URL。多个成员用逗号分隔。</translation>
+        <source>Open a File</source>
+        <translation>打开文件</translation>
     </message>
     <message>
-        <source>This address is not valid: %1</source>
-        <translation>此地址无效：%1</translation>
+        <source>Choose File…</source>
+        <translation>选择文件…</translation>
+    </message>
+    <message>
+        <source>Choose Folder…</source>
+        <translation>选择文件夹…</translation>
+    </message>
+    <message>
+        <source>The data directory of a stopped member</source>
+        <translation>已停止成员的数据目录</translation>
+    </message>
+    <message>
+        <source>Reading the file</source>
+        <translation>正在读取文件</translation>
+    </message>
+    <message>
+        <source>Stops reading the file</source>
+        <translation>停止读取文件</translation>
+    </message>
+    <message>
+        <source>Playground</source>
+        <translation>演练场</translation>
+    </message>
+    <message>
+        <source>An etcd on this computer, with sample data. It is deleted when you close its tab.</source>
+        <translation>在本机运行的 etcd，带有示例数据。关闭其标签页时即被删除。</translation>
+    </message>
+    <message>
+        <source>Start Playground</source>
+        <translation>启动演练场</translation>
+    </message>
+    <message>
+        <source>A snapshot, a data directory, an export or a recording. You can also drop it on this window.</source>
+        <translation>快照、数据目录、导出文件或录制文件。也可以拖放到此窗口。</translation>
     </message>
 </context>
 <context>
@@ -15480,12 +16331,20 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>正在比较：%1</translation>
     </message>
     <message>
-        <source>Nothing was staged. No key is deleted, and none can be copied this way.</source>
-        <translation>未暂存任何内容。不会删除键，也没有能这样复制的键。</translation>
+        <source>Nothing was staged. These keys cannot be copied in this direction, and a copy never deletes keys.</source>
+        <translation>未暂存任何内容。这些键无法按此方向复制，且复制从不删除键。</translation>
     </message>
-    <message>
-        <source>Staged: %1. Left out, because a change is staged already: %2.</source>
-        <translation>已暂存：%1。另有 %2已有暂存的变更，已排除。</translation>
+    <message numerus="yes">
+        <source>Staged %Ln key(s).</source>
+        <translation>
+            <numerusform>已暂存 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <translation>
+            <numerusform>已排除 %Ln 个已有暂存变更的键。请先应用或丢弃暂存的内容。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15573,22 +16432,6 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>请在树中重命名或删除文件夹。</translation>
     </message>
     <message>
-        <source>Go to the cell of a field first. Keys are renamed in the tree.</source>
-        <translation>请先移到某个字段的单元格。键要在树中重命名。</translation>
-    </message>
-    <message>
-        <source>This cannot be edited in one line. Open the key instead.</source>
-        <translation>此内容无法在单行中编辑。请打开该键。</translation>
-    </message>
-    <message>
-        <source>No staging can be undone. Applied changes are undone in Changes.</source>
-        <translation>没有可撤销的暂存。已应用的变更请在“变更”中撤销。</translation>
-    </message>
-    <message>
-        <source>No staging was undone.</source>
-        <translation>没有撤销过暂存。</translation>
-    </message>
-    <message>
         <source>A slot has no subfolders.</source>
         <translation>槽位没有子文件夹。</translation>
     </message>
@@ -15647,6 +16490,22 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>Nothing was staged. The index in slot %1 has “%2” for another row.</source>
         <translation>未暂存任何内容。槽位 %1 的索引中，“%2”已指向另一行。</translation>
+    </message>
+    <message>
+        <source>Select a cell of a value first. To rename a key, use the tree.</source>
+        <translation>请先选择值的单元格。要重命名键，请使用树。</translation>
+    </message>
+    <message>
+        <source>This cell cannot be edited here. Open the key instead.</source>
+        <translation>无法在此编辑该单元格。请打开该键。</translation>
+    </message>
+    <message>
+        <source>Nothing to undo here. To undo an applied change, go to Changes.</source>
+        <translation>此处没有可撤销的操作。要撤销已应用的变更，请转到“变更”。</translation>
+    </message>
+    <message>
+        <source>Nothing to redo.</source>
+        <translation>没有可重做的操作。</translation>
     </message>
 </context>
 <context>
@@ -15770,10 +16629,6 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>已读取 %1。</translation>
     </message>
     <message>
-        <source>The rows may be old or missing. %1</source>
-        <translation>行可能已过时或有缺失。%1</translation>
-    </message>
-    <message>
         <source>Try Again</source>
         <translation>重试</translation>
     </message>
@@ -15826,12 +16681,16 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>槽位 %1 可能是索引。编辑不会更新它。</translation>
     </message>
     <message>
-        <source>Follow to the Row</source>
-        <translation>转到对应的行</translation>
-    </message>
-    <message>
         <source>Select a row to see its value.</source>
         <translation>选择一行以查看其值。</translation>
+    </message>
+    <message>
+        <source>Some rows may be outdated or missing. %1</source>
+        <translation>部分行可能已过时或缺失。%1</translation>
+    </message>
+    <message>
+        <source>Go to the Row</source>
+        <translation>转到该行</translation>
     </message>
 </context>
 <context>
@@ -16173,12 +17032,12 @@ The certificate claims, without proof: %3</source>
         <translation>1 d</translation>
     </message>
     <message>
-        <source>none; or 90 s, 10 min, at 14:30</source>
-        <translation>无；或 90 s、10 min、14:30</translation>
-    </message>
-    <message>
         <source>“%1” is not a valid TTL. Enter a number with a unit, for example 90 s, 10 min or 7 d, or a future time such as 14:30.</source>
         <translation>“%1”不是有效的 TTL。请输入带单位的数字，如 90 s、10 min 或 7 d，或将来的时间，如 14:30。</translation>
+    </message>
+    <message>
+        <source>none, or e.g. 90 s, 10 min, 14:30</source>
+        <translation>无，或例如 90 s、10 min、14:30</translation>
     </message>
 </context>
 <context>
@@ -16198,10 +17057,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Does not expire</source>
         <translation>永不过期</translation>
-    </message>
-    <message>
-        <source>Not staged: leave out its deletion in Changes first</source>
-        <translation>未暂存：请先在“变更”中排除对它的删除</translation>
     </message>
     <message>
         <source>Staged</source>
@@ -16230,10 +17085,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Nothing was written because it expired or was deleted.</source>
         <translation>它已过期或被删除，未写入任何内容。</translation>
-    </message>
-    <message>
-        <source>Nothing was written. %1</source>
-        <translation>未写入任何内容。%1</translation>
     </message>
     <message>
         <source>The cluster did not answer, so the TTL may or may not have changed. Reloading…</source>
@@ -16266,6 +17117,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Refreshing stopped, so it will expire. %1</source>
         <translation>刷新已停止，它将会过期。%1</translation>
+    </message>
+    <message>
+        <source>Not staged: its deletion is staged already</source>
+        <translation>未暂存：已暂存对它的删除</translation>
     </message>
 </context>
 <context>
@@ -16505,10 +17360,6 @@ The certificate claims, without proof: %3</source>
         <translation>模板已替换你输入的内容。</translation>
     </message>
     <message>
-        <source>Bring It Back</source>
-        <translation>找回</translation>
-    </message>
-    <message>
         <source>Waiting for the cluster…</source>
         <translation>正在等待集群…</translation>
     </message>
@@ -16552,6 +17403,10 @@ The certificate claims, without proof: %3</source>
         <source>A comparison failed at %1. Nothing was written.</source>
         <translation>在%1 有比较不成立。未写入任何内容。</translation>
     </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TransferPage</name>
@@ -16579,10 +17434,6 @@ The certificate claims, without proof: %3</source>
         <translation>有复制尚未完成，请查看“传输”。</translation>
     </message>
     <message>
-        <source>Open the cluster that shall get the keys in another tab first.</source>
-        <translation>请先在另一个标签页中打开要接收这些键的集群。</translation>
-    </message>
-    <message>
         <source>Copy to</source>
         <translation>复制到</translation>
     </message>
@@ -16593,6 +17444,93 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Transfer</source>
         <translation>传输</translation>
+    </message>
+    <message>
+        <source>First open the destination cluster in another tab.</source>
+        <translation>请先在另一个标签页中打开目标集群。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TroubleMenu</name>
+    <message>
+        <source>Cause Trouble</source>
+        <translation>制造故障</translation>
+    </message>
+    <message>
+        <source>Stop the &amp;Leader</source>
+        <translation>停止 Leader(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Start Stopped Members</source>
+        <translation>启动已停止的成员(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Fill the &amp;Quota</source>
+        <translation>写满配额(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>Breaks the playground, so that you can practise the recovery</source>
+        <translation>让演练场出故障，以便练习恢复</translation>
+    </message>
+    <message>
+        <source>No member was stopped: none says that it leads.</source>
+        <translation>未停止任何成员：没有成员报告自己是 Leader。</translation>
+    </message>
+    <message>
+        <source>%1 has ended by itself.</source>
+        <translation>%1 已自行退出。</translation>
+    </message>
+    <message>
+        <source>You have stopped the leader, %1.</source>
+        <translation>你已停止 Leader %1。</translation>
+    </message>
+    <message>
+        <source>These members are stopped: %1.</source>
+        <translation>以下成员已停止：%1。</translation>
+    </message>
+    <message>
+        <source>Start Again</source>
+        <translation>重新启动</translation>
+    </message>
+    <message>
+        <source>Filling the database…</source>
+        <translation>正在写满数据库…</translation>
+    </message>
+    <message>
+        <source>Old versions of %1 have filled the quota.</source>
+        <translation>%1 的旧版本已写满配额。</translation>
+    </message>
+    <message>
+        <source>Show What Helps</source>
+        <translation>查看解决办法</translation>
+    </message>
+    <message>
+        <source>The quota was not reached. Try again.</source>
+        <translation>未达到配额。请重试。</translation>
+    </message>
+    <message>
+        <source>The quota could not be filled. %1</source>
+        <translation>无法写满配额。%1</translation>
+    </message>
+    <message>
+        <source>The playground&apos;s etcd has stopped.</source>
+        <translation>演练场的 etcd 已停止。</translation>
+    </message>
+    <message>
+        <source>Start the stopped members first.</source>
+        <translation>请先启动已停止的成员。</translation>
+    </message>
+    <message>
+        <source>Looking for the leader…</source>
+        <translation>正在查找 Leader…</translation>
+    </message>
+    <message>
+        <source>All members are running.</source>
+        <translation>所有成员都在运行。</translation>
+    </message>
+    <message>
+        <source>The quota is full already.</source>
+        <translation>配额已经写满。</translation>
     </message>
 </context>
 <context>
@@ -16678,10 +17616,6 @@ The certificate claims, without proof: %3</source>
         <translation>Pod 或服务</translation>
     </message>
     <message>
-        <source>Your user may not list these. Type the name.</source>
-        <translation>当前用户无权列出这些资源，请直接输入名称。</translation>
-    </message>
-    <message>
         <source>There are no proposals. %1</source>
         <comment>why</comment>
         <translation>没有可选项。%1</translation>
@@ -16733,6 +17667,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>For example %1</source>
         <translation>例如 %1</translation>
+    </message>
+    <message>
+        <source>You are not allowed to list these. Type the name.</source>
+        <translation>您无权列出这些项。请输入名称。</translation>
     </message>
 </context>
 <context>
@@ -16982,24 +17920,28 @@ The certificate claims, without proof: %3</source>
         <translation>应用时也会写入之前暂存的变更。</translation>
     </message>
     <message>
-        <source>Left out, because a change is staged already: %1. Apply that change or leave it out first.</source>
-        <translation>%1已有暂存的变更，已排除。请先应用或排除原有变更。</translation>
-    </message>
-    <message>
-        <source>Left out, because the former value is not known: %1.</source>
-        <translation>因旧值未知而排除：%1。</translation>
-    </message>
-    <message>
-        <source>Keys of locks are not brought back: nobody would release them.</source>
-        <translation>锁的键不会恢复，否则将无人释放。</translation>
-    </message>
-    <message>
         <source>The keys are being read, to find out what was written.</source>
         <translation>正在读取这些键，以确定写入了哪些内容。</translation>
     </message>
     <message>
         <source>The lease that this change gave its keys is not known. Keys that exist keep the lease they have.</source>
         <translation>这次修改为键设置的租约未知。现有的键保留其当前租约。</translation>
+    </message>
+    <message>
+        <source>Keys of locks are not created again, because nobody would release them.</source>
+        <translation>锁的键不会重新创建，因为没有人会释放它们。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <translation>
+            <numerusform>已排除 %Ln 个已有暂存变更的键。请先应用或丢弃暂存的内容。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) whose former value is not known.</source>
+        <translation>
+            <numerusform>已排除 %Ln 个原值未知的键。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -17061,6 +18003,14 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>loading %1 %</source>
         <translation>正在加载 %1%</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>图片</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>证书</translation>
     </message>
 </context>
 <context>
@@ -17270,32 +18220,12 @@ The certificate claims, without proof: %3</source>
         <translation>监听范围(&amp;W)</translation>
     </message>
     <message>
-        <source>Every key that starts with it</source>
-        <translation>以此开头的所有键</translation>
-    </message>
-    <message>
-        <source>This key alone</source>
-        <translation>仅此键</translation>
-    </message>
-    <message>
         <source>A range from this key</source>
         <translation>从此键开始的范围</translation>
     </message>
     <message>
-        <source>&amp;Up to before</source>
-        <translation>终点，不含(&amp;U)</translation>
-    </message>
-    <message>
         <source>empty = no end</source>
         <translation>留空 = 无终点</translation>
-    </message>
-    <message>
-        <source>&amp;API</source>
-        <translation>&amp;API</translation>
-    </message>
-    <message>
-        <source>F&amp;rom</source>
-        <translation>起点(&amp;R)</translation>
     </message>
     <message>
         <source>now</source>
@@ -17320,14 +18250,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>&amp;Time-out</source>
         <translation>超时(&amp;T)</translation>
-    </message>
-    <message>
-        <source>none; or 30 s, 5 min</source>
-        <translation>无；或 30 s、5 min</translation>
-    </message>
-    <message>
-        <source>&amp;Once: end after the first change</source>
-        <translation>仅一次：收到第一个变更后结束(&amp;O)</translation>
     </message>
     <message>
         <source>&amp;Notify me on the desktop</source>
@@ -17358,18 +18280,6 @@ The certificate claims, without proof: %3</source>
         <translation>尚不知道历史能追溯到多早。</translation>
     </message>
     <message>
-        <source>From: a revision from %1 to %2, which is the next one.</source>
-        <translation>起点：%1 到 %2（即下一个）之间的修订版本。</translation>
-    </message>
-    <message>
-        <source>From: an index from %1 to %2, which is the next one. The v2 API keeps its last 1,000 events.</source>
-        <translation>起点：%1 到 %2（即下一个）之间的索引。v2 API 保留最近 1,000 个事件。</translation>
-    </message>
-    <message>
-        <source>Enter a number from 1 on. Leave From empty to watch from now.</source>
-        <translation>请输入不小于 1 的数字。“起点”留空则从现在开始监听。</translation>
-    </message>
-    <message>
         <source>The cluster no longer has the changes before %1.</source>
         <translation>集群已不再保留 %1 之前的变更。</translation>
     </message>
@@ -17382,12 +18292,48 @@ The certificate claims, without proof: %3</source>
         <translation>%1 尚未到达，在此之前监听不会有任何事件。</translation>
     </message>
     <message>
-        <source>The server has to read all %1 revisions since then. That can hold up other clients&apos; writes for seconds. History of a key does not.</source>
-        <translation>服务器必须读取此后的全部 %1 个修订版本，这可能使其他客户端的写入停顿数秒。查看键的“历史”则不会。</translation>
-    </message>
-    <message>
         <source>You may read only some of these keys. Each readable range gets its own watch.</source>
         <translation>您只能读取其中一部分键。每个可读范围各有一个监听。</translation>
+    </message>
+    <message>
+        <source>All keys with this prefix</source>
+        <translation>具有此前缀的所有键</translation>
+    </message>
+    <message>
+        <source>Only this key</source>
+        <translation>仅此键</translation>
+    </message>
+    <message>
+        <source>En&amp;d (excluded)</source>
+        <translation>终点，不含(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Sta&amp;rt at</source>
+        <translation>起点(&amp;R)</translation>
+    </message>
+    <message>
+        <source>none, or such as 30 s</source>
+        <translation>无，或如 30 s</translation>
+    </message>
+    <message>
+        <source>St&amp;op after the first change</source>
+        <translation>收到第一个变更后结束(&amp;O)</translation>
+    </message>
+    <message>
+        <source>A watch can start at any revision from %1 to %2.</source>
+        <translation>监听可从 %1 到 %2 之间的任一修订版本开始。</translation>
+    </message>
+    <message>
+        <source>A watch can start at any index from %1 to %2. The v2 API keeps its last 1,000 events.</source>
+        <translation>监听可从 %1 到 %2 之间的任一索引开始。v2 API 只保留最近 1,000 个事件。</translation>
+    </message>
+    <message>
+        <source>Start at 1 or later, or leave the field empty to start now.</source>
+        <translation>起点须不小于 1；留空则从现在开始。</translation>
+    </message>
+    <message>
+        <source>The server has to read all %1 revisions since then. That can hold up other clients&apos; writes for seconds. For one key, use History instead.</source>
+        <translation>服务器必须读取此后的全部 %1 个修订版本，这可能使其他客户端的写入停顿数秒。只看单个键时请改用“历史”。</translation>
     </message>
 </context>
 <context>
@@ -17441,10 +18387,6 @@ The certificate claims, without proof: %3</source>
         <translation>历史(&amp;H)</translation>
     </message>
     <message>
-        <source>&amp;All Keys Then</source>
-        <translation>当时的所有键(&amp;A)</translation>
-    </message>
-    <message>
         <source>&amp;Find</source>
         <translation>查找(&amp;F)</translation>
     </message>
@@ -17481,10 +18423,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>No events</source>
         <translation>没有事件</translation>
-    </message>
-    <message>
-        <source>Use New Watch…, or Watch This at a key or folder. Every change is listed here.</source>
-        <translation>请使用“新建监听…”，或在键或文件夹上选择“监听此项”。每个变更都会列在这里。</translation>
     </message>
     <message numerus="yes">
         <source>Recording all watches in %1: %Ln event(s)</source>
@@ -17527,6 +18465,18 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Nothing changes in a snapshot. History and Time Travel show its past.</source>
         <translation>快照中的内容不会变化。可通过“历史”和“时间回溯”查看过去的状态。</translation>
+    </message>
+    <message>
+        <source>Keys &amp;at This Revision</source>
+        <translation>此修订版本的键(&amp;A)</translation>
+    </message>
+    <message>
+        <source>This tab was reopened at %1. Changes made while it was closed were not watched.</source>
+        <translation>此标签页于 %1 重新打开。关闭期间发生的变更未被监听。</translation>
+    </message>
+    <message>
+        <source>Click New Watch…, or select a key or folder in Keys and choose Watch This.</source>
+        <translation>请点击“新建监听…”，或在“键”中选中键或文件夹后选择“监听此项”。</translation>
     </message>
 </context>
 <context>
@@ -17581,22 +18531,6 @@ The certificate claims, without proof: %3</source>
         </translation>
     </message>
     <message>
-        <source>%1
-
-This session does not keep edits on disk. Restore the edits to save them to the cluster, or delete them.</source>
-        <translation>%1
-
-本会话不在磁盘上保留编辑。请恢复这些编辑以便保存到集群，或将其删除。</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>恢复</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>删除</translation>
-    </message>
-    <message>
         <source>Decide Later</source>
         <translation>稍后决定</translation>
     </message>
@@ -17608,35 +18542,51 @@ This session does not keep edits on disk. Restore the edits to save them to the 
         <source>Unsaved edits in this tab are now kept on disk.</source>
         <translation>本标签页未保存的编辑现在会保留到磁盘。</translation>
     </message>
-    <message numerus="yes">
-        <source>%n unsaved edit(s) restored: %1</source>
-        <translation>
-            <numerusform>已恢复 %n 处未保存的编辑：%1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Unsaved edits could not be saved to disk or restored. Do not close this window before you save them.</source>
-        <translation>未保存的编辑无法写入磁盘或无法恢复。保存之前请勿关闭此窗口。</translation>
-    </message>
     <message>
         <source>Your choice could not be saved to disk. It lasts until this tab is closed.</source>
         <translation>你的选择无法保存到磁盘，仅在此标签页关闭前有效。</translation>
-    </message>
-    <message>
-        <source>A change was interrupted last time. Its keys were read: there is nothing to undo.</source>
-        <translation>上次有一项修改被中断。已读取相关的键：没有需要撤销的内容。</translation>
     </message>
     <message>
         <source>A change was interrupted last time. For some keys it is not known whether they were written. Their former values are in “What I changed”.</source>
         <translation>上次有一项修改被中断。部分键是否已写入无法确定。它们的旧值在“我的修改”中。</translation>
     </message>
     <message>
-        <source>A change was interrupted last time. Its keys were read, and what it wrote can be undone in “What I changed”.</source>
-        <translation>上次有一项修改被中断。已读取相关的键，已写入的内容可以在“我的修改”中撤销。</translation>
+        <source>A change was interrupted last time. A check of its keys found nothing to undo.</source>
+        <translation>上次有一项更改被中断。检查其键后，没有发现需要撤销的内容。</translation>
     </message>
     <message>
-        <source>The former values of a change could not be kept on disk. The change went on, and may only be undoable until this tab is closed.</source>
-        <translation>未能将某项修改的旧值保留到磁盘。修改已继续进行，可能只能在关闭本标签页之前撤销。</translation>
+        <source>A change was interrupted last time. What it wrote can be undone in “What I changed”.</source>
+        <translation>上次有一项更改被中断。它已写入的内容可在“我的修改”中撤销。</translation>
+    </message>
+    <message>
+        <source>%1
+
+This session does not keep edits on disk. Continue editing to save them to the cluster, or discard them.</source>
+        <translation>%1
+
+此会话不在磁盘上保留编辑。请继续编辑并保存到集群，或将其放弃。</translation>
+    </message>
+    <message>
+        <source>Continue Editing</source>
+        <translation>继续编辑</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>放弃</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unsaved edit(s) from last time: %1</source>
+        <translation>
+            <numerusform>上次留下的 %n 处未保存的编辑：%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unsaved edits cannot be kept on disk or read from there. Save them to the cluster before you close this window.</source>
+        <translation>无法在磁盘上保留或读取未保存的编辑。请在关闭此窗口前将其保存到集群。</translation>
+    </message>
+    <message>
+        <source>The old values could not be kept on disk. The change went ahead, but Undo may only work until you close this tab.</source>
+        <translation>旧值无法保留在磁盘上。更改已继续执行，但可能只能在关闭此标签页之前撤销。</translation>
     </message>
 </context>
 <context>
@@ -17679,6 +18629,10 @@ Not available: %2</source>
     <message>
         <source>This session is read-only.</source>
         <translation>本会话为只读。</translation>
+    </message>
+    <message>
+        <source>%1 (v2)</source>
+        <translation>%1（v2）</translation>
     </message>
 </context>
 </TS>

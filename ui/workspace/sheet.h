@@ -62,7 +62,6 @@ protected:
     void addField(const QString &label, QWidget *field, QWidget *beside = nullptr);
     /// Adds the confirmation field. Enter in this field moves to the button.
     void add(ConfirmationField *confirmation);
-    void addSpace() {}
     /// Adds a button at the other end of the row of buttons.
     QPushButton *addSideButton(const QString &text, const QString &name);
 
