@@ -189,8 +189,10 @@ private:
 
 void numberMasks(Datum &datum)
 {
-    if (isMask(datum))
-        datum.text = std::string(numberedMask) + char('0' + (datum.begin % 10));
+    if (isMask(datum)) {
+        datum.text = numberedMask;
+        datum.text += char('0' + (datum.begin % 10));
+    }
     for (Datum &item : datum.items)
         numberMasks(item);
 }
