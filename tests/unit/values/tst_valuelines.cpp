@@ -31,9 +31,9 @@ private slots:
     {
         QCOMPARE(valueLine("{\n \"a\": 1.50\n}\n").text, uR"({ "a": 1.50 })"_s);
         QCOMPARE(valueLine(QByteArray::fromHex("a1616101")).text, uR"({"a": 1})"_s);
-        const QByteArray large = packed(R"({"a":")" + QByteArray(1'000'000, 'x') + R"("})");
+        const QByteArray large = packed("{\"a\":\"" + QByteArray(1'000'000, 'x') + "\"}");
         QVERIFY(!quickValueLine(large, large.size()));
-        QCOMPARE(valueLine(large).text, QString(uR"({"a":")"_s + QString(250, u'x') + u'…'));
+        QCOMPARE(valueLine(large).text, QString(u"{\"a\":\""_s + QString(250, u'x') + u'…'));
         QVERIFY(valueLine("\xfd\xfe\xff\x01").kind == ValueLine::Kind::Binary);
     }
 
