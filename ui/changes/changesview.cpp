@@ -135,6 +135,7 @@ void ChangesView::addActions(ActionRegistry &registry)
         },
         {QKeySequence::Find});
     m_actions.undoLast->setIcon(glyphIcon(Glyph::Undo));
+    m_actions.discard->setIcon(glyphIcon(Glyph::Close));
     list->setMenuActions({m_actions.open, m_actions.drop});
     m_journal->list().setMenuActions({m_actions.undo});
 }
@@ -345,8 +346,11 @@ void ChangesView::showEvent(QShowEvent *)
 /// In a narrow window the lists stand above the differences. A low one has no room for that.
 void ChangesView::resizeEvent(QResizeEvent *)
 {
-    m_stage->findChild<QToolButton *>()->setToolButtonStyle(width() < 1'140 ? Qt::ToolButtonIconOnly
-                                                                            : Qt::ToolButtonTextBesideIcon);
+    for (QToolButton *const button : m_stage->findChildren<QToolButton *>()) {
+        if (!button->icon().isNull())
+            button->setToolButtonStyle(width() < 1'140 ? Qt::ToolButtonIconOnly
+                                                       : Qt::ToolButtonTextBesideIcon);
+    }
     m_sides->setOrientation(width() < (height() > 600 ? 1'040 : 820) ? Qt::Vertical : Qt::Horizontal);
 }
 

@@ -46,7 +46,7 @@ JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
     , m_head(new FrameRow(FrameRow::Kind::Head, this))
     , m_filter(new FilterField(this))
     , m_list(
-          new GroupedList({{tr("Time"), 7},
+          new GroupedList({{tr("Time"), 7, false, true},
                            {tr("Change")},
                            {keys.store().features().history ? tr("Revision") : tr("Index"), 11, false, true},
                            {tr("Undo"), int(std::max(tr("Undo…").size(), tr("Redo…").size())) + 3}},

@@ -90,7 +90,7 @@ void StagePanel::refresh()
 
 void StagePanel::fill(ReviewPage &review)
 {
-    review.setTitle(tr("What will change on %1").arg(m_target.text()));
+    review.setTitle(tr("What will change in %1").arg(m_target.text()));
     review.nothing().setContent(
         tr("Nothing is staged"),
         tr("Here you review staged edits, new keys, deletions and renamings, and apply them together."));

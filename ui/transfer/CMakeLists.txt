@@ -28,6 +28,7 @@ etcdscope_room(
   store
   keys
   edit
+  tables
   transfer
   session
   commands

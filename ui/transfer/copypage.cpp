@@ -144,7 +144,9 @@ void CopyPage::refresh()
         found ? TransferText::warnings(*found, choices(), m_destination->keys()->journal().byteLimit())
               : QString());
     if (!isWorking())
-        status().setText(found ? TransferText::counts(*found) : m_run ? QString() : problem());
+        status().setText(found   ? TransferText::counts(*found)
+                         : m_run ? TransferText::mapping(m_run->job().mapping)
+                                 : problem());
     if (m_run || isWorking()) // the card or the message says what is going on
         return m_list->showNothing({}, {});
     if (!found)

@@ -4,6 +4,7 @@
 #include "core/commands/scriptformat.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
+#include "core/tables/slots.h"
 #include "core/values/safefilename.h"
 #include "core/values/valuetext.h"
 #include "ui/transfer/placeform.h"
@@ -40,6 +41,16 @@ struct OfferedFormat
     QString about;
     std::unique_ptr<ExportFormat> (*make)(const FormatRules &rules);
 };
+
+/// "slot 2 · 300" for a key of a typed table, whose bytes tell nobody anything.
+QString exportedName(const QByteArray &key)
+{
+    const QByteArray slot = slotOf(key);
+    if (slot.isEmpty() || key.size() > 200)
+        return shortName(key);
+    const QByteArray name = key.sliced(slot.size());
+    return ExportPage::tr("slot %1 · %2").arg(slotNumber(slot)).arg(KeyType::propose({name}).text(name));
+}
 
 QList<OfferedFormat> offeredFormats()
 {
@@ -169,7 +180,7 @@ ListCell ExportPage::cell(const QByteArray &row, int) const
     if (!outcome)
         return {};
     if (row.toInt() < outcome->names.size())
-        return {.text = shortName(outcome->names[row.toInt()]), .isFixed = true};
+        return {.text = exportedName(outcome->names[row.toInt()]), .isFixed = true};
     return {.text = tr("and %1 more").arg(formatNumber(outcome->keys - outcome->names.size())),
             .tone = Tone::Muted};
 }
