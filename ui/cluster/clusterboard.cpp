@@ -134,9 +134,9 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
     head->parts().addWidget(m_verdict);
     head->parts().addSpacing(4);
     head->parts().addWidget(m_summary, 1);
-    for (QAction *action :
-         {actions.snapshot, actions.compact, actions.defragment, actions.moveLeader, actions.alarms})
-        head->parts().addWidget(newHeadButton(action, head));
+    for (QAction *action : {actions.snapshot, actions.compact, actions.defragment, actions.moveLeader})
+        head->parts().addWidget(m_tools.emplace_back(newHeadButton(action, head)));
+    head->parts().addWidget(newHeadButton(actions.alarms, head));
     head->parts().addWidget(
         newMoreButton(QStringLiteral("clusterMore"), tr("More actions for the cluster"),
                       {actions.add, actions.showMember, actions.promote, actions.update, actions.remove,
@@ -262,6 +262,14 @@ void ClusterBoard::showLegend()
     m_legend->showMembers(selected());
     const qint64 time = m_charts->shownTime();
     m_shownTime->setText(time == 0 ? QString() : tr("values at %1").arg(timeOfDayText(time)));
+}
+
+void ClusterBoard::resizeEvent(QResizeEvent *)
+{
+    constexpr int digitsForWords = 135;
+    const bool isNarrow = width() < digitsForWords * fontMetrics().horizontalAdvance(u'0');
+    for (QToolButton *button : m_tools)
+        button->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
 }
 
 void ClusterBoard::keyPressEvent(QKeyEvent *event)

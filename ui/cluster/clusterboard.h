@@ -12,6 +12,7 @@
 
 class QLabel;
 class QLineEdit;
+class QToolButton;
 
 namespace etcdscope {
 
@@ -50,6 +51,7 @@ signals:
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void buildCharts(const ClusterActions &actions);
@@ -68,6 +70,7 @@ private:
     NoteLine *m_metricsNote;
     QLineEdit *m_metricsField;
     QWidget *m_chartPanel;
+    std::vector<QToolButton *> m_tools; // in a narrow window they keep only their icons
     ChartLegend *m_legend = nullptr;
     QLabel *m_shownTime = nullptr;
     ChartGrid *m_charts = nullptr;

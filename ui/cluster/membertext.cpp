@@ -156,7 +156,7 @@ QList<GroupedList::Column> MemberText::columns()
             {tr("Version"), 9, true},
             {title(Figure::RoundTrip), 12, true, true},
             {tr("Behind"), 16, false, true},
-            {tr("Database")},
+            {tr("Database"), 43},
             {title(Figure::LogSync), 17, false, true}};
 }
 

@@ -117,7 +117,8 @@ void AcquireSheet::buildLayout()
         addField(tr("C&andidate"), m_candidate);
     else
         m_candidate->hide();
-    addField(tr("En&ds"), m_ends, m_seconds);
+    addField(tr("En&ds"), m_ends);
+    addField(tr("&TTL"), m_seconds);
     addField({}, m_renewing);
     addField({}, m_forever);
     addField(tr("If &occupied"), m_patience, m_patienceSeconds);

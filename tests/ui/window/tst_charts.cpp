@@ -16,6 +16,7 @@
 #include <QImage>
 #include <QSet>
 #include <QTest>
+#include <QToolButton>
 
 #include <algorithm>
 #include <cmath>
@@ -89,6 +90,9 @@ private slots:
         QVERIFY2(charts.contains(u"KiB · quota 2 GiB") && charts.contains(u"limit 500 ms"),
                  qPrintable(charts));
         QCOMPARE(w->part("chartLegend")->accessibleDescription(), u"m1, m2 (selected), m3"_s);
+        w->window.resize(911, 600);
+        ETCDSCOPE_SOON(w->part<QToolButton>("maintenance.compactButton")->toolButtonStyle() ==
+                       Qt::ToolButtonIconOnly);
         QSet<QRgb> colours;
         for (const MemberState &one : state().members)
             colours +=
