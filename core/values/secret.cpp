@@ -42,7 +42,8 @@ bool namesKindSecret(std::string_view bytes)
     return false;
 }
 
-/// With sorted members, `data` comes before `kind`. A value that ends between them may have been a Secret.
+/// With sorted members, `data` comes before `kind`. A value that ends before its kind is known may have
+/// been a Secret.
 bool endsBeforeKind(std::string_view bytes)
 {
     const std::string_view start = bytes.substr(0, 64);
@@ -50,7 +51,13 @@ bool endsBeforeKind(std::string_view bytes)
         return text.find(part) != std::string_view::npos;
     };
     const bool isObject = start.starts_with("\xd9\xd9\xf7") || (has(start, "apiVersion") && has(start, "v1"));
-    return isObject && (has(bytes, "data") || has(bytes, "stringData")) && !has(bytes, "kind");
+    if (!isObject || !(has(bytes, "data") || has(bytes, "stringData")))
+        return false;
+    const size_t name = bytes.rfind("kind");
+    if (name == std::string_view::npos)
+        return true;
+    const size_t kind = bytes.find_first_not_of("\"': \t\r\nFf", name + 4); // F and f are lengths in CBOR
+    return kind == std::string_view::npos || std::string_view("Secret").starts_with(bytes.substr(kind));
 }
 
 /// The second test finds the usual type of Secret where the name of the kind is damaged.

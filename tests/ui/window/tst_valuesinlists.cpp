@@ -109,13 +109,16 @@ private slots:
 
     void savingAndItsConflictAreCovered()
     {
-        put("/a/db", yamlSecret("hunter2"));
+        const auto manifest = [](const QByteArray &password) -> QByteArray {
+            return R"({"apiVersion":"v1","kind":"Secret","stringData":{"password":")" + password + R"("}})";
+        };
+        put("/a/db", manifest("hunter2"));
         open();
-        QVERIFY(goTo("/a/db") && w->trigger("keys.viewText") && w->type("valueText", yamlSecret("hunter3")) &&
+        QVERIFY(goTo("/a/db") && w->trigger("keys.viewText") && w->type("valueText", manifest("hunter3")) &&
                 w->trigger("keys.save"));
         verifyCovered("diffRows", "saveShowValues");
         relay->setPaused(true);
-        put("/a/db", yamlSecret("hunter4"));
+        put("/a/db", manifest("hunter4"));
         QVERIFY(w->confirm("save"));
         relay->setPaused(false);
         ETCDSCOPE_SOON(w->part("conflictViewShowValues"));
