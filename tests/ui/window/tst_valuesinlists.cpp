@@ -110,7 +110,8 @@ private slots:
     void savingAndItsConflictAreCovered()
     {
         const auto manifest = [](const QByteArray &password) -> QByteArray {
-            return R"({"apiVersion":"v1","kind":"Secret","stringData":{"password":")" + password + R"("}})";
+            return "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"stringData\":{\"password\":\"" + password +
+                   "\"}}";
         };
         put("/a/db", manifest("hunter2"));
         open();
@@ -161,7 +162,7 @@ private:
         for (int i = 0; i < 20'000; ++i)
             filling += QByteArray::number(i * port);
         return wrapValue({.encoding = {"json", {"gzip"}}},
-                         R"({"port":)" + QByteArray::number(port) + R"(,"filling":")" + filling + R"("})");
+                         R"({"port":)" + QByteArray::number(port) + ",\"filling\":\"" + filling + "\"}");
     }
 
     [[nodiscard]] QByteArray inTree(const QByteArray &key) const
