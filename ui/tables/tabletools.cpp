@@ -27,7 +27,7 @@ TableTools::TableTools(FolderTable &table, Preferences &preferences, QWidget *pa
 {
     m_filter->setObjectName(QStringLiteral("tableFilter"));
     m_filter->setAccessibleName(tr("Search rows"));
-    m_filter->setPlaceholderText(tr("Search rows, or field > 5"));
+    m_filter->setPlaceholderText(tr("Text, or field > 5"));
     m_filter->setToolTip(
         tr("Searches names and decoded values. A field can be compared with =, !=, >, < and ~ (contains)."));
     m_filter->setMinimumWidth(100);

@@ -19,7 +19,11 @@ QString LineText::value(const ValueLine &line)
 
 QString LineText::named(const ChangeLine &line, const QString &values)
 {
-    const QString text = line.field.isEmpty() ? values : QStringLiteral("%1: %2").arg(line.field, values);
+    // A long path loses its first names, so that the values stay in view.
+    constexpr qsizetype maxPath = 24;
+    const qsizetype dot = line.field.size() > maxPath ? line.field.indexOf(u'.', -maxPath) : -1;
+    const QString field = dot < 0 ? line.field : QString(u'…' + line.field.sliced(dot + 1));
+    const QString text = field.isEmpty() ? values : QStringLiteral("%1: %2").arg(field, values);
     return line.more > 0 ? tr("%1 and %2 more", "a changed field, the number of others")
                                .arg(text, formatNumber(line.more))
                          : text;

@@ -20,6 +20,7 @@
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -159,7 +160,13 @@ void ValueChangeView::showDifference()
             return std::pair(unifiedRows(difference, 8).mid(first), covered.has_value());
         },
         [this](const std::pair<QList<TextRow>, bool> &compared) {
-            m_rows->setRows(compared.first);
+            const QList<TextRow> &rows = compared.first;
+            m_rows->setRows(rows);
+            // In a low view, the lines before the first change would be all that is seen.
+            const auto change =
+                std::ranges::find_if(rows, [](const TextRow &row) { return row.kind > RowKind::Heading; });
+            if (change != rows.end())
+                m_rows->goToRow(int(change - rows.begin()));
             m_secret->setVisible(compared.second);
         });
 }

@@ -48,7 +48,7 @@ EventPanel::EventPanel(const EventLog &log, QWidget *parent)
     , m_view(new ValueChangeView(QStringLiteral("event"), this))
 {
     m_filter->setObjectName(QStringLiteral("eventFilter"));
-    m_filter->setPlaceholderText(tr("Find in keys and values"));
+    m_filter->setPlaceholderText(tr("Search keys and values"));
     m_filter->showFindShortcut();
     m_filter->setAccessibleName(m_filter->placeholderText());
     m_count->setObjectName(QStringLiteral("eventCount"));

@@ -57,6 +57,9 @@ private slots:
         QVERIFY(goTo("/a/") && w->trigger("keys.watch") && w->select("watchList", "watching"));
         put("/a/large", packed(8081));
         put("/a/secret", protobufSecret("hunter3"));
+        put("/a/pod", R"({"spec":{"template":{"containers":[{"image":"web:1"}]}}})");
+        put("/a/pod", R"({"spec":{"template":{"containers":[{"image":"web:2"}]}}})");
+        QVERIFY(w->select("eventTable", "|…containers[0].image: web:1 → web:2|"));
         QVERIFY(w->select("eventTable", "port: 8080 → 8081 and 1 more"));
         QVERIFY(w->select("eventTable", "data.password: •••••••• → ••••••••"));
         verifyCovered("eventRows", "eventShowValues");
