@@ -7,6 +7,7 @@
 #include "core/playground/playgroundmember.h"
 #include "core/session/session.h"
 #include "ui/window/sessionview.h"
+#include "ui/workspace/workspace.h"
 
 #include <utility>
 
@@ -78,8 +79,12 @@ void PlaygroundLauncher::prepareWorkspaces()
     Link *const link = m_view ? m_view->session().firstLink() : nullptr;
     std::erase_if(m_stops, [this, link](const TourStop &stop) {
         Workspace *const workspace = link ? m_view->workspace(stop.workspace) : nullptr;
-        if (workspace && stop.prepare)
+        if (workspace && stop.prepare) {
+            QWidget *const focus = m_view->window()->focusWidget();
             stop.prepare(*workspace, *link);
+            if (focus)
+                focus->setFocus(); // a workspace takes the keyboard when it is told to show something
+        }
         return workspace != nullptr;
     });
 }

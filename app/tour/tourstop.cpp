@@ -4,10 +4,12 @@
 #include "core/base/chained.h"
 #include "core/session/link.h"
 #include "ui/watch/watchworkspace.h"
+#include "ui/workspace/transferrequest.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <memory>
 #include <tuple>
 #include <utility>
 
@@ -136,6 +138,11 @@ TourStop accessStop()
 
 TourStop transferStop()
 {
+    const auto showExport = [](Workspace &workspace, Link &link) {
+        const TransferRequest request{.keys = &link.keys(), .prefix = "/config/"};
+        workspace.showItem(
+            {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
+    };
     return {.workspace = "transfer",
             .title = Tour::tr("Transfer"),
             .hint = Tour::tr("Under Differences, compare /config/features/ with\n"
@@ -145,7 +152,8 @@ TourStop transferStop()
                      {"/staging/features/gift-wrap", "true"},
                      {"/staging/features/maintenance-mode", "true"},
                      {"/staging/features/new-checkout.json",
-                      R"({"enabled":true,"percent":100,"owner":"till","since":"2024-02-12"})"}}};
+                      R"({"enabled":true,"percent":100,"owner":"till","since":"2024-02-12"})"}},
+            .prepare = showExport};
 }
 
 TourStop logStop()

@@ -56,7 +56,7 @@ Locks *V2Locks::candidacies()
 
 Call<std::vector<LockQueue>> V2Locks::all()
 {
-    return m_keys.get(m_prefix, {.recursive = true, .wantAbsence = true})
+    return m_keys.get(m_prefix, {.recursive = true, .wantAbsence = true, .isAutomatic = true})
         .transform([prefix = m_prefix](const Result<v2::KeysAnswer> &answer) {
             using Queues = std::vector<LockQueue>;
             if (!answer)

@@ -16,6 +16,7 @@
 #include <QDirIterator>
 #include <QElapsedTimer>
 #include <QFile>
+#include <QLineEdit>
 #include <QPointer>
 #include <QTemporaryDir>
 #include <QTest>
@@ -87,6 +88,12 @@ private slots:
         QVERIFY(indexes->size() == 1 && indexes->first().field);
         if (EtcdServer::hasV2())
             QTRY_VERIFY(m_view->session().links().back()->keys().index().find("/old-shop/motto"));
+    }
+
+    void preparingLeavesTheKeyboardInKeys()
+    {
+        QCOMPARE(m_view->findChild<QLineEdit *>(u"exportPrefix"_s)->text(), u"/config/"_s);
+        QVERIFY(m_view->workspace("keys")->isAncestorOf(m_run->window->focusWidget()));
     }
 
     void anotherServerTakesOverARevokedLease()
