@@ -206,9 +206,7 @@ void TestKeySearching::matchesAreMarkedInEveryRow()
     QVERIFY(markedShare(results(), 0, mark) > 0.02);
     QVERIFY(markedShare(results(), 1, mark) > 0.02);
     f->press(Qt::Key_Down); // the first is selected now
-    const QColor inverse = results()->palette().color(QPalette::HighlightedText);
-    QVERIFY(markedShare(results(), 0, mark) < 0.001);
-    QVERIFY(markedShare(results(), 0, inverse) > 0.02);
+    QVERIFY(markedShare(results(), 0, mark) > 0.02);
 }
 
 void TestKeySearching::aPartialLoadIsNeverTakenForTheWhole()

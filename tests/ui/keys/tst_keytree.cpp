@@ -708,8 +708,8 @@ void TestKeyTree::otherColumnsAreChosenInTheMenuOfTheHead()
     QStringList names;
     for (const QAction *action : menu->actions())
         names += action->text();
-    QCOMPARE(names.join(u'|'), QStringLiteral("Values||Version|Revision|Lease"));
-    menu->actions().at(3)->trigger();
+    QCOMPARE(names.join(u'|'), QStringLiteral("Values|Fit the Key Column||Version|Revision|Lease"));
+    menu->actions().at(4)->trigger();
     QVERIFY(isShown(KeyTreeModel::RevisionColumn));
     QVERIFY(!isShown(KeyTreeModel::VersionColumn));
     menu->close();

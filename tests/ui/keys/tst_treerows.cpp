@@ -51,6 +51,7 @@ private slots:
         f->store->put("\0\x08\0\0\0\0\0\0\0\x2f"_ba, "order");
         QTRY_COMPARE(f->keys->index().keyCount(), 4);
         QCOMPARE(rows(), u"Slot 7 [2f2f0c3e-8a41-4c2f-9d2f-0123456789ab] Slot 8 [47] /app/ [a z]"_s);
+        QVERIFY(KeyTreeDelegate::textBehindName(model().index(0, 0)).startsWith(u"1 key"_s));
         f->select(key);
         f->action("keys.copyKey")->trigger();
         QCOMPARE(fromPrintable(QApplication::clipboard()->text()), key);

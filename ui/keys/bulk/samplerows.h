@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/widgets/rowtextview.h"
+#include "ui/widgets/spacedtextedit.h"
 
 #include <QList>
 
@@ -13,7 +14,7 @@ namespace etcdscope {
 inline void showKeySample(RowTextView &view, const QList<TextRow> &rows)
 {
     view.setRows(rows);
-    const int lineHeight = view.fontMetrics().lineSpacing() + 3;
+    const int lineHeight = textLineHeight(view.fontMetrics());
     view.setFixedHeight((std::clamp(int(rows.size()), 1, 8) + 1) * lineHeight); // one more for a scroll bar
 }
 

@@ -207,7 +207,7 @@ void RestorePanel::stage()
 
 void RestorePanel::resizeEvent(QResizeEvent *)
 {
-    m_table->setColumnHidden(RestoreModel::NowColumn, width() < 500);
+    m_table->setColumnHidden(RestoreModel::NowColumn, width() < 600);
 }
 
 } // namespace etcdscope

@@ -278,7 +278,7 @@ void KeyPage::showFacts()
     else if (state == OpenKey::State::Absent)
         words = m_key.hasExpired() ? tr("expired", "of a key that is gone")
                 : m_key.wasDeleted() || (m_key.draft() && !m_key.staged()) ? tr("deleted")
-                : m_key.staged()                                           ? tr("new key, not written yet")
+                : m_key.staged()                                           ? tr("new key")
                                                                            : tr("does not exist");
     else if (state == OpenKey::State::Failed)
         words = tr("not loaded");

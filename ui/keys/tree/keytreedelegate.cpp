@@ -5,6 +5,7 @@
 #include "core/base/steadytime.h"
 #include "core/models/keytreemodel.h"
 #include "core/store/lockrecipe.h"
+#include "core/tables/slots.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/values/linetext.h"
 #include "ui/widgets/format.h"
@@ -12,6 +13,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/textdirection.h"
+#include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 
 #include <QAbstractItemView>
@@ -177,6 +179,9 @@ QString KeyTreeDelegate::textBehindName(const QModelIndex &index)
         return tr("new, staged");
     const QVariant count = index.data(KeyTreeModel::CountRole);
     QString behind = count.isValid() ? formatNumber(count.toLongLong()) : lockMark(index);
+    // Behind "Slot 1", a bare number would read as a part of the name.
+    if (count.isValid() && !slotOf(index.data(KeyTreeModel::KeyBytesRole).toByteArray()).isEmpty())
+        behind = keysText(count.toLongLong());
     if (staged != KeyTreeModel::NotStaged)
         behind = behind.isEmpty() ? tr("staged") : tr("%1 · staged changes").arg(behind);
     if (const QString mark = index.data(KeyTreeModel::MarkRole).toString(); !mark.isEmpty())
