@@ -7,6 +7,7 @@
 #include "ui/leases/leasekeytable.h"
 #include "ui/leases/leasetext.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
@@ -47,7 +48,7 @@ RevokeSheet::RevokeSheet(WriteTarget &target, Link &link, qint64 lease)
     add(m_owner);
     add(m_undoNote);
     add(m_confirmation);
-    m_keys->hide();
+    m_keys->list().setFixedHeight(2 * listRowHeight(fontMetrics())); // until the keys are read
     m_keys->setDoomed();
     m_keys->setFormats(link.keys().preferences().rules());
     m_confirmation->clear();
@@ -56,6 +57,7 @@ RevokeSheet::RevokeSheet(WriteTarget &target, Link &link, qint64 lease)
 
     m_reading = readContents(*link.leases(), link.keys().store(), lease, LeaseKeyTable::mostValues);
     m_reading.then(this, [this](const Result<LeaseContents> &contents) {
+        m_keys->setVisible(contents && !contents->keys.empty());
         if (contents)
             showKeys(*contents);
         else
@@ -77,7 +79,6 @@ void RevokeSheet::showKeys(const LeaseContents &contents)
     m_facts->setText(facts.join(u' '));
     m_keys->setContents(contents);
     m_keys->list().fitToRows();
-    m_keys->setVisible(count > 0);
     qsizetype bytes = 0;
     for (const Entry &entry : contents.entries)
         bytes += Journal::bytesFor(entry.key.size(), entry.value.size(), 0);

@@ -16,6 +16,7 @@
 #include <QDate>
 #include <QDateTime>
 #include <QGuiApplication>
+#include <QMouseEvent>
 #include <QTest>
 #include <QTime>
 
@@ -213,7 +214,15 @@ private slots:
         const QPoint place = button->mapTo(&w->window, QPoint(button->width() - 10, 10));
         QTest::mouseDClick(w->window.windowHandle(), Qt::LeftButton, {}, place);
         QVERIFY(w->part("breakConfirm"));
-        QCOMPARE(w->window.childAt(place), w->part("breakConfirm"));
+
+        // In a low window, the sheet's button appears under the pointer and gets the second click.
+        QWidget *const confirm = w->part("breakConfirm");
+        const QPoint middle = confirm->rect().center();
+        QMouseEvent second(QEvent::MouseButtonDblClick, middle, confirm->mapToGlobal(middle), Qt::LeftButton,
+                           Qt::LeftButton, {});
+        QCoreApplication::sendEvent(confirm, &second);
+        QTest::mouseRelease(confirm, Qt::LeftButton);
+        QVERIFY(w->part("breakConfirm"));
     }
 
     void aKeyStaysOnALeaseThatMatters()

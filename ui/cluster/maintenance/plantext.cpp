@@ -20,7 +20,7 @@ GroupedList *PlanText::newList(const MaintenancePlan &plan, const ClusterState &
                    ? progress(step)
                    : ListCell{column == 0 ? name(plan, step, state) : figures(step, state)};
     };
-    QList<GroupedList::Column> columns{{tr("Step")}, {tr("Space")}};
+    QList<GroupedList::Column> columns{{tr("Step")}, {tr("Space"), showsProgress ? 0 : 30}};
     if (showsProgress)
         columns.insert(1, GroupedList::Column{tr("State"), 26});
     auto *const list = new GroupedList(columns, GroupedList::Lines::One, cell, parent);
