@@ -96,6 +96,7 @@ ImageView::ImageView(QWidget *parent)
 {
     setAccessibleName(tr("Value as image"));
     setTextFormat(Qt::PlainText);
+    setAlignment(Qt::AlignCenter);
     setWordWrap(true);
     setMargin(imageMargin);
     setFocusPolicy(Qt::StrongFocus);
@@ -116,7 +117,6 @@ void ImageView::present(const QByteArray &bytes)
 void ImageView::showImage(const QImage &image, const QString &caption)
 {
     m_image = image;
-    setAlignment(Qt::AlignHCenter | (image.isNull() ? Qt::AlignVCenter : Qt::AlignBottom));
     setText(caption);
     setAccessibleDescription(caption);
     update();
@@ -124,10 +124,12 @@ void ImageView::showImage(const QImage &image, const QString &caption)
 
 void ImageView::paintEvent(QPaintEvent *event)
 {
-    QLabel::paintEvent(event);
+    if (m_image.isNull())
+        QLabel::paintEvent(event);
     QPainter painter(this);
+    painter.setPen(palette().color(QPalette::Highlight));
     if (hasFocus())
-        painter.fillRect(0, 0, 2, height(), palette().link());
+        painter.drawRect(rect().adjusted(0, 0, -1, -1));
     const QRect room =
         rect().adjusted(imageMargin, imageMargin, -imageMargin, -2 * imageMargin - fontMetrics().height());
     if (m_image.isNull() || room.isEmpty())
@@ -142,6 +144,9 @@ void ImageView::paintEvent(QPaintEvent *event)
     painter.fillRect(place, checkerboard(palette()));
     painter.setRenderHint(QPainter::SmoothPixmapTransform, factor == 1);
     painter.drawImage(place, m_image);
+    painter.setPen(palette().color(foregroundRole()));
+    painter.drawText(rect().adjusted(0, place.bottom() + imageMargin, 0, 0), Qt::AlignHCenter | Qt::AlignTop,
+                     text());
 }
 
 } // namespace etcdscope

@@ -160,6 +160,8 @@ void SpacedTextEdit::paintSelectionGaps()
             selected.setLeft(origin.x() + line.cursorToX(std::max(from, line.textStart())));
             selected.setRight(fillsWidth && to > end ? viewport()->width() - document()->documentMargin()
                                                      : origin.x() + line.cursorToX(std::min(to, end)));
+            if (!fillsWidth && to > end) // Qt shows a selected line break this wide
+                selected.setWidth(selected.width() + line.height() / 4);
             painter.fillRect(withLineSpace(selected), brush);
         }
         origin.ry() += height;
