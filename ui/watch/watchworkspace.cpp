@@ -167,6 +167,7 @@ void WatchWorkspace::buildLayout()
     column->setSpacing(0);
     for (QWidget *const part : QList<QWidget *>{head, m_list, buttons})
         column->addWidget(part);
+    buttons->setMinimumWidth(buttons->sizeHint().width()); // two buttons are not worth a second line
 
     for (QAction *const action : {m_actions.clear, m_actions.record})
         m_events->addHeadButton(newHeadButton(action, this));
