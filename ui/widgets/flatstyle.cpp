@@ -136,8 +136,8 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
     case PE_FrameFocusRect:
         if (qobject_cast<const QAbstractButton *>(widget) && widget->inherits("QPushButton"))
             return; // its border says so
-        if (qobject_cast<const QAbstractItemView *>(widget))
-            return; // see showFocusEdge()
+        if (!widget || qobject_cast<const QAbstractItemView *>(widget))
+            return; // see showFocusEdge(); QTreeView names no widget for the frame of a whole row
         if (option->state & State_KeyboardFocusChange)
             flat::drawFocus(*painter, *option);
         return;
