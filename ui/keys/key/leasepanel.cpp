@@ -9,6 +9,7 @@
 #include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/timetolivefield.h"
@@ -212,7 +213,8 @@ void LeasePanel::setTimeToLive(const std::vector<Entry> &entries, TimeToLive tim
             say((timeToLive.kind == TimeToLive::Kind::None ? tr("TTL removed from %1") : tr("TTL set for %1"))
                     .arg(keysText(total)));
         else
-            message().showMessage(MessageBar::Severity::Warning, LeaseText::shortfall(*outcome, total));
+            message().showMessage(severityOf(outcome->error, MessageBar::Severity::Warning),
+                                  LeaseText::shortfall(*outcome, total));
         check();
         emit written();
     });
