@@ -107,6 +107,14 @@ QList<QString> HealthChecks::followed() const
     return ids;
 }
 
+SessionView *HealthChecks::tabOf(const QString &id) const
+{
+    const auto found = std::ranges::find_if(m_tabs, [&id](const Tab &tab) {
+        return tab.view && shelfName(tab.view->session().settings()) == id;
+    });
+    return found == m_tabs.end() ? nullptr : found->view.data();
+}
+
 void HealthChecks::readTabs()
 {
     m_tabs.removeIf([](const Tab &tab) { return !tab.view; });

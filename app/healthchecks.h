@@ -36,6 +36,8 @@ public:
     void readTabs();
     /// The connections and addresses that have a tab.
     [[nodiscard]] QList<QString> followed() const;
+    /// The first tab of this connection or address; null if it has none.
+    [[nodiscard]] SessionView *tabOf(const QString &id) const;
 
     /// Asks all saved connections side by side. One that needs a tunnel or a secret that is not in memory is
     /// skipped, see whySkipped(). An open tab answers for its connection.

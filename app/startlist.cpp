@@ -223,6 +223,12 @@ WaitingWork StartList::workAt(const QString &id) const
         sum.staged += work.connection == id ? work.staged : 0;
         sum.edited += work.connection == id ? work.edited : 0;
     }
+    if (SessionView *const view = m_checks.tabOf(id); view && !view->session().settings().keepWork) {
+        for (Link *const link : view->session().links()) {
+            sum.staged += link->keys().stage().counts().changes;
+            sum.edited += link->keys().drafts().size();
+        }
+    }
     return sum;
 }
 
@@ -264,11 +270,9 @@ void StartList::removeRecent(const QString &id)
 void StartList::openWork(const QString &id)
 {
     const QByteArray workspace = workAt(id).staged > 0 ? "changes" : "keys";
-    for (SessionView *const view : m_page->window()->findChildren<SessionView *>()) {
-        if (shelfName(view->session().settings()) == id) {
-            view->showWorkspace(workspace);
-            return emit viewRequested(view);
-        }
+    if (SessionView *const view = m_checks.tabOf(id)) {
+        view->showWorkspace(workspace);
+        return emit viewRequested(view);
     }
     m_wanted = {id, workspace};
     if (const QUuid profile = QUuid::fromString(id); !profile.isNull())
@@ -279,14 +283,18 @@ void StartList::openWork(const QString &id)
 
 void StartList::discardWork(const QString &id)
 {
+    const QString isOpen = tr("This work is open in a tab or in another window. Discard it there.");
+    if (const SessionView *const view = m_checks.tabOf(id);
+        view && view->summary().level != SessionSummary::Level::Failed)
+        return m_page->showProblem(isOpen);
     inBackground(
         this, [folder = m_workFolder, id] { return discardWaitingWork(folder, id); },
-        [this](const Result<void> &discarded) {
+        [this, isOpen](const Result<void> &discarded) {
             look();
             if (discarded || !m_page)
                 return;
             if (discarded.error().kind == ErrorKind::Conflict)
-                m_page->showProblem(tr("This work is open in a tab or in another window. Discard it there."));
+                m_page->showProblem(isOpen);
             else
                 m_page->showProblem(tr("The work could not be discarded: %1").arg(discarded.error().detail));
         });

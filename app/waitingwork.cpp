@@ -10,6 +10,8 @@
 #include <QFile>
 #include <QFileInfo>
 
+#include <algorithm>
+
 namespace etcdscope {
 
 namespace {
@@ -21,6 +23,13 @@ Result<SavedWork> readWorkFile(const QString &path)
     if (!file.open(QIODevice::ReadOnly))
         return Error::local(file.errorString());
     return SavedWork::fromBytes(file.readAll());
+}
+
+/// The two halves of a renaming are one change.
+qsizetype stagedCount(const SavedWork &work)
+{
+    return std::ranges::count_if(work.staged,
+                                 [](const SharedChange &change) { return !change->isNewName(); });
 }
 
 QFileInfoList workFilesIn(const QString &folder, const QString &start = {})
@@ -39,7 +48,7 @@ WorkFiles countWaitingWork(const QString &folder, const WorkFiles &known)
             const auto read = readWorkFile(file.filePath());
             work = {.connection = WorkName::of(file.filePath()).connection,
                     .name = read ? read->origin.connection : QString(),
-                    .staged = read ? qsizetype(read->staged.size()) : 0,
+                    .staged = read ? stagedCount(*read) : 0,
                     .edited = read ? read->drafts.size() : 0,
                     .changed = file.lastModified(),
                     .size = file.size()};

@@ -77,6 +77,9 @@ void ConnectionsPage::buildLayout(ActionRegistry &actions)
     m_tree->setRowButtons(buildRowButtons());
     m_stack->addWidget(m_tree);
     m_stack->addWidget(m_empty);
+    // The list takes what is left. Else the start page would scroll around it in a low window.
+    m_stack->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    m_stack->setMinimumHeight(fontMetrics().height() * 9);
     m_empty->setAutoFillBackground(true);
     m_empty->setBackgroundRole(QPalette::Base);
     auto *const outline = new ListOutline(m_list);
@@ -165,7 +168,6 @@ QWidget *ConnectionsPage::buildLinks()
     return links;
 }
 
-/// For the mouse. The keyboard has Enter and the Menu key.
 QWidget *ConnectionsPage::buildRowButtons()
 {
     auto *const buttons = new QWidget(this);
@@ -177,7 +179,7 @@ QWidget *ConnectionsPage::buildRowButtons()
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(4);
     for (QWidget *const button : std::initializer_list<QWidget *>{opens, more}) {
-        button->setFocusPolicy(Qt::NoFocus);
+        button->setFocusPolicy(Qt::TabFocus);
         row->addWidget(button);
     }
     return buttons;

@@ -5,7 +5,6 @@
 #include "ui/connections/profiletext.h"
 #include "ui/connections/profiletreemodel.h"
 
-#include <QHeaderView>
 #include <QKeyEvent>
 #include <QMouseEvent>
 
@@ -25,8 +24,7 @@ ProfileTree::ProfileTree(ProfileTreeModel &model, QWidget *parent)
     setMouseTracking(true);
     setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    header()->setSectionsMovable(false);
-    header()->setSectionResizeMode(QHeaderView::Fixed);
+    buildHeader();
     setFrameShape(QFrame::NoFrame);
     setSelectionMode(ExtendedSelection);
     setEditTriggers(NoEditTriggers); // Rename is an action

@@ -67,6 +67,7 @@ private:
     void restore();
     void openUnder(const QModelIndex &parent);
     void openAt(const QModelIndex &index);
+    void buildHeader();
     void fitColumns();
     void placeButtons();
     [[nodiscard]] bool isOnWork(const QPoint &place) const;

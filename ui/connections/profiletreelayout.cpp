@@ -10,6 +10,7 @@
 #include <QHeaderView>
 #include <QPainter>
 #include <QStyle>
+#include <QStyleOptionHeader>
 
 #include <algorithm>
 
@@ -19,6 +20,32 @@ namespace {
 
 constexpr int narrowList = 960; // pixels
 constexpr int buttonMargin = 8;
+
+/// Each title stands above the texts of its column, not above their marks.
+class IndentedHeader final : public QHeaderView
+{
+public:
+    explicit IndentedHeader(QWidget *parent)
+        : QHeaderView(Qt::Horizontal, parent)
+    {
+    }
+
+protected:
+    void paintSection(QPainter *painter, const QRect &rect, int section) const override
+    {
+        QStyleOptionHeader option;
+        initStyleOption(&option);
+        option.rect = rect;
+        option.text = model()->headerData(section, Qt::Horizontal).toString();
+        option.textAlignment = Qt::AlignLeading | Qt::AlignVCenter;
+        style()->drawControl(QStyle::CE_HeaderSection, &option, painter, this);
+        const int indent = section == ProfileTreeModel::NameColumn     ? ProfileDelegate::padding
+                           : section == ProfileTreeModel::HealthColumn ? ProfileDelegate::markWidth + 4
+                                                                       : 4;
+        option.rect = QStyle::visualRect(layoutDirection(), rect, rect.adjusted(indent, 0, 0, 0));
+        style()->drawControl(QStyle::CE_HeaderLabel, &option, painter, this);
+    }
+};
 
 struct TextWidths
 {
@@ -40,6 +67,12 @@ void measureRows(const ProfileTreeModel &model, const QModelIndex &parent, const
 }
 
 } // namespace
+
+void ProfileTree::buildHeader()
+{
+    setHeader(new IndentedHeader(this));
+    header()->setSectionResizeMode(QHeaderView::Fixed);
+}
 
 void ProfileTree::setRowButtons(QWidget *buttons)
 {

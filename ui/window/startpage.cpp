@@ -23,7 +23,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int widestStartColumn = 150; // average characters
+constexpr int widestStartColumn = 176; // average characters
 constexpr int startGap = 16;
 
 QPushButton *cardButton(const char *name, const QString &text, StartCard &card)

@@ -32,7 +32,7 @@ using namespace etcdscope;
 using namespace Qt::StringLiterals;
 
 #define START_SOON(condition)                                                                                \
-    QTRY_VERIFY2_WITH_TIMEOUT(condition, qPrintable(rows().join(u'\n') + m_run->said()), 40'000)
+    QTRY_VERIFY2_WITH_TIMEOUT(condition, qPrintable(rows().join(u'\n') + said()), 40'000)
 
 /// The start page of the whole program: health, waiting work and files, with real servers.
 class TestStartList : public QObject
@@ -46,6 +46,8 @@ class TestStartList : public QObject
         return found == all.end() ? nullptr : *found;
     }
 
+    /// The window has no tab yet while the file of the command line is read.
+    [[nodiscard]] QString said() const { return m_run->window->tabs().isEmpty() ? QString() : m_run->said(); }
     [[nodiscard]] SessionView *view() const { return m_run->window->currentSession(); }
     void trigger(const char *action) const
     {
@@ -258,6 +260,25 @@ private slots:
         START_SOON(lists(address) && !lists(u"staged"_s));
     }
 
+    void workThatIsOnlyInATabIsListedToo()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        Profile careful = at(u"careful"_s, server.port());
+        careful.keepWork = false;
+        save({careful});
+        start({u"--profile"_s, u"careful"_s});
+        START_SOON(isLive());
+        view()->session().firstLink()->keys().stage().put({Write::create("/c", "staged")});
+        m_run->window->showStartPage();
+        START_SOON(lists(u"1 staged change"_s));
+        trigger("discardWork");
+        part<QAbstractButton>("connections.discard")->click();
+        QVERIFY(said().startsWith(u"This work is open in a tab"));
+        trigger("showWork");
+        QVERIFY(view() && m_run->window->sessions().size() == 1);
+    }
+
     void aPastedLineConnectsAndComesBackWithoutItsPassword()
     {
         const TlsCertificates certificates;
@@ -308,7 +329,7 @@ private slots:
                                       R"({"key":"a","value":"1"})"
                                       "\n");
         drop(path);
-        START_SOON(m_run->said().startsWith(u"some.bin is an export of keys."));
+        START_SOON(said().startsWith(u"some.bin is an export of keys."));
         enter(QString::fromLatin1(server.endpoint()));
         START_SOON(part<QLineEdit>("fromFile") && part<QLineEdit>("fromFile")->text() == path);
         QCOMPARE(server.etcdctl({"get", "a"}), QByteArray());
@@ -339,7 +360,7 @@ private slots:
     void otherFilesAreNamedForWhatTheyAre_data()
     {
         QTest::addColumn<QByteArray>("bytes");
-        QTest::addColumn<QString>("said");
+        QTest::addColumn<QString>("named");
         QTest::newRow("gzip") << QByteArray("\x1f\x8b\x08") << u"is compressed"_s;
         QTest::newRow("yaml") << QByteArray(R"(# {"format":"etcdscope-export","version":1})") << u"as YAML"_s;
         QTest::newRow("pem") << QByteArray("-----BEGIN CERTIFICATE-----\n") << u"is a certificate"_s;
@@ -350,9 +371,9 @@ private slots:
     void otherFilesAreNamedForWhatTheyAre()
     {
         QFETCH(QByteArray, bytes);
-        QFETCH(QString, said);
+        QFETCH(QString, named);
         start({fileWith(bytes)});
-        START_SOON(m_run->said().contains(said));
+        START_SOON(said().contains(named));
         QVERIFY(rows().isEmpty());
     }
 
@@ -363,11 +384,11 @@ private slots:
         server.stop();
         const QDir wal(server.databasePath().replace(u"snap/db"_s, u"wal"_s));
         start({wal.entryInfoList({u"*.wal"_s}).value(0).filePath()});
-        START_SOON(m_run->said().contains(u"is a write-ahead log"));
+        START_SOON(said().contains(u"is a write-ahead log"));
         drop(wal.path());
-        START_SOON(m_run->said().startsWith(u"wal is not a data directory"));
+        START_SOON(said().startsWith(u"wal is not a data directory"));
         drop(fileWith(R"({"level":"info","caller":"embed/etcd.go:124","msg":"configuring peer listeners"})"));
-        START_SOON(m_run->said().contains(u"is a log of etcd"));
+        START_SOON(said().contains(u"is a log of etcd"));
     }
 };
 
