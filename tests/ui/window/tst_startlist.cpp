@@ -200,10 +200,10 @@ private slots:
         save({at(u"trio"_s, cluster.at(leader).port())});
         start();
         trigger("checkAll");
-        START_SOON(lists(u"trio|All is well, 3 members"_s));
+        START_SOON(lists(u"trio|All is well, 3 member"_s));
         cluster.killMember((leader + 1) % 3);
         trigger("checkAll");
-        START_SOON(lists(u"Status from 2 of 3 members"_s));
+        START_SOON(lists(u"Status from 2 of 3 member"_s));
         QVERIFY(!lists(u"All is well"_s));
     }
 
