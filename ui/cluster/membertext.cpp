@@ -156,8 +156,8 @@ QList<GroupedList::Column> MemberText::columns()
             {tr("Version"), 9, true},
             {title(Figure::RoundTrip), 12, true, true},
             {tr("Behind"), 16, false, true},
-            {tr("Database"), 43},
-            {title(Figure::LogSync), 17, false, true}};
+            {tr("Database"), 41},
+            {title(Figure::LogSync), 19, false, true}};
 }
 
 ListCell MemberText::role(const ClusterState &state, const MemberState &one)

@@ -32,7 +32,7 @@ GrantSheet::GrantSheet(WriteTarget &target)
     QLabel *const problem = makeSentences(QStringLiteral("grantProblem"), this);
     addField(tr("&TTL"), m_timeToLive);
     addField(tr("&ID, hexadecimal"), m_id);
-    addField({}, m_keep);
+    add(m_keep); // too long for the column of the fields
     add(problem);
     setFirstFocus(*this, m_timeToLive);
 
