@@ -7,6 +7,7 @@
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/conflictview.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/widgets/format.h"
 #include "ui/widgets/taborder.h"
 #include "ui/widgets/threewayrows.h"
 #include "ui/workspace/storetext.h"
@@ -55,9 +56,12 @@ void ThreeSides::present(const Draft &mine, const std::optional<Entry> &theirs, 
 {
     m_merged = mine.value;
     m_isWhole = false;
-    m_view->setTitles(tr("Base, %1").arg(positionText(m_features, mine.base.modRevision)), tr("Mine"),
-                      theirs ? tr("Theirs, %1").arg(positionText(m_features, theirs->modRevision))
-                             : tr("Theirs: deleted"));
+    const auto at = [this](qint64 position) { // short, because a side is narrow
+        return m_features.history ? tr("r %1").arg(formatNumber(position))
+                                  : positionText(m_features, position);
+    };
+    m_view->setTitles(tr("Base, %1").arg(at(mine.base.modRevision)), tr("Mine"),
+                      theirs ? tr("Theirs, %1").arg(at(theirs->modRevision)) : tr("Theirs: deleted"));
     // Of the same key the newer comparison takes the place of the one that is being read.
     if (m_mine.key != mine.key) {
         m_stack->setCurrentIndex(0);

@@ -661,14 +661,18 @@ void TestKeyTree::noValueIsReadWhileADirectoryFliesBy()
     m_view->resize(1'100, 420);
     QScrollBar *const bar = m_view->verticalScrollBar();
     QTRY_VERIFY(bar->maximum() > 100'000);
-    const size_t before = m_store->listings.size();
-    QElapsedTimer since;
-    since.start();
-    while (!since.hasExpired(3 * RowDetails::restTime)) {
+    size_t before = 0;
+    for (int step = 0; step < 60; ++step) {
+        QElapsedTimer since;
+        since.start();
         bar->setValue((bar->value() + 5'000) % bar->maximum());
-        QCoreApplication::processEvents();
+        before = m_store->listings.size();
+        QTest::qWait(RowDetails::restTime / 15);
+        if (!since.hasExpired(RowDetails::restTime - 2)) // a busy machine lets the rows rest
+            QCOMPARE(m_store->listings.size(), before);
     }
-    QCOMPARE(m_store->listings.size(), before);
+    before = m_store->listings.size();
+    bar->setValue((bar->value() + 5'000) % bar->maximum());
     QTRY_COMPARE(m_store->listings.size(), before + 1);
     const KeyRange range = m_store->listing()->query.range;
     QVERIFY(m_view->viewport()->rect().intersects(m_view->visualRect(at(range.begin.constData()))));

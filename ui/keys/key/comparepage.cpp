@@ -68,7 +68,7 @@ Compared compareValues(const std::array<QByteArray, 2> &values, const std::array
                                                                     : differenceOf(values[0], values[1]);
     Compared compared{values[0] == values[1] ? ComparePage::tr("The values are identical, byte for byte.")
                       : difference.isEmpty()
-                          ? ComparePage::tr("The decoded values are the same, but their bytes differ.")
+                          ? ComparePage::tr("Same decoded values, different bytes.")
                           : (difference.binary ? ComparePage::tr("Bytes that differ: %1 left, %2 right")
                                                : ComparePage::tr("Lines that differ: %1 left, %2 right"))
                                 .arg(formatNumber(difference.removed), formatNumber(difference.added))};
@@ -232,8 +232,8 @@ void ComparePage::compare()
             const bool isOneKey =
                 keysOf(m_sides[0]) == keysOf(m_sides[1]) && m_sides[0].key->text() == m_sides[1].key->text();
             m_summary->setText(!m_sides[0].entry || !m_sides[1].entry ? tr("Compare two keys")
-                               : isOneKey ? tr("Both sides show the same key. Enter another key.")
-                                          : compared.summary);
+                               : isOneKey                             ? tr("Enter another key to compare.")
+                                                                      : compared.summary);
             const int scroll = m_sides[0].rows->verticalScrollBar()->value();
             m_sides[0].rows->setRows(compared.rows.left);
             m_sides[1].rows->setRows(compared.rows.right);

@@ -27,7 +27,6 @@ ConflictSheet::ConflictSheet(const StoreFeatures &features, WriteTarget &target,
     , m_mergeBoth(new QPushButton(tr("Take Both Changes"), this))
 {
     setObjectName(QStringLiteral("conflictSheet"));
-    addWide(m_sides);
     connect(m_sides, &ThreeSides::compared, this, &ConflictSheet::compared);
     m_reading.setSingleShot(true);
     m_reading.setInterval(readingTime);
@@ -52,6 +51,7 @@ ConflictSheet::ConflictSheet(const StoreFeatures &features, WriteTarget &target,
         ways->addWidget(button);
     }
     add(ways);
+    addWide(m_sides); // last, so that a short window scrolls the values and not the choices
     connect(m_reload, &QPushButton::clicked, this, &ConflictSheet::reloadChosen);
     connect(m_mergeByHand, &QPushButton::clicked, this,
             [this] { emit mergeChosen(m_sides->merged(), true); });
