@@ -9,6 +9,7 @@
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/environmentbadge.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
@@ -468,7 +469,8 @@ void TestLocksWorkspace::breakingOnProductionWantsItsName()
     action("locks.break")->trigger();
     auto *confirm = part<QPushButton>("breakConfirm");
     QVERIFY(!confirm->isEnabled());
-    QVERIFY(part<QLabel>("breakTitle")->text().contains(QStringLiteral("PROD")));
+    const auto *badge = part<QWidget>("breakSheet")->findChild<EnvironmentBadge *>();
+    QVERIFY(badge && badge->isVisible() && badge->text() == QStringLiteral("PROD"));
     QTest::keyClicks(part<QLineEdit>("breakTyped"), QStringLiteral("payments"));
     QVERIFY(confirm->isEnabled());
     m_session->setReadOnly(true);
