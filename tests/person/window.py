@@ -179,7 +179,7 @@ class Window:
             role = object.get_role_name().replace("push button", "button")  # as it is called before at-spi 2.54
             thing = Thing(object, role, object.get_name() or "", states)
             yield thing
-            if thing.role not in LEAVES:
+            if thing.role not in LEAVES or thing.name == "Search, or type a full key":  # its modes are inside
                 for number in range(object.get_child_count()):
                     yield from self._walk(object.get_child_at_index(number))
         except GLib.Error:

@@ -32,9 +32,10 @@ using namespace etcdscope;
 namespace {
 
 /// What every action of the window does to the cluster. One that stands nowhere fails the sweep.
-const QSet<QByteArray> actionsThatWrite{
-    "keys.save",   "keys.new",       "keys.newHere",  "keys.newDirectory", "keys.delete",
-    "keys.rename", "keys.duplicate", "changes.apply", "changes.undoWrite", "changes.redoWrite"};
+const QSet<QByteArray> actionsThatWrite{"keys.save",         "keys.new",           "keys.newHere",
+                                        "keys.newDirectory", "keys.delete",        "keys.rename",
+                                        "keys.duplicate",    "keys.setTimeToLive", "changes.apply",
+                                        "changes.undoWrite", "changes.redoWrite"};
 const QSet<QByteArray> actionsThatDoNot{"file.open",
                                         "file.playground",
                                         "file.openFile",
@@ -140,6 +141,9 @@ const QSet<QByteArray> actionsThatDoNot{"file.open",
                                         "keys.readOnDemand",
                                         "keys.showHidden",
                                         "keys.values",
+                                        "keys.fitNames",
+                                        "keys.schema",
+                                        "keys.searchValues",
                                         "keys.viewText",
                                         "keys.viewDecoded",
                                         "keys.viewHex",

@@ -210,7 +210,7 @@ void TestTwoApis::menusMeanTheTreeInFront()
     const auto title = [&] { return question->findChild<QLabel *>(QStringLiteral("deleteTitle"))->text(); };
     const auto confirm = [&] { return question->findChild<QPushButton *>(QStringLiteral("deleteConfirm")); };
     QTRY_VERIFY((question = shownSheet()) && confirm()->isEnabled());
-    QVERIFY2(title().contains(QStringLiteral("v2 keys")), qPrintable(title()));
+    QVERIFY2(title().contains(QStringLiteral("(v2)")), qPrintable(title()));
     confirm()->click();
     QTRY_VERIFY_WITH_TIMEOUT(!v2.find("/foo"), 30'000);
     QCOMPARE(m_server.etcdctl({"get", "/foo", "--print-value-only"}), QByteArray("of v3\n"));
@@ -220,7 +220,7 @@ void TestTwoApis::menusMeanTheTreeInFront()
     selectKey(*m_view, "/foo");
     menuAction("keys.delete")->trigger();
     QTRY_VERIFY((question = shownSheet()) && confirm()->isEnabled());
-    QVERIFY2(title().contains(QStringLiteral("v3 keys")), qPrintable(title()));
+    QVERIFY2(!title().contains(QStringLiteral("(v2)")), qPrintable(title()));
     confirm()->click();
     QTRY_VERIFY(m_server.etcdctl({"get", "/foo"}).isEmpty());
 }

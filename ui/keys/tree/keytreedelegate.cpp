@@ -23,6 +23,8 @@
 #include <QPainter>
 #include <QToolTip>
 
+#include <utility>
+
 namespace etcdscope {
 
 namespace {
@@ -252,6 +254,7 @@ void KeyTreeDelegate::paintName(QPainter &painter, QStyleOptionViewItem &item, c
         metrics.elidedText(whole, item.textElideMode, std::max(item.rect.width() - 2 * margin - behind, 0));
     const bool isInParts = !before.isEmpty() && text == whole;
     item.text = isInParts ? QString() : text;
+    const QIcon dot = std::exchange(item.icon, {}); // the style would paint it into an empty rectangle
     style->drawControl(QStyle::CE_ItemViewItem, &item, &painter, item.widget);
 
     const int left = item.rect.left() + margin + metrics.horizontalAdvance(text) + gap;
@@ -277,7 +280,7 @@ void KeyTreeDelegate::paintName(QPainter &painter, QStyleOptionViewItem &item, c
         drawInOwnDirection(painter, place(left, countWidth - gap), Qt::AlignCenter, count);
     }
     if (hasDraft) {
-        item.icon.paint(&painter, place(left + countWidth, dotSize));
+        dot.paint(&painter, place(left + countWidth, dotSize));
     }
     painter.restore();
 }
