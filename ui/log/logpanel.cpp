@@ -42,6 +42,22 @@ QToolButton *buttonFor(QAction *action, QWidget *parent)
     return button;
 }
 
+/// Qt gives the keyboard to the first row, which has scrolled away in a log that follows its end.
+class RequestTable final : public QTableView
+{
+public:
+    using QTableView::QTableView;
+
+protected:
+    void focusInEvent(QFocusEvent *event) override
+    {
+        const int top = rowAt(0);
+        if (!selectionModel()->hasSelection() && currentIndex().row() < top)
+            selectionModel()->setCurrentIndex(model()->index(top, 0), QItemSelectionModel::NoUpdate);
+        QTableView::focusInEvent(event);
+    }
+};
+
 /// Text to read. A number that is selected alone is copied without separators, so that it can be used in a
 /// command.
 class DetailsText final : public QPlainTextEdit
@@ -72,7 +88,7 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
     , m_filtered(new LogFilterModel(log, this))
     , m_filter(new FilterField(this))
     , m_heartbeats(new QCheckBox(tr("Show &heartbeats"), this))
-    , m_table(new QTableView(this))
+    , m_table(new RequestTable(this))
     , m_details(new DetailsText(this))
     , m_splitter(new QSplitter(arrangement, this))
 {

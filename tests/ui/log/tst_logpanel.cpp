@@ -37,6 +37,7 @@ private slots:
     void copiedCommandsComeToASecuredCluster();
     void clearKeepsRunningOperations();
     void followsTheEnd();
+    void keyboardBeginsAtARowInView();
     void staysWhereTheUserScrolledTo();
     void filterModelHoldsItsContract();
     void durations_data();
@@ -242,6 +243,18 @@ void TestLogPanel::followsTheEnd()
     addMany(50);
     QTRY_VERIFY(bar->maximum() > before);
     QCOMPARE(bar->value(), bar->maximum());
+}
+
+void TestLogPanel::keyboardBeginsAtARowInView()
+{
+    m_panel->activateWindow();
+    m_details->setFocus();
+    QTRY_VERIFY(m_details->hasFocus());
+    addMany(200);
+    QTRY_VERIFY(m_table->rowAt(0) > 100);
+    m_panel->focusFirst();
+    QVERIFY(m_table->currentIndex().row() > 100);
+    QVERIFY(m_table->viewport()->rect().contains(m_table->visualRect(m_table->currentIndex())));
 }
 
 void TestLogPanel::staysWhereTheUserScrolledTo()
