@@ -32,7 +32,8 @@ public:
     void select(const QModelIndex &index);
     void editFolder(const QStringList &folder);
 
-    /// Shows these buttons at the end of the current row. The list takes ownership.
+    /// Shows these buttons at the end of the current row. The list takes ownership. While it is narrow, it
+    /// hides the first button of their layout.
     void setRowButtons(QWidget *buttons);
     void openSelected();
     void keyboardSearch(const QString &text) override;

@@ -8,6 +8,7 @@
 
 #include <QFontMetrics>
 #include <QHeaderView>
+#include <QLayout>
 #include <QPainter>
 #include <QStyle>
 #include <QStyleOptionHeader>
@@ -103,6 +104,8 @@ void ProfileTree::fitColumns()
     const bool isNarrow = width() < narrowList;
     m_delegate->setSeenInHealth(isNarrow);
     setColumnHidden(ProfileTreeModel::SeenColumn, isNarrow);
+    if (m_buttons)
+        m_buttons->layout()->itemAt(0)->widget()->setVisible(!isNarrow);
     TextWidths widths;
     measureRows(m_tree, {}, fontMetrics(), widths);
     const int seen = isNarrow ? 0
