@@ -135,8 +135,9 @@ private slots:
         part<QPushButton>(run, "settings.delete")->click();
         QCOMPARE(files().size(), 1);
         part<QPushButton>(run, "settings.question.delete")->click();
-        QTRY_VERIFY(
-            part<QPushButton>(run, "settings.delete")->accessibleDescription().startsWith(u"At most"));
+        QTRY_VERIFY(part<QPushButton>(run, "settings.delete")
+                        ->accessibleDescription()
+                        .startsWith(u"No unsaved work"));
         QCOMPARE(files(), QStringList());
         part<QCheckBox>(run, "settings.keepWork")->setChecked(false);
         save(run);
