@@ -123,7 +123,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("messageText", "only some of these keys"));
         QVERIFY(w->type("watchFrom", "2") && w->confirm("newWatch"));
         QVERIFY(w->select("watchList", "All watches"));
-        ETCDSCOPE_SOON(w->says("eventCount", "2 row")); // the creation of /app/a and of /app/c/1
+        ETCDSCOPE_SOON(w->says("eventCount", "2 event")); // the creation of /app/a and of /app/c/1
     }
 };
 
