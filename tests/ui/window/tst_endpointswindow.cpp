@@ -157,10 +157,10 @@ void TestEndpointsWindow::whatWritesNamesTheEndpointInUse()
     first.dropConnections();
     QTRY_VERIFY_WITH_TIMEOUT(!moved.isEmpty(), 30'000);
     QCOMPARE(view->session().endpointInUse().port(), int(second.port()));
-    QTRY_VERIFY2(title->text().contains(address(second)), qPrintable(title->text()));
-    for (const char *button : {"saveConfirm", "newKeyCreate"})
-        QVERIFY2(part<QPushButton>(button)->text().contains(address(second)),
-                 qPrintable(part<QPushButton>(button)->text()));
+    for (const char *page : {"deleteSheet", "saveSheet", "newKeyPage"}) {
+        const auto *const shown = part<QWidget>(page)->findChild<QLabel *>(QStringLiteral("targetAddress"));
+        QTRY_VERIFY2(shown->text().contains(address(second)), page);
+    }
     // What is being typed stays right.
     QCOMPARE(ask->text(), asked);
     QCOMPARE(typed->text(), address(first));

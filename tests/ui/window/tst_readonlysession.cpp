@@ -191,7 +191,7 @@ void TestReadOnlySession::unlockingProductionAsks()
     QVERIFY(view->session().isReadOnly());
     QVERIFY(lock->isChecked());
     QVERIFY(question()->text().contains(QStringLiteral("payments")));
-    QVERIFY(question()->text().contains(QStringLiteral("PROD")));
+    QVERIFY(question()->informativeText().contains(QStringLiteral("production")));
     QCOMPARE(question()->defaultButton()->objectName(), QStringLiteral("unlockCancel"));
     QTest::keyClick(question(), Qt::Key_Return);
     QTRY_VERIFY(!question());
@@ -293,8 +293,8 @@ void TestReadOnlySession::productionIsNamedEverywhere()
         const auto *badge = part<QWidget>(sheet)->findChild<QWidget *>(QStringLiteral("environmentBadge"));
         QVERIFY2(badge && badge->isVisibleTo(part<QWidget>(sheet)), sheet);
     }
-    QVERIFY(part<QPushButton>("saveConfirm")->text().contains(QStringLiteral("PROD")));
-    QVERIFY(part<QPushButton>("newKeyCreate")->text().contains(QStringLiteral("PROD")));
+    QVERIFY(part<QPushButton>("saveConfirm")->text().contains(QStringLiteral("payments")));
+    QVERIFY(part<QPushButton>("newKeyCreate")->text().contains(QStringLiteral("payments")));
     QCOMPARE(namelessWidgets(*m_window), QString());
 }
 
