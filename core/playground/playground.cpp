@@ -26,12 +26,16 @@ constexpr int launchAttempts = 3; // another program may take the free ports fir
 /// In bytes; -1 = unknown.
 qint64 availableMemory()
 {
+#ifdef Q_OS_LINUX
     QFile file(QStringLiteral("/proc/meminfo"));
     if (!file.open(QIODevice::ReadOnly))
         return -1;
     const auto found = QRegularExpression(QStringLiteral(R"(MemAvailable:\s*(\d+) kB)"))
                            .match(QString::fromLatin1(file.readAll()));
     return found.hasMatch() ? found.captured(1).toLongLong() * 1024 : -1;
+#else
+    return -1;
+#endif
 }
 
 } // namespace
