@@ -79,7 +79,7 @@ private slots:
         auto *const page = part<QTextBrowser>(run, "manual.page");
         QTest::keyClicks(search, QStringLiteral("nospace"));
         QVERIFY(chapters->currentItem()->text().contains(u"NOSPACE"));
-        QVERIFY(chapters->item(0)->isHidden());
+        QVERIFY(chapters->item(1)->isHidden());
         QCOMPARE(page->textCursor().selectedText(), QStringLiteral("NOSPACE"));
         const int first = page->textCursor().position();
         QTest::keyClick(search, Qt::Key_Return);
@@ -87,7 +87,7 @@ private slots:
         QTest::keyClicks(search, QStringLiteral(" xyzzy"));
         QVERIFY(part<QLabel>(run, "manual.nothing")->isVisible());
         QTest::keyClick(search, Qt::Key_Escape);
-        QVERIFY(!chapters->item(0)->isHidden() && !page->toPlainText().isEmpty());
+        QVERIFY(!chapters->item(1)->isHidden() && !page->toPlainText().isEmpty());
     }
 
     void theReportHasErrorsAndNoNames()
