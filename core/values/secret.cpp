@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/secret.h"
 
+#include "core/values/decodingerror.h"
 #include "core/values/formats/yaml.h"
 #include "core/values/valuedecoder.h"
 
@@ -231,10 +232,17 @@ bool looksLikeSecret(QByteArrayView bytes)
 
 bool mayBeSecret(const QByteArray &value, const Encoding &encoding)
 {
+    const auto isWrappedIn = [&value](const ValueWrapper &wrapper) {
+        const ValueDecoder::Guess guess = wrapper.recognises(value);
+        if (guess != ValueDecoder::Guess::Maybe)
+            return guess == ValueDecoder::Guess::Surely;
+        // Snappy has no magic bytes, so only an attempt tells.
+        Coding coding(value, {}, {.bytes = qsizetype(32) * 1024});
+        (void)wrapper.unwrap(coding);
+        return !coding.error || coding.error->problem == DecodingProblem::TooLarge;
+    };
     return !encoding.wrappers.isEmpty() || looksLikeSecret(value) ||
-           std::ranges::any_of(valueWrappers(), [&value](const ValueWrapper &wrapper) {
-               return wrapper.recognises(value) != ValueDecoder::Guess::No;
-           });
+           std::ranges::any_of(valueWrappers(), isWrappedIn);
 }
 
 Datum withoutKubernetesCbor(Datum datum)

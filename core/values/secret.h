@@ -30,7 +30,7 @@ inline constexpr char secretMask[] = "••••••••";
 /// Whether the bytes themselves have the marks of a Secret, also of one that is cut short. Decodes nothing,
 /// so it is also true for some objects that only refer to a Secret.
 [[nodiscard]] bool looksLikeSecret(QByteArrayView bytes);
-/// False if the value is certainly no Secret. Decodes nothing.
+/// False if the value is certainly no Secret. Quick enough for the GUI thread.
 [[nodiscard]] bool mayBeSecret(const QByteArray &value, const Encoding &encoding = {});
 
 /// Returns the object with masks.

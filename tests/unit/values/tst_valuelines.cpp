@@ -119,6 +119,14 @@ private slots:
         }
     }
 
+    /// Otherwise every view would wait for a worker, and flicker.
+    void plainValuesAreToldFromSecretsAtOnce()
+    {
+        QVERIFY(!mayBeSecret("three") && !mayBeSecret(R"({"port":8080})"));
+        const QByteArray snappy = wrapValue({.encoding = {"text", {"snappy"}}}, jsonSecret("hunter2"));
+        QVERIFY(coveredSecret(snappy).has_value());
+    }
+
     void secretsInAListAreCovered()
     {
         const QByteArray list = R"({"kind":"List","items":[)" + jsonSecret("hunter2") + "]}";
