@@ -85,6 +85,7 @@ public:
             connect(view.selectionModel(), &QItemSelectionModel::currentChanged, this, &FocusEdge::redraw);
         connect(view.horizontalScrollBar(), &QScrollBar::valueChanged, view.viewport(),
                 qOverload<>(&QWidget::update), Qt::UniqueConnection);
+        connect(view.verticalScrollBar(), &QScrollBar::valueChanged, this, &FocusEdge::redraw);
         redraw();
     }
 
@@ -107,7 +108,7 @@ private:
         m_view.viewport()->update(edge.left(), 0, thickness, m_view.viewport()->height());
     }
 
-    /// A list without a current row has the edge at its top.
+    /// A list without a current row has the edge at its top. Of a row that is scrolled away, a stub stays.
     [[nodiscard]] QRect place() const
     {
         const QModelIndex current = m_view.currentIndex();
@@ -115,6 +116,10 @@ private:
                                       : QRect(0, 0, 0, listRowHeight(m_view.fontMetrics()));
         if (!current.isValid() || m_view.selectionBehavior() == QAbstractItemView::SelectRows)
             row = {0, row.top(), m_view.viewport()->width(), row.height()};
+        constexpr int stub = 6;
+        if (row.height() < stub)
+            row.setHeight(stub);
+        row.moveTop(std::max(stub - row.height(), std::min(row.top(), m_view.viewport()->height() - stub)));
         return QStyle::visualRect(m_view.layoutDirection(), row,
                                   {row.topLeft(), QSize(thickness, row.height())});
     }

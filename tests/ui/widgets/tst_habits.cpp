@@ -17,6 +17,7 @@
 #include <QPushButton>
 #include <QStandardItemModel>
 #include <QTest>
+#include <QTreeView>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -67,6 +68,23 @@ private slots:
         QCOMPARE(colourAt(table.visualRect(model.index(1, 1)).left(), 1), tint); // no frame around the cell
         table.clearFocus();
         QCOMPARE(colourAt(1, 1), tint);
+    }
+
+    void aTreeHasNoFrameAroundItsRow()
+    {
+        usePalette(lightPalette());
+        QStandardItemModel model(3, 1);
+        QTreeView tree;
+        tree.setModel(&model);
+        tree.setAllColumnsShowFocus(true);
+        tree.show();
+        tree.activateWindow();
+        tree.setFocus(Qt::TabFocusReason);
+        QTRY_VERIFY(tree.hasFocus());
+        QTest::keyClick(&tree, Qt::Key_Down);
+        const QRect row = tree.visualRect(tree.currentIndex());
+        QCOMPARE(tree.viewport()->grab().toImage().pixelColor(row.center().x(), row.top()),
+                 lightPalette().color(QPalette::Inactive, QPalette::Highlight));
     }
 
     void theButtonsOfACardStandBelowItsText()
