@@ -165,8 +165,10 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, 
         if (item.direction == Qt::RightToLeft)
             item.text = inOwnDirection(item.text);
         // A selected cell keeps the colour of its text.
-        item.palette.setColor(QPalette::HighlightedText, readable(item.palette.color(QPalette::Text),
-                                                                  item.palette.color(QPalette::Highlight)));
+        for (const auto group : {QPalette::Active, QPalette::Inactive})
+            item.palette.setColor(group, QPalette::HighlightedText,
+                                  readable(item.palette.color(group, QPalette::Text),
+                                           item.palette.color(group, QPalette::Highlight)));
         return QProxyStyle::drawControl(element, &item, painter, widget);
     }
     if (element == CE_HeaderLabel) {
