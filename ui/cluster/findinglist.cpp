@@ -118,7 +118,10 @@ void FindingList::showRows()
             connect(m_rows[i]->button(), &QPushButton::clicked, this,
                     [this, i] { emit stepChosen(FindingText(m_findings[i])); });
         }
-        m_rows[i]->setFinding(m_findings[i]);
+        FindingText shown = m_findings[i];
+        if (i > 0 && shown.advice == m_findings[i - 1].advice) // as when each member raises the same alarm
+            shown.advice.clear();
+        m_rows[i]->setFinding(shown);
     }
     m_more->setVisible(m_findings.size() > few);
     m_more->setText(m_showsAll ? tr("Show fewer") : tr("%1 more").arg(m_findings.size() - count));
