@@ -6350,6 +6350,10 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <source>Choose another kind.</source>
         <translation>Wählen Sie eine andere Art.</translation>
     </message>
+    <message>
+        <source>&amp;TTL</source>
+        <translation>&amp;TTL</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ActionRegistry</name>
@@ -6848,7 +6852,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Undo La&amp;st</source>
-        <translation>Letztes &amp;zurücknehmen</translation>
+        <translation>Letzte&amp;s rückgängig</translation>
     </message>
     <message>
         <source>&amp;Discard All</source>
@@ -7457,10 +7461,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Werte sind Byte für Byte identisch.</translation>
     </message>
     <message>
-        <source>The decoded values are the same, but their bytes differ.</source>
-        <translation>Die dekodierten Werte sind gleich, ihre Bytes aber nicht.</translation>
-    </message>
-    <message>
         <source>Bytes that differ: %1 left, %2 right</source>
         <translation>Abweichende Bytes: %1 links, %2 rechts</translation>
     </message>
@@ -7521,8 +7521,12 @@ Nicht verfügbar: %2</translation>
         <translation>Zwei Schlüssel vergleichen</translation>
     </message>
     <message>
-        <source>Both sides show the same key. Enter another key.</source>
-        <translation>Beide Seiten zeigen denselben Schlüssel. Geben Sie einen anderen ein.</translation>
+        <source>Same decoded values, different bytes.</source>
+        <translation>Gleiche Werte, andere Bytes.</translation>
+    </message>
+    <message>
+        <source>Enter another key to compare.</source>
+        <translation>Anderen Schlüssel eingeben.</translation>
     </message>
 </context>
 <context>
@@ -8945,10 +8949,6 @@ Nicht verfügbar: %2</translation>
         <translation>Folgen</translation>
     </message>
     <message>
-        <source>Find in keys and values</source>
-        <translation>In Schlüsseln und Werten suchen</translation>
-    </message>
-    <message>
         <source>Keeps the newest event in view</source>
         <translation>Hält das neueste Ereignis im Blick</translation>
     </message>
@@ -8978,6 +8978,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No matching events</source>
         <translation>Keine passenden Ereignisse</translation>
+    </message>
+    <message>
+        <source>Search keys and values</source>
+        <translation>Schlüssel, Werte suchen</translation>
     </message>
 </context>
 <context>
@@ -9164,6 +9168,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Empty directories are exported in addition to the keys.</source>
         <translation>Leere Verzeichnisse werden zusätzlich zu den Schlüsseln exportiert.</translation>
+    </message>
+    <message>
+        <source>slot %1 · %2</source>
+        <translation>Slot %1 · %2</translation>
     </message>
 </context>
 <context>
@@ -10070,7 +10078,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>What you write appears here, and can be undone.</source>
-        <translation>Was Sie schreiben, erscheint hier und lässt sich zurücknehmen.</translation>
+        <translation>Was Sie schreiben, erscheint hier und lässt sich rückgängig machen.</translation>
     </message>
     <message>
         <source>This list and the stage are kept until you close this tab.</source>
@@ -10098,7 +10106,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Undo This Key…</source>
-        <translation>Diesen Schlüssel zurücksetzen…</translation>
+        <translation>Für diesen Schlüssel rückgängig…</translation>
     </message>
     <message>
         <source>None of the keys that you changed matches.</source>
@@ -11068,8 +11076,8 @@ Nicht verfügbar: %2</translation>
         <translation>Kein Wert ist geöffnet.</translation>
     </message>
     <message>
-        <source>new key, not written yet</source>
-        <translation>neuer Schlüssel, noch nicht geschrieben</translation>
+        <source>new key</source>
+        <translation>neuer Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -14769,7 +14777,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>+ would be restored</source>
-        <translation>+ würde wiederhergestellt</translation>
+        <translation>+ würde zurückgeholt</translation>
     </message>
     <message>
         <source>~ would change</source>
@@ -16123,7 +16131,7 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
     </message>
     <message>
         <source>Count Again</source>
-        <translation>Neu zählen</translation>
+        <translation>Erneut zählen</translation>
     </message>
     <message>
         <source>Stop</source>
@@ -16217,10 +16225,6 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         </translation>
     </message>
     <message>
-        <source>What will change on %1</source>
-        <translation>Was sich in %1 ändern wird</translation>
-    </message>
-    <message>
         <source>Nothing is staged</source>
         <translation>Nichts vorgemerkt</translation>
     </message>
@@ -16310,6 +16314,10 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
     <message>
         <source>outcome unknown</source>
         <translation>Ergebnis unbekannt</translation>
+    </message>
+    <message>
+        <source>What will change in %1</source>
+        <translation>Änderungen in %1</translation>
     </message>
 </context>
 <context>
@@ -16637,7 +16645,7 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
     </message>
     <message>
         <source>not %1, %2</source>
-        <translation>nicht %1, %2</translation>
+        <translation>kein %1, %2</translation>
     </message>
     <message>
         <source>not known</source>
@@ -16818,10 +16826,6 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <translation>Zeilen suchen</translation>
     </message>
     <message>
-        <source>Search rows, or field &gt; 5</source>
-        <translation>Zeilen suchen oder Feld &gt; 5</translation>
-    </message>
-    <message>
         <source>Searches names and decoded values. A field can be compared with =, !=, &gt;, &lt; and ~ (contains).</source>
         <translation>Durchsucht Namen und dekodierte Werte. Ein Feld lässt sich mit =, !=, &gt;, &lt; und ~ (enthält) vergleichen.</translation>
     </message>
@@ -16860,6 +16864,10 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
     <message>
         <source>Value</source>
         <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Text, or field &gt; 5</source>
+        <translation>Text, Feld &gt; 5</translation>
     </message>
 </context>
 <context>
@@ -17117,6 +17125,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Theirs: deleted</source>
         <translation>Fremde: gelöscht</translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
     </message>
 </context>
 <context>
@@ -18002,7 +18014,7 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <name>etcdscope::Undoer</name>
     <message>
         <source>There is no write to undo.</source>
-        <translation>Es gibt keinen Schreibvorgang zum Zurücknehmen.</translation>
+        <translation>Es gibt nichts rückgängig zu machen.</translation>
     </message>
     <message>
         <source>Keys are still being written.</source>
@@ -18014,7 +18026,7 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     </message>
     <message>
         <source>No answer came, so it is not known whether it was undone. The undo is staged. Applying it is safe.</source>
-        <translation>Keine Antwort, daher ist unbekannt, ob es zurückgenommen wurde. Die Rücknahme ist vorgemerkt. Sie anzuwenden ist sicher.</translation>
+        <translation>Keine Antwort, daher ist unbekannt, ob es rückgängig gemacht wurde. Das Rückgängigmachen ist vorgemerkt. Es anzuwenden ist sicher.</translation>
     </message>
     <message>
         <source>Nothing was written, and the undo is staged. %1</source>

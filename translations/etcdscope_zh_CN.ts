@@ -6287,6 +6287,10 @@ TLS：%3
         <source>Choose another kind.</source>
         <translation>请选择其他类型。</translation>
     </message>
+    <message>
+        <source>&amp;TTL</source>
+        <translation>&amp;TTL</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ActionRegistry</name>
@@ -7382,10 +7386,6 @@ Not available: %2</source>
         <translation>两个值逐字节完全相同。</translation>
     </message>
     <message>
-        <source>The decoded values are the same, but their bytes differ.</source>
-        <translation>解码后的值相同，但字节不同。</translation>
-    </message>
-    <message>
         <source>Bytes that differ: %1 left, %2 right</source>
         <translation>不同的字节：左侧 %1，右侧 %2</translation>
     </message>
@@ -7446,8 +7446,12 @@ Not available: %2</source>
         <translation>比较两个键</translation>
     </message>
     <message>
-        <source>Both sides show the same key. Enter another key.</source>
-        <translation>两侧是同一个键。请输入其他键。</translation>
+        <source>Same decoded values, different bytes.</source>
+        <translation>解码后的值相同，字节不同。</translation>
+    </message>
+    <message>
+        <source>Enter another key to compare.</source>
+        <translation>请输入另一个键进行比较。</translation>
     </message>
 </context>
 <context>
@@ -8860,10 +8864,6 @@ Not available: %2</source>
         <translation>跟随</translation>
     </message>
     <message>
-        <source>Find in keys and values</source>
-        <translation>在键和值中查找</translation>
-    </message>
-    <message>
         <source>Keeps the newest event in view</source>
         <translation>始终显示最新的事件</translation>
     </message>
@@ -8892,6 +8892,10 @@ Not available: %2</source>
     <message>
         <source>No matching events</source>
         <translation>没有匹配的事件</translation>
+    </message>
+    <message>
+        <source>Search keys and values</source>
+        <translation>搜索键和值</translation>
     </message>
 </context>
 <context>
@@ -9078,6 +9082,10 @@ Not available: %2</source>
     <message>
         <source>Empty directories are exported in addition to the keys.</source>
         <translation>除键之外，空目录也会导出。</translation>
+    </message>
+    <message>
+        <source>slot %1 · %2</source>
+        <translation>槽位 %1 · %2</translation>
     </message>
 </context>
 <context>
@@ -10973,8 +10981,8 @@ Not available: %2</source>
         <translation>没有打开的值。</translation>
     </message>
     <message>
-        <source>new key, not written yet</source>
-        <translation>新键，尚未写入</translation>
+        <source>new key</source>
+        <translation>新键</translation>
     </message>
 </context>
 <context>
@@ -16106,10 +16114,6 @@ To restore it, stop all members. Run the command for each member on its host, an
         </translation>
     </message>
     <message>
-        <source>What will change on %1</source>
-        <translation>%1 上将发生的变更</translation>
-    </message>
-    <message>
         <source>Nothing is staged</source>
         <translation>没有暂存的变更</translation>
     </message>
@@ -16198,6 +16202,10 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>outcome unknown</source>
         <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>What will change in %1</source>
+        <translation>%1 中将发生的变更</translation>
     </message>
 </context>
 <context>
@@ -16700,10 +16708,6 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>搜索行</translation>
     </message>
     <message>
-        <source>Search rows, or field &gt; 5</source>
-        <translation>搜索行，或输入“字段 &gt; 5”</translation>
-    </message>
-    <message>
         <source>Searches names and decoded values. A field can be compared with =, !=, &gt;, &lt; and ~ (contains).</source>
         <translation>搜索键名和解码后的值。字段可用 =、!=、&gt;、&lt; 和 ~（包含）比较。</translation>
     </message>
@@ -16742,6 +16746,10 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>Value</source>
         <translation>值</translation>
+    </message>
+    <message>
+        <source>Text, or field &gt; 5</source>
+        <translation>文本，或 字段 &gt; 5</translation>
     </message>
 </context>
 <context>
@@ -16996,6 +17004,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Theirs: deleted</source>
         <translation>对方的：已删除</translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
     </message>
 </context>
 <context>
