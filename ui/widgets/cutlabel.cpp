@@ -14,6 +14,23 @@ namespace etcdscope {
 
 namespace {
 constexpr int factGap = 16;
+
+/// Leaves out a number of which only the beginning would fit, because that would read as another number.
+QString cutToWidth(const QString &text, const QFontMetrics &metrics, int width)
+{
+    QString cut = metrics.elidedText(text, Qt::ElideRight, width);
+    const auto isOfNumber = [&text](qsizetype at) {
+        return text[at].isDigit() ||
+               (at > 0 && at + 1 < text.size() && (text[at] == u'.' || text[at] == u',') &&
+                text[at - 1].isDigit() && text[at + 1].isDigit());
+    };
+    qsizetype kept = cut.size() - 1;
+    if (cut == text || kept <= 0 || kept >= text.size() || !isOfNumber(kept))
+        return cut;
+    while (kept > 0 && isOfNumber(kept - 1))
+        --kept;
+    return text.first(kept) + u'…';
+}
 } // namespace
 
 CutLabel::CutLabel(QWidget *parent)
@@ -37,7 +54,7 @@ void CutLabel::paintEvent(QPaintEvent *)
     QPainter painter(this);
     painter.setPen(palette().color(foregroundRole()));
     drawInOwnDirection(painter, contentsRect(), int(alignment()) | Qt::TextSingleLine,
-                       fontMetrics().elidedText(text(), Qt::ElideRight, contentsRect().width()));
+                       cutToWidth(text(), fontMetrics(), contentsRect().width()));
 }
 
 void FactsLabel::setFacts(const QList<Fact> &facts)
@@ -70,7 +87,7 @@ void FactsLabel::paintEvent(QPaintEvent *event)
     const QFontMetrics metrics = fontMetrics();
     int x = 0;
     const auto draw = [&](const QString &text, const QColor &colour) {
-        const QString shown = metrics.elidedText(text, Qt::ElideRight, width() - x);
+        const QString shown = cutToWidth(text, metrics, width() - x);
         const QRect place(x, 0, metrics.horizontalAdvance(shown) + 1, height());
         painter.setPen(colour);
         drawInOwnDirection(painter, QStyle::visualRect(layoutDirection(), rect(), place),

@@ -31,11 +31,11 @@ EmptyView::EmptyView(QWidget *parent)
     connect(m_button, &QPushButton::clicked, this, &EmptyView::activated);
 
     // A column of text wider than this is hard to read.
-    const int width = fontMetrics().averageCharWidth() * 60;
+    const int width = fontMetrics().averageCharWidth() * 80;
     m_title->setMaximumWidth(width);
     m_explanation->setMaximumWidth(width);
     auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 24, 24, 24);
+    layout->setContentsMargins(24, 8, 24, 8);
     layout->setSpacing(8);
     layout->addStretch(2);
     for (QLabel *const label : {m_title, m_explanation}) {
@@ -45,7 +45,6 @@ EmptyView::EmptyView(QWidget *parent)
         row->addStretch(1);
         layout->addLayout(row);
     }
-    layout->addSpacing(8);
     layout->addWidget(m_button, 0, Qt::AlignHCenter);
     layout->addStretch(3);
 }

@@ -246,11 +246,23 @@ protected:
                 continue;
             m_opened += id;
             one->trigger();
+            if (id == "keys.history" || id == "keys.travel")
+                QTRY_VERIFY2_WITH_TIMEOUT(!isReading(), id.constData(), 30'000);
             look(id);
             leave();
             prepare();
             settle();
         }
+    }
+
+    /// Whether a text such as "Reading the history…" is on screen.
+    [[nodiscard]] bool isReading() const
+    {
+        settle();
+        return std::ranges::any_of(m_view->findChildren<QLabel *>(), [](const QLabel *label) {
+            return label->isVisible() && label->text().endsWith(u'…') &&
+                   !label->objectName().startsWith(u"status");
+        });
     }
 
     /// Returns whether any list has such a row.
