@@ -132,7 +132,7 @@ std::optional<Contender> IndexedLocks::contenderOf(const Entry &entry) const
         contender.timeToLive = lease->seconds;
         contender.acquireTime = lease->acquireTime;
         contender.renewTime = lease->renewTime;
-    } else if (recipeOf(entry.key, entry.lease.idIfKnown(), entry.value) != m_recipe) {
+    } else if (likelyRecipeOf(entry.key, entry.lease.idIfKnown(), entry.value) != m_recipe) {
         if (m_recipe != LockRecipe::Etcd)
             return std::nullopt;
         contender.isForeign = true;

@@ -226,7 +226,7 @@ QByteArray LockObserver::lockOf(const Entry &entry) const
     for (const LockBoard *board : boards()) {
         const Locks &locks = board->locks();
         const QByteArray prefix = locks.place({});
-        if (m_keys && recipeOf(entry.key, entry.lease.idIfKnown(), entry.value) == locks.recipe())
+        if (m_keys && likelyRecipeOf(entry.key, entry.lease.idIfKnown(), entry.value) == locks.recipe())
             return idOf(locks,
                         locks.recipe() == LockRecipe::Etcd ? directory : entry.key.sliced(prefix.size()));
         if (!m_keys && directory.startsWith(prefix + '/') && hasShapeOf(locks.recipe(), entry.key, 0))

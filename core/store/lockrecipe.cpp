@@ -101,9 +101,15 @@ std::optional<LockRecipe> recipeOf(QByteArrayView key, qint64 lease, QByteArrayV
         return LockRecipe::SingleKey;
     if (hasShapeOf(LockRecipe::Kubernetes, key, lease) && value.contains("Lease"))
         return LockRecipe::Kubernetes;
-    if (hasShapeOf(LockRecipe::LeaderKey, key, lease) && isLeaderName(value))
-        return LockRecipe::LeaderKey;
     return std::nullopt;
+}
+
+std::optional<LockRecipe> likelyRecipeOf(QByteArrayView key, qint64 lease, QByteArrayView value)
+{
+    const std::optional<LockRecipe> recipe = recipeOf(key, lease, value);
+    return !recipe && hasShapeOf(LockRecipe::LeaderKey, key, lease) && isLeaderName(value)
+               ? LockRecipe::LeaderKey
+               : recipe;
 }
 
 } // namespace etcdscope

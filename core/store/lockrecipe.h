@@ -59,4 +59,9 @@ enum class LockRecipe {
 /// Returns the recipe that a key of v3 fits, if any. The first 64 bytes of the value are enough.
 [[nodiscard]] std::optional<LockRecipe> recipeOf(QByteArrayView key, qint64 lease, QByteArrayView value);
 
+/// As recipeOf(), but also returns LockRecipe::LeaderKey. An ordinary key can have that shape, so this only
+/// decides what is listed, and never what may be written or undone.
+[[nodiscard]] std::optional<LockRecipe> likelyRecipeOf(QByteArrayView key, qint64 lease,
+                                                       QByteArrayView value);
+
 } // namespace etcdscope

@@ -144,8 +144,9 @@ void LeasePage::read(const KnownLease &lease)
         else
             m_trouble->setText(read->keys.empty() ? tr("No key is attached to this lease.") : QString(),
                                m_link.leases()->countsDown() ? tr("Attach Key…") : QString());
-        m_lock->setText(hasEnded || lockId().isEmpty() ? QString()
-                                                       : tr("This lease belongs to a lock or an election."),
+        m_lock->setText(hasEnded || lockId().isEmpty()
+                            ? QString()
+                            : tr("This lease seems to belong to a lock or an election."),
                         tr("Show in Locks"));
         emit changed();
     });

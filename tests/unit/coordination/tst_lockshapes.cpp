@@ -31,13 +31,14 @@ private slots:
 
     void leaderKeysNeedALeaseAndAName()
     {
-        QCOMPARE(recipeOf("/service/shop/leader", 255, "pg-1"), LockRecipe::LeaderKey);
-        QCOMPARE(recipeOf("/citus/shop/0/leader", 255, "pg-1"), LockRecipe::LeaderKey);
-        QVERIFY(!recipeOf("/service/shop/optime/leader", 0, "67108864"));
-        QVERIFY(!recipeOf("/service/shop/members/leader", 255, R"({"role":"replica"})"));
-        QVERIFY(!recipeOf("/service/shop/leader", 255, ""));
+        QCOMPARE(likelyRecipeOf("/service/shop/leader", 255, "pg-1"), LockRecipe::LeaderKey);
+        QVERIFY(!recipeOf("/team/leader", 255, "a name")); // so its deletion can be undone
+        QCOMPARE(likelyRecipeOf("/citus/shop/0/leader", 255, "pg-1"), LockRecipe::LeaderKey);
+        QVERIFY(!likelyRecipeOf("/service/shop/optime/leader", 0, "67108864"));
+        QVERIFY(!likelyRecipeOf("/service/shop/members/leader", 255, R"({"role":"replica"})"));
+        QVERIFY(!likelyRecipeOf("/service/shop/leader", 255, ""));
         for (const char *key : {"/leader", "leader", "/team/cheerleader", "/service/leader/name"})
-            QVERIFY2(!recipeOf(key, 255, "pg-1"), key);
+            QVERIFY2(!likelyRecipeOf(key, 255, "pg-1"), key);
     }
 
     void kubernetesLeases_data()

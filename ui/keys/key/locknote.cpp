@@ -2,6 +2,7 @@
 #include "ui/keys/key/locknote.h"
 
 #include "core/coordination/lockobserver.h"
+#include "core/store/lockrecipe.h"
 #include "ui/workspace/workspace.h"
 
 namespace etcdscope {
@@ -18,7 +19,9 @@ void LockNote::setEntry(const std::optional<Entry> &entry)
 {
     m_id = m_locks && entry ? m_locks->lockOf(*entry) : QByteArray();
     setText(m_id.isEmpty() ? QString()
-                           : tr("This key belongs to a lock or an election. Other programs depend on it."),
+            : hasLeaderKeyName(entry->key)
+                ? tr("This looks like a leader key. Other programs may depend on it.")
+                : tr("This key belongs to a lock or an election. Other programs depend on it."),
             tr("Show in Locks"));
 }
 

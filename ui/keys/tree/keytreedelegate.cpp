@@ -79,8 +79,6 @@ QString lockMark(const QModelIndex &index)
         recipeOf(key, KeyLease(index.data(KeyTreeModel::LeaseRole).toLongLong()).idIfKnown(), value);
     if (!recipe)
         return {};
-    if (recipe == LockRecipe::LeaderKey)
-        return KeyTreeDelegate::tr("election");
     if (recipe == LockRecipe::Kubernetes)
         return KeyTreeDelegate::tr("lease");
     return recipe == LockRecipe::Etcd && !value.isEmpty() ? KeyTreeDelegate::tr("election")
