@@ -28,6 +28,17 @@ bool isRarelyAbove(const MemberState &one, Histogram Metrics::*which, double lim
     return slowOf(now) - slowOf(one.metrics.front().second.*which) < several;
 }
 
+/// The share of failed calls is that of a whole minute, which outlasts the trouble.
+bool haveCallsRecovered(const MemberState &one)
+{
+    constexpr qint64 calm = 9'000; // milliseconds: two readings
+    const auto &[time, newest] = one.metrics.back();
+    return std::ranges::any_of(one.metrics,
+                               [since = time - calm, failed = newest.failedCalls](const auto &older) {
+                                   return older.first <= since && older.second.failedCalls == failed;
+                               });
+}
+
 class Examination final
 {
     using enum ClusterFinding::Kind;
@@ -171,9 +182,13 @@ private:
         // Some versions count it as a failed call when they refuse this program their status.
         if (one.answers() && !one.metrics.empty() &&
             one.metrics.back().second.failedCalls - one.metrics.front().second.failedCalls >=
-                leastFailedCalls)
-            above(FailedCalls, now[Figure::FailedShare], alertLimits::failedShare,
-                  alertLimits::criticalFailedShare);
+                leastFailedCalls) {
+            const double share = now[Figure::FailedShare];
+            if (haveCallsRecovered(one))
+                add(share > alertLimits::failedShare, {FailedCalls, Note, id, share});
+            else
+                above(FailedCalls, share, alertLimits::failedShare, alertLimits::criticalFailedShare);
+        }
         const double inUse = now[Figure::DatabaseInUse];
         add(inUse > alertLimits::leastInUse && inUse < now[Figure::DatabaseSize] * alertLimits::inUseShare,
             {Unused, Warning, id, now[Figure::DatabaseSize] - inUse});

@@ -262,8 +262,12 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
                       "the members.")
                        .arg(time(finding.figure), time(alertLimits::peerRoundTrip)));
     case FailedCalls:
+        if (finding.severity == ClusterFinding::Severity::Note)
+            return say(tr("Calls to %1 no longer fail."),
+                       tr("%1 of them failed earlier in the last minute.")
+                           .arg(MemberText::figure(Figure::FailedShare, finding.figure)));
         return say(tr("Calls to %1 fail."),
-                   tr("%1 of them failed in the last minute. Its log says why.")
+                   tr("%1 of them failed in the last minute. Its log may say why.")
                        .arg(MemberText::figure(Figure::FailedShare, finding.figure)));
     case Behind:
         return say(tr("%1 is behind the leader."),

@@ -195,7 +195,12 @@ private slots:
         QCOMPARE(kinds(), Kinds{FailedCalls}); // one slow commit is no slow disk
         last().takeMetrics(page(5), 10'000);
         QCOMPARE(kinds(), (Kinds{FailedCalls, SlowCommit}));
-        last().takeMetrics(page(1), 15'000); // it has restarted
+        last().takeMetrics(page(5), 15'000);
+        QVERIFY(findingsOf(m_state, {}).front().kind == FailedCalls);
+        last().takeMetrics(page(5), 20'000); // none has failed for two readings
+        QCOMPARE(kinds(), (Kinds{SlowCommit, FailedCalls}));
+        QVERIFY(findingsOf(m_state, {}).back().severity == ClusterFinding::Severity::Note);
+        last().takeMetrics(page(1), 25'000); // it has restarted
         QVERIFY(qIsNaN(now[Figure::Calls]));
         QVERIFY(!parseMetrics("<html> {\n} {\n{} \n \n"));
     }
