@@ -323,8 +323,12 @@ void Application::openSettings(const SessionSettings &settings)
 void Application::replaceSession(SessionView *view, const SessionSettings &settings)
 {
     m_window->confirmLoss({view}, [this, view = QPointer<SessionView>(view), settings] {
-        if (view)
-            m_startList->follow(*showSession(makeSession(settings), view));
+        if (!view)
+            return;
+        const QJsonObject states = view->workspaceStates(); // with the watches
+        SessionView *const again = showSession(makeSession(settings), view);
+        again->restoreWorkspaces(states);
+        m_startList->follow(*again);
     });
 }
 

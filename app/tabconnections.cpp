@@ -86,7 +86,7 @@ void TabConnections::save(SessionView *view)
                 attach(view, openedWith);
                 view->setKept(true);
                 if (!opensTheSame(openedWith, saved))
-                    view->offerToOpenAgain();
+                    view->offerToOpenAgain(saved.name);
             });
 }
 
@@ -151,7 +151,7 @@ void TabConnections::look()
             continue;
         const bool isStopped = view->session().state() == Session::State::Closed;
         if (view->session().firstLink() || (isStopped && !change->isOurs))
-            view->offerToOpenAgain();
+            view->offerToOpenAgain(view->session().settings().profile.isNull() ? now->name : QString());
         else if (!change->opens)
             openAnew(view, change->typed);
     }

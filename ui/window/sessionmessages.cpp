@@ -206,14 +206,18 @@ void SessionView::showIgnoredCache(const QString &text, const QString &details)
     m_messages->show(topic::cache, {.text = text, .details = details});
 }
 
-void SessionView::offerToOpenAgain()
+void SessionView::offerToOpenAgain(const QString &savedAs)
 {
-    m_messages->show(topic::settings,
-                     {.text = tr("The connection “%1” was changed. Open it again to use the new settings.")
-                                  .arg(m_session->name()),
-                      .buttons = {{.text = tr("Open Again"),
-                                   .objectName = QStringLiteral("session.openAgain"),
-                                   .clicked = [this] { emit openAgainRequested(); }}}});
+    m_messages->show(
+        topic::settings,
+        {.text = savedAs.isEmpty()
+                     ? tr("The connection “%1” was changed. Open it again to use the new settings.")
+                           .arg(m_session->name())
+                     : tr("Saved as “%1”. This tab keeps its name and settings until you open it again.")
+                           .arg(savedAs),
+         .buttons = {{.text = tr("Open Again"),
+                      .objectName = QStringLiteral("session.openAgain"),
+                      .clicked = [this] { emit openAgainRequested(); }}}});
 }
 
 void SessionView::showGap(Api api, Position from, Position to)

@@ -102,7 +102,8 @@ public:
     /// Says why the key names from last time were not used, beside any other information.
     void showIgnoredCache(const QString &text, const QString &details);
     /// Offers to open the session again, because its saved connection has changed.
-    void offerToOpenAgain();
+    /// `savedAs` is its name, if the session was opened by address and saved afterwards.
+    void offerToOpenAgain(const QString &savedAs = {});
 
     /// Whether the session belongs to a saved connection. If so, the user can edit the connection; otherwise,
     /// the user can save one. False by default.

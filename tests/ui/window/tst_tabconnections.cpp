@@ -16,6 +16,8 @@
 #include <QAction>
 #include <QComboBox>
 #include <QFileDialog>
+#include <QJsonArray>
+#include <QJsonObject>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPointer>
@@ -241,6 +243,12 @@ void TestTabConnections::aTabSavedAsProductionOffersToOpenAgain()
     run(line);
     QTRY_VERIFY_WITH_TIMEOUT(isLive(view()), 30'000);
     const QPointer<SessionView> before = view();
+    const QJsonObject watch{{QStringLiteral("prefix"), QStringLiteral("L2FwcC8=")},
+                            {QStringLiteral("api"), 3}};
+    before->restoreWorkspaces(
+        {{QStringLiteral("watch"), QJsonObject{{QStringLiteral("watches"), QJsonArray{watch}}}}});
+    const QJsonValue watches = before->workspaceStates().value(u"watch");
+    QCOMPARE(watches[u"watches"].toArray().size(), 1);
     emit before->keepRequested();
     auto *const environment = part<QComboBox>("form.environment");
     QVERIFY(environment);
@@ -248,12 +256,14 @@ void TestTabConnections::aTabSavedAsProductionOffersToOpenAgain()
     emit environment->activated(environment->currentIndex());
     QVERIFY(click("form.save"));
     QTRY_VERIFY(part<QAbstractButton>("session.openAgain"));
+    QTRY_VERIFY(m_run->said().contains(u"Saved as"));
     QCOMPARE(view(), before.data());
     QTRY_VERIFY(part<QAbstractButton>("session.openAgain")->isVisible());
     QVERIFY(click("session.openAgain"));
     QTRY_VERIFY_WITH_TIMEOUT(!before && isLive(view()), 30'000);
     QVERIFY(view()->session().settings().environment.isProduction());
     QCOMPARE(m_run->window->tabs().size(), 1);
+    QCOMPARE(view()->workspaceStates().value(u"watch"), watches);
 }
 
 void TestTabConnections::whoStoppedIsNotConnectedByAnotherProgram()
