@@ -162,6 +162,12 @@ void HealthChecks::checkAll()
         m_running.insert(id, nullptr);
         m_queue.append(profile.id);
     }
+    const QList<QString> ids = m_store.ids();
+    for (const QString &id : ids) {
+        if (!m_store.record(id).connection.isEmpty())
+            m_skipped.insert(id, tr("it is not saved"));
+    }
+    readTabs(); // an open tab knows the health of its address
     m_next.start(0);
     emit changed();
 }

@@ -42,6 +42,7 @@ public:
     void load();
     [[nodiscard]] bool isLoaded() const { return m_isLoaded; }
     [[nodiscard]] Record record(const QString &id) const { return m_records.value(id); }
+    [[nodiscard]] QList<QString> ids() const { return m_records.keys(); }
     /// Keeps the time of the last answer if this is none.
     void note(const QString &id, Record record);
     void keepOnly(const QSet<QString> &ids);
