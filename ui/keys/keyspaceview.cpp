@@ -131,7 +131,11 @@ void KeySpaceView::connectParts()
     connect(m_panel, &KeyPanel::newKeyRequested, this, [this](const QByteArray &key) { startNewKey(key); });
     connect(m_panel, &KeyPanel::created, this, &KeySpaceView::keyCreated);
     connect(m_panel, &KeyPanel::noted, this, &KeySpaceView::messageRequested);
-    connect(m_panel, &KeyPanel::openRequested, this, &KeySpaceView::goToKey);
+    connect(m_panel, &KeyPanel::openRequested, this, [this](const QByteArray &key) {
+        goToKey(key);
+        if (!isAncestorOf(window()->focusWidget())) // it went with the button that was pressed
+            focusList();
+    });
     connect(m_openKey, &OpenKey::written, this, [this](const WriteOutcome &outcome, bool isDeletion) {
         if (const QString text = KeyMessages::statusText(outcome, isDeletion, *m_openKey); !text.isEmpty())
             emit messageRequested(text);

@@ -25,6 +25,7 @@ private slots:
     void cleanup();
 
     void aNewKeyIsMadeAndOpened();
+    void theKeyboardStaysAfterANewKeyIsStaged();
     void aNewKeyNeverWritesOverAnother();
     void whoMayOnlyWriteIsAsked();
     void whatCannotBeAKeyIsSaid_data();
@@ -85,6 +86,18 @@ void TestKeyCreation::aNewKeyIsMadeAndOpened()
     QTRY_COMPARE(f->currentKey(), QByteArray("/app/new")); // shown in the tree as soon as it is there
     QTRY_COMPARE(f->text()->toPlainText(), QStringLiteral("fresh"));
     QCOMPARE(f->workspace->unsavedCount(), 0);
+}
+
+void TestKeyCreation::theKeyboardStaysAfterANewKeyIsStaged()
+{
+    f->press(Qt::Key_N, Qt::ControlModifier);
+    f->type(QStringLiteral("/app/new"));
+    f->find<QWidget>("newKeyStage")->setFocus();
+    f->click("newKeyStage");
+    QTRY_COMPARE(f->currentKey(), QByteArray("/app/new"));
+    QVERIFY(QApplication::focusWidget());
+    f->press(Qt::Key_N, Qt::ControlModifier);
+    QCOMPARE(QApplication::focusWidget(), f->find<QLineEdit>("newKeyName"));
 }
 
 void TestKeyCreation::aNewKeyNeverWritesOverAnother()
