@@ -2194,10 +2194,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Aufrufe an %1 scheitern.</translation>
     </message>
     <message>
-        <source>%1 of them failed in the last minute. Its log says why.</source>
-        <translation>In der letzten Minute sind %1 davon gescheitert. Den Grund nennt sein Log.</translation>
-    </message>
-    <message>
         <source>%1 is behind the leader.</source>
         <translation>%1 liegt hinter dem Leader zurück.</translation>
     </message>
@@ -2332,6 +2328,18 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Yours was not sent to %1, because that address is not part of this connection.</source>
         <translation>Ihre wurde nicht an %1 gesendet, weil diese Adresse nicht zur Verbindung gehört.</translation>
+    </message>
+    <message>
+        <source>Calls to %1 no longer fail.</source>
+        <translation>Aufrufe an %1 scheitern nicht mehr.</translation>
+    </message>
+    <message>
+        <source>%1 of them failed earlier in the last minute.</source>
+        <translation>%1 davon sind zuvor in der letzten Minute gescheitert.</translation>
+    </message>
+    <message>
+        <source>%1 of them failed in the last minute. Its log may say why.</source>
+        <translation>%1 davon sind in der letzten Minute gescheitert. Der Grund steht vielleicht in seinem Log.</translation>
     </message>
 </context>
 <context>
@@ -9670,6 +9678,13 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::HealthChecks</name>
+    <message>
+        <source>it is not saved</source>
+        <translation>nicht gespeichert</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::HexInspector</name>
     <message>
         <source>Little-endian</source>
@@ -11447,16 +11462,16 @@ Nicht verfügbar: %2</translation>
         <translation>An dieser Lease hängt kein Schlüssel.</translation>
     </message>
     <message>
-        <source>This lease belongs to a lock or an election.</source>
-        <translation>Diese Lease gehört zu einer Sperre oder Wahl.</translation>
-    </message>
-    <message>
         <source>Show in Locks</source>
         <translation>In „Sperren“ zeigen</translation>
     </message>
     <message>
         <source>Attach Key…</source>
         <translation>Schlüssel anhängen…</translation>
+    </message>
+    <message>
+        <source>This lease seems to belong to a lock or an election.</source>
+        <translation>Diese Lease scheint zu einer Sperre oder Wahl zu gehören.</translation>
     </message>
 </context>
 <context>
@@ -12131,6 +12146,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Show in Locks</source>
         <translation>In „Sperren“ zeigen</translation>
+    </message>
+    <message>
+        <source>This looks like a leader key. Other programs may depend on it.</source>
+        <translation>Das sieht wie ein Leader-Schlüssel aus. Andere Programme können davon abhängen.</translation>
     </message>
 </context>
 <context>
@@ -14899,6 +14918,10 @@ Nicht verfügbar: %2</translation>
         <source>Open</source>
         <translation>Öffnen</translation>
     </message>
+    <message>
+        <source>It is not connected yet.</source>
+        <translation>Die Verbindung besteht noch nicht.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReviewPage</name>
@@ -15220,6 +15243,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1, counted in the stored value. Click twice to save it anyway.</source>
         <translation>%1, gezählt im gespeicherten Wert. Zweimal klicken, um trotzdem zu speichern.</translation>
+    </message>
+    <message>
+        <source>One mask stands for the whole edit, because it cannot be read as a Secret.</source>
+        <translation>Eine Maske steht für die ganze Änderung, weil sie nicht als Secret lesbar ist.</translation>
     </message>
 </context>
 <context>
@@ -15618,6 +15645,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The playground ends with its tab.</source>
         <translation>Die Spielwiese endet mit ihrem Tab.</translation>
+    </message>
+    <message>
+        <source>Saved as “%1”. This tab keeps its name and settings until you open it again.</source>
+        <translation>Als „%1“ gespeichert. Dieser Tab behält Namen und Einstellungen, bis Sie ihn erneut öffnen.</translation>
     </message>
 </context>
 <context>

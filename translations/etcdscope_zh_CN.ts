@@ -2186,10 +2186,6 @@ Try &apos;%1 --help&apos;.
         <translation>对 %1 的调用出现失败。</translation>
     </message>
     <message>
-        <source>%1 of them failed in the last minute. Its log says why.</source>
-        <translation>最近一分钟内有 %1 失败。原因见其日志。</translation>
-    </message>
-    <message>
         <source>%1 is behind the leader.</source>
         <translation>%1 落后于 Leader。</translation>
     </message>
@@ -2324,6 +2320,18 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Yours was not sent to %1, because that address is not part of this connection.</source>
         <translation>您的登录信息未发送到 %1，因为该地址不属于此连接。</translation>
+    </message>
+    <message>
+        <source>Calls to %1 no longer fail.</source>
+        <translation>对 %1 的调用已不再失败。</translation>
+    </message>
+    <message>
+        <source>%1 of them failed earlier in the last minute.</source>
+        <translation>过去一分钟内较早时有 %1 失败。</translation>
+    </message>
+    <message>
+        <source>%1 of them failed in the last minute. Its log may say why.</source>
+        <translation>过去一分钟内有 %1 失败。原因可能见其日志。</translation>
     </message>
 </context>
 <context>
@@ -9584,6 +9592,13 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::HealthChecks</name>
+    <message>
+        <source>it is not saved</source>
+        <translation>未保存</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::HexInspector</name>
     <message>
         <source>Little-endian</source>
@@ -11351,16 +11366,16 @@ Not available: %2</source>
         <translation>此租约未绑定任何键。</translation>
     </message>
     <message>
-        <source>This lease belongs to a lock or an election.</source>
-        <translation>此租约属于锁或选举。</translation>
-    </message>
-    <message>
         <source>Show in Locks</source>
         <translation>在“锁”中显示</translation>
     </message>
     <message>
         <source>Attach Key…</source>
         <translation>绑定键…</translation>
+    </message>
+    <message>
+        <source>This lease seems to belong to a lock or an election.</source>
+        <translation>此租约似乎属于某个锁或选举。</translation>
     </message>
 </context>
 <context>
@@ -12032,6 +12047,10 @@ Not available: %2</source>
     <message>
         <source>Show in Locks</source>
         <translation>在“锁”中显示</translation>
+    </message>
+    <message>
+        <source>This looks like a leader key. Other programs may depend on it.</source>
+        <translation>这看起来是 Leader 键，其他程序可能依赖它。</translation>
     </message>
 </context>
 <context>
@@ -14790,6 +14809,10 @@ Not available: %2</source>
         <source>Open</source>
         <translation>打开</translation>
     </message>
+    <message>
+        <source>It is not connected yet.</source>
+        <translation>尚未连接。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReviewPage</name>
@@ -15110,6 +15133,10 @@ Not available: %2</source>
     <message>
         <source>%1, counted in the stored value. Click twice to save it anyway.</source>
         <translation>%1（按存储的值计数）。点击两次可仍然保存。</translation>
+    </message>
+    <message>
+        <source>One mask stands for the whole edit, because it cannot be read as a Secret.</source>
+        <translation>由于无法将其读作 Secret，整个修改以一个掩码表示。</translation>
     </message>
 </context>
 <context>
@@ -15508,6 +15535,10 @@ Not available: %2</source>
     <message>
         <source>The playground ends with its tab.</source>
         <translation>演练场会随标签页一起结束。</translation>
+    </message>
+    <message>
+        <source>Saved as “%1”. This tab keeps its name and settings until you open it again.</source>
+        <translation>已保存为“%1”。重新打开之前，此标签页保持原有名称和设置。</translation>
     </message>
 </context>
 <context>

@@ -70,6 +70,16 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAct
                                            ? severityOf(report.error)
                                            : Warning,
                                        ChangeText::report(report, m_keys.stage(), m_keys.store().features()));
+        if (report.kind != StageApply::Report::Kind::Applied)
+            return;
+        // The next write may be its undo.
+        connect(
+            &m_keys.journal(), &Journal::added, this,
+            [this, said = m_sheets.message().text()] {
+                if (m_sheets.message().text() == said)
+                    m_sheets.message().dismiss();
+            },
+            Qt::SingleShotConnection);
     });
     connect(&keys.apply().check(), &StageCheck::provedWritten, this, [this](qint64 changes) {
         m_sheets.message().showMessage(

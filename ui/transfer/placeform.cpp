@@ -17,6 +17,7 @@
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/writetarget.h"
 
+#include <QApplication>
 #include <QComboBox>
 #include <QLineEdit>
 #include <QSignalBlocker>
@@ -85,6 +86,15 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
                                 "with spaces or commas between them."));
     }
     setFirstFocus(*this, m_prefix);
+    if (!offer.isSource) { // typing replaces a proposed prefix; queued, because a click selects nothing
+        connect(
+            qApp, &QApplication::focusChanged, this,
+            [this] {
+                if (m_prefix->hasFocus() && !m_prefix->isModified())
+                    m_prefix->selectAll();
+            },
+            Qt::QueuedConnection);
+    }
     connect(m_prefix, &QLineEdit::textEdited, this, dropSelection);
     connect(m_note, &NoteLine::linkClicked, this, dropSelection);
     if (m_place)

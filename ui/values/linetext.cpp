@@ -37,14 +37,13 @@ QString LineText::side(const ChangeLine &line, const std::optional<ValueLine> &o
 QString LineText::change(const ChangeLine &line)
 {
     if (!line.before || !line.after) {
-        const QString text = line.after ? after(line) : before(line);
+        QString text = line.after ? after(line) : before(line);
         return line.field.isEmpty() ? text
                                     : (line.after ? QStringLiteral("+ ") : QStringLiteral("− ")) + text;
     }
     // The former value must leave room for the new one.
     const auto shortened = [](const ValueLine &one, qsizetype length) -> QString {
-        const QString text =
-            one.kind == ValueLine::Kind::Text && one.text.isEmpty() ? tr("(empty)") : value(one);
+        QString text = one.kind == ValueLine::Kind::Text && one.text.isEmpty() ? tr("(empty)") : value(one);
         if (one.kind != ValueLine::Kind::Text || text.size() <= length)
             return text;
         return text.first(text[length - 1].isHighSurrogate() ? length - 1 : length) + u'…';

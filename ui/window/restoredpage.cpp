@@ -27,8 +27,11 @@ RestoredPage::RestoredPage(const QString &name, QWidget *parent)
 
 void RestoredPage::request()
 {
-    if (!std::exchange(m_requested, true))
-        emit requested();
+    if (std::exchange(m_requested, true))
+        return;
+    // The page stays if the user declines to give a password.
+    m_view->setContent(m_view->title(), tr("It is not connected yet."), tr("Open"));
+    emit requested();
 }
 
 void RestoredPage::focusFirst()

@@ -235,8 +235,10 @@ void describeBoth(SessionSummary &summary, const SpaceWords &one, const SpaceWor
     };
     const SpaceWords &worse = urgency(other.level) > urgency(one.level) ? other : one;
     summary.level = worse.level;
-    summary.state = one.level == other.level ? join(ofApi(one.api, one.state), ofApi(other.api, other.state))
-                                             : ofApi(worse.api, worse.state);
+    summary.state = one.state == other.state ? one.state
+                    : one.level == other.level
+                        ? join(ofApi(one.api, one.state), ofApi(other.api, other.state))
+                        : ofApi(worse.api, worse.state);
     QStringList lines;
     for (const SpaceWords *words : {&one, &other}) {
         lines += ofApi(words->api, words->state);

@@ -114,10 +114,15 @@ void SaveSheet::compare()
         [this](const auto &compared) {
             const auto &[difference, rows, damage, hasSecret] = compared;
             m_secret->setVisible(hasSecret);
-            if (damage)
-                m_damage->showMessage(MessageBar::Severity::Warning,
-                                      tr("%1, counted in the stored value. Click twice to save it anyway.")
-                                          .arg(DecodingText::damage(*damage)));
+            if (damage) {
+                QString warning = tr("%1, counted in the stored value. Click twice to save it anyway.")
+                                      .arg(DecodingText::damage(*damage));
+                if (hasSecret && !m_secret->showsValues())
+                    warning +=
+                        u' ' +
+                        tr("One mask stands for the whole edit, because it cannot be read as a Secret.");
+                m_damage->showMessage(MessageBar::Severity::Warning, warning);
+            }
             m_difference->setDifference(difference, rows);
             if (m_stack->currentIndex() == 1)
                 return; // only the values were shown or hidden
