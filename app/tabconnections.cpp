@@ -5,6 +5,7 @@
 #include "core/session/session.h"
 #include "ui/connections/connections.h"
 #include "ui/connections/profileform.h"
+#include "ui/connections/profiletext.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
 
@@ -86,7 +87,7 @@ void TabConnections::save(SessionView *view)
                 attach(view, openedWith);
                 view->setKept(true);
                 if (!opensTheSame(openedWith, saved))
-                    view->offerToOpenAgain(saved.name);
+                    view->offerToOpenAgain(profileTitle(saved));
             });
 }
 
@@ -151,7 +152,8 @@ void TabConnections::look()
             continue;
         const bool isStopped = view->session().state() == Session::State::Closed;
         if (view->session().firstLink() || (isStopped && !change->isOurs))
-            view->offerToOpenAgain(view->session().settings().profile.isNull() ? now->name : QString());
+            view->offerToOpenAgain(view->session().settings().profile.isNull() ? profileTitle(*now)
+                                                                               : QString());
         else if (!change->opens)
             openAnew(view, change->typed);
     }
