@@ -45,12 +45,12 @@ JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
     , m_undoer(undoer)
     , m_head(new FrameRow(FrameRow::Kind::Head, this))
     , m_filter(new FilterField(this))
-    , m_list(
-          new GroupedList({{tr("Time"), 7, false, true},
-                           {tr("Change")},
-                           {keys.store().features().history ? tr("Revision") : tr("Index"), 11, false, true},
-                           {tr("Undo"), int(std::max(tr("Undo…").size(), tr("Redo…").size())) + 3}},
-                          GroupedList::Lines::Two, std::bind_front(&JournalPanel::cell, this), this))
+    , m_list(new GroupedList(
+          {{tr("Time"), 7, false, true},
+           {tr("Change")},
+           {keys.store().features().history ? tr("Revision") : tr("Index"), 11, false, true},
+           {tr("Undo"), std::max(8, int(std::max(tr("Undo…").size(), tr("Redo…").size())) + 3)}},
+          GroupedList::Lines::Two, std::bind_front(&JournalPanel::cell, this), this))
     , m_note(makeSentences(QStringLiteral("journalNote"), this))
 {
     QLabel *const title = plainLabel(tr("What I changed"), this);

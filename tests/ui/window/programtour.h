@@ -152,7 +152,9 @@ protected:
 
     void walkWorkspaces()
     {
-        QVERIFY(open("/app/port") && trigger("keys.watch"));
+        QVERIFY(open("/app/port"));
+        look("a staged key");
+        QVERIFY(trigger("keys.watch"));
         look("a watch");
         ctl("put /app/port 11");
         for (const QByteArray id :

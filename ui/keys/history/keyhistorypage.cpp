@@ -111,7 +111,7 @@ void KeyHistoryPage::buildLayout()
     m_other->setObjectName(QStringLiteral("historyOther"));
     m_other->setAccessibleName(tr("Compared with"));
     m_other->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_other->setMinimumContentsLength(14);
+    m_other->setMinimumContentsLength(std::max(14, int(tr("Compare with now").size())));
     m_view->addTool(m_other);
     m_travel->setVisible(m_key.features().history);
     setButtonRole(*m_travel, ButtonRole::Link);

@@ -108,6 +108,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
             [stale, &link] { stale->setText(localReadText(link)); });
     layout->addWidget(m_message);
     layout->addWidget(m_fileMessage);
+    m_body->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // a new bar must not push the window
     layout->addWidget(m_body, 1);
     layout->addWidget(m_footer);
 
