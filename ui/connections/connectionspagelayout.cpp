@@ -178,8 +178,9 @@ QWidget *ConnectionsPage::buildRowButtons()
     auto *const row = new QHBoxLayout(buttons);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(4);
+    // A screen reader sees no widgets inside a list. Enter and the Menu key do the same as these.
     for (QWidget *const button : std::initializer_list<QWidget *>{opens, more}) {
-        button->setFocusPolicy(Qt::TabFocus);
+        button->setFocusPolicy(Qt::NoFocus);
         row->addWidget(button);
     }
     return buttons;

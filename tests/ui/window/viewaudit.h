@@ -249,6 +249,9 @@ private:
         if (button->group())
             return std::ranges::any_of(button->group()->buttons(),
                                        [&](QWidget *one) { return reached.contains(one); });
+        if (button->objectName() == u"connections.button.open" ||
+            button->objectName() == u"connections.rowMenu") // Enter and the Menu key on their row
+            return true;
         return button->objectName() == u"searchClear" || button->parent()->inherits("QTabBar") ||
                button->parent()->inherits("etcdscope::TabEnd") || button->parent()->inherits("QLineEdit");
     }
