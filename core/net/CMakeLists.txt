@@ -56,6 +56,7 @@ etcdscope_room(
   txnnote.h
   USES
   base
+  text
   LIBRARIES
   Qt6::Network
   PkgConfig::Nghttp2)

@@ -7,4 +7,5 @@ etcdscope_room(
   preferences.h
   USES
   base
+  text
   values)

@@ -32,6 +32,7 @@ etcdscope_room(
   shellwords.h
   USES
   base
+  text
   net
   keys
   tunnel

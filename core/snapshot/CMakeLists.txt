@@ -27,6 +27,7 @@ etcdscope_room(
   versionlog.h
   USES
   base
+  text
   store
   LIBRARIES
   OpenSSL::Crypto)

@@ -9,5 +9,6 @@ etcdscope_room(
   txnparser.h
   USES
   base
+  text
   store
   edit)

@@ -15,6 +15,8 @@ etcdscope_room(
   exportrun.h
   filesource.cpp
   filesource.h
+  import/importchoice.h
+  import/keyreader.h
   keypair.cpp
   keypair.h
   keysource.cpp
@@ -27,6 +29,7 @@ etcdscope_room(
   survey.h
   USES
   base
+  text
   values
   preferences
   store

@@ -5,6 +5,7 @@
 #include "core/store/api.h"
 #include "core/store/entry.h"
 #include "core/store/keyranges.h"
+#include "core/transfer/import/importchoice.h"
 
 #include <QByteArrayList>
 #include <QObject>
@@ -25,6 +26,7 @@ struct SourceChoice
     KeyRanges ranges = {};      ///< of a key space
     Position at = {};           ///< invalid = now; otherwise it requires StoreFeatures::history
     QByteArrayList hidden = {}; ///< keys and directories that no listing has, see StoreFeatures::hiddenKeys
+    ImportChoice import = {};   ///< of a file, which may also be a folder
 };
 
 /// Where and when the keys of a source were read.
@@ -37,6 +39,7 @@ struct SourceFacts
     qint64 keys = -1;             ///< how many the head of a file announces; -1 = unknown
     QByteArray stamp = {};        ///< changes with a file, or with the names in a store without history
     QByteArrayList notFound = {}; ///< those of SourceChoice::hidden that do not exist
+    ImportFacts import = {};      ///< of a file
 };
 
 /// Some keys of a source. The only directories among them are empty ones. A key in a directory with a time
@@ -62,6 +65,7 @@ struct TransferFailure
         File,         ///< it cannot be read or written; see `error.detail`
         NoExport,     ///< the file does not begin with the head of an export
         BadLine,      ///< see `line`
+        Import,       ///< see `import`
         RepeatedKey,  ///< `key` stands in `firstLine` and again in `line`
         Changed,      ///< the source has other keys than in the preview
         OtherHistory, ///< one side was restored from a backup, or is another cluster now
@@ -72,6 +76,7 @@ struct TransferFailure
     qint64 line = 0; ///< from 1
     qint64 firstLine = 0;
     QByteArray key = {};
+    ImportFault import = {};
 };
 
 /// Hands out keys with their values, a part of about 1 MiB at a time, and reads only a little ahead. A key

@@ -81,6 +81,7 @@ etcdscope_room(
   webtoken.h
   USES
   base
+  text
   LIBRARIES
   OpenSSL::Crypto
   PkgConfig::Formats

@@ -16,6 +16,7 @@ etcdscope_room(
   watchevent.h
   USES
   base
+  text
   store
   edit
   history)

@@ -32,37 +32,38 @@ const QMap<QString, Rooms> &coreOrder()
     };
     static const QMap<QString, Rooms> order = {
         {QStringLiteral("core/base"), rooms("")},
-        {QStringLiteral("core/values"), rooms("base")},
+        {QStringLiteral("core/text"), rooms("base")},
+        {QStringLiteral("core/values"), rooms("base text")},
         {QStringLiteral("core/kubernetes"), rooms("base")},
-        {QStringLiteral("core/playground"), rooms("base")},
-        {QStringLiteral("core/net"), rooms("base")},
+        {QStringLiteral("core/playground"), rooms("base text")},
+        {QStringLiteral("core/net"), rooms("base text")},
         {QStringLiteral("core/tunnel"), rooms("base")},
         {QStringLiteral("core/store"), rooms("base")},
         {QStringLiteral("core/rpc"), rooms("base net")},
         {QStringLiteral("core/v3"), rooms("base net rpc store")},
         {QStringLiteral("core/v2"), rooms("base net store")},
-        {QStringLiteral("core/snapshot"), rooms("base store")},
+        {QStringLiteral("core/snapshot"), rooms("base text store")},
         {QStringLiteral("core/keys"), rooms("base store")},
-        {QStringLiteral("core/preferences"), rooms("base values")},
+        {QStringLiteral("core/preferences"), rooms("base text values")},
         {QStringLiteral("core/edit"), rooms("base kubernetes preferences store keys")},
-        {QStringLiteral("core/tables"), rooms("base values preferences store keys edit")},
-        {QStringLiteral("core/transfer"), rooms("base values preferences store keys edit")},
-        {QStringLiteral("core/transactions"), rooms("base store keys edit")},
+        {QStringLiteral("core/tables"), rooms("base text values preferences store keys edit")},
+        {QStringLiteral("core/transfer"), rooms("base text values preferences store keys edit")},
+        {QStringLiteral("core/transactions"), rooms("base text store keys edit")},
         {QStringLiteral("core/history"), rooms("base store keys edit")},
-        {QStringLiteral("core/watch"), rooms("base store keys edit history")},
+        {QStringLiteral("core/watch"), rooms("base text store keys edit history")},
         {QStringLiteral("core/coordination"), rooms("base kubernetes store keys edit")},
         {QStringLiteral("core/cluster"), rooms("base store")},
         {QStringLiteral("core/maintenance"), rooms("base store keys cluster")},
         {QStringLiteral("core/access"), rooms("base store")},
-        {QStringLiteral("core/profiles"), rooms("base net keys tunnel")},
+        {QStringLiteral("core/profiles"), rooms("base text net keys tunnel")},
         // The session composes: the one place above the transports that knows them, beside the diagnosis.
         {QStringLiteral("core/session"),
          rooms("base net rpc v3 v2 store keys edit coordination cluster tunnel profiles")},
         {QStringLiteral("core/diagnosis"),
          rooms("base net rpc v3 v2 store keys edit coordination cluster tunnel profiles session")},
-        {QStringLiteral("core/commands"), rooms("base values net store transfer session")},
+        {QStringLiteral("core/commands"), rooms("base text values net store transfer session")},
         {QStringLiteral("core/keychain"), rooms("base profiles")},
-        {QStringLiteral("core/models"), rooms("base net store keys edit values preferences session")},
+        {QStringLiteral("core/models"), rooms("base text net store keys edit values preferences session")},
     };
     return order;
 }
@@ -81,7 +82,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/watch"),        QStringLiteral("core/tables"),
         QStringLiteral("core/preferences"),  QStringLiteral("core/transfer"),
         QStringLiteral("core/tunnel"),       QStringLiteral("core/kubernetes"),
-        QStringLiteral("core/commands"),
+        QStringLiteral("core/commands"),     QStringLiteral("core/text"),
     };
     return rooms;
 }
@@ -102,7 +103,8 @@ std::optional<QString> objection(const QString &from, const QString &to)
                    : std::optional(QStringLiteral("%1 may not know %2").arg(from, to));
     }
     if (from == QLatin1String("ui/widgets")) {
-        const bool allowed = to == QLatin1String("core/base") || to == QLatin1String("core/values");
+        const bool allowed = to == QLatin1String("core/base") || to == QLatin1String("core/text") ||
+                             to == QLatin1String("core/values");
         return allowed ? std::nullopt
                        : std::optional(QStringLiteral("ui/widgets knows nothing of etcd, so not %1").arg(to));
     }

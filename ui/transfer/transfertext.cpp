@@ -33,6 +33,7 @@ QString TransferText::failure(const TransferFailure &failure)
     case NoExport:
         return tr("This file is not an export in JSON Lines. YAML, CSV and scripts cannot be imported. For a "
                   "snapshot, use File > Open Snapshot.");
+    case Import:
     case BadLine:
         return tr("Line %1 of the file is not a key with a value and a valid time to live. The file may be "
                   "cut short or mistyped.")

@@ -107,6 +107,7 @@ etcdscope_room(
   wrappingrow.h
   USES
   base
+  text
   values
   LIBRARIES
   Qt6::Gui

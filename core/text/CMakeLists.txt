@@ -1,0 +1,10 @@
+etcdscope_room(
+  text
+  SOURCES
+  charset.cpp
+  charset.h
+  textinput.h
+  USES
+  base
+  LIBRARIES
+  PkgConfig::Formats)

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/text/textinput.h"
+
+#include <QByteArray>
+#include <QStringList>
+
+#include <optional>
+
+namespace etcdscope {
+
+/// The layouts of files that hold keys.
+enum class ImportFormat {
+    Export,       ///< our own, in any form that jq or an editor leaves
+    EtcdctlJson,  ///< `etcdctl get -w json`
+    EtcdctlPlain, ///< only recognised, in order to say that it is ambiguous
+    V2Dump,       ///< the answer to a recursive GET of the v2 API
+    Consul,       ///< `consul kv export`
+    Dbx,
+    TableCraft,
+    Workbench, ///< etcd-workbench's `.ewkv`
+    Json,      ///< names and values, flat or nested
+    Yaml,      ///< the same; also our own YAML export
+    Csv,       ///< with any separator; also our own CSV export
+    Env,
+    Properties,
+    Folder, ///< a file for each key
+};
+
+/// How a file is read. What is not chosen is recognised; ImportFacts::used says as what.
+struct ImportChoice
+{
+    std::optional<ImportFormat> format = {};
+    std::optional<Charset> charset = {};
+
+    // Json and Yaml.
+    bool splitsNested = true; ///< a key for each leaf; false = one key for each name of the top level
+    char joiner = '/';        ///< between the names on the way to a leaf
+
+    // Csv.
+    char separator = 0;         ///< 0 = recognise it
+    qint64 headerRow = -1;      ///< the row with the columns' names, from 1; 0 = none; -1 = recognise it
+    int keyColumn = -1;         ///< from 0; -1 = recognise it
+    int valueColumn = -1;       ///< likewise
+    bool removesGuards = false; ///< the apostrophe before a cell that a spreadsheet would take for a formula
+
+    /// EtcdctlJson: where no key has a value, empty values are written all the same. Otherwise such keys are
+    /// only created where they are missing.
+    bool emptiesKeys = false;
+
+    bool operator==(const ImportChoice &) const = default;
+};
+
+/// A file of a folder that is not read as a key.
+struct SkippedFile
+{
+    enum class Reason { Git, Link, Special };
+
+    QString path; ///< below the folder
+    Reason reason = Reason::Special;
+};
+
+/// What a reader has found out. Counts and flags grow until the last key is read.
+struct ImportFacts
+{
+    ImportChoice used = {}; ///< with everything filled in that applies to the format
+    TextFacts text = {};
+    bool hasNested = false;   ///< Json, Yaml: ImportChoice::splitsNested makes a difference
+    QStringList columns = {}; ///< Csv: the names of the columns, or the first row where there are none
+    qint64 titleRows = 0;     ///< Csv: rows with text above the header, which are not imported
+    qint64 guardedCells = 0;  ///< Csv: cells for which ImportChoice::removesGuards makes a difference
+    bool hasNoValues = false; ///< EtcdctlJson: as from `--keys-only`; known before the first key is given
+    QStringList unusedMembers = {};  ///< names of members that were passed over; at most 10
+    QList<SkippedFile> skipped = {}; ///< Folder: at most 1,000
+    qint64 skippedCount = 0;
+    qint64 bytesRead = 0; ///< for progress
+    qint64 bytes = 0;     ///< of the file; 0 = unknown
+};
+
+/// Why a file gives no more keys. A reader that needs another cause adds it here, and its sentence to
+/// ui/transfer/importfaulttext.cpp.
+struct ImportFault
+{
+    enum class Cause {
+        Text,          ///< see `text`
+        Empty,         ///< the file has no text
+        UnknownFormat, ///< it looks like none of the formats
+        PlainOutput,   ///< of etcdctl, where a line may be a key or belong to a value
+
+        // JSON.
+
+        // YAML, tables and settings.
+
+        // Folders.
+    };
+
+    Cause cause = Cause::UnknownFormat;
+    qint64 line = 0;     ///< from 1; 0 = of no line
+    QString detail = {}; ///< the name or the text that is meant; never a whole value, which may be a secret
+    qint64 size = 0;     ///< where a limit is the cause
+    qint64 limit = 0;
+    TextFault text = {};
+};
+
+} // namespace etcdscope

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transfer/import/importchoice.h"
+
+#include <QByteArray>
+
+#include <memory>
+#include <optional>
+
+namespace etcdscope {
+
+struct ImportedKey
+{
+    QByteArray key = {};
+    QByteArray value = {};
+    bool isDirectory = false; ///< an empty one of v2; its key ends with '/'
+    qint64 lease = 0;
+    qint64 seconds = 0; ///< as SourcePart::seconds
+    qint64 line = 0;    ///< where it begins, from 1; 0 in a folder
+};
+
+/// Reads the keys of one file or folder, as they stand. It blocks; one worker at a time uses it.
+class KeyReader
+{
+    Q_DISABLE_COPY_MOVE(KeyReader)
+
+public:
+    virtual ~KeyReader() = default;
+
+    /// Nothing at the end, and after a fault.
+    [[nodiscard]] virtual std::optional<ImportedKey> next() = 0;
+
+    [[nodiscard]] const std::optional<ImportFault> &fault() const { return m_fault; }
+    [[nodiscard]] const ImportFacts &facts() const { return m_facts; } ///< valid after the first next()
+
+protected:
+    explicit KeyReader(const ImportChoice &choice) { m_facts.used = choice; }
+
+    /// For `return fail(…)` in next().
+    std::nullopt_t fail(ImportFault fault)
+    {
+        m_fault = std::move(fault);
+        return std::nullopt;
+    }
+
+    ImportFacts m_facts;
+    std::optional<ImportFault> m_fault;
+};
+
+} // namespace etcdscope

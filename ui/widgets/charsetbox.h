@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/text/charset.h"
+
+#include <QComboBox>
+
+namespace etcdscope {
+
+/// The choice of a character set, each with the languages that it is for. `activated()` is the user's choice.
+class CharsetBox final : public QComboBox
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(CharsetBox)
+
+public:
+    explicit CharsetBox(QWidget *parent = nullptr);
+
+    [[nodiscard]] Charset charset() const;
+    void setCharset(Charset charset);
+
+    /// "Shift-JIS (Japanese)"
+    [[nodiscard]] static QString label(Charset charset);
+};
+
+} // namespace etcdscope
