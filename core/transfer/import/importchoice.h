@@ -92,7 +92,12 @@ struct ImportFault
 
         // YAML, tables and settings.
 
-        // Folders.
+        // Folders. `detail` is the path below the folder; empty for the folder itself.
+        FolderUnreadable, ///< a file or folder cannot be read; the system's reason is in `systemReason`
+        FileTooLarge,     ///< for a value; see `size` and `limit`
+        NameTooLong,      ///< the key of a file; see `size` and `limit`
+        SameKey,          ///< the file `otherPath` stands for the same key
+        BadFileName,      ///< it has the mark of an encoded name, but is not one that an export writes
     };
 
     Cause cause = Cause::UnknownFormat;
@@ -101,6 +106,8 @@ struct ImportFault
     qint64 size = 0;     ///< where a limit is the cause
     qint64 limit = 0;
     TextFault text = {};
+    QString otherPath = {};
+    QString systemReason = {};
 };
 
 } // namespace etcdscope
