@@ -17,6 +17,7 @@ etcdscope_room(
   filesource.h
   import/importchoice.h
   import/keyreader.h
+  import/textreaders.h
   keypair.cpp
   keypair.h
   keysource.cpp

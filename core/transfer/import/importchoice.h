@@ -90,7 +90,37 @@ struct ImportFault
 
         // JSON.
 
-        // YAML, tables and settings.
+        // YAML. `detail` is empty unless it is named.
+        YamlSyntax,    ///< `detail` is what libyaml says, in English
+        NoMapping,     ///< the document is a list or a text, and has no names
+        ComplexName,   ///< a list or a mapping stands in place of a name
+        NameTwice,     ///< the name `detail` stands twice in one mapping; first in line `size`
+        UnknownAlias,  ///< no anchor `detail` is complete before its alias
+        UnknownTag,    ///< only its own program knows what the tag `detail` stands for, such as "!include"
+        BadBinary,     ///< a `!!binary` value is not Base64
+        YamlTooDeep,   ///< more than `limit` levels
+        YamlExpansion, ///< the aliases, or the names before the leaves, make `size` bytes, beyond `limit`
+
+        // Tables.
+        UnclearSeparator, ///< each of the characters of `detail` fits; choose one
+        UnclearColumns,   ///< choose the key and value columns; ImportFacts::columns and `used` are valid
+        UnclearHeader,    ///< `line` may have the columns' names, or a key; choose. The facts are valid too.
+        OpenQuote,        ///< the quote that opens in `line` is never closed; also in .env
+        TextAfterQuote,   ///< text follows the closing quote of a value; also in .env
+        TooManyCells,     ///< the row has `size` cells, and the table `limit` columns
+        TooFewCells,      ///< the row ends after `size` cells, and needs `limit`
+        RowWithoutKey,    ///< the row has text, but none in the key column; in .properties, an empty name
+        BadTtl,           ///< the cell of the column `detail` is no whole number of seconds
+        LongRow,          ///< the row, or the value in .env or .properties, has more than `limit` bytes
+        DecodedValue,     ///< our CSV or YAML export shows this value decoded from the format `detail`
+        OldYamlExport,    ///< an earlier release's YAML export, which does not tell text from decoded values
+
+        // Settings and etcd-workbench.
+        NoAssignment,     ///< the line of a .env file is not NAME=value
+        EnvOrProperties,  ///< .env and .properties read `line` differently; choose the format
+        BadUnicodeEscape, ///< `\u` without four hex digits, or half a character
+        NotHex,           ///< the line is not pairs of hex digits
+        KeyWithoutValue,  ///< the file ends after the line of a key
 
         // Folders. `detail` is the path below the folder; empty for the folder itself.
         FolderUnreadable, ///< a file or folder cannot be read; the system's reason is in `systemReason`

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transfer/import/keyreader.h"
+
+#include <QByteArrayView>
+#include <QString>
+
+#include <memory>
+#include <optional>
+
+namespace etcdscope {
+
+// The readers of the text formats that are not JSON. docs/file-formats.md has their rules. None reads before
+// its first next(), and none looks for a key that stands twice.
+
+/// With any separator. Memory does not grow with the file.
+[[nodiscard]] std::unique_ptr<KeyReader> csvReader(const QString &path, const ImportChoice &choice);
+[[nodiscard]] std::unique_ptr<KeyReader> yamlReader(const QString &path, const ImportChoice &choice);
+/// Where ImportChoice::format is not set and the file's name says nothing, these two fail at a line that the
+/// other would read differently. So pass the user's choice, not the recognised format.
+[[nodiscard]] std::unique_ptr<KeyReader> envReader(const QString &path, const ImportChoice &choice);
+[[nodiscard]] std::unique_ptr<KeyReader> propertiesReader(const QString &path, const ImportChoice &choice);
+/// etcd-workbench's `.ewkv`.
+[[nodiscard]] std::unique_ptr<KeyReader> workbenchReader(const QString &path, const ImportChoice &choice);
+
+/// The format of a file that is not JSON: one of the above, or EtcdctlPlain for etcdctl's `simple`, `fields`
+/// and `table` outputs. `start` is its first 64 KiB or so, in UTF-8, with any line ends. `fileName` has no
+/// ending of a packing; it decides only between formats that the content fits.
+[[nodiscard]] std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QString &fileName);
+
+} // namespace etcdscope
