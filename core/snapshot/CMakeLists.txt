@@ -7,6 +7,7 @@ etcdscope_room(
   checkedsnapshot.h
   keyorder.cpp
   keyorder.h
+  packedsnapshot.h
   rawfile.cpp
   rawfile.h
   snapshotcontents.cpp

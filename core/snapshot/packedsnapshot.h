@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QString>
+
+namespace etcdscope {
+
+/// Whether SnapshotOpening is the one to open this packed file: gzip or zstd of a database, or a zip or tar
+/// (also in gzip or zstd) with one in it. Also true for a zip or tar of which a quick look cannot tell,
+/// because it is large, encrypted or damaged. False for a plain snapshot. Goes by content, reads some
+/// megabytes at most, and blocks.
+[[nodiscard]] bool holdsPackedSnapshot(const QString &path);
+
+} // namespace etcdscope
