@@ -42,6 +42,8 @@ struct KeyPair
     /// Only one side expires, or their leases were granted for different times. Ids mean nothing in another
     /// cluster, and the time left differs at every moment.
     bool hasOtherExpiry = false;
+    /// The source has only the name, and the destination a value. The pair counts as the Same.
+    bool keepsValue = false;
 };
 
 /// Which keys are copied, and under what names.
@@ -83,7 +85,12 @@ struct CopyChoices
 class PairCounts final
 {
 public:
-    void add(const KeyPair &pair) { ++m_counts[size_t(pair.standing)][size_t(pair.sort)]; }
+    void add(const KeyPair &pair)
+    {
+        ++m_counts[size_t(pair.standing)][size_t(pair.sort)];
+        m_keptValues += pair.keepsValue;
+    }
+    [[nodiscard]] qint64 keptValues() const { return m_keptValues; } ///< see KeyPair::keepsValue
     [[nodiscard]] qint64 of(KeyPair::Standing standing) const;
     /// Those that `choices` take, of this sort or of all.
     [[nodiscard]] qint64 taken(const CopyChoices &choices, std::optional<KeyPair::Sort> sort = {}) const;
@@ -91,6 +98,7 @@ public:
 
 private:
     std::array<std::array<qint64, KeyPair::sorts>, KeyPair::standings> m_counts{};
+    qint64 m_keptValues = 0;
 };
 
 } // namespace etcdscope

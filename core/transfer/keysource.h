@@ -51,6 +51,8 @@ struct SourcePart
     EntryBatch keys;
     /// For each key: the full time to live of its lease, or what is left of its own; 0 = it does not expire.
     std::vector<qint64> seconds;
+    /// The places of the keys whose values the source does not know, ascending. Their values are empty.
+    std::vector<qsizetype> withoutValue = {};
 };
 
 using SharedPart = std::shared_ptr<const SourcePart>;
@@ -66,7 +68,7 @@ struct TransferFailure
         NoExport,     ///< the file does not begin with the head of an export
         BadLine,      ///< see `line`
         Import,       ///< see `import`
-        RepeatedKey,  ///< `key` stands in `firstLine` and again in `line`
+        RepeatedKey,  ///< `key` stands in `firstLine` and again, with another value or expiry, in `line`
         Changed,      ///< the source has other keys than in the preview
         OtherHistory, ///< one side was restored from a backup, or is another cluster now
     };
@@ -81,7 +83,8 @@ struct TransferFailure
 
 /// Hands out keys with their values, a part of about 1 MiB at a time, and reads only a little ahead. A key
 /// space gives them in byte order and at one position, as far as it has a history. A file gives them as they
-/// stand, and fails at a key that stands twice. Destroying the source cancels its work.
+/// stand, each once, and fails at a key that stands twice with different values. Destroying the source
+/// cancels its work.
 class KeySource : public QObject
 {
     Q_OBJECT
@@ -94,7 +97,7 @@ public:
     /// Answers null after the last part. After an error see failure(); the source cannot go on. Only one
     /// call at a time.
     [[nodiscard]] virtual Call<SharedPart> next() = 0;
-    /// Valid after the first answer.
+    /// Valid after the first answer; SourceFacts::import also after a failure.
     [[nodiscard]] const SourceFacts &facts() const { return m_facts; }
     [[nodiscard]] const TransferFailure &failure() const { return m_failure; }
 

@@ -61,6 +61,16 @@ struct SkippedFile
     Reason reason = Reason::Special;
 };
 
+/// What a file says about where its keys come from; see SourceFacts.
+struct FileHead
+{
+    bool isV2 = false;
+    quint64 clusterId = 0;
+    qint64 revision = 0;
+    QByteArray prefix = {}; ///< shrinks when a key is read that does not begin with it
+    qint64 keys = -1;       ///< of all heads together
+};
+
 /// What a reader has found out. Counts and flags grow until the last key is read.
 struct ImportFacts
 {
@@ -70,7 +80,13 @@ struct ImportFacts
     QStringList columns = {}; ///< Csv: the names of the columns, or the first row where there are none
     qint64 titleRows = 0;     ///< Csv: rows with text above the header, which are not imported
     qint64 guardedCells = 0;  ///< Csv: cells for which ImportChoice::removesGuards makes a difference
-    bool hasNoValues = false; ///< EtcdctlJson: as from `--keys-only`; known before the first key is given
+    /// EtcdctlJson: an answer is as from `--keys-only`. Known before the first key of that answer is given.
+    bool hasNoValues = false;
+    bool isPartial = false; ///< EtcdctlJson: an answer says that there are more keys, as with `--limit`
+    /// Keys with a lease whose time is not in the file. They are KeyPair::Sort::Ended: only copied for ever.
+    qint64 unknownTtls = 0;
+    qint64 repeatedKeys = 0; ///< passed over, because the same key with the same value stood before
+    FileHead head = {};
     QStringList unusedMembers = {};  ///< names of members that were passed over; at most 10
     QList<SkippedFile> skipped = {}; ///< Folder: at most 1,000
     qint64 skippedCount = 0;
@@ -88,7 +104,27 @@ struct ImportFault
         UnknownFormat, ///< it looks like none of the formats
         PlainOutput,   ///< of etcdctl, where a line may be a key or belong to a value
 
-        // JSON.
+        // JSON. `detail` is empty unless it is named.
+        JsonSyntax,    ///< the character `detail` cannot stand here, as when a comma or a bracket is missing
+        JsonCutOff,    ///< the file ends inside of a string, an object or an array
+        TrailingComma, ///< nothing follows a comma, or it stands between two records outside of an array
+        JsonComment,   ///< JSON has none; `detail` is its first character, `#` or `/`
+        WrongQuotes,   ///< a name or a text has single quotes, curly quotes or none
+        RawControl,    ///< a line end, a tab or the like is in a string; often the closing quote is missing
+        BadEscape,     ///< a backslash begins no escape of JSON, as in a Windows path
+        HalfCharacter, ///< the escape `detail`, such as `\ud83d`, is half of a surrogate pair
+        BadNumber,     ///< JSON does not write a number so, as 007 or 1.2.3; it needs quotes
+        JsonTooDeep,   ///< more than `limit` levels
+        LongValue,     ///< a name or a value has more than `limit` bytes
+        NoObject,      ///< an array, a text or a number stands where the format has an object
+        MissingMember, ///< the object that begins in `line` lacks the member `detail`
+        UnknownMember, ///< it lacks its key or its value, and has the unknown member `detail`: a typing
+                       ///< error?
+        MemberTwice,   ///< it has `detail` twice, perhaps once in Base64
+        BadMember,     ///< the member `detail` has a wrong type or is out of range, as a negative "ttl"
+        BadBase64,     ///< the member `detail` is not Base64
+        UnknownEncoding, ///< of a key or value of dbx or TableCraft; `detail` is its name
+        UnknownVersion,  ///< the file has the version `detail` of its format; only 1 is read
 
         // YAML. `detail` is empty unless it is named.
         YamlSyntax,    ///< `detail` is what libyaml says, in English

@@ -5,6 +5,7 @@
 
 #include <QByteArray>
 
+#include <atomic>
 #include <memory>
 #include <optional>
 
@@ -16,8 +17,9 @@ struct ImportedKey
     QByteArray value = {};
     bool isDirectory = false; ///< an empty one of v2; its key ends with '/'
     qint64 lease = 0;
-    qint64 seconds = 0; ///< as SourcePart::seconds
-    qint64 line = 0;    ///< where it begins, from 1; 0 in a folder
+    qint64 seconds = 0;      ///< as SourcePart::seconds
+    qint64 line = 0;         ///< where it begins, from 1; 0 in a folder
+    bool lacksValue = false; ///< the file does not say what the value is; see ImportChoice::emptiesKeys
 };
 
 /// Reads the keys of one file or folder, as they stand. It blocks; one worker at a time uses it.
@@ -30,6 +32,9 @@ public:
 
     /// Nothing at the end, and after a fault.
     [[nodiscard]] virtual std::optional<ImportedKey> next() = 0;
+
+    /// Before the first next(). Once the flag is set, a long next() ends soon, with any fault.
+    void cancelBy(std::shared_ptr<std::atomic<bool>> flag) { m_isCancelled = std::move(flag); }
 
     [[nodiscard]] const std::optional<ImportFault> &fault() const { return m_fault; }
     [[nodiscard]] const ImportFacts &facts() const { return m_facts; } ///< valid after the first next()
@@ -46,6 +51,7 @@ protected:
 
     ImportFacts m_facts;
     std::optional<ImportFault> m_fault;
+    std::shared_ptr<std::atomic<bool>> m_isCancelled; ///< for TextOptions::isCancelled; may be null
 };
 
 } // namespace etcdscope
