@@ -59,6 +59,7 @@ struct SkippedFile
 
     QString path; ///< below the folder
     Reason reason = Reason::Special;
+    QByteArray key = {}; ///< that it would stand for; if it leads to a folder, more keys are below that one
 };
 
 /// What a file says about where its keys come from; see SourceFacts.
@@ -163,6 +164,7 @@ struct ImportFault
         FileTooLarge,     ///< for a value; see `size` and `limit`
         NameTooLong,      ///< the key of a file; see `size` and `limit`
         SameKey,          ///< the file `otherPath` stands for the same key
+        TooManyFiles,     ///< more files and folders than `limit`; `size` is -1
         BadFileName,      ///< it has the mark of an encoded name, but is not one that an export writes
     };
 
