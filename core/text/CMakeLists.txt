@@ -3,7 +3,11 @@ etcdscope_room(
   SOURCES
   charset.cpp
   charset.h
+  charsetproposal.cpp
+  textinput.cpp
   textinput.h
+  unpacker.cpp
+  unpacker.h
   USES
   base
   LIBRARIES

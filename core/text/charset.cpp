@@ -1,2 +1,156 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/text/charset.h"
+
+#include "core/base/utf8.h"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdint>
+#include <iconv.h>
+#include <memory>
+
+namespace etcdscope {
+
+namespace {
+
+struct KnownCharset
+{
+    Charset charset;
+    const char *name;
+    const char *iconvName;
+};
+
+constexpr std::array<KnownCharset, 12> knownCharsets{{
+    {Charset::Utf8, "UTF-8", "UTF-8"},
+    {Charset::Utf16Le, "UTF-16LE", "UTF-16LE"},
+    {Charset::Utf16Be, "UTF-16BE", "UTF-16BE"},
+    {Charset::Windows1252, "Windows-1252", "CP1252"},
+    {Charset::Latin1, "Latin-1", "ISO-8859-1"},
+    {Charset::Windows1250, "Windows-1250", "CP1250"},
+    {Charset::Windows1251, "Windows-1251", "CP1251"},
+    {Charset::Gbk, "GBK", "GBK"},
+    {Charset::Gb18030, "GB 18030", "GB18030"},
+    {Charset::Big5, "Big5", "BIG5"},
+    {Charset::ShiftJis, "Shift-JIS", "CP932"},
+    {Charset::EucKr, "EUC-KR", "CP949"},
+}};
+
+const KnownCharset &known(Charset charset)
+{
+    return *std::ranges::find(knownCharsets, charset, &KnownCharset::charset);
+}
+
+struct CloseConverter
+{
+    void operator()(void *converter) const { iconv_close(static_cast<iconv_t>(converter)); }
+};
+
+/// Null where the system lacks the character set. It is kept, because opening one loads a module.
+iconv_t converterFor(Charset charset, bool isToUtf8)
+{
+    thread_local std::array<std::unique_ptr<void, CloseConverter>, 2 * knownCharsets.size()> converters;
+    auto &converter = converters[2 * size_t(charset) + (isToUtf8 ? 1 : 0)];
+    if (!converter) {
+        const char *const name = known(charset).iconvName;
+        iconv_t opened = isToUtf8 ? iconv_open("UTF-8", name) : iconv_open(name, "UTF-8");
+        if (reinterpret_cast<std::intptr_t>(opened) != -1)
+            converter.reset(opened);
+    }
+    return static_cast<iconv_t>(converter.get());
+}
+
+Recoded converted(QByteArrayView input, Charset charset, bool isToUtf8)
+{
+    iconv_t converter = converterFor(charset, isToUtf8);
+    if (input.isEmpty() || !converter)
+        return {.failedAt = input.isEmpty() ? -1 : 0};
+    Recoded result{QByteArray(3 * input.size() + 4, Qt::Uninitialized)};
+    char *from = const_cast<char *>(input.data());
+    char *to = result.bytes.data();
+    auto left = size_t(input.size());
+    auto room = size_t(result.bytes.size());
+    if (iconv(converter, &from, &left, &to, &room) == size_t(-1)) {
+        result.isCutOff = errno == EINVAL;
+        result.failedAt = input.size() - qsizetype(left);
+    }
+    result.bytes.chop(qsizetype(room));
+    return result;
+}
+
+Recoded checkedUtf8(QByteArrayView bytes)
+{
+    for (qsizetype at = 0; at < bytes.size();) {
+        char32_t character = 0;
+        const int length = uchar(bytes[at]) < 0x80 ? 1 : utf8Length(bytes, at, &character);
+        if (length == 0) {
+            const auto lead = uchar(bytes[at]);
+            const QByteArrayView rest = bytes.sliced(at + 1);
+            const int wanted = lead < 0xe0 ? 1 : lead < 0xf0 ? 2 : 3;
+            const bool isCutOff = lead >= 0xc2 && lead <= 0xf4 && rest.size() < wanted &&
+                                  std::ranges::all_of(rest, [](char c) { return (c & 0xc0) == 0x80; });
+            return {bytes.first(at).toByteArray(), at, isCutOff};
+        }
+        at += length;
+    }
+    return {bytes.toByteArray()};
+}
+
+} // namespace
+
+QList<Charset> allCharsets()
+{
+    QList<Charset> all;
+    for (const KnownCharset &one : knownCharsets)
+        all.append(one.charset);
+    return all;
+}
+
+QString charsetName(Charset charset)
+{
+    return QString::fromLatin1(known(charset).name);
+}
+
+std::optional<Charset> charsetNamed(QStringView name)
+{
+    for (const KnownCharset &one : knownCharsets) {
+        if (name.compare(QLatin1String(one.name), Qt::CaseInsensitive) == 0)
+            return one.charset;
+    }
+    return std::nullopt;
+}
+
+Recoded recodeToUtf8(QByteArrayView bytes, Charset from)
+{
+    return from == Charset::Utf8 ? checkedUtf8(bytes) : converted(bytes, from, true);
+}
+
+Recoded recodeFromUtf8(QByteArrayView utf8, Charset to)
+{
+    if (to == Charset::Utf8)
+        return checkedUtf8(utf8);
+    Recoded result = converted(utf8, to, false);
+    // iconv writes some characters as others that look alike, such as the yen sign as a backslash in
+    // Shift-JIS, and drops Unicode's tags. Only the way back shows that.
+    const QByteArray back = converted(result.bytes, to, true).bytes;
+    const QByteArrayView taken = result.ok() ? utf8 : utf8.first(result.failedAt);
+    qsizetype same = std::ranges::mismatch(taken, QByteArrayView(back)).in1 - taken.begin();
+    if (same == taken.size())
+        return result;
+    while (same > 0 && (taken[same] & 0xc0) == 0x80)
+        --same;
+    return {converted(taken.first(same), to, false).bytes, same};
+}
+
+std::optional<Charset> markedCharset(QByteArrayView bytes)
+{
+    if (bytes.startsWith("\xef\xbb\xbf"))
+        return Charset::Utf8;
+    if (bytes.startsWith("\xff\xfe"))
+        return Charset::Utf16Le;
+    if (bytes.startsWith("\xfe\xff"))
+        return Charset::Utf16Be;
+    return std::nullopt;
+}
+
+} // namespace etcdscope

@@ -16,12 +16,13 @@ enum class Charset {
     Utf16Be,
     Windows1252,
     Latin1,
-    Gbk,      ///< with all of GB 18030
+    Gbk,
     ShiftJis, ///< as Windows writes it (code page 932)
     Big5,
     EucKr,
     Windows1250,
     Windows1251,
+    Gb18030,
 };
 
 [[nodiscard]] QList<Charset> allCharsets();

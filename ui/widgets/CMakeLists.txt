@@ -9,6 +9,8 @@ etcdscope_room(
   brackets.h
   card.cpp
   card.h
+  charsetbox.cpp
+  charsetbox.h
   codeeditor.cpp
   codeeditor.h
   codeeditorinput.cpp
@@ -101,6 +103,8 @@ etcdscope_room(
   taborder.cpp
   taborder.h
   textdirection.h
+  textfaultsentence.cpp
+  textfaultsentence.h
   threewayrows.cpp
   threewayrows.h
   wrappingrow.cpp

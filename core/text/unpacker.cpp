@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/text/unpacker.h"
+
+#include <array>
+#include <string_view>
+#include <zlib.h>
+#include <zstd.h>
+
+namespace etcdscope {
+
+namespace {
+
+using UnpackedPiece = std::array<char, 64 * 1024>;
+
+class GzipUnpacker final : public Unpacker
+{
+public:
+    GzipUnpacker() { inflateInit2(&m_stream, MAX_WBITS + 16); }
+    ~GzipUnpacker() override { inflateEnd(&m_stream); }
+
+    bool unpack(QByteArrayView &input, QByteArray &output) override
+    {
+        if (m_isWhole && input.isEmpty())
+            return true;
+        UnpackedPiece piece;
+        m_stream.next_in = reinterpret_cast<Bytef *>(const_cast<char *>(input.data()));
+        m_stream.avail_in = uInt(input.size());
+        m_stream.next_out = reinterpret_cast<Bytef *>(piece.data());
+        m_stream.avail_out = uInt(piece.size());
+        const int state = inflate(&m_stream, Z_NO_FLUSH);
+        input = input.last(m_stream.avail_in);
+        output.append(piece.data(), qsizetype(piece.size() - m_stream.avail_out));
+        m_isWhole = state == Z_STREAM_END;
+        if (m_isWhole)
+            inflateReset(&m_stream);
+        return state == Z_OK || state == Z_STREAM_END || state == Z_BUF_ERROR;
+    }
+
+private:
+    z_stream m_stream{};
+};
+
+class ZstdUnpacker final : public Unpacker
+{
+public:
+    ~ZstdUnpacker() override { ZSTD_freeDCtx(m_context); }
+
+    bool unpack(QByteArrayView &input, QByteArray &output) override
+    {
+        if (m_isWhole && input.isEmpty())
+            return true;
+        UnpackedPiece piece;
+        ZSTD_inBuffer in{input.data(), size_t(input.size()), 0};
+        ZSTD_outBuffer out{piece.data(), piece.size(), 0};
+        const size_t state = ZSTD_decompressStream(m_context, &out, &in);
+        input = input.sliced(qsizetype(in.pos));
+        output.append(piece.data(), qsizetype(out.pos));
+        m_isWhole = state == 0;
+        return !ZSTD_isError(state);
+    }
+
+private:
+    ZSTD_DCtx *const m_context = ZSTD_createDCtx();
+};
+
+} // namespace
+
+QString packingOf(QByteArrayView start)
+{
+    using namespace std::string_view_literals;
+    struct Magic
+    {
+        const char *name;
+        qsizetype offset;
+        std::string_view bytes;
+    };
+    constexpr std::array<Magic, 9> magics{{
+        {"gzip", 0, "\x1f\x8b"sv},
+        {"zstd", 0, "\x28\xb5\x2f\xfd"sv},
+        {"zstd", 0, "\x50\x2a\x4d\x18"sv}, // pzstd begins with a frame to be skipped
+        {"zip", 0, "PK\x03\x04"sv},
+        {"xz", 0, "\xfd\x37zXZ"sv},
+        {"bzip2", 4, "1AY&SY"sv},
+        {"7z", 0, "7z\xbc\xaf"sv},
+        {"tar", 257, "ustar\0"sv},
+        {"tar", 257, "ustar  \0"sv},
+    }};
+    for (const Magic &magic : magics) {
+        if (start.size() > magic.offset && start.sliced(magic.offset).startsWith(QByteArrayView(magic.bytes)))
+            return QString::fromLatin1(magic.name);
+    }
+    return {};
+}
+
+std::unique_ptr<Unpacker> Unpacker::of(const QString &packing)
+{
+    if (packing == QLatin1String("gzip"))
+        return std::make_unique<GzipUnpacker>();
+    if (packing == QLatin1String("zstd"))
+        return std::make_unique<ZstdUnpacker>();
+    return nullptr;
+}
+
+} // namespace etcdscope
