@@ -40,7 +40,7 @@ void measureExport(WorkspaceBench &bench, QWidget &page, const QString &path, QJ
 void measureCopy(WorkspaceBench &bench, QWidget &page, qint64 keys, QJsonObject &figures)
 {
     partOf(page, "transferCopy").click();
-    partOf<QComboBox>(page, "fromPlace").setCurrentIndex(1);
+    partOf<QComboBox>(page, "fromPlace").setCurrentIndex(2);
     bench.live(200);
     bench.begin();
     partOf(page, "copyPreview").click();

@@ -7,12 +7,20 @@ etcdscope_room(
   differencespage.h
   exportpage.cpp
   exportpage.h
+  importfaulttext.cpp
+  importfaulttext.h
+  importoptions.cpp
+  importoptions.h
+  importtext.cpp
+  importtext.h
   openplaces.cpp
   openplaces.h
   pairlist.cpp
   pairlist.h
   placeform.cpp
   placeform.h
+  skippedfilelist.cpp
+  skippedfilelist.h
   surveypage.cpp
   surveypage.h
   transferpage.cpp
@@ -23,6 +31,7 @@ etcdscope_room(
   transferworkspace.h
   USES
   base
+  text
   values
   preferences
   store

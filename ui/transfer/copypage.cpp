@@ -2,6 +2,8 @@
 #include "ui/transfer/copypage.h"
 
 #include "core/edit/keyspace.h"
+#include "ui/transfer/importoptions.h"
+#include "ui/transfer/importtext.h"
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/transfertext.h"
@@ -42,9 +44,10 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
 {
     setSides(
         new PlaceForm(QStringLiteral("from"), tr("F&rom"), tr("&Prefix"), places,
-                      {.isSource = true, .hasFile = true}, this),
+                      {.isSource = true, .hasFile = true, .hasFolder = true}, this),
         new PlaceForm(QStringLiteral("to"), tr("&To"), tr("New prefi&x"), places, {.only = &session}, this));
     addChoices();
+    addBelowForms(m_source->options());
     auto *const notes = new QVBoxLayout;
     notes->setSpacing(0);
     notes->addWidget(m_warning);
@@ -53,9 +56,11 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
     setButtonRole(*m_copy, ButtonRole::Main);
     for (const PlaceForm *const side : {m_source, m_destination})
         connect(side, &PlaceForm::entered, m_preview, &QPushButton::click);
-    connect(m_preview, &QPushButton::clicked, this, [this] {
-        message().dismiss();
-        startSurvey(Survey::Extent::Source);
+    connect(m_preview, &QPushButton::clicked, this, &CopyPage::preview);
+    connect(m_source, &PlaceForm::changed, this, [this] {
+        const bool isImport = m_source->isFile() || m_source->isFolder();
+        if (!m_run && isImport && message().severity() == MessageBar::Severity::Error)
+            message().dismiss(); // it was about another file, or other options
     });
     connect(m_stage, &QPushButton::clicked, this, [this] {
         stage(*m_destination->place(),
@@ -104,6 +109,74 @@ void CopyPage::present(const TransferRequest &request, const KeySpace &to)
         m_source->setFile(request.file);
     if (m_source->keys() && !m_source->keys()->store().features().changes) // restoring is to overwrite
         m_existing->setCurrentIndex(int(CopyChoices::Existing::OverwriteUnchanged));
+    if (!request.file.isEmpty() && m_source->isFile() && isVisible()) // a folder still needs its prefix
+        m_source->enter();
+}
+
+void CopyPage::preview()
+{
+    if (m_run)
+        return;
+    message().dismiss();
+    m_source->keepPrefix();
+    startSurvey(Survey::Extent::Source);
+}
+
+void CopyPage::surveyEnded(const Survey &ended)
+{
+    if (ended.failure()) {
+        if (ended.failure()->cause == TransferFailure::Cause::Import &&
+            message().severity() == MessageBar::Severity::Error)
+            offerAnswers(ended.failure()->import);
+    } else if (missesKeys(ended)) {
+        QMetaObject::invokeMethod(
+            this,
+            [this] {
+                if (!survey())
+                    return;
+                m_source->propose({});
+                preview();
+            },
+            Qt::QueuedConnection);
+    }
+}
+
+/// Whether the prefix that the head of a file has proposed leaves out some of its keys, as in joined exports.
+bool CopyPage::missesKeys(const Survey &found) const
+{
+    return m_source->hasPrefixOfFile() && !m_destination->hasOwnPrefix() && !found.mapping().from.isEmpty() &&
+           found.progress() > found.counts().all();
+}
+
+/// Where a fault is a question with few answers, each is a button of the message.
+void CopyPage::offerAnswers(const ImportFault &fault)
+{
+    ImportOptions &options = *m_source->options();
+    const auto offer = [this, &options](const QString &text, const char *name, const auto &change) {
+        ImportChoice answer = options.choice();
+        change(answer);
+        connect(
+            message().addButton(text, QLatin1String(name)), &QPushButton::clicked, this,
+            [this, answer] {
+                m_source->options()->choose(answer);
+                setFocus(Qt::OtherFocusReason);
+                m_source->enter();
+            },
+            Qt::QueuedConnection);
+    };
+    if (fault.cause == ImportFault::Cause::Text && fault.text.proposed) {
+        offer(tr("Read as %1").arg(charsetName(*fault.text.proposed)), "copyProposedCharset",
+              [&fault](ImportChoice &choice) { choice.charset = fault.text.proposed; });
+    } else if (fault.cause == ImportFault::Cause::UnclearHeader) {
+        offer(tr("Column Names"), "copyIsHeader",
+              [&fault](ImportChoice &choice) { choice.headerRow = fault.line; });
+        offer(tr("A Key"), "copyIsKey", [](ImportChoice &choice) { choice.headerRow = 0; });
+    } else if (fault.cause == ImportFault::Cause::EnvOrProperties) {
+        offer(tr("Read as %1").arg(ImportText::formatName(ImportFormat::Env)), "copyAsEnv",
+              [](ImportChoice &choice) { choice.format = ImportFormat::Env; });
+        offer(tr("Read as %1").arg(ImportText::formatName(ImportFormat::Properties)), "copyAsProperties",
+              [](ImportChoice &choice) { choice.format = ImportFormat::Properties; });
+    }
 }
 
 QString CopyPage::problem() const
@@ -130,7 +203,7 @@ QString CopyPage::effect() const
 
 void CopyPage::refresh()
 {
-    const Survey *const found = m_run ? nullptr : survey();
+    const Survey *const found = m_run || (survey() && missesKeys(*survey())) ? nullptr : survey();
     const qint64 taken = found ? found->counts().taken(choices()) : 0;
     const CopyChoices everything{CopyChoices::Existing::Overwrite, {}, true};
     m_directories->setVisible(found && found->counts().taken(everything, KeyPair::Sort::Directory) > 0);
@@ -139,7 +212,9 @@ void CopyPage::refresh()
     setObjection(*m_preview, problem());
     m_stage->setVisible(taken > 0);
     m_copy->setVisible(taken > 0);
-    m_effect->setText(found && !found->rows().isEmpty() ? effect() : QString());
+    const QString reading = found ? ImportText::reading(found->sourceFacts().import) : QString();
+    m_effect->setText(found && !found->rows().isEmpty() ? QString(reading + u' ' + effect()).trimmed()
+                                                        : reading);
     m_warning->setText(
         found ? TransferText::warnings(*found, choices(), m_destination->keys()->journal().byteLimit())
               : QString());
@@ -161,7 +236,9 @@ void CopyPage::refresh()
     if (!found->rows().isEmpty() || !found->hasAllRows())
         m_list->showCopy(found->rows(), choices());
     else if (found->counts().all() == 0)
-        m_list->showNothing(tr("No keys"), tr("The source has no key with this prefix."));
+        m_list->showNothing(tr("No keys"), found->mapping().from.isEmpty()
+                                               ? tr("The source is empty.")
+                                               : tr("The source has no key with this prefix."));
     else
         m_list->showNothing(tr("No differences"),
                             tr("The destination has every key of the source, with the same value."));

@@ -16,8 +16,8 @@ class Session;
 class Sheet;
 struct TransferRequest;
 
-/// Imports a file, or copies keys of any open session, into this session: preview, then staging or writing,
-/// and a comparison afterwards. It has one copy at a time, and lives as long as its tab.
+/// Imports a file or a folder, or copies keys of any open session, into this session: preview, then staging
+/// or writing, and a comparison afterwards. It has one copy at a time, and lives as long as its tab.
 class CopyPage final : public SurveyPage
 {
     Q_OBJECT
@@ -41,7 +41,11 @@ private:
     [[nodiscard]] CopyChoices choices() const;
     [[nodiscard]] QString problem() const override;
     [[nodiscard]] QString effect() const;
+    void preview();
     void refresh() override;
+    void surveyEnded(const Survey &ended) override;
+    [[nodiscard]] bool missesKeys(const Survey &found) const;
+    void offerAnswers(const ImportFault &fault);
     [[nodiscard]] QString question() const;
     void ask();
     [[nodiscard]] CopyJob plannedJob() const;

@@ -4,6 +4,9 @@
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/session/session.h"
+#include "core/transfer/survey.h"
+#include "ui/transfer/importoptions.h"
+#include "ui/transfer/skippedfilelist.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/filefield.h"
 #include "ui/widgets/formlayout.h"
@@ -19,6 +22,8 @@
 
 #include <QApplication>
 #include <QComboBox>
+#include <QDir>
+#include <QFileInfo>
 #include <QLineEdit>
 #include <QSignalBlocker>
 #include <QVBoxLayout>
@@ -34,6 +39,10 @@ QVariant entryOf(const KeySpace *keys)
 {
     return QVariant::fromValue(quintptr(keys));
 }
+
+// No key space has these addresses.
+constexpr quintptr fileEntry = 1;
+constexpr quintptr folderEntry = 2;
 
 } // namespace
 
@@ -63,18 +72,24 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
         m_place = new QComboBox(this);
         m_place->setObjectName(name + QLatin1String("Place"));
         addRow(placeLabel, m_place);
-        connect(m_place, &QComboBox::currentIndexChanged, this, dropSelection);
+        connect(m_place, &QComboBox::currentIndexChanged, this, &PlaceForm::takePlace);
         connect(&places, &OpenPlaces::changed, this, &PlaceForm::fillPlaces);
     }
     if (offer.hasFile) {
-        m_file = new FileField(qPrintable(name + QLatin1String("File")), tr("File"), this);
-        addRow(tr("F&ile"), m_file);
-        connect(m_file, &FileField::changed, this, &PlaceForm::readHead);
-        connect(m_file->line(), &QLineEdit::returnPressed, this, [this] {
-            m_entersAfterHead = m_head.isActive();
-            if (!m_entersAfterHead)
-                emit entered();
+        m_file = addPath(tr("F&ile"), name + QLatin1String("File"), false);
+        m_options = new ImportOptions(name, this);
+        m_options->hide();
+        connect(m_options, &ImportOptions::changed, this, &PlaceForm::readHead);
+        connect(m_file, &FileField::changed, this, [this] {
+            m_options->reset();
+            m_options->hide();
+            m_entersAfterHead = false;
+            readHead();
         });
+    }
+    if (offer.hasFolder) {
+        m_folder = addPath(tr("F&older"), name + QLatin1String("Folder"), true);
+        connect(m_folder, &FileField::changed, this, &PlaceForm::arrange);
     }
     m_prefix =
         addLine(prefixLabel, name + QLatin1String("Prefix"), offer.isSource ? tr("all keys") : tr("none"));
@@ -84,6 +99,11 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
                            tr("none; for example /app/_secrets"));
         m_hidden->setToolTip(tr("The v2 API does not list names that begin with “_”. Enter their full paths, "
                                 "with spaces or commas between them."));
+    }
+    if (offer.hasFolder) {
+        m_skipped = new SkippedFileList(this);
+        m_skipped->setObjectName(name + QLatin1String("Skipped"));
+        addRow(tr("Skipped"), m_skipped);
     }
     setFirstFocus(*this, m_prefix);
     if (!offer.isSource) { // typing replaces a proposed prefix; queued, because a click selects nothing
@@ -125,6 +145,15 @@ QLineEdit *PlaceForm::addLine(const QString &label, const QString &name, const Q
     return line;
 }
 
+FileField *PlaceForm::addPath(const QString &label, const QString &name, bool isForFolder)
+{
+    auto *const field = new FileField(qPrintable(name), withoutMnemonic(label), this,
+                                      isForFolder ? FileField::Kind::Folder : FileField::Kind::AnyFile);
+    addRow(label, field);
+    connect(field->line(), &QLineEdit::returnPressed, this, &PlaceForm::enter);
+    return field;
+}
+
 /// When the chosen session is closed, no other takes its place unasked.
 void PlaceForm::fillPlaces()
 {
@@ -134,7 +163,9 @@ void PlaceForm::fillPlaces()
         const QSignalBlocker quiet(m_place);
         m_place->clear();
         if (m_offer.hasFile)
-            m_place->addItem(tr("An exported file"), entryOf(nullptr));
+            m_place->addItem(tr("File"), QVariant::fromValue(fileEntry));
+        if (m_offer.hasFolder)
+            m_place->addItem(tr("Folder"), QVariant::fromValue(folderEntry));
         for (const Place &place : m_places.all()) {
             m_place->addItem(m_places.choiceOf(place), entryOf(place.keys));
             m_place->setItemData(m_place->count() - 1, plainToolTip(place.target->fullText()),
@@ -146,6 +177,21 @@ void PlaceForm::fillPlaces()
         arrange();
 }
 
+/// The prefix of another source would leave out the keys of a file or a folder.
+void PlaceForm::takePlace()
+{
+    m_selection = {};
+    m_entersAfterHead = false;
+    m_head.cancel();
+    if (m_options)
+        m_options->hide();
+    if (isFile() || isFolder())
+        m_prefix->setText({});
+    if (isFile())
+        readHead();
+    arrange();
+}
+
 void PlaceForm::choose(const KeySpace *keys, const QByteArray &prefix, const KeyRanges &selection)
 {
     restore(keys, prefix, {.ranges = selection});
@@ -153,19 +199,35 @@ void PlaceForm::choose(const KeySpace *keys, const QByteArray &prefix, const Key
 
 void PlaceForm::setFile(const QString &path)
 {
-    m_file->setPath(path);
+    const bool isDirectory = QFileInfo(path).isDir();
+    m_place->setCurrentIndex(m_place->findData(QVariant::fromValue(isDirectory ? folderEntry : fileEntry)));
+    (isDirectory ? m_folder : m_file)->setPath(path);
+}
+
+void PlaceForm::enter()
+{
+    m_entersAfterHead = m_head.isActive();
+    if (!m_entersAfterHead)
+        emit entered();
 }
 
 void PlaceForm::restore(const KeySpace *keys, const QByteArray &prefix, const SourceChoice &choice)
 {
     const bool isClosed = !keys && choice.file.isEmpty() && !choice.ranges.isEmpty();
+    const bool isDirectory = choice.import.format == ImportFormat::Folder;
+    const QVariant entry = keys ? entryOf(keys) : QVariant::fromValue(isDirectory ? folderEntry : fileEntry);
     if (m_api)
         m_api->setCurrentIndex(keys == &m_offer.only->links().front()->keys() ? 0 : 1);
     else
-        m_place->setCurrentIndex(isClosed ? -1 : m_place->findData(entryOf(keys)));
-    if (m_file)
-        m_file->setPath(choice.file);
-    m_head.cancel();
+        m_place->setCurrentIndex(isClosed ? -1 : m_place->findData(entry));
+    if (m_folder)
+        m_folder->setPath(isDirectory ? choice.file : QString());
+    if (m_file) {
+        m_file->setPath(isDirectory ? QString() : choice.file);
+        m_options->reset(isDirectory ? ImportChoice() : choice.import);
+        readHead();
+        keepPrefix();
+    }
     m_prefix->setText(printable(prefix));
     if (m_offer.isSource) {
         m_revision->setText(choice.at.isValid() ? QString::number(choice.at.value) : QString());
@@ -185,20 +247,51 @@ void PlaceForm::propose(const QByteArray &prefix)
         m_prefix->setText(printable(prefix));
 }
 
-/// A file knows the prefix of its keys.
+bool PlaceForm::hasOwnPrefix() const
+{
+    return m_prefix->isModified();
+}
+
+/// The start of a file tells its format, and perhaps the prefix of its keys. A folder is not read, because
+/// the path passes "/" while it is typed.
 void PlaceForm::readHead()
 {
     m_head.cancel();
+    m_headSource.reset();
+    m_tookPrefix = false;
+    if (isFile())
+        propose({});
     emit changed();
-    if (m_file->path().isEmpty())
+    if (!isFile() || !problem().isEmpty())
         return;
-    m_headSource = KeySource::open({.file = m_file->path()}, nullptr);
-    m_head = m_headSource->next().then(this, [this](const Result<SharedPart> &head) {
-        if (head)
+    m_awaitsPrefix = true;
+    m_headSource = KeySource::open(choice(), nullptr);
+    m_head = m_headSource->next();
+    m_head.then(this, [this](const Result<SharedPart> &head) {
+        m_options->showFacts(m_headSource->facts().import, false);
+        if (!head && m_headSource->failure().cause == TransferFailure::Cause::Import)
+            m_options->showFault(m_headSource->failure().import);
+        m_options->setVisible(QFileInfo(m_file->path()).isFile());
+        m_tookPrefix = head && m_awaitsPrefix;
+        if (m_tookPrefix)
             propose(m_headSource->facts().prefix);
         if (std::exchange(m_entersAfterHead, false))
             emit entered();
     });
+}
+
+void PlaceForm::takeSurvey(const Survey &survey)
+{
+    const std::optional<TransferFailure> &failure = survey.failure();
+    if (isFolder())
+        m_skipped->showFacts(failure ? ImportFacts() : survey.sourceFacts().import);
+    if (!isFile())
+        return;
+    if (!failure)
+        m_options->showFacts(survey.sourceFacts().import, true);
+    else if (failure->cause == TransferFailure::Cause::Import)
+        m_options->showFault(failure->import);
+    m_options->setVisible(QFileInfo(m_file->path()).isFile());
 }
 
 void PlaceForm::arrange()
@@ -207,6 +300,10 @@ void PlaceForm::arrange()
         keys() ? std::optional(keys()->store().features()) : std::nullopt;
     if (m_file)
         m_file->setVisible(isFile());
+    if (m_folder) {
+        m_folder->setVisible(isFolder());
+        m_skipped->showFacts({});
+    }
     if (m_offer.isSource) {
         m_revision->setVisible(features && features->history);
         m_hidden->setVisible(features && features->hiddenKeys);
@@ -222,7 +319,12 @@ void PlaceForm::arrange()
 
 bool PlaceForm::isFile() const
 {
-    return m_offer.hasFile && m_place->currentIndex() == 0;
+    return m_place && m_place->currentData().value<quintptr>() == fileEntry;
+}
+
+bool PlaceForm::isFolder() const
+{
+    return m_place && m_place->currentData().value<quintptr>() == folderEntry;
 }
 
 std::optional<Place> PlaceForm::place() const
@@ -240,7 +342,9 @@ QByteArray PlaceForm::prefix() const
 SourceChoice PlaceForm::choice() const
 {
     if (isFile())
-        return {.file = m_file->path()};
+        return {.file = m_file->path(), .import = m_options->choice()};
+    if (isFolder())
+        return {.file = QDir::cleanPath(m_folder->path()), .import = {.format = ImportFormat::Folder}};
     SourceChoice chosen{.ranges = m_selection.isEmpty() ? KeyRange::prefix(prefix()) : m_selection};
     if (m_revision && !m_revision->isHidden())
         chosen.at = {readPosition(m_revision->text())};
@@ -253,8 +357,15 @@ SourceChoice PlaceForm::choice() const
 
 QString PlaceForm::problem() const
 {
+    if (isFile() && m_file->path().isEmpty())
+        return tr("Choose a file.");
     if (isFile())
-        return m_file->path().isEmpty() ? tr("Choose a file.") : QString();
+        return QFileInfo(m_file->path()).isDir()
+                   ? tr("This is a folder. Choose a file in it, or “Folder” in place of “File”.")
+                   : QString();
+    if (isFolder())
+        return m_folder->path().isEmpty() || QFileInfo(m_folder->path()).isFile() ? tr("Choose a folder.")
+                                                                                  : QString();
     if (!place())
         return tr("Choose a connection.");
     if (m_revision && !m_revision->isHidden() && !m_revision->text().trimmed().isEmpty() &&

@@ -17,11 +17,14 @@ namespace etcdscope {
 class ApiSwitch;
 class FileField;
 class FormLayout;
+class ImportOptions;
 class NoteLine;
 class Session;
+class SkippedFileList;
+class Survey;
 
-/// The fields for one side of a transfer: a key space or a file, a prefix, and a revision where that can be
-/// had. Only fields that apply are shown.
+/// The fields for one side of a transfer: a key space, a file or a folder, a prefix, and a revision where
+/// that can be had. Only fields that apply are shown.
 class PlaceForm final : public QWidget
 {
     Q_OBJECT
@@ -33,10 +36,11 @@ public:
         Session *only = nullptr; ///< offers only the APIs of this session; null = all open places
         bool isSource = false;   ///< with a revision, or the hidden paths of v2
         bool hasFile = false;
+        bool hasFolder = false; ///< with a file for each key
     };
 
-    /// The object names of its parts are `name` + "Place", "Prefix", "Revision", "Hidden", "File" and "Note".
-    /// The labels have mnemonics. `places` is borrowed.
+    /// The object names of its parts are `name` + "Place", "Prefix", "Revision", "Hidden", "File", "Folder",
+    /// "Skipped" and "Note". The labels have mnemonics. `places` is borrowed.
     PlaceForm(const QString &name, const QString &placeLabel, const QString &prefixLabel, OpenPlaces &places,
               const Offer &offer, QWidget *parent);
     ~PlaceForm() override;
@@ -47,14 +51,29 @@ public:
     /// `keys` null = a file. Keys outside of a `selection` that is not empty are left out, until the user
     /// changes the key space or the prefix.
     void choose(const KeySpace *keys, const QByteArray &prefix, const KeyRanges &selection = {});
-    /// Enters the path, as if the user had chosen it. Only for a form that offers a file.
+    /// Enters the path, as if the user had chosen it. Only for a form that offers files and folders.
     void setFile(const QString &path);
+    /// Emits entered(), as soon as the start of the file is read.
+    void enter();
     /// Shows what a copy has stored.
     void restore(const KeySpace *keys, const QByteArray &prefix, const SourceChoice &choice);
     /// Takes this prefix unless the user has typed one here.
     void propose(const QByteArray &prefix);
 
-    /// Empty for a file, and when the session was closed.
+    /// The prefix that the file may still propose is not taken, because it would end a preview.
+    void keepPrefix() { m_awaitsPrefix = false; }
+    /// Whether the user has typed the prefix.
+    [[nodiscard]] bool hasOwnPrefix() const;
+    /// Whether the prefix is the one that the head of the file names.
+    [[nodiscard]] bool hasPrefixOfFile() const { return m_tookPrefix && isFile() && !hasOwnPrefix(); }
+    /// Shows what a survey of this source has found out about the file or folder. changed() is not emitted.
+    void takeSurvey(const Survey &survey);
+    /// Null unless the form offers a file. The page gives them a place; the form shows and hides them.
+    [[nodiscard]] ImportOptions *options() const { return m_options; }
+
+    [[nodiscard]] bool isFile() const;
+    [[nodiscard]] bool isFolder() const;
+    /// Empty for a file or a folder, and when the session was closed.
     [[nodiscard]] std::optional<Place> place() const;
     [[nodiscard]] KeySpace *keys() const { return place() ? place()->keys : nullptr; }
     [[nodiscard]] QByteArray prefix() const;
@@ -70,10 +89,10 @@ signals:
 private:
     QLineEdit *addLine(const QString &label, const QString &name, const QString &example);
     void fillPlaces();
+    FileField *addPath(const QString &label, const QString &name, bool isForFolder);
+    void takePlace();
     void readHead();
     void arrange();
-
-    [[nodiscard]] bool isFile() const;
 
     OpenPlaces &m_places;
     const Offer m_offer;
@@ -81,6 +100,9 @@ private:
     QComboBox *m_place = nullptr; // either this or m_api
     ApiSwitch *m_api = nullptr;
     FileField *m_file = nullptr;
+    FileField *m_folder = nullptr;
+    ImportOptions *m_options = nullptr;
+    SkippedFileList *m_skipped = nullptr;
     QLineEdit *m_prefix = nullptr;
     QLineEdit *m_revision = nullptr;
     QLineEdit *m_hidden = nullptr;
@@ -89,6 +111,8 @@ private:
     std::unique_ptr<KeySource> m_headSource;
     Call<SharedPart> m_head;
     bool m_entersAfterHead = false;
+    bool m_awaitsPrefix = false;
+    bool m_tookPrefix = false;
 };
 
 } // namespace etcdscope

@@ -91,6 +91,7 @@ void SurveyPage::takeSurvey()
     const std::optional<TransferFailure> failure = m_survey->failure();
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
     m_isSurveyed = !failure;
+    m_source->takeSurvey(*m_survey);
     if (failure && message().isHidden()) // the outcome of a copy matters more
         message().showMessage(MessageBar::Severity::Error, TransferText::failure(*failure));
     endWork();
@@ -99,6 +100,7 @@ void SurveyPage::takeSurvey()
         status().setText(TransferText::failure(*failure));
     if (hadFocus && !failure && !m_survey->rows().isEmpty())
         m_list->setFocus(Qt::OtherFocusReason);
+    surveyEnded(*m_survey);
 }
 
 void SurveyPage::forgetSurvey()

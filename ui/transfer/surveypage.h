@@ -34,6 +34,8 @@ protected:
     [[nodiscard]] const Survey *survey() const { return m_isSurveyed ? m_survey.get() : nullptr; }
     /// Shows the survey, or that there is none.
     virtual void refresh() = 0;
+    /// A survey has finished or failed, and refresh() has shown it. It must not be forgotten in here.
+    virtual void surveyEnded(const Survey & /*ended*/) {}
     /// Makes the changes on a worker, stages them, and leads to them.
     void stage(const Place &place, const std::function<StagedChanges()> &changes);
 

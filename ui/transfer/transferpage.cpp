@@ -22,6 +22,7 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     , m_message(new MessageBar(this))
     , m_card(new Card(this))
     , m_forms(new QWidget(this))
+    , m_sides(new QHBoxLayout)
     , m_column(new QVBoxLayout(this))
     , m_status(makeSentences(name + QLatin1String("Status"), this))
     , m_progress(new JobBar(name + QLatin1String("Progress"), this))
@@ -29,9 +30,11 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     setObjectName(name);
     m_message->setObjectName(name + QLatin1String("Message"));
     m_progress->setFixedHeight(4);
-    auto *const forms = new QHBoxLayout(m_forms);
+    auto *const forms = new QVBoxLayout(m_forms);
     forms->setContentsMargins(0, 0, 0, 0);
-    forms->setSpacing(24);
+    forms->setSpacing(8);
+    forms->addLayout(m_sides);
+    m_sides->setSpacing(24);
     m_card->add(m_forms);
     auto *const state = new QVBoxLayout;
     state->setSpacing(2);
@@ -53,10 +56,15 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
 
 void TransferPage::addForm(PlaceForm *form)
 {
-    if (m_forms->layout()->count() == 0)
+    if (m_sides->count() == 0)
         setFirstFocus(*this, form);
-    static_cast<QHBoxLayout *>(m_forms->layout())->addWidget(form, 1);
-    m_card->setColumns(m_forms->layout()->count());
+    m_sides->addWidget(form, 1);
+    m_card->setColumns(m_sides->count());
+}
+
+void TransferPage::addBelowForms(QWidget *fields)
+{
+    m_forms->layout()->addWidget(fields);
 }
 
 void TransferPage::setBody(QWidget *body)

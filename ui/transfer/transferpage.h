@@ -4,6 +4,7 @@
 #include <QElapsedTimer>
 #include <QWidget>
 
+class QHBoxLayout;
 class QLabel;
 class QPushButton;
 class QVBoxLayout;
@@ -33,6 +34,8 @@ protected:
 
     /// The first form gets the focus of the page.
     void addForm(PlaceForm *form);
+    /// Puts more fields below the forms, as wide as all of them. They are locked with the forms.
+    void addBelowForms(QWidget *fields);
     /// Puts this below the card; it takes the room that is left.
     void setBody(QWidget *body);
     /// Adds a button after the others. Its object name begins with that of the page.
@@ -61,6 +64,7 @@ private:
     MessageBar *m_message;
     Card *m_card;
     QWidget *m_forms;
+    QHBoxLayout *m_sides;
     QVBoxLayout *m_column;
     QLabel *m_status;
     JobBar *m_progress;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/transfertext.h"
 
+#include "ui/transfer/importfaulttext.h"
+#include "ui/transfer/importtext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
@@ -34,6 +36,7 @@ QString TransferText::failure(const TransferFailure &failure)
         return tr("This file is not an export in JSON Lines. YAML, CSV and scripts cannot be imported. For a "
                   "snapshot, use File > Open Snapshot.");
     case Import:
+        return importFaultText(failure.import);
     case BadLine:
         return tr("Line %1 of the file is not a key with a value and a valid time to live. The file may be "
                   "cut short or mistyped.")
@@ -101,7 +104,7 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
         sentences += destination.leases
                          ? tr("%Ln key(s) will get a new lease with the same TTL.", nullptr, int(expiring))
                          : tr("%Ln key(s) will get the same TTL.", nullptr, int(expiring));
-    if (choices.expiring == Expiring::SameTime && ended > 0)
+    if (choices.expiring == Expiring::SameTime && ended > 0 && survey.sourceFacts().import.unknownTtls == 0)
         sentences += tr("%Ln key(s) whose lease has ended will be skipped.", nullptr, int(ended));
     if (choices.expiring != Expiring::SameTime && expiring + ended > 0)
         sentences +=
@@ -125,8 +128,16 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
 {
     using enum KeyPair::Standing;
     const PairCounts &counts = survey.counts();
-    QStringList sentences;
-    if (const qint64 announced = survey.sourceFacts().keys; announced >= 0 && announced != survey.progress())
+    const ImportFacts &file = survey.sourceFacts().import;
+    QStringList sentences = ImportText::warnings(file);
+    if (const qint64 unknown =
+            counts.taken({choices.existing, CopyChoices::Expiring::Forever}, KeyPair::Sort::Ended);
+        unknown > 0 && file.unknownTtls > 0 && choices.expiring == CopyChoices::Expiring::SameTime)
+        sentences += tr("%Ln key(s) will be skipped, because the TTL of the lease is not in the file. To "
+                        "import such keys, choose “Copy without a TTL”.",
+                        nullptr, int(unknown));
+    if (const qint64 announced = survey.sourceFacts().keys;
+        announced >= 0 && announced != survey.progress() + file.repeatedKeys)
         sentences += tr("The file was exported with %1, but now has %2. It was cut short or edited.")
                          .arg(keysText(announced), formatNumber(survey.progress()));
     if (survey.choice().file.isEmpty() && survey.sourceFacts().api == Api::V2)

@@ -26,8 +26,9 @@ QString fileIn(const QMimeData &data)
 
 } // namespace
 
-FileField::FileField(const char *objectName, const QString &accessibleName, QWidget *parent)
+FileField::FileField(const char *objectName, const QString &accessibleName, QWidget *parent, Kind kind)
     : QWidget(parent)
+    , m_kind(kind)
     , m_line(new QLineEdit(this))
     , m_browse(new QToolButton(this))
 {
@@ -36,7 +37,9 @@ FileField::FileField(const char *objectName, const QString &accessibleName, QWid
     m_line->setClearButtonEnabled(true);
     m_line->installEventFilter(this);
     m_browse->setObjectName(m_line->objectName() + QStringLiteral(".browse"));
-    m_browse->setAccessibleName(tr("Choose a file: %1", "what for").arg(accessibleName));
+    m_browse->setAccessibleName(kind == Kind::Folder
+                                    ? tr("Choose a folder")
+                                    : tr("Choose a file: %1", "what for").arg(accessibleName));
     m_browse->setToolTip(plainToolTip(m_browse->accessibleName()));
     m_browse->setText(QStringLiteral("…"));
     m_browse->setFocusPolicy(Qt::StrongFocus);
@@ -84,9 +87,11 @@ void FileField::browse()
     auto *dialog = new QFileDialog(this, m_line->accessibleName());
     dialog->setObjectName(QStringLiteral("form.files"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
-    dialog->setNameFilters(
-        {tr("Certificates and keys (*.pem *.crt *.cer *.der *.key *.p8)"), tr("All files (*)")});
+    dialog->setFileMode(m_kind == Kind::Folder ? QFileDialog::Directory : QFileDialog::ExistingFile);
+    dialog->setOption(QFileDialog::ShowDirsOnly, m_kind == Kind::Folder);
+    if (m_kind == Kind::Certificate)
+        dialog->setNameFilters(
+            {tr("Certificates and keys (*.pem *.crt *.cer *.der *.key *.p8)"), tr("All files (*)")});
     if (const QString now = path(); !now.isEmpty())
         dialog->setDirectory(QFileInfo(now).absolutePath());
     connect(dialog, &QFileDialog::fileSelected, this, &FileField::setPath);

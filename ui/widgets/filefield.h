@@ -8,16 +8,20 @@ class QToolButton;
 
 namespace etcdscope {
 
-/// A field for the name of an existing file. The user can type the name, choose the file, or drop it here
-/// from a file manager.
+/// A field for the name of an existing file or folder. The user can type the name, choose the file, or drop
+/// it here from a file manager.
 class FileField final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(FileField)
 
 public:
+    /// What the dialog behind the button offers.
+    enum class Kind { Certificate, AnyFile, Folder };
+
     /// `objectName` is the name of the text field. The button has the same name with ".browse".
-    FileField(const char *objectName, const QString &accessibleName, QWidget *parent);
+    FileField(const char *objectName, const QString &accessibleName, QWidget *parent,
+              Kind kind = Kind::Certificate);
 
     [[nodiscard]] QString path() const;
     void setPath(const QString &path);
@@ -32,6 +36,7 @@ protected:
 private:
     void browse();
 
+    const Kind m_kind;
     QLineEdit *m_line;
     QToolButton *m_browse;
 };

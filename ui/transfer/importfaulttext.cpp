@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/importfaulttext.h"
+
+#include "core/transfer/import/importchoice.h"
+#include "ui/transfer/importtext.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/textfaultsentence.h"
+#include "ui/workspace/keytext.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+namespace etcdscope {
+
+namespace {
+
+struct ImportFaultText
+{
+    Q_DECLARE_TR_FUNCTIONS(ImportFaultText)
+
+public:
+    static QString of(const ImportFault &fault);
+    static QString separators(const QString &characters);
+};
+
+QString ImportFaultText::separators(const QString &characters)
+{
+    QStringList names;
+    for (const QChar separator : characters)
+        names += ImportText::separatorName(separator.toLatin1());
+    return names.join(tr(", "));
+}
+
+QString ImportFaultText::of(const ImportFault &fault)
+{
+    using enum ImportFault::Cause;
+    const QString line = formatNumber(fault.line);
+    const QString name = shortName(fault.detail.toUtf8());
+    const QString size = formatNumber(fault.size);
+    const QString limit = formatNumber(fault.limit);
+    const auto beyondLimit = [&fault](const QString &sentence) -> QString {
+        return sentence + u' ' + beyondLimitSentence(fault.size > 0 ? fault.size : -1, fault.limit);
+    };
+    switch (fault.cause) {
+    case Text:
+        return textFaultSentence(fault.text);
+    case Empty:
+        return tr("The file is empty.");
+    case UnknownFormat:
+        return tr("The format of this file is not recognised. Choose it under Format. For a snapshot, use "
+                  "File > Open Snapshot.");
+    case PlainOutput:
+        return tr("This looks like the plain output of etcdctl, which is ambiguous: a line can be a key or "
+                  "part of a value. Run etcdctl get again with -w json, and import that.");
+
+    case JsonSyntax:
+        return tr("Line %1 is not valid JSON: “%2” cannot stand there. Look for a missing comma, quote or "
+                  "bracket.")
+            .arg(line, name);
+    case JsonCutOff:
+        return tr("Line %1 is incomplete: the file ends inside of a text, an object or an array. It may be "
+                  "cut short.")
+            .arg(line);
+    case TrailingComma:
+        return tr("Line %1 has a comma too many. Remove it.").arg(line);
+    case JsonComment:
+        return tr("Line %1 has a comment, which JSON does not allow. Remove it.").arg(line);
+    case WrongQuotes:
+        return tr("Line %1 has a name or text without straight double quotes (\"). JSON needs these.")
+            .arg(line);
+    case RawControl:
+        return tr("Line %1 has a line break or tab inside of quotes. Close the quotes, or write \\n or \\t.")
+            .arg(line);
+    case BadEscape:
+        return tr("Line %1 has a backslash that JSON does not understand. Write \\\\ for a backslash.")
+            .arg(line);
+    case HalfCharacter:
+        return tr("Line %1 has %2, which is only half a character. Add the other half, or remove it.")
+            .arg(line, fault.detail);
+    case BadNumber:
+        return tr("Line %1 has a number that JSON does not allow, such as 007. Put it in quotes.").arg(line);
+    case JsonTooDeep:
+    case YamlTooDeep:
+        return tr("Line %1 is nested too deeply. The limit is %2 levels.").arg(line, limit);
+    case LongValue:
+    case LongRow:
+        return beyondLimit(tr("The entry in line %1 is too long.").arg(line));
+    case NoObject:
+        return tr("Line %1 has no JSON object where this format needs one. Check the line, or choose another "
+                  "format.")
+            .arg(line);
+    case MissingMember:
+        return tr("Line %1 begins an object that lacks “%2”. Add it, or choose another format.")
+            .arg(line, name);
+    case UnknownMember:
+        return tr("Line %1 begins an object that lacks its key or value, and has “%2”. Is that mistyped?")
+            .arg(line, name);
+    case MemberTwice:
+        return tr("Line %1 gives “%2” twice in one object. Remove one of them.").arg(line, name);
+    case BadMember:
+        return tr("Line %1 gives “%2” a value of the wrong type, or out of range. Correct it.")
+            .arg(line, name);
+    case BadBase64:
+        return tr("Line %1 has a “%2” that is not Base64. Correct it, or choose another format.")
+            .arg(line, name);
+    case UnknownEncoding:
+        return tr("Line %1 names the encoding “%2”. Only utf8 and base64 can be read.").arg(line, name);
+    case UnknownVersion:
+        return tr("The file has version %1 of its format. This release of Etcdscope reads only version 1.")
+            .arg(name);
+
+    case YamlSyntax:
+        return tr("Line %1 is not valid YAML: %2. Check its indentation and quotes.").arg(line, fault.detail);
+    case NoMapping:
+        return tr("Line %1 begins a list or a text, which has no names for keys. Write “name: value”, or "
+                  "choose another format.")
+            .arg(line);
+    case ComplexName:
+        return tr("Line %1 has a list or a mapping in place of a name. If it is text, put it in quotes.")
+            .arg(line);
+    case NameTwice:
+        return tr("Lines %1 and %2 both have the name “%3”. Remove one of them.").arg(size, line, name);
+    case UnknownAlias:
+        return tr("Line %1 refers to the anchor “%2”, which is not complete before it. If it is text, put it "
+                  "in quotes.")
+            .arg(line, name);
+    case UnknownTag:
+        return tr("Line %1 has the tag “%2”, which only its own program understands. Write the value "
+                  "instead.")
+            .arg(line, name);
+    case BadBinary:
+        return tr("Line %1 has a !!binary value that is not Base64. Correct it.").arg(line);
+    case YamlExpansion:
+        return beyondLimit(
+            tr("With its aliases and nested names written out, the file is too large in line %1.").arg(line));
+
+    case UnclearSeparator:
+        return tr("Several separators fit this table (%1). Choose one under Separator.")
+            .arg(separators(fault.detail));
+    case UnclearColumns:
+        return tr("The table does not say which columns have the keys and the values. Choose them under Key "
+                  "column and Value column.");
+    case UnclearHeader:
+        return tr("Line %1 may have the names of the columns, or already a key. Say which it is.").arg(line);
+    case OpenQuote:
+        return tr("Line %1 opens a quote that is never closed. Close it.").arg(line);
+    case TextAfterQuote:
+        return tr("Line %1 has text after a closing quote. Put the whole value in quotes.").arg(line);
+    case TooManyCells:
+        return tr("Line %1 has %2 cells, but the table has %3 columns. Put quotes around values that contain "
+                  "the separator, or choose another one.")
+            .arg(line, size, limit);
+    case TooFewCells:
+        return tr("Line %1 has too few cells: %2 of %3. Complete it, or choose another separator.")
+            .arg(line, size, limit);
+    case RowWithoutKey:
+        return tr("Line %1 has text but no key. Give it a key, or remove it.").arg(line);
+    case BadTtl:
+        return tr("Line %1 has no whole number of seconds in the column “%2”. Correct the cell, or empty it.")
+            .arg(line, name);
+    case DecodedValue:
+        return tr("Line %1 has a value that the export decoded from %2, so its bytes are not in the file. "
+                  "Remove the entry, or export as JSON Lines.")
+            .arg(line, name);
+    case OldYamlExport:
+        return tr("This YAML export of an earlier release does not tell text from decoded values. Export the "
+                  "keys again.");
+
+    case NoAssignment:
+        return tr("Line %1 is not NAME=value. Correct it, or choose another format.").arg(line);
+    case EnvOrProperties:
+        return tr("Line %1 means one thing in .env and another in .properties. Say which the file is.")
+            .arg(line);
+    case BadUnicodeEscape:
+        return tr("Line %1 has a \\u that is no whole character. Write \\\\ for a backslash.").arg(line);
+    case NotHex:
+        return tr("Line %1 is not pairs of hex digits, as etcd-workbench writes them. Correct it, or choose "
+                  "another format.")
+            .arg(line);
+    case KeyWithoutValue:
+        return tr("Line %1 has a key, but no value follows. The file may be cut short.").arg(line);
+
+    case FolderUnreadable:
+        return fault.detail.isEmpty() ? tr("The folder cannot be read: %1.").arg(fault.systemReason)
+                                      : tr("%1 cannot be read: %2.").arg(name, fault.systemReason);
+    case FileTooLarge:
+        return beyondLimit(tr("The file %1 is too large for a value.").arg(name));
+    case NameTooLong:
+        return beyondLimit(tr("The path %1 is too long for a key.").arg(name));
+    case SameKey:
+        return tr("The files %1 and %2 stand for the same key. Remove one of them.")
+            .arg(name, shortName(fault.otherPath.toUtf8()));
+    case TooManyFiles:
+        return tr("The folder has more than the limit of %1 files and folders. Choose a folder inside it.")
+            .arg(limit);
+    case BadFileName:
+        return tr("The name of %1 looks encoded, but is not one that an export writes. Rename the file.")
+            .arg(name);
+    }
+    return {};
+}
+
+} // namespace
+
+QString importFaultText(const ImportFault &fault)
+{
+    return ImportFaultText::of(fault);
+}
+
+} // namespace etcdscope

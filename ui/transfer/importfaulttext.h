@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QString>
+
+namespace etcdscope {
+
+struct ImportFault;
+
+/// Why a file or folder gives no keys, with the line, and what to do. The sentences do not name the file.
+[[nodiscard]] QString importFaultText(const ImportFault &fault);
+
+} // namespace etcdscope

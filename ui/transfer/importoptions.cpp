@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/importoptions.h"
+
+#include "ui/transfer/importtext.h"
+#include "ui/widgets/charsetbox.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QBoxLayout>
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLabel>
+#include <QScopedValueRollback>
+#include <QSpinBox>
+#include <QStringList>
+
+#include <algorithm>
+#include <optional>
+#include <type_traits>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// "B: price". The letter is that of a spreadsheet, and tells apart columns without a name.
+QString columnChoiceText(qsizetype column, const QString &name)
+{
+    constexpr int letters = 26;
+    constexpr qsizetype longestName = 24;
+    QString text;
+    for (qsizetype rest = column + 1; rest > 0; rest = (rest - 1) / letters)
+        text.prepend(QLatin1Char(char('A' + (rest - 1) % letters)));
+    const QString shown =
+        name.size() > longestName ? QString(name.first(longestName).simplified() + u'…') : name.simplified();
+    return shown.isEmpty() ? text : QStringLiteral("%1: %2").arg(text, shown);
+}
+
+} // namespace
+
+ImportOptions::ImportOptions(const QString &name, QWidget *parent)
+    : QWidget(parent)
+{
+    setObjectName(name + QLatin1String("Options"));
+    auto *const lines = new QVBoxLayout(this);
+    lines->setContentsMargins(0, 0, 0, 0);
+    lines->setSpacing(8);
+    for (const auto addFields : {&ImportOptions::addGeneralFields, &ImportOptions::addTableFields}) {
+        auto *const line = new QHBoxLayout;
+        line->setSpacing(12);
+        lines->addLayout(line);
+        (this->*addFields)(*line, name);
+        line->addStretch();
+    }
+    arrange();
+}
+
+template<class Field>
+Field *ImportOptions::addField(QBoxLayout &line, const QString &name, const QString &label)
+{
+    auto *const field = new Field(this);
+    field->setObjectName(name);
+    field->setAccessibleName(label);
+    if constexpr (std::is_same_v<Field, QCheckBox>) {
+        field->setText(label);
+    } else {
+        QLabel *const words = plainLabel(label, this);
+        words->setBuddy(field);
+        m_labels.insert(field, words);
+        line.addWidget(words);
+    }
+    if constexpr (std::is_base_of_v<QComboBox, Field>) {
+        field->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+        field->setMinimumWidth(7 * fontMetrics().horizontalAdvance(u'0')); // gives way in a full line
+    }
+    line.addWidget(field);
+    return field;
+}
+
+void ImportOptions::addGeneralFields(QBoxLayout &line, const QString &name)
+{
+    using enum ImportFormat;
+    const auto whenChosen = [this](auto *field, auto signal, auto take) {
+        connect(field, signal, this, [this, take] {
+            if (m_isArranging)
+                return;
+            take();
+            accept();
+        });
+    };
+    m_format = addField<QComboBox>(line, name + QLatin1String("Format"), tr("Format"));
+    for (const ImportFormat format :
+         {Export, EtcdctlJson, Json, Yaml, Csv, Env, Properties, V2Dump, Consul, Workbench, Dbx, TableCraft})
+        m_format->addItem(ImportText::formatName(format), int(format));
+    m_format->setMaxVisibleItems(m_format->count());
+    whenChosen(m_format, &QComboBox::currentIndexChanged,
+               [this] { chooseFormat(ImportFormat(m_format->currentData().toInt())); });
+
+    m_charset = addField<CharsetBox>(line, name + QLatin1String("Charset"), tr("Character set"));
+    whenChosen(m_charset, &QComboBox::currentIndexChanged,
+               [this] { m_choice.charset = m_charset->charset(); });
+
+    m_nesting = addField<QComboBox>(line, name + QLatin1String("Nesting"), tr("Nested values"));
+    m_nesting->addItems({tr("A key for each leaf"), tr("One key for each top-level name")});
+    whenChosen(m_nesting, &QComboBox::currentIndexChanged,
+               [this] { m_choice.splitsNested = m_nesting->currentIndex() == 0; });
+
+    m_joiner = addField<QComboBox>(line, name + QLatin1String("Joiner"), tr("Join names with"));
+    for (const char joiner : {'/', '.', ':', '_'})
+        m_joiner->addItem(QString(QLatin1Char(joiner)), int(joiner));
+    whenChosen(m_joiner, &QComboBox::currentIndexChanged,
+               [this] { m_choice.joiner = char(m_joiner->currentData().toInt()); });
+
+    m_guards =
+        addField<QCheckBox>(line, name + QLatin1String("Guards"), tr("Remove apostrophes before formulas"));
+    whenChosen(m_guards, &QCheckBox::toggled, [this] { m_choice.removesGuards = m_guards->isChecked(); });
+
+    m_empties = addField<QCheckBox>(line, name + QLatin1String("Empties"), tr("The values are really empty"));
+    m_empties->setToolTip(tr("Keys that exist then count as changed, and overwriting empties them."));
+    whenChosen(m_empties, &QCheckBox::toggled, [this] { m_choice.emptiesKeys = m_empties->isChecked(); });
+}
+
+void ImportOptions::addTableFields(QBoxLayout &line, const QString &name)
+{
+    // Another separator or header makes other columns.
+    const auto reshape = [this] {
+        m_choice.keyColumn = m_choice.valueColumn = -1;
+        accept();
+    };
+    m_separator = addField<QComboBox>(line, name + QLatin1String("Separator"), tr("Separator"));
+    for (const char separator : {',', ';', '\t', '|'})
+        m_separator->addItem(ImportText::separatorName(separator), int(separator));
+    connect(m_separator, &QComboBox::currentIndexChanged, this, [this, reshape] {
+        if (m_isArranging)
+            return;
+        m_choice.separator = char(m_separator->currentData().toInt());
+        reshape();
+    });
+
+    m_headerRow = addField<QSpinBox>(line, name + QLatin1String("HeaderRow"), tr("Header row"));
+    m_headerRow->setRange(0, 999);
+    m_headerRow->setSpecialValueText(tr("none", "header row"));
+    m_headerRow->setToolTip(tr("The row with the names of the columns. Keys begin below it."));
+    connect(m_headerRow, &QSpinBox::valueChanged, this, [this, reshape](int row) {
+        if (m_isArranging)
+            return;
+        m_choice.headerRow = row;
+        reshape();
+    });
+
+    m_keyColumn = addField<QComboBox>(line, name + QLatin1String("KeyColumn"), tr("Key column"));
+    m_valueColumn = addField<QComboBox>(line, name + QLatin1String("ValueColumn"), tr("Value column"));
+    connect(m_keyColumn, &QComboBox::currentIndexChanged, this, [this](int column) {
+        chooseColumn(&ImportChoice::keyColumn, &ImportChoice::valueColumn, column);
+    });
+    connect(m_valueColumn, &QComboBox::currentIndexChanged, this, [this](int column) {
+        chooseColumn(&ImportChoice::valueColumn, &ImportChoice::keyColumn, column);
+    });
+}
+
+void ImportOptions::reset(const ImportChoice &choice)
+{
+    m_choice = choice;
+    m_facts = {};
+    m_needsCharset = false;
+    arrange();
+}
+
+void ImportOptions::choose(const ImportChoice &choice)
+{
+    m_choice = choice;
+    accept();
+}
+
+/// The character set belongs to the file, and all other options to a format.
+void ImportOptions::chooseFormat(ImportFormat format)
+{
+    m_choice = {.format = format, .charset = m_choice.charset};
+    m_facts = {};
+}
+
+/// The other column stays as it is shown. Choosing that very column exchanges the two.
+void ImportOptions::chooseColumn(int ImportChoice::*chosen, int ImportChoice::*other, int column)
+{
+    if (m_isArranging)
+        return;
+    for (const auto side : {chosen, other}) {
+        if (m_choice.*side < 0)
+            m_choice.*side = m_facts.used.*side;
+    }
+    if (m_choice.*other == column)
+        m_choice.*other = m_choice.*chosen;
+    m_choice.*chosen = column;
+    accept();
+}
+
+void ImportOptions::accept()
+{
+    arrange();
+    emit changed();
+}
+
+/// What only the whole file has shown must outlast a new look at its start, or the option would vanish.
+void ImportOptions::showFacts(const ImportFacts &facts, bool isComplete)
+{
+    const ImportFacts before = std::exchange(m_facts, facts);
+    if (!isComplete) {
+        m_facts.hasNested = facts.hasNested || before.hasNested;
+        m_facts.hasNoValues = facts.hasNoValues || before.hasNoValues;
+        m_facts.guardedCells = std::max(facts.guardedCells, before.guardedCells);
+    }
+    arrange();
+}
+
+void ImportOptions::showFault(const ImportFault &fault)
+{
+    if (fault.cause == ImportFault::Cause::Text && fault.text.cause == TextFault::Cause::NotInCharset)
+        m_needsCharset = true;
+    if (fault.cause == ImportFault::Cause::UnclearSeparator) // a guess that is shown could not be chosen
+        m_facts.used.separator = 0;
+    if (fault.cause == ImportFault::Cause::UnclearColumns)
+        m_facts.used.keyColumn = m_facts.used.valueColumn = -1;
+    arrange();
+}
+
+void ImportOptions::offer(QWidget *field, bool applies)
+{
+    field->setVisible(applies);
+    if (QLabel *const label = m_labels.value(field))
+        label->setVisible(applies);
+}
+
+void ImportOptions::arrange()
+{
+    const QScopedValueRollback arranging(m_isArranging, true);
+    const std::optional<ImportFormat> format = m_choice.format ? m_choice.format : m_facts.used.format;
+    m_format->setPlaceholderText(format ? ImportText::formatName(*format) : tr("not recognised"));
+    m_format->setCurrentIndex(format ? m_format->findData(int(*format)) : -1);
+
+    offer(m_charset, m_needsCharset || m_choice.charset);
+    m_charset->setCharset(m_choice.charset.value_or(m_facts.text.charset));
+
+    const bool isNested = m_facts.hasNested || !m_choice.splitsNested;
+    offer(m_nesting, isNested);
+    m_nesting->setCurrentIndex(m_choice.splitsNested ? 0 : 1);
+    offer(m_joiner, isNested && m_choice.splitsNested);
+    m_joiner->setCurrentIndex(m_joiner->findData(int(m_choice.joiner)));
+
+    offer(m_guards, m_facts.guardedCells > 0 || m_choice.removesGuards);
+    m_guards->setChecked(m_choice.removesGuards);
+    offer(m_empties, m_facts.hasNoValues || m_choice.emptiesKeys);
+    m_empties->setChecked(m_choice.emptiesKeys);
+    arrangeTable(format == ImportFormat::Csv);
+}
+
+void ImportOptions::arrangeTable(bool isTable)
+{
+    const ImportChoice &used = m_facts.used;
+    offer(m_separator, isTable);
+    const char separator = m_choice.separator != 0 ? m_choice.separator : used.separator;
+    if (separator != 0 && m_separator->findData(int(separator)) < 0)
+        m_separator->addItem(ImportText::separatorName(separator), int(separator));
+    m_separator->setCurrentIndex(m_separator->findData(int(separator)));
+
+    offer(m_headerRow, isTable);
+    const qint64 headerRow = m_choice.headerRow >= 0 ? m_choice.headerRow : used.headerRow;
+    if (const int shown = int(std::max<qint64>(headerRow, 0)); shown != m_headerRow->value())
+        m_headerRow->setValue(shown); // would disturb the user's typing
+
+    QStringList names;
+    for (const QString &name : std::as_const(m_facts.columns))
+        names += columnChoiceText(names.size(), name);
+    for (const auto &[box, column] :
+         {std::pair{m_keyColumn, &ImportChoice::keyColumn}, {m_valueColumn, &ImportChoice::valueColumn}}) {
+        offer(box, isTable && !names.isEmpty());
+        if (box->property("names").toStringList() != names) { // refilling would close an open list
+            box->setProperty("names", names);
+            box->clear();
+            box->addItems(names);
+        }
+        box->setCurrentIndex(m_choice.*column >= 0 ? m_choice.*column : used.*column);
+    }
+}
+
+} // namespace etcdscope

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/importtext.h"
+
+#include "core/text/charset.h"
+#include "ui/workspace/keytext.h"
+
+namespace etcdscope {
+
+QString ImportText::formatName(ImportFormat format)
+{
+    switch (format) {
+    case ImportFormat::Export:
+        return tr("Etcdscope export");
+    case ImportFormat::EtcdctlJson:
+        return tr("etcdctl JSON");
+    case ImportFormat::EtcdctlPlain:
+        return tr("etcdctl text");
+    case ImportFormat::V2Dump:
+        return tr("v2 dump");
+    case ImportFormat::Consul:
+        return tr("Consul export");
+    case ImportFormat::Dbx:
+        return tr("dbx export");
+    case ImportFormat::TableCraft:
+        return tr("TableCraft export");
+    case ImportFormat::Workbench:
+        return QStringLiteral("etcd-workbench");
+    case ImportFormat::Json:
+        return QStringLiteral("JSON");
+    case ImportFormat::Yaml:
+        return QStringLiteral("YAML");
+    case ImportFormat::Csv:
+        return QStringLiteral("CSV/TSV");
+    case ImportFormat::Env:
+        return QStringLiteral(".env");
+    case ImportFormat::Properties:
+        return QStringLiteral(".properties");
+    case ImportFormat::Folder:
+        break;
+    }
+    return tr("Folder");
+}
+
+QString ImportText::separatorName(char separator)
+{
+    switch (separator) {
+    case ',':
+        return tr("Comma");
+    case ';':
+        return tr("Semicolon");
+    case '\t':
+        return tr("Tab", "the character");
+    case '|':
+        return tr("Vertical bar");
+    default:
+        return QStringLiteral("“%1”").arg(QLatin1Char(separator));
+    }
+}
+
+QString ImportText::reading(const ImportFacts &facts)
+{
+    if (!facts.used.format || facts.used.format == ImportFormat::Folder)
+        return {};
+    QString format = formatName(*facts.used.format);
+    if (facts.used.format == ImportFormat::Csv)
+        format = facts.used.separator == '\t' ? QStringLiteral("TSV") : QStringLiteral("CSV");
+    QStringList layers;
+    if (!facts.text.packing.isEmpty())
+        layers += facts.text.packing;
+    if (facts.text.charset != Charset::Utf8)
+        layers += charsetName(facts.text.charset);
+    if (facts.text.isFenced)
+        layers += tr("in a code fence");
+    QStringList sentences{layers.isEmpty() ? tr("Read as %1.").arg(format)
+                                           : tr("Read as %1 (%2).").arg(format, layers.join(tr(", ")))};
+    if (facts.titleRows > 0)
+        sentences += tr("Left out %Ln title row(s) above the header.", nullptr, int(facts.titleRows));
+    if (facts.repeatedKeys > 0)
+        sentences += tr("Left out %Ln exact repetition(s) of a key.", nullptr, int(facts.repeatedKeys));
+    return sentences.join(u' ');
+}
+
+QStringList ImportText::warnings(const ImportFacts &facts)
+{
+    QStringList sentences;
+    if (facts.hasNoValues && !facts.used.emptiesKeys)
+        sentences += tr("The file has keys without values, as from --keys-only. Missing keys are created "
+                        "empty, and existing keys keep their values.");
+    if (facts.isPartial)
+        sentences += tr("etcd had more keys than the file has, as after --limit.");
+    if (facts.guardedCells > 0 && !facts.used.removesGuards)
+        sentences += tr("%Ln cell(s) will keep an apostrophe that guards against formulas.", nullptr,
+                        int(facts.guardedCells));
+    QStringList members;
+    for (const QString &name : facts.unusedMembers)
+        members += QStringLiteral("“%1”").arg(shortName(name.toUtf8()));
+    if (!members.isEmpty())
+        sentences += tr("Not imported from the file: %1.").arg(members.join(tr(", ")));
+    return sentences;
+}
+
+} // namespace etcdscope
