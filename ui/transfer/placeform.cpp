@@ -105,7 +105,6 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
         m_skipped->setObjectName(name + QLatin1String("Skipped"));
         addRow(tr("Skipped"), m_skipped);
     }
-    setFirstFocus(*this, m_prefix);
     if (!offer.isSource) { // typing replaces a proposed prefix; queued, because a click selects nothing
         connect(
             qApp, &QApplication::focusChanged, this,
@@ -171,13 +170,14 @@ void PlaceForm::fillPlaces()
             m_place->setItemData(m_place->count() - 1, plainToolTip(place.target->fullText()),
                                  Qt::ToolTipRole);
         }
-        m_place->setCurrentIndex(wasEmpty ? 0 : m_place->findData(chosen));
+        const int first = m_offer.hasFolder && !m_offer.hasFile ? 1 : 0; // a connection rather than a folder
+        m_place->setCurrentIndex(wasEmpty ? first : m_place->findData(chosen));
     }
     if (m_place->currentData() != chosen)
         arrange();
 }
 
-/// The prefix of another source would leave out the keys of a file or a folder.
+/// The prefix of another source would leave out the keys of a file.
 void PlaceForm::takePlace()
 {
     m_selection = {};
@@ -185,10 +185,10 @@ void PlaceForm::takePlace()
     m_head.cancel();
     if (m_options)
         m_options->hide();
-    if (isFile() || isFolder())
+    if (isFile()) {
         m_prefix->setText({});
-    if (isFile())
         readHead();
+    }
     arrange();
 }
 
@@ -303,7 +303,9 @@ void PlaceForm::arrange()
     if (m_folder) {
         m_folder->setVisible(isFolder());
         m_skipped->showFacts({});
+        m_prefix->setVisible(!isFolder());
     }
+    setFirstFocus(*this, isFile() ? m_file->line() : isFolder() ? m_folder->line() : m_prefix);
     if (m_offer.isSource) {
         m_revision->setVisible(features && features->history);
         m_hidden->setVisible(features && features->hiddenKeys);
@@ -336,7 +338,7 @@ std::optional<Place> PlaceForm::place() const
 
 QByteArray PlaceForm::prefix() const
 {
-    return fromPrintable(m_prefix->text().trimmed());
+    return isFolder() ? QByteArray() : fromPrintable(m_prefix->text().trimmed());
 }
 
 SourceChoice PlaceForm::choice() const

@@ -76,7 +76,7 @@ public:
     /// Empty for a file or a folder, and when the session was closed.
     [[nodiscard]] std::optional<Place> place() const;
     [[nodiscard]] KeySpace *keys() const { return place() ? place()->keys : nullptr; }
-    [[nodiscard]] QByteArray prefix() const;
+    [[nodiscard]] QByteArray prefix() const; ///< empty for a folder
     [[nodiscard]] SourceChoice choice() const;
     /// Why the fields name no keys, as a sentence; empty when they do.
     [[nodiscard]] QString problem() const;

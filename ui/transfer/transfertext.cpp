@@ -136,10 +136,10 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
         sentences += tr("%Ln key(s) will be skipped, because the TTL of the lease is not in the file. To "
                         "import such keys, choose “Copy without a TTL”.",
                         nullptr, int(unknown));
-    if (const qint64 announced = survey.sourceFacts().keys;
-        announced >= 0 && announced != survey.progress() + file.repeatedKeys)
-        sentences += tr("The file was exported with %1, but now has %2. It was cut short or edited.")
-                         .arg(keysText(announced), formatNumber(survey.progress()));
+    if (const qint64 announced = survey.sourceFacts().keys; announced >= 0 && announced != survey.progress())
+        sentences +=
+            tr("The file was exported with %1, but now has %2. It was filtered, edited or cut short.")
+                .arg(keysText(announced), formatNumber(survey.progress()));
     if (survey.choice().file.isEmpty() && survey.sourceFacts().api == Api::V2)
         sentences += hiddenKeys();
     if (const QString missing = notFound(survey.sourceFacts()); !missing.isEmpty())
