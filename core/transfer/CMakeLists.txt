@@ -15,9 +15,26 @@ etcdscope_room(
   exportrun.h
   filesource.cpp
   filesource.h
+  import/bundlereader.cpp
+  import/etcdctlreader.cpp
+  import/exportreader.cpp
   import/importchoice.h
+  import/jsonkeyreader.cpp
+  import/jsonkeyreader.h
+  import/jsonreaders.h
+  import/jsonrecognition.cpp
+  import/jsonrecord.cpp
+  import/jsonrecord.h
+  import/jsonstream.cpp
+  import/jsonstream.h
   import/keyreader.h
+  import/plainjsonreader.cpp
+  import/recognition.cpp
+  import/recognition.h
+  import/repeatcheck.cpp
+  import/repeatcheck.h
   import/textreaders.h
+  import/v2dumpreader.cpp
   keypair.cpp
   keypair.h
   keysource.cpp

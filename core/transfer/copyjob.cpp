@@ -11,9 +11,9 @@ namespace etcdscope {
 
 namespace {
 
-constexpr QByteArrayView jobFormat("etcdscope copy 1\n");
+constexpr int jobVersion = 2; // 1 had no ImportChoice
 
-/// The one list of the fields, for writing and for reading. The ranges follow them.
+/// The one list of the fields, for writing and for reading. The ImportChoice and the ranges follow them.
 template<class Job, class Each> void forEachField(Job &job, Each each)
 {
     each(job.source.file, job.source.stamp, job.source.at.value, job.source.hidden, job.sourceName,
@@ -35,9 +35,33 @@ void readJobField(QDataStream &in, QByteArrayList &list)
         in >> list.emplace_back();
 }
 
-QByteArray headOf(const QByteArray &body)
+void writeImportChoice(QDataStream &out, const ImportChoice &choice)
 {
-    return jobFormat.toByteArray() + QCryptographicHash::hash(body, QCryptographicHash::Sha256);
+    out << qint32(choice.format ? int(*choice.format) : -1)
+        << (choice.charset ? charsetName(*choice.charset) : QString()) << choice.splitsNested
+        << qint8(choice.joiner) << qint8(choice.separator) << choice.headerRow << qint32(choice.keyColumn)
+        << qint32(choice.valueColumn) << choice.removesGuards << choice.emptiesKeys;
+}
+
+bool readImportChoice(QDataStream &in, ImportChoice &choice)
+{
+    qint32 format = -1;
+    QString charset;
+    qint8 joiner = 0;
+    qint8 separator = 0;
+    in >> format >> charset >> choice.splitsNested >> joiner >> separator >> choice.headerRow >>
+        choice.keyColumn >> choice.valueColumn >> choice.removesGuards >> choice.emptiesKeys;
+    choice.format = format < 0 ? std::nullopt : std::optional(ImportFormat(format));
+    choice.charset = charsetNamed(charset);
+    choice.joiner = char(joiner);
+    choice.separator = char(separator);
+    return format <= int(ImportFormat::Folder) && (choice.charset || charset.isEmpty());
+}
+
+QByteArray headOf(int version, const QByteArray &body)
+{
+    return "etcdscope copy " + QByteArray::number(version) + '\n' +
+           QCryptographicHash::hash(body, QCryptographicHash::Sha256);
 }
 
 } // namespace
@@ -48,20 +72,24 @@ QByteArray CopyJob::toBytes() const
     QDataStream out(&body, QIODevice::WriteOnly);
     out.setVersion(QDataStream::Qt_6_4);
     forEachField(*this, [&out](const auto &...fields) { (out << ... << fields); });
+    writeImportChoice(out, source.import);
     for (const KeyRange &range : source.ranges)
         out << range.begin << range.end << range.extent;
-    return headOf(body) + body;
+    return headOf(jobVersion, body) + body;
 }
 
 std::optional<CopyJob> CopyJob::fromBytes(const QByteArray &bytes)
 {
-    const QByteArray body = bytes.mid(headOf({}).size());
-    if (!bytes.startsWith(headOf(body)))
+    const QByteArray body = bytes.mid(headOf(jobVersion, {}).size());
+    const bool hasImportChoice = bytes.startsWith(headOf(jobVersion, body));
+    if (!hasImportChoice && !bytes.startsWith(headOf(1, body)))
         return std::nullopt;
     CopyJob job;
     QDataStream in(body);
     in.setVersion(QDataStream::Qt_6_4);
     forEachField(job, [&in](auto &...fields) { (readJobField(in, fields), ...); });
+    if (hasImportChoice && !readImportChoice(in, job.source.import))
+        return std::nullopt;
     std::vector<KeyRange> ranges;
     while (!in.atEnd() && in.status() == QDataStream::Ok) {
         KeyRange &range = ranges.emplace_back();

@@ -28,8 +28,8 @@ struct CopyJob
     qint64 refused = 0;
 
     [[nodiscard]] QByteArray toBytes() const;
-    /// std::nullopt unless the bytes are exactly those of toBytes(). A job with a part of its mapping lost
-    /// would write other keys.
+    /// std::nullopt unless the bytes are exactly those of toBytes(), of this or an earlier release. A job
+    /// with a part of its mapping lost would write other keys.
     [[nodiscard]] static std::optional<CopyJob> fromBytes(const QByteArray &bytes);
 };
 

@@ -195,7 +195,7 @@ void CopyRun::take(std::vector<KeyPair> &pairs)
     m_afterPart.passed = std::max(m_job.passed, m_pairing->passed());
     m_step = recoverJournal(pairs);
     std::erase_if(pairs, [this](const KeyPair &pair) {
-        if (pair.wasPassed)
+        if (pair.wasPassed || pair.keepsValue)
             return true;
         const bool isTaken = m_job.choices.takes(pair.standing, pair.sort);
         const bool isNewer = pair.there && pair.there->modRevision > m_job.previewedAt.value;
@@ -220,8 +220,8 @@ Call<void> CopyRun::recoverJournal(const std::vector<KeyPair> &pairs)
     std::map<QByteArray, Entry> lost;
     for (const KeyPair &pair : pairs) {
         if (m_isLeftOver && m_to.store().features().history && pair.standing == KeyPair::Standing::Same &&
-            pair.there->modRevision > m_job.previewedAt.value && !m_journalled.contains(pair.name) &&
-            m_job.choices.takes(KeyPair::Standing::New, pair.sort))
+            !pair.keepsValue && pair.there->modRevision > m_job.previewedAt.value &&
+            !m_journalled.contains(pair.name) && m_job.choices.takes(KeyPair::Standing::New, pair.sort))
             lost[pair.name] = *pair.there;
     }
     std::vector<QByteArray> names;

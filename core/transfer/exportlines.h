@@ -5,8 +5,6 @@
 
 #include <QByteArray>
 
-#include <optional>
-
 namespace etcdscope {
 
 // An export is JSON Lines: a head, and then a line for each key. docs/file-formats.md describes it.
@@ -22,11 +20,5 @@ struct ExportCounts
 [[nodiscard]] QByteArray headLine(const SourceFacts &facts, const ExportCounts &counts);
 /// Appends the line of one key, with its line end.
 void appendKeyLine(QByteArray &text, const SourcePart &part, qsizetype i);
-
-/// std::nullopt if the line is not the head of an export of this version.
-[[nodiscard]] std::optional<SourceFacts> readHeadLine(const QByteArray &line);
-/// Appends the key to `part`. False if the line is no key's, or has a member that is not known: that may be a
-/// typing error in "value".
-[[nodiscard]] bool readKeyLine(const QByteArray &line, SourcePart &part);
 
 } // namespace etcdscope

@@ -2,13 +2,16 @@
 #include "core/transfer/filesource.h"
 
 #include "core/base/onworker.h"
-#include "core/transfer/exportlines.h"
+#include "core/transfer/import/folderreader.h"
+#include "core/transfer/import/recognition.h"
+#include "core/transfer/import/repeatcheck.h"
 
 #include <QDateTime>
-#include <QFile>
 #include <QFileInfo>
-#include <QHash>
+#include <QThreadPool>
 
+#include <algorithm>
+#include <atomic>
 #include <optional>
 #include <utility>
 
@@ -18,112 +21,137 @@ struct FileSource::Reading
 {
     static constexpr qsizetype partKeys = 2'000;
     static constexpr qsizetype partBytes = 1024 * 1024;
-    static constexpr qsizetype longestLine = 128 * 1024 * 1024;
 
     Result<SharedPart> read()
     {
-        using enum TransferFailure::Cause;
-        const auto part = std::make_shared<SourcePart>();
-        if (!file.isOpen()) {
-            // A pipe or a device could block for ever, and cannot be read twice.
-            if (QFileInfo(file).exists() && !QFileInfo(file).isFile())
-                return fail(NoExport);
-            if (!file.open(QIODevice::ReadOnly))
-                return fail(File);
-            const std::optional<SourceFacts> head = readHeadLine(nextLine(1024 * 1024));
-            if (!head)
-                return fail(NoExport);
-            facts = *head;
-            facts.stamp = stamp.isEmpty() ? stampNow() : stamp;
-        } else if (file.atEnd()) {
-            lineOfKey.clear(); // here, and not on the thread of the window
+        if (hasEnded)
             return SharedPart();
-        } else {
-            while (!file.atEnd() && part->keys.size() < partKeys && part->keys.byteSize() < partBytes) {
-                const QByteArray text = nextLine(longestLine);
-                if (file.error() != QFile::NoError)
-                    return fail(File);
-                if (QByteArrayView(text).trimmed().isEmpty())
-                    continue;
-                if (!readKeyLine(text, *part))
-                    return fail(BadLine);
-                const QByteArray key = part->keys.key(part->keys.size() - 1).toByteArray();
-                if (const qint64 first = noteKey(key); first != line) {
-                    failure = {RepeatedKey, Error::local({}), line, first, key};
-                    return failure.error;
-                }
+        const auto part = std::make_shared<SourcePart>();
+        const bool isFirst = !reader;
+        if (isFirst)
+            start();
+        while (!isFirst && key && part->keys.size() < partKeys && part->keys.byteSize() < partBytes &&
+               !*isCancelled) {
+            const RepeatCheck::Verdict verdict = repeats->note(*key);
+            if (verdict == RepeatCheck::Verdict::Conflicting)
+                return fail(
+                    {TransferFailure::Cause::RepeatedKey, {}, key->line, repeats->firstLine(), key->key});
+            if (verdict == RepeatCheck::Verdict::New)
+                append(*key, *part);
+            else
+                ++repeatedKeys;
+            key = reader->next();
+        }
+        if (reader->fault())
+            return fail({.cause = TransferFailure::Cause::Import,
+                         .line = reader->fault()->line,
+                         .import = *reader->fault()});
+        // The stamp of a folder takes a look at every file.
+        const bool checksStamp = !isFolder || (isFirst ? !choice.stamp.isEmpty() : !key);
+        if (*isCancelled || (checksStamp && hasChanged()))
+            return fail({TransferFailure::Cause::Changed});
+        takeFacts();
+        hasEnded = !isFirst && !key;
+        return SharedPart(part);
+    }
+
+    void start()
+    {
+        isFolder = QFileInfo(choice.file).isDir();
+        facts.stamp = choice.stamp.isEmpty() ? stampNow() : choice.stamp;
+        repeats.emplace([this] { return open(); });
+        reader = open();
+        key = reader->next();
+        if (key && choice.stamp.isEmpty() && mayChange(reader->facts())) {
+            const std::unique_ptr<KeyReader> scout = open();
+            while (scout->next() && mayChange(scout->facts()) && !*isCancelled) {
             }
+            ahead = scout->facts();
         }
-        return facts.stamp == stampNow() ? Result<SharedPart>(part) : fail(TransferFailure::Cause::Changed);
     }
 
-    /// Returns the first line that has this key. Ascending keys cannot repeat, so an export of any size needs
-    /// no memory. At the first key that is out of order, the earlier lines are read again.
-    qint64 noteKey(const QByteArray &key)
+    /// Whether later keys can change what the form shows. The prefix of a head does not hold for the keys of
+    /// a file that was appended, and a copy leaves out what lies outside of its prefix.
+    static bool mayChange(const ImportFacts &known)
     {
-        if (lineOfKey.isEmpty() && (!lastKey || *lastKey < key)) {
-            lastKey = key;
-            return line;
-        }
-        if (lineOfKey.isEmpty())
-            recallKeys();
-        qint64 &first = lineOfKey[key];
-        return first = first == 0 ? line : first;
+        const bool canNest =
+            known.used.format == ImportFormat::Json || known.used.format == ImportFormat::Yaml;
+        return !known.head.prefix.isEmpty() || (canNest && !known.hasNested);
     }
 
-    void recallKeys()
+    [[nodiscard]] std::unique_ptr<KeyReader> open() const
     {
-        const qint64 position = file.pos();
-        const qint64 present = std::exchange(line, 0);
-        file.seek(0);
-        while (line < present - 1) {
-            if (SourcePart one; readKeyLine(nextLine(longestLine), one))
-                lineOfKey[one.keys.key(0).toByteArray()] = line;
-        }
-        file.seek(position);
-        line = present;
+        return openKeyReader(choice.file, choice.import, isCancelled);
     }
 
-    /// A longer line is cut, and so is no JSON.
-    QByteArray nextLine(qsizetype longest)
+    static void append(const ImportedKey &one, SourcePart &part)
     {
-        QByteArray text;
-        for (qint64 size = 1; size > 0 && !text.endsWith('\n') && text.size() < longest;) {
-            char piece[16 * 1024];
-            size = file.readLine(piece, sizeof(piece));
-            text.append(piece, std::max<qint64>(size, 0));
-        }
-        ++line;
-        return text;
+        if (one.lacksValue)
+            part.withoutValue.push_back(part.keys.size());
+        part.keys.append(
+            one.key, one.value,
+            {.kind = one.isDirectory ? Entry::Kind::Directory : Entry::Kind::Value, .lease = one.lease});
+        part.seconds.push_back(one.seconds);
+    }
+
+    void takeFacts()
+    {
+        facts.import = reader->facts();
+        facts.import.repeatedKeys = repeatedKeys;
+        facts.import.hasNested = facts.import.hasNested || (ahead && ahead->hasNested);
+        const FileHead &head = ahead ? ahead->head : facts.import.head;
+        facts.api = head.isV2 ? Api::V2 : Api::V3;
+        facts.clusterId = head.clusterId;
+        facts.position = {head.revision};
+        facts.prefix = head.prefix;
+        const qint64 announced = facts.import.head.keys;
+        facts.keys = announced < 0 ? -1 : std::max<qint64>(announced - repeatedKeys, 0);
     }
 
     [[nodiscard]] QByteArray stampNow() const
     {
+        if (isFolder)
+            return folderStamp(choice.file);
+        const QFileInfo file(choice.file);
         return QByteArray::number(file.size()) + ' ' +
-               QByteArray::number(file.fileTime(QFile::FileMetadataChangeTime).toMSecsSinceEpoch());
+               QByteArray::number(file.metadataChangeTime().toMSecsSinceEpoch());
     }
 
-    Error fail(TransferFailure::Cause cause)
+    [[nodiscard]] bool hasChanged() const { return facts.stamp != stampNow(); }
+
+    /// A file that is being written explains any fault. One that is missing may come back.
+    Error fail(TransferFailure found)
     {
-        failure = {cause, Error::local(file.errorString()), line};
+        takeFacts();
+        const bool isMoving = !isFolder && QFileInfo(choice.file).isFile() && hasChanged();
+        failure = isMoving ? TransferFailure{TransferFailure::Cause::Changed} : std::move(found);
+        failure.error = Error::local({});
         return failure.error;
     }
 
-    QFile file;
-    QByteArray stamp;
+    SourceChoice choice;
+    const std::shared_ptr<std::atomic<bool>> isCancelled = std::make_shared<std::atomic<bool>>(false);
     SourceFacts facts;
     TransferFailure failure;
-    qint64 line = 0;
-    std::optional<QByteArray> lastKey;
-    QHash<QByteArray, qint64> lineOfKey; // empty while the keys are ascending
+    std::unique_ptr<KeyReader> reader;
+    std::optional<ImportedKey> key; // read, and in no part yet
+    std::optional<ImportFacts> ahead;
+    std::optional<RepeatCheck> repeats;
+    qint64 repeatedKeys = 0;
+    bool isFolder = false;
+    bool hasEnded = false;
 };
 
 FileSource::FileSource(const SourceChoice &choice)
     : m_reading(std::make_shared<Reading>())
 {
-    m_reading->file.setFileName(choice.file);
-    m_reading->file.moveToThread(nullptr); // any worker may be the last to hold it
-    m_reading->stamp = choice.stamp;
+    m_reading->choice = choice;
+}
+
+FileSource::~FileSource()
+{
+    *m_reading->isCancelled = true;
+    QThreadPool::globalInstance()->start([last = std::move(m_reading)] {}); // a reader may have much to free
 }
 
 Call<SharedPart> FileSource::next()

@@ -7,21 +7,24 @@
 
 namespace etcdscope {
 
-/// The keys of an exported file. A worker reads each part when it is asked for.
+/// The keys of a file or a folder, in any ImportFormat. A worker reads each part when it is asked for.
 class FileSource final : public KeySource
 {
     Q_OBJECT
+    Q_DISABLE_COPY_MOVE(FileSource)
 
 public:
     explicit FileSource(const SourceChoice &choice);
+    ~FileSource() override;
 
-    /// The first part is empty: it stands for the head.
+    /// The first part is empty: it stands for the facts. Without SourceChoice::stamp, it looks ahead until
+    /// the prefix and ImportFacts::hasNested are certain.
     [[nodiscard]] Call<SharedPart> next() override;
 
 private:
     struct Reading;
 
-    const std::shared_ptr<Reading> m_reading; // the worker's, while a call is under way
+    std::shared_ptr<Reading> m_reading; // the worker's, while a call is under way
 };
 
 } // namespace etcdscope

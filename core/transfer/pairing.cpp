@@ -130,6 +130,7 @@ void Pairing::pair(const SourcePart &part)
         if (part.keys.at(i).expires != 0)
             pair.source.timeToLive = pair.seconds;
         pair.wasPassed = wasPassed;
+        pair.keepsValue = std::ranges::binary_search(part.withoutValue, i); // until judge() knows better
         pair.sort = sortOf(pair, features);
         if (fitsStore(pair, features))
             names.push_back(pair.name);
@@ -208,13 +209,19 @@ void Pairing::judge(std::vector<KeyPair> &pairs, const std::vector<Entry> &found
     using enum KeyPair::Standing;
     for (KeyPair &pair : pairs) {
         const auto there = std::ranges::lower_bound(found, pair.name, {}, &Entry::key);
-        if (pair.standing == Unfit || there == found.end() || there->key != pair.name)
+        const bool exists = pair.standing != Unfit && there != found.end() && there->key == pair.name;
+        pair.keepsValue = pair.keepsValue && exists && !there->value.isEmpty();
+        if (!exists)
             continue;
         pair.there = *there;
         const auto granted = m_granted.find(there->lease.stored());
         pair.thereSeconds = there->lease == 0            ? there->timeToLive.value_or(0)
                             : granted == m_granted.end() ? SourcePart::ended
                                                          : granted->second;
+        if (pair.keepsValue) {
+            pair.standing = Same;
+            continue;
+        }
         pair.hasOtherExpiry = hasOtherExpiry(pair, m_destination->store().features());
         const bool isSameValue = there->value == pair.source.value;
         const bool onlySourceExpires = isSameValue && pair.hasOtherExpiry && pair.thereSeconds == 0;

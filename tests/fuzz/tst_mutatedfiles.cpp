@@ -2,7 +2,6 @@
 #include "core/edit/savedwork.h"
 #include "core/keys/indexfile.h"
 #include "core/transfer/copyjob.h"
-#include "core/transfer/exportlines.h"
 #include "core/watch/watchevent.h"
 #include "places.h"
 #include "tests/fuzz/mutations.h"
@@ -169,33 +168,11 @@ private slots:
 
     void copyJob()
     {
-        const QByteArray file = releasedFile(u"copy.job"_s);
-        const QByteArray head = firstLine(file);
-        parseMutations(file.mid(head.size() + sha256Size), [&](const QByteArray &body) {
-            return CopyJob::fromBytes(head + withSha256(body)).has_value();
-        });
-    }
-
-    void headOfAnExport()
-    {
-        parseMutations(firstLine(releasedFile(u"export.jsonl"_s)),
-                       [](const QByteArray &line) { return readHeadLine(line).has_value(); });
-    }
-
-    void keysOfAnExport()
-    {
-        const QByteArrayList lines = releasedFile(u"export.jsonl"_s).trimmed().split('\n').mid(1);
-        QVERIFY(!lines.isEmpty());
-        for (const QByteArray &seed : lines) {
-            parseMutations(seed, [](const QByteArray &line) {
-                SourcePart part;
-                if (!readKeyLine(line, part))
-                    return false;
-                QByteArray written;
-                appendKeyLine(written, part, 0);
-                if (!readKeyLine(written, part) || part.keys.entry(0) != part.keys.entry(1))
-                    QTest::qFail("the key changes when it is exported again", __FILE__, __LINE__);
-                return true;
+        const QByteArray released = releasedFile(u"copy.job"_s);
+        for (const QByteArray &file : {released, CopyJob::fromBytes(released).value().toBytes()}) {
+            const QByteArray head = firstLine(file);
+            parseMutations(file.mid(head.size() + sha256Size), [&](const QByteArray &body) {
+                return CopyJob::fromBytes(head + withSha256(body)).has_value();
             });
         }
     }

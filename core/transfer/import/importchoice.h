@@ -10,7 +10,7 @@
 
 namespace etcdscope {
 
-/// The layouts of files that hold keys.
+/// The layouts of files that hold keys. A CopyJob stores their numbers, so the order stays.
 enum class ImportFormat {
     Export,       ///< our own, in any form that jq or an editor leaves
     EtcdctlJson,  ///< `etcdctl get -w json`

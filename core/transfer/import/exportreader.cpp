@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/import/jsonkeyreader.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Heads and keys in any order and layout.
+class ExportReader final : public JsonKeyReader
+{
+public:
+    ExportReader(const JsonOrigin &origin, const ImportChoice &choice)
+        : JsonKeyReader(origin, choice)
+    {
+    }
+
+private:
+    std::optional<ImportedKey> read() override
+    {
+        while (nextRecord(m_json) && m_record.read()) {
+            const bool isFirst = std::exchange(m_isAtStart, false);
+            // `jq '{key, value}'` leaves only nulls of the head.
+            if (isFirst && m_record.unused().isEmpty())
+                continue;
+            if (m_record.find("key") || m_record.find("keyBase64") ||
+                m_record.text("format") != "etcdscope-export")
+                return readKey();
+            readHead();
+        }
+        return std::nullopt;
+    }
+
+    void readHead()
+    {
+        if (const QByteArray version = m_record.text("version"); !version.isEmpty() && version != "1")
+            m_record.fail(ImportFault::Cause::UnknownVersion, version);
+        const quint64 cluster = m_record.text("cluster").toULongLong(nullptr, 16);
+        const qint64 revision = wholeJsonNumber(m_record.text("revision")).value_or(0);
+        const qint64 keys =
+            std::clamp<qint64>(wholeJsonNumber(m_record.text("keys")).value_or(-1), -1, maxCount);
+        FileHead &head = m_facts.head;
+        const bool isFirst = !std::exchange(m_hasHead, true);
+        head.isV2 = head.isV2 || m_record.text("api") == "v2";
+        head.clusterId = isFirst || cluster == head.clusterId ? cluster : 0;
+        head.revision = isFirst ? revision : std::min(head.revision, revision);
+        head.keys = isFirst ? keys : keys < 0 || head.keys < 0 ? -1 : std::min(head.keys + keys, maxCount);
+        proposePrefix(bytesOf("prefix", "prefixBase64").value_or(QByteArray()));
+    }
+
+    std::optional<ImportedKey> readKey()
+    {
+        using enum ImportFault::Cause;
+        const JsonRecord::Member *const plainKey = m_record.find("key");
+        if (plainKey && plainKey->kind != JsonStream::Kind::String &&
+            plainKey->kind != JsonStream::Kind::Number)
+            return m_record.fail(BadMember, "key");
+        const std::optional<QByteArray> name = bytesOf("key", "keyBase64");
+        const std::optional<QByteArray> value = bytesOf("value", "valueBase64");
+        const bool isDirectory = m_record.text("directory") == "true";
+        if (!name || (!value && !isDirectory))
+            return m_record.failWithout(name ? "value" : "key");
+        ImportedKey key{.key = *name,
+                        .value = value.value_or(QByteArray()),
+                        .isDirectory = isDirectory,
+                        .line = m_record.line()};
+        if (isDirectory && (!key.key.endsWith('/') || !key.value.isEmpty()))
+            return m_record.fail(BadMember, "directory");
+        readExpiry(key);
+        noteUnused(m_record.unused());
+        return key;
+    }
+
+    void readExpiry(ImportedKey &key)
+    {
+        if (const JsonRecord::Member *const lease = m_record.find("lease")) {
+            bool isId = true;
+            key.lease = lease->kind == JsonStream::Kind::Number ? wholeJsonNumber(lease->text).value_or(1)
+                                                                : qint64(lease->text.toULongLong(&isId, 16));
+            if (!isId)
+                m_record.fail(ImportFault::Cause::BadMember, "lease");
+        }
+        if (const JsonRecord::Member *const ttl = m_record.find("ttl")) {
+            const qint64 seconds = wholeJsonNumber(ttl->text).value_or(-1);
+            if (seconds < 0 || seconds > maxTtl)
+                m_record.fail(ImportFault::Cause::BadMember, "ttl");
+            key.seconds = seconds == 0 ? ended : seconds;
+        } else if (key.lease != 0) {
+            key.seconds = ended;
+            ++m_facts.unknownTtls;
+        }
+    }
+
+    /// Nothing if both members are absent.
+    std::optional<QByteArray> bytesOf(const char *plainName, const char *encodedName)
+    {
+        const JsonRecord::Member *const plain = m_record.find(plainName);
+        const JsonRecord::Member *const encoded = m_record.find(encodedName);
+        if (!encoded)
+            return plain ? std::optional(plain->text) : std::nullopt;
+        if (plain)
+            return m_record.fail(ImportFault::Cause::MemberTwice, plainName);
+        // The name of the member leaves no doubt, so the padding may be missing.
+        const QByteArray &text = encoded->text;
+        std::optional<QByteArray> bytes = fromPaddedBase64(text + QByteArray(-text.size() & 3, '='));
+        if (!bytes || text.size() % 4 == 1 || encoded->kind != JsonStream::Kind::String)
+            return m_record.fail(ImportFault::Cause::BadBase64, encodedName);
+        return bytes;
+    }
+
+    static constexpr qint64 maxCount = qint64(1) << 60; // so that a sum cannot overflow
+
+    JsonRecord m_record{m_json,
+                        {"key", "value", "keyBase64", "valueBase64", "directory", "lease", "ttl", "format",
+                         "version", "api", "cluster", "revision", "prefix", "prefixBase64", "keys"}};
+    bool m_isAtStart = true;
+    bool m_hasHead = false;
+};
+
+/// `consul kv export`, and the answer of Consul's HTTP API, which has the same names with capitals.
+class ConsulReader final : public JsonKeyReader
+{
+public:
+    ConsulReader(const JsonOrigin &origin, const ImportChoice &choice)
+        : JsonKeyReader(origin, choice)
+    {
+    }
+
+private:
+    std::optional<ImportedKey> read() override
+    {
+        if (!nextRecord(m_json) || !m_record.read())
+            return std::nullopt;
+        const JsonRecord::Member *const name = m_record.find("key");
+        if (!name)
+            return m_record.failWithout("key");
+        if (name->kind != JsonStream::Kind::String)
+            return m_record.fail(ImportFault::Cause::BadMember, "key");
+        if (const QByteArray flags = m_record.text("flags"); !flags.isEmpty() && flags != "0")
+            noteUnused({QStringLiteral("flags")});
+        if (!m_record.find("value") && !m_record.unused().isEmpty()) // an empty value is null in the API
+            return m_record.failWithout("value");
+        noteUnused(m_record.unused());
+        return ImportedKey{.key = name->text, .value = m_record.decoded("value"), .line = m_record.line()};
+    }
+
+    JsonRecord m_record{m_json,
+                        {"key", "value", "flags"},
+                        {"LockIndex", "CreateIndex", "ModifyIndex", "Session", "namespace", "partition"}};
+};
+
+} // namespace
+
+std::unique_ptr<KeyReader> exportReader(const JsonOrigin &origin, const ImportChoice &choice)
+{
+    return std::make_unique<ExportReader>(origin, choice);
+}
+
+std::unique_ptr<KeyReader> consulReader(const JsonOrigin &origin, const ImportChoice &choice)
+{
+    return std::make_unique<ConsulReader>(origin, choice);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/import/jsonkeyreader.h"
+
+#include <utility>
+#include <variant>
+
+namespace etcdscope {
+
+JsonKeyReader::JsonKeyReader(JsonOrigin origin, const ImportChoice &choice)
+    : KeyReader(choice)
+    , m_origin(std::move(origin))
+    , m_json([this] { return openText(); })
+{
+}
+
+std::unique_ptr<TextInput> JsonKeyReader::openText() const
+{
+    const TextOptions options{.charset = m_facts.used.charset, .isCancelled = m_isCancelled};
+    return std::visit([&](const auto &origin) { return std::make_unique<TextInput>(origin, options); },
+                      m_origin);
+}
+
+std::optional<ImportedKey> JsonKeyReader::next()
+{
+    if (m_hasEnded)
+        return std::nullopt;
+    std::optional<ImportedKey> key = read();
+    m_hasEnded = !key || m_json.fault();
+    m_facts.text = m_json.input().facts();
+    m_facts.bytesRead = m_json.input().bytesRead();
+    m_facts.bytes = m_json.input().size();
+    if (m_json.fault())
+        return fail(*m_json.fault());
+    m_hasPrefix = true;
+    QByteArray &prefix = m_facts.head.prefix;
+    while (key && !key->key.startsWith(prefix))
+        prefix.truncate(QByteArrayView(prefix).chopped(1).lastIndexOf('/') + 1);
+    return key;
+}
+
+bool JsonKeyReader::nextRecord(JsonStream &json)
+{
+    while (!json.fault()) {
+        const bool isAtTop = json.depth() == 0;
+        if (!json.next()) {
+            if (isAtTop)
+                return false;
+        } else if (json.kind() == JsonStream::Kind::Array) {
+            json.enter();
+        } else if (json.kind() != JsonStream::Kind::Null) { // which jq prints for a list that is absent
+            return json.kind() == JsonStream::Kind::Object || json.fail(ImportFault::Cause::NoObject);
+        }
+    }
+    return false;
+}
+
+bool JsonKeyReader::enterList()
+{
+    if (m_json.kind() == JsonStream::Kind::Null)
+        return false;
+    if (m_json.kind() != JsonStream::Kind::Array)
+        return m_json.fail(ImportFault::Cause::BadMember, shownMember(m_json.name()));
+    m_json.enter();
+    return true;
+}
+
+void JsonKeyReader::proposePrefix(const QByteArray &prefix)
+{
+    if (!std::exchange(m_hasPrefix, true))
+        m_facts.head.prefix = prefix;
+}
+
+void JsonKeyReader::noteUnused(const QStringList &names)
+{
+    for (const QString &name : names) {
+        if (m_facts.unusedMembers.size() < 10 && !m_facts.unusedMembers.contains(name))
+            m_facts.unusedMembers += name;
+    }
+}
+
+void JsonKeyReader::setLease(ImportedKey &key, const QByteArray &id)
+{
+    // Without a time the id is never used, so one that jq has rounded or that is too large does no harm.
+    key.lease = id.isEmpty() ? 0 : wholeJsonNumber(id).value_or(1);
+    if (key.lease != 0) {
+        key.seconds = ended;
+        ++m_facts.unknownTtls;
+    }
+}
+
+std::unique_ptr<KeyReader> jsonReader(ImportFormat format, const JsonOrigin &origin,
+                                      const ImportChoice &choice)
+{
+    ImportChoice used = choice;
+    used.format = format;
+    switch (format) {
+    case ImportFormat::Export:
+        return exportReader(origin, used);
+    case ImportFormat::EtcdctlJson:
+        return etcdctlReader(origin, used);
+    case ImportFormat::V2Dump:
+        return v2DumpReader(origin, used);
+    case ImportFormat::Consul:
+        return consulReader(origin, used);
+    case ImportFormat::Dbx:
+    case ImportFormat::TableCraft:
+        return bundleReader(origin, used);
+    case ImportFormat::Json:
+        return plainJsonReader(origin, used);
+    default:
+        return nullptr;
+    }
+}
+
+} // namespace etcdscope

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/import/jsonkeyreader.h"
+
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+/// Objects of names and values. Whatever is no string and is not split keeps its exact bytes.
+class PlainJsonReader final : public JsonKeyReader
+{
+public:
+    PlainJsonReader(const JsonOrigin &origin, const ImportChoice &choice)
+        : JsonKeyReader(origin, choice)
+    {
+    }
+
+private:
+    std::optional<ImportedKey> read() override
+    {
+        while (!m_json.fault()) {
+            if (m_json.depth() == 0) {
+                if (!m_json.next())
+                    break;
+                if (m_json.kind() == JsonStream::Kind::Object)
+                    m_json.enter();
+                else
+                    m_json.fail(ImportFault::Cause::NoObject);
+            } else if (m_json.next()) {
+                return readMember();
+            } else if (!m_pathSizes.empty()) {
+                m_pathSizes.pop_back();
+            }
+        }
+        return std::nullopt;
+    }
+
+    /// Goes down to the first leaf.
+    ImportedKey readMember()
+    {
+        for (;;) {
+            appendName();
+            const qint64 line = m_json.line();
+            const bool isObject = m_json.kind() == JsonStream::Kind::Object;
+            if (!isObject || !m_facts.used.splitsNested) {
+                const QByteArray value = m_json.take();
+                m_facts.hasNested = m_facts.hasNested || (isObject && value.contains(':'));
+                return {.key = m_path, .value = value, .line = line};
+            }
+            m_json.enter();
+            if (!m_json.next())
+                return {.key = m_path, .value = "{}", .line = line};
+            m_facts.hasNested = true;
+            m_pathSizes.push_back(m_path.size());
+        }
+    }
+
+    void appendName()
+    {
+        const char joiner = m_facts.used.joiner;
+        m_path.truncate(m_pathSizes.empty() ? 0 : m_pathSizes.back());
+        if (!m_pathSizes.empty() && !m_path.endsWith(joiner) && !m_json.name().startsWith(joiner))
+            m_path += joiner;
+        if (m_path.size() + m_json.name().size() > JsonStream::maxValueBytes)
+            m_json.fail(ImportFault::Cause::LongValue, {}, 0, JsonStream::maxValueBytes);
+        else
+            m_path += QByteArrayView(m_json.name());
+    }
+
+    QByteArray m_path;
+    std::vector<qsizetype> m_pathSizes; // of the open objects below the top
+};
+
+} // namespace
+
+std::unique_ptr<KeyReader> plainJsonReader(const JsonOrigin &origin, const ImportChoice &choice)
+{
+    return std::make_unique<PlainJsonReader>(origin, choice);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/import/recognition.h"
+
+#include "core/text/textinput.h"
+#include "core/transfer/import/folderreader.h"
+#include "core/transfer/import/jsonreaders.h"
+#include "core/transfer/import/textreaders.h"
+
+#include <QByteArrayView>
+#include <QFileInfo>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Stands for a file that no reader can take.
+class RefusedFile final : public KeyReader
+{
+public:
+    RefusedFile(const ImportChoice &choice, const TextFacts &text, ImportFault fault)
+        : KeyReader(choice)
+    {
+        m_facts.text = text;
+        fail(std::move(fault));
+    }
+
+    std::optional<ImportedKey> next() override { return std::nullopt; }
+};
+
+QString unpackedName(const QString &path)
+{
+    const QFileInfo file(path);
+    const QString ending = file.suffix().toLower();
+    const bool isPacked = ending == u"gz" || ending == u"gzip" || ending == u"zst" || ending == u"zstd";
+    return isPacked ? file.completeBaseName() : file.fileName();
+}
+
+std::unique_ptr<KeyReader> readerOfFile(const QString &path, ImportChoice choice,
+                                        const std::shared_ptr<std::atomic<bool>> &isCancelled)
+{
+    using enum ImportFault::Cause;
+    TextInput input(path, {.charset = choice.charset, .isCancelled = isCancelled});
+    QByteArray start;
+    bool hasEnded = false;
+    while (!hasEnded && start.size() < 64 * 1024) {
+        const QByteArray piece = input.read();
+        hasEnded = piece.isEmpty();
+        if (!start.isEmpty() || !QByteArrayView(piece).trimmed().isEmpty())
+            start += piece;
+    }
+    const std::optional<ImportFormat> format =
+        choice.format || start.isEmpty() ? choice.format : recogniseFormat(start, path);
+    const auto refuse = [&](ImportFault fault) {
+        choice.format = format;
+        return std::make_unique<RefusedFile>(choice, input.facts(), std::move(fault));
+    };
+    if (hasEnded && input.fault() && (format || !start.contains('\0')))
+        return refuse({.cause = Text, .line = input.fault()->line, .text = *input.fault()});
+    if (start.isEmpty() || !format)
+        return refuse({start.isEmpty() ? Empty : UnknownFormat});
+    switch (*format) {
+    case ImportFormat::EtcdctlPlain:
+        return refuse({PlainOutput});
+    case ImportFormat::Workbench:
+        return workbenchReader(path, choice);
+    case ImportFormat::Yaml:
+        return yamlReader(path, choice);
+    case ImportFormat::Csv:
+        return csvReader(path, choice);
+    case ImportFormat::Env:
+        return envReader(path, choice);
+    case ImportFormat::Properties:
+        return propertiesReader(path, choice);
+    default:
+        return jsonReader(*format, path, choice);
+    }
+}
+
+} // namespace
+
+std::optional<ImportFormat> recogniseFormat(const QByteArray &start, const QString &path)
+{
+    const QString name = unpackedName(path);
+    const std::optional<JsonRecognition> json = recogniseJson(start);
+    if (!json)
+        return start.contains('\0') ? std::nullopt : recogniseTextFormat(start, name);
+    // Faulty JSON gets the message that names its fault, unless the file is something else by its name. YAML
+    // has braces too, and a setting or a cell may begin with a bracket.
+    const QString ending = QFileInfo(name).suffix().toLower();
+    const bool isNamedOtherwise = ending == u"yaml" || ending == u"yml" || ending == u"csv" ||
+                                  ending == u"tsv" || ending == u"env" || ending == u"properties" ||
+                                  ending == u"ini";
+    return json->isWellFormed || !isNamedOtherwise ? json->format : recogniseTextFormat(start, name);
+}
+
+std::unique_ptr<KeyReader> openKeyReader(const QString &path, ImportChoice choice,
+                                         const std::shared_ptr<std::atomic<bool>> &isCancelled)
+{
+    const bool isFolder = QFileInfo(path).isDir();
+    if (isFolder || choice.format == ImportFormat::Folder)
+        choice.format = isFolder ? std::optional(ImportFormat::Folder) : std::nullopt;
+    std::unique_ptr<KeyReader> reader =
+        isFolder ? folderReader(path, choice) : readerOfFile(path, choice, isCancelled);
+    reader->cancelBy(isCancelled);
+    return reader;
+}
+
+} // namespace etcdscope

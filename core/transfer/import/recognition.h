@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transfer/import/keyreader.h"
+
+#include <QByteArray>
+#include <QString>
+
+#include <atomic>
+#include <memory>
+#include <optional>
+
+namespace etcdscope {
+
+/// The format of a text that begins with `start`: its first 64 KiB or so, in UTF-8, as TextInput gives them.
+/// The name of the file only decides between formats that the content fits.
+[[nodiscard]] std::optional<ImportFormat> recogniseFormat(const QByteArray &start, const QString &path);
+
+/// The reader for a file or a folder, in the chosen format or else the recognised one. If there is no such
+/// format, the first next() fails with the cause. It blocks, and reads the start of the file.
+[[nodiscard]] std::unique_ptr<KeyReader>
+openKeyReader(const QString &path, ImportChoice choice,
+              const std::shared_ptr<std::atomic<bool>> &isCancelled = {});
+
+} // namespace etcdscope
