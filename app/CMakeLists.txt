@@ -44,6 +44,8 @@ add_library(
   rememberedtabs.h
   sessionrestore.cpp
   sessionrestore.h
+  snapshotfaultsentence.cpp
+  snapshotfaultsentence.h
   startlist.cpp
   startlist.h
   tabconnections.cpp

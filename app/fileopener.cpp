@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/fileopener.h"
 
+#include "app/snapshotfaultsentence.h"
 #include "core/base/onworker.h"
 #include "core/session/session.h"
 #include "core/snapshot/snapshotopening.h"
@@ -39,36 +40,6 @@ QString snapshotName(const QString &path)
     const QString folder =
         path.endsWith(ofMember) ? QFileInfo(path.chopped(ofMember.size())).fileName() : QString();
     return folder.isEmpty() ? QFileInfo(path).fileName() : folder + QLatin1String("/db");
-}
-
-QString faultSentence(const SnapshotFault &fault, const QString &name)
-{
-    switch (fault.kind) {
-    case SnapshotFault::Kind::Missing:
-        return FileOpener::tr("The file %1 does not exist.").arg(name);
-    case SnapshotFault::Kind::Unreadable:
-        return FileOpener::tr("%1 cannot be read: %2.").arg(name, fault.detail);
-    case SnapshotFault::Kind::NotAFile:
-        return FileOpener::tr("%1 is not a file. In the data folder of a member, choose member/snap/db.")
-            .arg(name);
-    case SnapshotFault::Kind::Locked:
-        return FileOpener::tr(
-                   "A running etcd has locked %1. Stop that member, or save a snapshot of it and open that.")
-            .arg(name);
-    case SnapshotFault::Kind::NoDatabase:
-        return FileOpener::tr("%1 is not a snapshot of etcd 3. If it is compressed, unpack it first.")
-            .arg(name);
-    case SnapshotFault::Kind::NotOfEtcd:
-        return FileOpener::tr("%1 is a bbolt database, but not one of etcd.").arg(name);
-    case SnapshotFault::Kind::Truncated:
-        return FileOpener::tr("%1 is incomplete: the end of the file is missing.").arg(name);
-    case SnapshotFault::Kind::Changed:
-        return FileOpener::tr("%1 changed while it was read. Open it again when it is complete.").arg(name);
-    case SnapshotFault::Kind::Damaged:
-    case SnapshotFault::Kind::Cancelled: // nobody waits for a cancelled opening
-        break;
-    }
-    return FileOpener::tr("%1 is damaged and cannot be opened.").arg(name);
 }
 
 /// Says what the file is. Empty for a kind that can be opened.
@@ -233,7 +204,8 @@ void FileOpener::showProgress()
         });
         m_progress.start(progressInterval);
     }
-    m_page->setFileReading(m_name, m_opening ? m_opening->progress() : 0);
+    m_page->setFileReading(m_name, m_opening ? m_opening->progress() : 0,
+                           m_opening && m_opening->isUnpacking());
 }
 
 /// A session makes its workspaces one by one after it has connected, so this is called until they are there.

@@ -7,9 +7,16 @@ etcdscope_room(
   checkedsnapshot.h
   keyorder.cpp
   keyorder.h
+  packedreader.cpp
+  packedreader.h
+  packedsnapshot.cpp
   packedsnapshot.h
+  packedstream.cpp
+  packedstream.h
   rawfile.cpp
   rawfile.h
+  scratchfile.cpp
+  scratchfile.h
   snapshotcontents.cpp
   snapshotcontents.h
   snapshotfault.h
@@ -31,4 +38,6 @@ etcdscope_room(
   text
   store
   LIBRARIES
-  OpenSSL::Crypto)
+  OpenSSL::Crypto
+  PkgConfig::Archive
+  PkgConfig::Zstd)

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <thread>
+#include <utility>
 
 #ifdef Q_OS_WIN
 #include <QDir>
@@ -63,10 +65,9 @@ qint64 modifiedOf(const struct stat &status)
 
 #ifdef Q_OS_WIN
 
-RawFile::~RawFile()
+void RawFile::close(int descriptor)
 {
-    if (m_descriptor >= 0)
-        ::_close(m_descriptor);
+    ::_close(descriptor);
 }
 
 std::optional<SnapshotFault> RawFile::open(const QString &path)
@@ -98,6 +99,8 @@ std::optional<SnapshotFault> RawFile::open(const QString &path)
 
 bool RawFile::hasChanged() const
 {
+    if (m_isNameless)
+        return false;
     BY_HANDLE_FILE_INFORMATION status = {};
     return !::GetFileInformationByHandle(handleOf(m_descriptor), &status) || sizeOf(status) != m_size ||
            modifiedOf(status) != m_modified;
@@ -122,10 +125,9 @@ bool RawFile::read(qint64 offset, char *into, qint64 size) const
 
 #else
 
-RawFile::~RawFile()
+void RawFile::close(int descriptor)
 {
-    if (m_descriptor >= 0)
-        ::close(m_descriptor);
+    ::close(descriptor);
 }
 
 std::optional<SnapshotFault> RawFile::open(const QString &path)
@@ -150,6 +152,8 @@ std::optional<SnapshotFault> RawFile::open(const QString &path)
 
 bool RawFile::hasChanged() const
 {
+    if (m_isNameless)
+        return false;
     struct stat status = {};
     return ::fstat(m_descriptor, &status) != 0 || status.st_size != m_size ||
            modifiedOf(status) != m_modified;
@@ -171,6 +175,22 @@ bool RawFile::read(qint64 offset, char *into, qint64 size) const
 }
 
 #endif
+
+RawFile::~RawFile()
+{
+    if (m_isNameless) // the system frees its blocks now, which takes a while for gigabytes
+        std::thread(close, m_descriptor).detach();
+    else if (m_descriptor >= 0)
+        close(m_descriptor);
+}
+
+void RawFile::adopt(int descriptor, qint64 size)
+{
+    if (const int former = std::exchange(m_descriptor, descriptor); former >= 0)
+        close(former);
+    m_size = size;
+    m_isNameless = true;
+}
 
 std::optional<QByteArrayView> FileWindow::bytes(qint64 offset, qint64 size)
 {

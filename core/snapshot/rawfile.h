@@ -24,6 +24,8 @@ public:
 
     /// Call it once. Refuses a file that a running etcd has locked. Keeps no lock itself, so etcd can start.
     [[nodiscard]] std::optional<SnapshotFault> open(const QString &path);
+    /// Closes the file, and owns and reads another from now on, which has no name and so never changes.
+    void adopt(int descriptor, qint64 size);
 
     [[nodiscard]] qint64 size() const { return m_size; } ///< when it was opened
     /// When the file was last written, in nanoseconds since 1970.
@@ -35,7 +37,10 @@ public:
     [[nodiscard]] bool read(qint64 offset, char *into, qint64 size) const;
 
 private:
+    static void close(int descriptor);
+
     int m_descriptor = -1;
+    bool m_isNameless = false;
     qint64 m_size = 0;
     qint64 m_modified = 0;
 };

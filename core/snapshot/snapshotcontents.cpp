@@ -2,6 +2,7 @@
 #include "core/snapshot/snapshotcontents.h"
 
 #include "core/snapshot/boltreader.h"
+#include "core/snapshot/packedsnapshot.h"
 #include "core/snapshot/storedrecords.h"
 
 #include <QtEndian>
@@ -181,8 +182,10 @@ std::optional<SnapshotFault> SnapshotContents::read(const QString &path, Snapsho
     if (auto fault = file.open(path))
         return fault;
     facts.path = path;
-    facts.fileSize = file.size();
     facts.modified = file.modified() / 1'000'000;
+    if (auto fault = unpackSnapshot(file, facts, progress))
+        return fault;
+    facts.fileSize = file.size();
     facts.position = {1};                 // that of a cluster in which nothing was written
     accounts.roles.try_emplace(rootName); // it can be granted without having been added
 

@@ -15,8 +15,9 @@ namespace etcdscope {
 /// Lets another thread follow and cancel SnapshotContents::read().
 struct SnapshotProgress
 {
-    std::atomic<qint64> done = 0;  ///< bytes; free pages are not read, so it may end below `total`
-    std::atomic<qint64> total = 0; ///< bytes; 0 = not known yet
+    std::atomic<qint64> done = 0;          ///< bytes; free pages are not read, so it may end below `total`
+    std::atomic<qint64> total = 0;         ///< bytes; 0 = not known yet
+    std::atomic<bool> isUnpacking = false; ///< the numbers are of the packed file, and start again after it
     std::atomic<bool> isCancelled = false;
 };
 
@@ -30,8 +31,8 @@ struct SnapshotContents final
         std::vector<VersionNumber> versions = {}; ///< written with this lease; not all are the newest
     };
 
-    /// Opens the file and reads it from end to end. This takes long, so call it on a worker, and only once.
-    /// After a fault the object is of no use.
+    /// Opens the file, unpacks it if need be, and reads it from end to end. This takes long, so call it on a
+    /// worker, and only once. After a fault the object is of no use.
     [[nodiscard]] std::optional<SnapshotFault> read(const QString &path, SnapshotProgress &progress);
 
     RawFile file;

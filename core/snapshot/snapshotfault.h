@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QString>
+#include <QStringList>
 
 namespace etcdscope {
 
@@ -19,10 +20,22 @@ struct SnapshotFault
         Damaged,
         Changed, ///< somebody wrote to the file while it was read
         Cancelled,
+
+        // Only of packed files.
+        NoneInside,    ///< `files` are what it has instead
+        SeveralInside, ///< `files` are the databases
+        Encrypted,
+        UnknownPacking, ///< a method of compression that is not read here, which `detail` names
+        NoSpace,        ///< in the folder that `detail` names
+        NotUnpacked,    ///< `detail` has a folder and the words of the operating system
     };
 
     Kind kind = Kind::Damaged;
-    QString detail = {}; ///< technical and untranslated; never has contents of the file
+    QString detail = {};    ///< technical and untranslated; never has contents of the file
+    QStringList files = {}; ///< the first few of `fileCount`, as the archive names them
+    qint64 fileCount = 0;
+    qint64 neededBytes = -1; ///< for NoSpace; -1 = only known to be more than there is room for
+    qint64 freeBytes = 0;
 };
 
 } // namespace etcdscope

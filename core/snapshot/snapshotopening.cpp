@@ -32,6 +32,11 @@ double SnapshotOpening::progress() const
     return total > 0 ? double(m_progress->done) / double(total) : 0;
 }
 
+bool SnapshotOpening::isUnpacking() const
+{
+    return m_progress->isUnpacking;
+}
+
 Services SnapshotOpening::services() const
 {
     Q_ASSERT(!m_fault);

@@ -14,8 +14,8 @@ namespace etcdscope {
 struct SnapshotContents;
 struct SnapshotProgress;
 
-/// Opens a snapshot of etcdctl, or the file member/snap/db of a stopped member. A worker starts to read it at
-/// once. The caller owns the object, and destroying it cancels the work.
+/// Opens a snapshot of etcdctl, or the file member/snap/db of a stopped member, packed or not. A worker
+/// starts to read it at once. The caller owns the object, and destroying it cancels the work.
 ///
 ///     connect(opening, &SnapshotOpening::finished, this, [opening] {
 ///         if (!opening->fault())
@@ -32,6 +32,8 @@ public:
 
     /// How much of the file is read, from 0 to 1.
     [[nodiscard]] double progress() const;
+    /// Whether progress() is that of unpacking, after which it starts again.
+    [[nodiscard]] bool isUnpacking() const;
     /// After finished(): why the file could not be opened.
     [[nodiscard]] const std::optional<SnapshotFault> &fault() const { return m_fault; }
     /// After finished() without a fault. See snapshotServices(). They may outlive this object.

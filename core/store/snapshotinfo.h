@@ -15,7 +15,7 @@ namespace etcdscope {
 struct SnapshotFacts
 {
     QString path;
-    qint64 fileSize = 0;       ///< bytes
+    qint64 fileSize = 0;       ///< bytes, unpacked
     qint64 modified = 0;       ///< when the file was last written, in milliseconds since 1970
     Position position = {};    ///< the newest revision
     Position compacted = {};   ///< no older revision can be read; invalid = never compacted
@@ -23,6 +23,9 @@ struct SnapshotFacts
     QByteArray clusterVersion; ///< such as "3.5.0"; empty = the file does not say
     qint64 appliedIndex = 0;   ///< of the raft log; 0 = the file does not say
     std::vector<Alarm> alarms;
+    QString packing;       ///< such as "gzip" or "tar.zst"; empty = the file is not packed
+    qint64 packedSize = 0; ///< bytes
+    QString nameInArchive; ///< of the database in a zip or a tar
 };
 
 /// The file behind a store that is a snapshot. Such a store never changes, and has no server to ask.

@@ -122,8 +122,15 @@ QWidget *SnapshotWorkspace::buildFacts(QWidget *parent)
 
     add(tr("File"), "snapshotFileSize",
         tr("%1, last written %2")
-            .arg(formatSize(facts.fileSize),
+            .arg(formatSize(facts.packing.isEmpty() ? facts.fileSize : facts.packedSize),
                  formatExactTime(QDateTime::fromMSecsSinceEpoch(facts.modified))));
+    if (!facts.packing.isEmpty())
+        add(tr("Packed as"), "snapshotPacking",
+            tr("%1, %2 when unpacked. Unpack it before you restore it with etcdutl.", "gzip, a size")
+                .arg(facts.packing, formatSize(facts.fileSize)));
+    if (!facts.nameInArchive.isEmpty())
+        add(tr("File in the archive"), "snapshotNameInArchive",
+            printable(facts.nameInArchive.right(200).toUtf8()));
     QLabel *const checksum = add(tr("Checksum"), "snapshotChecksum", checksumText());
     connect(m_link.snapshot(), &SnapshotInfo::checked, this,
             [this, checksum] { checksum->setText(checksumText()); });

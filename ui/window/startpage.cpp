@@ -201,13 +201,14 @@ void StartPage::setPlaygroundStarting(bool starting)
         (starting ? m_cancel : m_playground)->setFocus();
 }
 
-void StartPage::setFileReading(const QString &name, double share)
+void StartPage::setFileReading(const QString &name, double share, bool isUnpacking)
 {
     const bool isReading = !name.isEmpty();
     const bool begins = isReading && m_fileCancel->isHidden();
     const bool hadFocus = m_fileCancel->hasFocus();
     m_fileCard->setNote(isReading
-                            ? tr("Reading %1…").arg(fontMetrics().elidedText(name, Qt::ElideMiddle, 160))
+                            ? (isUnpacking ? tr("Unpacking %1…") : tr("Reading %1…"))
+                                  .arg(fontMetrics().elidedText(name, Qt::ElideMiddle, 160))
                             : tr("A snapshot, a data directory, an export or a recording. You can also drop "
                                  "it on this window."));
     m_fileProgress->setValue(int(share * m_fileProgress->maximum()));

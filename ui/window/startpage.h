@@ -35,9 +35,9 @@ public:
 
     /// Whether a playground is starting. Meanwhile the page offers to cancel it.
     void setPlaygroundStarting(bool starting);
-    /// Shows how much of the file with this name is read, from 0 to 1, and offers to cancel that. An empty
-    /// name ends this.
-    void setFileReading(const QString &name, double share = 0);
+    /// Shows how much of the file with this name is read or unpacked, from 0 to 1, and offers to cancel that.
+    /// An empty name ends this.
+    void setFileReading(const QString &name, double share = 0, bool isUnpacking = false);
     /// Says that a file waits for a cluster, and offers to cancel that. An empty text ends this.
     void setFileWaiting(const QString &text);
 

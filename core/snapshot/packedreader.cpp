@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/snapshot/packedreader.h"
+
+#include "core/snapshot/rawfile.h"
+#include "core/text/unpacker.h"
+
+#include <archive.h>
+#include <archive_entry.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype entryPieceSize = 128 * 1024;
+
+QString nameOfEntry(archive_entry *entry)
+{
+    const char *const utf8 = archive_entry_pathname_utf8(entry);
+    return QString::fromUtf8(utf8 ? utf8 : archive_entry_pathname(entry));
+}
+
+} // namespace
+
+PackedReader::PackedReader(const RawFile &file, const PackedStream::Progress &progress)
+    : m_file(file)
+    , m_stream(file, progress)
+{
+    const QByteArrayView head = m_stream.peek();
+    if (m_stream.compression().isEmpty() && (head.startsWith("PK\3\4") || head.startsWith("PK\5\6")))
+        m_format = Format::Zip;
+    else if (packingOf(head) == u"tar")
+        m_format = Format::Tar;
+}
+
+PackedReader::~PackedReader()
+{
+    if (m_archive)
+        archive_read_free(m_archive);
+}
+
+QString PackedReader::packing() const
+{
+    const QString &compression = m_stream.compression();
+    if (m_format == Format::Single)
+        return compression;
+    if (m_format == Format::Zip)
+        return QStringLiteral("zip");
+    return QLatin1String(compression.isEmpty() ? "tar" : compression == u"gzip" ? "tar.gz" : "tar.zst");
+}
+
+std::optional<SnapshotFault> PackedReader::fault() const
+{
+    return m_stream.fault() ? m_stream.fault() : m_fault; // libarchive only sees that its input has ended
+}
+
+/// libarchive gets one format and no filter. Only filters can start other programs.
+void PackedReader::openArchive()
+{
+    m_archive = archive_read_new();
+    if (!m_archive) {
+        m_fault = {SnapshotFault::Kind::Unreadable, QStringLiteral("libarchive cannot start")};
+        return;
+    }
+    if (m_format == Format::Zip)
+        archive_read_support_format_zip_seekable(m_archive);
+    else
+        archive_read_support_format_tar(m_archive);
+    archive_read_set_callback_data(m_archive, this);
+    archive_read_set_read_callback(m_archive, [](archive *, void *self, const void **bytes) -> la_ssize_t {
+        const QByteArrayView piece = static_cast<PackedReader *>(self)->m_stream.read();
+        *bytes = piece.data();
+        return piece.size();
+    });
+    if (m_stream.compression().isEmpty()) {
+        archive_read_set_skip_callback(m_archive, [](archive *, void *self, la_int64_t size) -> la_int64_t {
+            auto *const reader = static_cast<PackedReader *>(self);
+            const qint64 from = reader->m_stream.offset();
+            return reader->m_stream.seek(from + std::min<qint64>(size, reader->m_file.size())) - from;
+        });
+        archive_read_set_seek_callback(
+            m_archive, [](archive *, void *self, la_int64_t offset, int whence) -> la_int64_t {
+                auto *const reader = static_cast<PackedReader *>(self);
+                const qint64 size = reader->m_file.size();
+                const qint64 from = whence == SEEK_END   ? size
+                                    : whence == SEEK_CUR ? reader->m_stream.offset()
+                                                         : 0;
+                return reader->m_stream.seek(from + std::clamp<qint64>(offset, -size, size));
+            });
+    }
+    if (archive_read_open1(m_archive) == ARCHIVE_OK)
+        return;
+    if (m_format == Format::Zip) // a zip is recognised by the list of files at its end
+        m_fault = {SnapshotFault::Kind::Truncated, QStringLiteral("zip: the list of files is missing")};
+    else
+        noteArchiveFault();
+}
+
+void PackedReader::noteArchiveFault()
+{
+    using enum SnapshotFault::Kind;
+    const QString words = QString::fromUtf8(archive_error_string(m_archive));
+    const bool isCutOff = m_format == Format::Tar && m_stream.isExhausted();
+    const bool isUnknown = words.startsWith(u"Unsupported ZIP compression"); // it has no code of its own
+    m_fault = {isCutOff    ? Truncated
+               : isUnknown ? UnknownPacking
+                           : Damaged,
+               packing() + QLatin1String(": ") + words};
+}
+
+std::optional<PackedReader::Entry> PackedReader::next()
+{
+    const bool isFirst = !std::exchange(m_isStarted, true);
+    if (m_format == Format::Single) {
+        if (isFirst && !packing().isEmpty())
+            return Entry{.size = m_stream.declaredSize()};
+        return std::nullopt;
+    }
+    if (isFirst)
+        openArchive();
+    while (!m_fault) {
+        archive_entry *entry = nullptr;
+        const int status = archive_read_next_header(m_archive, &entry);
+        if (status == ARCHIVE_EOF) {
+            // A tar ends before its compression does, and the checksum comes last.
+            while (!m_stream.compression().isEmpty() && !m_stream.read().isEmpty()) {
+            }
+            break;
+        }
+        if (status != ARCHIVE_OK && status != ARCHIVE_WARN) { // it warns of names in other character sets
+            noteArchiveFault();
+        } else if (archive_entry_filetype(entry) == AE_IFREG) {
+            const qint64 size = std::max<qint64>(archive_entry_size(entry), 0);
+            m_sparseRest = archive_entry_sparse_count(entry) > 0 ? size : 0;
+            return Entry{nameOfEntry(entry), size, archive_entry_is_encrypted(entry) != 0};
+        }
+    }
+    return std::nullopt;
+}
+
+QByteArrayView PackedReader::read()
+{
+    if (m_format == Format::Single)
+        return m_stream.read();
+    if (m_fault)
+        return {};
+    m_piece.resize(entryPieceSize);
+    qsizetype size = archive_read_data(m_archive, m_piece.data(), size_t(m_piece.size()));
+    if (size < 0) {
+        noteArchiveFault();
+        return {};
+    }
+    // libarchive fills the holes of `tar --sparse`, except one at the end.
+    if (const qsizetype wanted = std::min<qint64>(m_sparseRest, m_piece.size()); size < wanted) {
+        std::fill(m_piece.begin() + size, m_piece.begin() + wanted, '\0');
+        size = wanted;
+    }
+    m_sparseRest = std::max<qint64>(m_sparseRest - size, 0);
+    return {m_piece.constData(), size};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/snapshot/packedsnapshot.h"
+
+#include "core/snapshot/packedreader.h"
+#include "core/snapshot/rawfile.h"
+#include "core/snapshot/scratchfile.h"
+#include "core/snapshot/snapshotcontents.h"
+
+#include <QByteArrayView>
+
+#include <algorithm>
+#include <array>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qint64 quickLookBytes = qint64(16) * 1024 * 1024;
+constexpr qint64 quickLookEntries = 200;
+constexpr qsizetype maxNamedFiles = 5;
+
+/// bbolt's magic number is in each of the first two pages. One of them may be damaged.
+bool beginsLikeDatabase(QByteArrayView head)
+{
+    return std::ranges::any_of(std::array{0, 4'096, 8'192, 16'384, 32'768, 65'536}, [head](int page) {
+        return head.size() > page + 16 && head.sliced(page + 16).startsWith("\xed\xda\x0c\xed");
+    });
+}
+
+void noteFile(SnapshotFault &fault, const QString &name)
+{
+    if (name.isEmpty())
+        return;
+    if (++fault.fileCount <= maxNamedFiles)
+        fault.files += name;
+}
+
+std::optional<SnapshotFault> copyEntry(PackedReader &reader, QByteArrayView piece, ScratchFile &scratch,
+                                       const SnapshotProgress &progress)
+{
+    for (; !piece.isEmpty(); piece = reader.read()) {
+        if (progress.isCancelled) // a few bytes of an archive can stand for gigabytes
+            return SnapshotFault{SnapshotFault::Kind::Cancelled};
+        if (auto fault = scratch.append(piece))
+            return fault;
+    }
+    return reader.fault();
+}
+
+/// Reads to the end of the archive, because a second database may follow the first.
+std::optional<SnapshotFault> copyOnlyDatabase(PackedReader &reader, ScratchFile &scratch,
+                                              SnapshotFacts &facts, const SnapshotProgress &progress)
+{
+    SnapshotFault none{SnapshotFault::Kind::NoneInside};
+    SnapshotFault several{SnapshotFault::Kind::SeveralInside};
+    int databases = 0;
+    while (const std::optional<PackedReader::Entry> entry = reader.next()) {
+        if (progress.isCancelled)
+            return SnapshotFault{SnapshotFault::Kind::Cancelled};
+        if (entry->isEncrypted)
+            none.kind = SnapshotFault::Kind::Encrypted;
+        const QByteArrayView head = entry->isEncrypted ? QByteArrayView() : reader.read();
+        if (!beginsLikeDatabase(head)) {
+            noteFile(none, entry->name);
+            continue;
+        }
+        noteFile(several, entry->name);
+        if (++databases > 1)
+            continue;
+        facts.nameInArchive = entry->name;
+        if (auto fault = scratch.create(entry->size))
+            return fault;
+        if (auto fault = copyEntry(reader, head, scratch, progress))
+            return fault;
+    }
+    if (auto fault = reader.fault())
+        return fault;
+    if (databases == 1)
+        return std::nullopt;
+    return databases == 0 ? none : several;
+}
+
+} // namespace
+
+bool holdsPackedSnapshot(const QString &path)
+{
+    RawFile file;
+    if (file.open(path))
+        return false;
+    qint64 handled = 0;
+    PackedReader reader(file,
+                        [&handled](qint64, qint64 bytes) { return (handled += bytes) < quickLookBytes; });
+    qint64 entries = 0;
+    while (const std::optional<PackedReader::Entry> entry = reader.next()) {
+        if (entry->isEncrypted || ++entries > quickLookEntries || beginsLikeDatabase(reader.read()))
+            return true;
+    }
+    return reader.isArchive() && reader.fault();
+}
+
+std::optional<SnapshotFault> unpackSnapshot(RawFile &file, SnapshotFacts &facts, SnapshotProgress &progress)
+{
+    PackedReader reader(file, [&progress](qint64 offset, qint64) {
+        progress.done = offset;
+        return !progress.isCancelled;
+    });
+    facts.packing = reader.packing();
+    if (facts.packing.isEmpty())
+        return std::nullopt;
+    facts.packedSize = file.size();
+    progress.total = file.size();
+    progress.isUnpacking = true;
+    ScratchFile scratch;
+    std::optional<SnapshotFault> fault = copyOnlyDatabase(reader, scratch, facts, progress);
+    if (file.hasChanged()) // which also explains any damage
+        return SnapshotFault{SnapshotFault::Kind::Changed};
+    if (fault)
+        return fault;
+    scratch.moveTo(file);
+    progress.total = 0;
+    progress.done = 0;
+    progress.isUnpacking = false;
+    return std::nullopt;
+}
+
+} // namespace etcdscope
