@@ -5,6 +5,8 @@ etcdscope_room(
   certificates.h
   changeline.cpp
   changeline.h
+  charsetedit.cpp
+  charsetedit.h
   coding.cpp
   coding.h
   datum.cpp

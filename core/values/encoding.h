@@ -9,12 +9,14 @@ namespace etcdscope {
 /// How the bytes of a value are to be read.
 struct Encoding
 {
-    QByteArray format = {};       ///< the id of a ValueDecoder; empty = detect format and wrappers
-    QByteArrayList wrappers = {}; ///< ids of ValueWrappers, the outermost first
-    QString schemaFile = {};      ///< for protobuf and FlatBuffers; empty = fields by number
-    QString message = {};         ///< the full name of a message or table in `schemaFile`
+    QByteArray format = {}; ///< the id of a ValueDecoder; empty = it is detected
+    /// Ids of ValueWrappers, the outermost first. The last may be the charsetName() of a text that is not
+    /// UTF-8. Without a format and without wrappers, both are detected.
+    QByteArrayList wrappers = {};
+    QString schemaFile = {}; ///< for protobuf and FlatBuffers; empty = fields by number
+    QString message = {};    ///< the full name of a message or table in `schemaFile`
 
-    [[nodiscard]] bool isAutomatic() const { return format.isEmpty(); }
+    [[nodiscard]] bool isAutomatic() const { return format.isEmpty() && wrappers.isEmpty(); }
     /// Whether the value is in this format with nothing around it.
     [[nodiscard]] bool isBare(const char *id) const { return wrappers.isEmpty() && format == id; }
     bool operator==(const Encoding &) const = default;

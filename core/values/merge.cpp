@@ -26,10 +26,10 @@ std::vector<qsizetype> partnersOf(const MergeText &base, const LineMatch &match)
     return partners;
 }
 
-void endLine(QByteArray &bytes)
+void endLine(QByteArray &bytes, const QByteArray &ending)
 {
     if (!bytes.isEmpty() && !bytes.endsWith('\n'))
-        bytes += '\n';
+        bytes += ending;
 }
 
 } // namespace
@@ -121,6 +121,8 @@ QByteArray mergedOverTheirs(const Merge &merge)
 
 QByteArray mergedWithMarkers(const Merge &merge, QByteArrayView mineLabel, QByteArrayView theirsLabel)
 {
+    const QByteArray ending =
+        !merge.mine.lines.isEmpty() && merge.mine.line(0).endsWith("\r\n") ? "\r\n" : "\n";
     QByteArray merged;
     for (const MergeChunk &chunk : merge.chunks) {
         if (chunk.kind != MergeKind::Conflict) {
@@ -128,21 +130,21 @@ QByteArray mergedWithMarkers(const Merge &merge, QByteArrayView mineLabel, QByte
                                                       : merge.mine.range(chunk.mine);
             continue;
         }
-        endLine(merged);
+        endLine(merged, ending);
         merged += "<<<<<<< ";
         merged += mineLabel;
-        merged += '\n';
+        merged += ending;
         merged += merge.mine.range(chunk.mine);
-        endLine(merged);
-        merged += "||||||| base\n";
+        endLine(merged, ending);
+        merged += "||||||| base" + ending;
         merged += merge.base.range(chunk.base);
-        endLine(merged);
-        merged += "=======\n";
+        endLine(merged, ending);
+        merged += "=======" + ending;
         merged += merge.theirs.range(chunk.theirs);
-        endLine(merged);
+        endLine(merged, ending);
         merged += ">>>>>>> ";
         merged += theirsLabel;
-        merged += '\n';
+        merged += ending;
     }
     return merged;
 }

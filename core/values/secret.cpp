@@ -99,7 +99,12 @@ std::optional<Datum> readSecret(const QByteArray &value, const Encoding &encodin
 {
     if (!mayBeSecret(value, encoding))
         return std::nullopt;
-    const QByteArray content = decodeValue(value, {"binary", encoding.wrappers}, limits).layers.last();
+    const QByteArray content = decodeValue(value,
+                                           encoding.format.isEmpty() && !encoding.isAutomatic()
+                                               ? encoding
+                                               : Encoding{"binary", encoding.wrappers},
+                                           limits)
+                                   .layers.last();
     limits.needsTree = true;
     DecodedValue decoded = decodeValue(content, {}, limits);
     const std::string_view bytes = asStringView(decoded.layers.last());
@@ -241,8 +246,8 @@ bool mayBeSecret(const QByteArray &value, const Encoding &encoding)
         (void)wrapper.unwrap(coding);
         return !coding.error || coding.error->problem == DecodingProblem::TooLarge;
     };
-    return !encoding.wrappers.isEmpty() || looksLikeSecret(value) ||
-           std::ranges::any_of(valueWrappers(), isWrappedIn);
+    return !encoding.wrappers.isEmpty() || markedCharset(value).value_or(Charset::Utf8) != Charset::Utf8 ||
+           looksLikeSecret(value) || std::ranges::any_of(valueWrappers(), isWrappedIn);
 }
 
 Datum withoutKubernetesCbor(Datum datum)

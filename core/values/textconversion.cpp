@@ -5,43 +5,34 @@
 
 #include <algorithm>
 #include <initializer_list>
+#include <iterator>
+#include <utility>
 
 namespace etcdscope {
 
 namespace {
 
-struct Endings
+/// Empty if there is no CR.
+std::vector<LineEnding> endingsOf(QByteArrayView bytes)
 {
-    LineEnding first = LineEnding::Lf;
-    qsizetype mixedAt = -1; // offset of the first ending that differs from the first one
-    bool any = false;
-};
-
-Endings endingsOf(QByteArrayView bytes)
-{
-    Endings found;
-    const char *const begin = bytes.data();
-    const char *const end = begin + bytes.size();
+    std::vector<LineEnding> endings;
     if (!bytes.contains('\r'))
-        return found;
-    for (const char *at = begin; at < end; ++at) {
-        if (*at != '\n' && *at != '\r')
-            continue;
-        const char *const start = at;
-        LineEnding ending = *at == '\n' ? LineEnding::Lf : LineEnding::Cr;
-        if (*at == '\r' && at + 1 < end && at[1] == '\n') {
-            ending = LineEnding::CrLf;
-            ++at;
-        }
-        if (!found.any) {
-            found.first = ending;
-            found.any = true;
-        } else if (ending != found.first) {
-            found.mixedAt = start - begin;
-            return found;
+        return endings;
+    for (qsizetype at = 0; at < bytes.size(); ++at) {
+        if (bytes[at] == '\n') {
+            endings.push_back(LineEnding::Lf);
+        } else if (bytes[at] == '\r') {
+            const bool isPair = at + 1 < bytes.size() && bytes[at + 1] == '\n';
+            endings.push_back(isPair ? LineEnding::CrLf : LineEnding::Cr);
+            at += isPair ? 1 : 0;
         }
     }
-    return found;
+    return endings;
+}
+
+QLatin1String charactersOf(LineEnding ending)
+{
+    return QLatin1String(ending == LineEnding::CrLf ? "\r\n" : ending == LineEnding::Cr ? "\r" : "\n");
 }
 
 qsizetype firstReserved(QByteArrayView bytes)
@@ -120,9 +111,12 @@ TextForm toTextForm(const QByteArray &bytes)
         form.obstacleOffset = offset;
     };
     refuse(TextObstacle::InvalidUtf8, firstInvalidUtf8(bytes));
-    const Endings endings = endingsOf(bytes);
-    form.ending = endings.first;
-    refuse(TextObstacle::MixedLineEndings, endings.mixedAt);
+    if (std::vector<LineEnding> endings = endingsOf(bytes); !endings.empty()) {
+        form.ending = endings.front();
+        form.isMixed = std::ranges::count(endings, form.ending) != std::ssize(endings);
+        if (form.isMixed)
+            form.endings = std::move(endings);
+    }
     refuse(TextObstacle::ReservedCharacter, firstReserved(bytes));
 
     form.text = wholeText(bytes);
@@ -133,23 +127,34 @@ TextForm toTextForm(const QByteArray &bytes)
     return form;
 }
 
-QString withLineEnding(QString text, LineEnding ending)
+QString withLineEnding(QString text, LineEnding ending, const std::vector<LineEnding> &endings)
 {
-    if (ending == LineEnding::CrLf)
-        text.replace(QStringLiteral("\n"), QStringLiteral("\r\n"));
-    else if (ending == LineEnding::Cr)
-        text.replace(u'\n', u'\r');
-    return text;
+    if (endings.empty())
+        return ending == LineEnding::Lf ? text : text.replace(u'\n', charactersOf(ending));
+    QString ended;
+    ended.reserve(text.size() + std::ssize(endings));
+    qsizetype from = 0;
+    auto own = endings.begin();
+    for (qsizetype at = text.indexOf(u'\n'); at >= 0; at = text.indexOf(u'\n', from)) {
+        ended += QStringView(text).sliced(from, at - from);
+        ended += charactersOf(own == endings.end() ? ending : *own++);
+        from = at + 1;
+    }
+    ended += QStringView(text).sliced(from);
+    return ended;
 }
 
-QByteArray toBytes(const QString &text, LineEnding ending)
+QByteArray toBytes(const QString &text, LineEnding ending, const std::vector<LineEnding> &endings)
 {
+    if (!endings.empty())
+        return withLineEnding(text, ending, endings).toUtf8();
     QByteArray bytes = text.toUtf8();
-    if (ending == LineEnding::CrLf)
-        bytes.replace("\n", "\r\n");
-    else if (ending == LineEnding::Cr)
-        bytes.replace('\n', '\r');
-    return bytes;
+    return ending == LineEnding::Lf ? bytes : bytes.replace("\n", charactersOf(ending).data());
+}
+
+QString lineEndingName(LineEnding ending)
+{
+    return QLatin1String(ending == LineEnding::CrLf ? "CRLF" : ending == LineEnding::Cr ? "CR" : "LF");
 }
 
 QString fromDocumentText(QString rawText)

@@ -5,6 +5,8 @@
 #include <QByteArrayView>
 #include <QString>
 
+#include <vector>
+
 namespace etcdscope {
 
 enum class LineEnding {
@@ -17,7 +19,6 @@ enum class LineEnding {
 enum class TextObstacle {
     None,
     InvalidUtf8,
-    MixedLineEndings,  ///< more than one of LF, CRLF and CR
     ReservedCharacter, ///< U+2029, U+FDD0 or U+FDD1, which QTextDocument takes for the end of a paragraph
 };
 
@@ -25,9 +26,11 @@ enum class TextObstacle {
 struct TextForm
 {
     QString text;
-    LineEnding ending = LineEnding::Lf;
-    bool exact =
-        true; ///< toBytes(text, ending) gives the original bytes, even after the text was in a QTextDocument
+    LineEnding ending = LineEnding::Lf; ///< of the first line
+    bool isMixed = false;               ///< another line has another one
+    std::vector<LineEnding> endings;    ///< of every line if they are mixed, else empty
+    /// toBytes(text, ending, endings) gives the original bytes, even after the text was in a QTextDocument.
+    bool exact = true;
     TextObstacle obstacle = TextObstacle::None; ///< the first reason why `exact` is false
     qsizetype obstacleOffset = -1;              ///< where the obstacle is, in bytes
 };
@@ -37,11 +40,16 @@ struct TextForm
 /// pass a prefix or use a worker thread.
 [[nodiscard]] TextForm toTextForm(const QByteArray &bytes);
 
-/// Replaces every '\n' by `ending`.
-[[nodiscard]] QString withLineEnding(QString text, LineEnding ending);
+/// Replaces the first '\n' by the first of `endings`, and so on. All further ones become `ending`.
+[[nodiscard]] QString withLineEnding(QString text, LineEnding ending,
+                                     const std::vector<LineEnding> &endings = {});
 
-/// Replaces every '\n' by `ending` and converts the text to UTF-8.
-[[nodiscard]] QByteArray toBytes(const QString &text, LineEnding ending);
+/// The same, as UTF-8.
+[[nodiscard]] QByteArray toBytes(const QString &text, LineEnding ending,
+                                 const std::vector<LineEnding> &endings = {});
+
+/// "LF", "CRLF" or "CR".
+[[nodiscard]] QString lineEndingName(LineEnding ending);
 
 /// Converts the text of QTextDocument::toRawText(), which ends a block with U+2029, to text with '\n'.
 /// toPlainText() cannot be used instead: it turns U+00A0 into a space and U+2028 into '\n'.

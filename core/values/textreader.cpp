@@ -11,7 +11,7 @@ TextReader::TextReader(QByteArray bytes)
 {
 }
 
-QString TextReader::next(qsizetype budget)
+TextForm TextReader::next(qsizetype budget)
 {
     const QByteArrayView rest = QByteArrayView(m_bytes).sliced(m_position);
     QByteArrayView part = utf8Prefix(rest, std::max<qsizetype>(budget, 4));
@@ -20,21 +20,15 @@ QString TextReader::next(qsizetype budget)
         part = rest.first(part.size() + 1);
     const auto piece = QByteArray::fromRawData(part.data(), part.size());
     TextForm form = toTextForm(piece);
-    if (form.obstacle == TextObstacle::InvalidUtf8)
-        refuse(form.obstacle, m_position + form.obstacleOffset);
-
-    const bool endsLines = form.text.contains(u'\n');
-    if (endsLines && !m_ending) {
-        m_ending = form.ending;
-        m_form.ending = form.ending;
-    } else if (endsLines && *m_ending != form.ending) {
-        const char first = form.ending == LineEnding::Lf ? '\n' : '\r';
-        refuse(TextObstacle::MixedLineEndings, m_position + part.indexOf(first));
+    if (form.text.contains(u'\n')) {
+        if (!std::exchange(m_hasEnding, true))
+            m_form.ending = form.ending;
+        m_form.isMixed |= form.isMixed || form.ending != m_form.ending;
     }
     if (form.obstacle != TextObstacle::None)
         refuse(form.obstacle, m_position + form.obstacleOffset);
     m_position += part.size();
-    return std::move(form.text);
+    return form;
 }
 
 void TextReader::refuse(TextObstacle obstacle, qsizetype offset)

@@ -5,8 +5,6 @@
 
 #include <QByteArray>
 
-#include <optional>
-
 namespace etcdscope {
 
 /// Does the same as toTextForm(), but in pieces, for values that are too large for one turn of the event
@@ -17,13 +15,13 @@ public:
     explicit TextReader(QByteArray bytes);
 
     /// Returns the text of about `budget` more bytes, and of at least one. Lines end with '\n'.
-    [[nodiscard]] QString next(qsizetype budget);
+    [[nodiscard]] TextForm next(qsizetype budget);
     [[nodiscard]] bool atEnd() const { return m_position == m_bytes.size(); }
     /// How many bytes were read so far.
     [[nodiscard]] qsizetype position() const { return m_position; }
     [[nodiscard]] qsizetype size() const { return m_bytes.size(); }
 
-    /// The result for the pieces read so far. Its `text` stays empty.
+    /// The result for the pieces read so far. Its `text` and `endings` stay empty.
     [[nodiscard]] const TextForm &form() const { return m_form; }
 
 private:
@@ -31,7 +29,7 @@ private:
 
     QByteArray m_bytes;
     TextForm m_form;
-    std::optional<LineEnding> m_ending; // that of the first complete line
+    bool m_hasEnding = false;
     qsizetype m_position = 0;
 };
 

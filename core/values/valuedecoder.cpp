@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/valuedecoder.h"
 
+#include "core/values/charsetedit.h"
 #include "core/values/formats/floatwidth.h"
 #include "core/values/formats/formats.h"
+#include "core/values/richcontent.h"
 #include "core/values/valuedetector.h"
 
 #include <QStringList>
@@ -42,6 +44,41 @@ void unwrapLayer(DecodedValue &value, const ValueWrapper &wrapper, const Decodin
         value.layers += content;
 }
 
+void recodeLayer(DecodedValue &value, Charset charset, const DecodingLimits &limits)
+{
+    Coding coding(value.layers.last(), {}, limits);
+    const Recoded text =
+        coding.admit(0, 0, coding.source.size()) ? textInCharset(coding.source, charset) : Recoded();
+    if (!text.ok())
+        coding.fail(text.isCutOff ? DecodingProblem::UnexpectedEnd : DecodingProblem::Malformed,
+                    text.failedAt);
+    value.error = errorOfStep(coding, charsetName(charset).toLatin1().constData());
+    if (!value.error)
+        value.layers += text.bytes;
+}
+
+DecodedValue unwrapLayers(const QByteArray &value, const Encoding &encoding, const DecodingLimits &limits)
+{
+    DecodedValue decoded{encoding, {value}};
+    for (const QByteArray &id : encoding.wrappers) {
+        if (const ValueWrapper *const wrapper = wrapperOf(id))
+            unwrapLayer(decoded, *wrapper, limits);
+        else if (const std::optional<Charset> charset = charsetNamed(QString::fromLatin1(id)))
+            recodeLayer(decoded, *charset, limits);
+        else
+            decoded.error =
+                DecodingError{.problem = DecodingProblem::UnknownType, .step = QString::fromLatin1(id)};
+        if (decoded.error)
+            break;
+    }
+    return decoded;
+}
+
+bool holdsText(const DecodedValue &value)
+{
+    return !value.error && detectValue(value.layers.last()).format != ValueFormat::Binary;
+}
+
 void decodeContent(DecodedValue &value, const ValueDecoder &decoder, const DecodingLimits &limits)
 {
     value.encoding.format = decoder.id;
@@ -59,9 +96,36 @@ bool settles(Guess guess, const std::optional<DecodingError> &error)
            error->problem == DecodingProblem::Repetitive;
 }
 
+DecodedValue detectFormat(DecodedValue value, const DecodingLimits &limits)
+{
+    const QByteArray bytes = value.layers.last();
+    const bool isText = detectValue(bytes).format != ValueFormat::Binary;
+    const bool mustBeText = charsetOf(value.encoding) != Charset::Utf8;
+    for (const ValueDecoder *const decoder : valueDecoders()) {
+        const Guess guess = decoder->recognises && (decoder->isText || !mustBeText)
+                                ? decoder->recognises(bytes, isText || mustBeText)
+                                : Guess::No;
+        if (guess == Guess::No)
+            continue;
+        decodeContent(value, *decoder, limits);
+        if (settles(guess, value.error))
+            break;
+    }
+    return value;
+}
+
 DecodedValue detectLayers(DecodedValue value, const DecodingLimits &limits)
 {
     const QByteArray bytes = value.layers.last();
+    if (const Charset marked = markedCharset(bytes).value_or(Charset::Utf8); marked != Charset::Utf8) {
+        DecodedValue text = value;
+        text.encoding = withCharset(value.encoding, marked);
+        recodeLayer(text, marked, limits);
+        if (holdsText(text))
+            return detectFormat(std::move(text), limits);
+        if (text.error && settles(Guess::Maybe, text.error))
+            return text;
+    }
     for (const ValueWrapper &wrapper : valueWrappers()) {
         const Guess guess = value.layers.size() <= mostWrappers ? wrapper.recognises(bytes) : Guess::No;
         if (guess == Guess::No)
@@ -79,16 +143,24 @@ DecodedValue detectLayers(DecodedValue value, const DecodingLimits &limits)
         if (!isChance)
             return inner;
     }
-    const bool isText = detectValue(bytes).format != ValueFormat::Binary;
-    for (const ValueDecoder *const decoder : valueDecoders()) {
-        const Guess guess = decoder->recognises ? decoder->recognises(bytes, isText) : Guess::No;
-        if (guess == Guess::No)
-            continue;
-        decodeContent(value, *decoder, limits);
-        if (settles(guess, value.error))
-            break;
+    return detectFormat(std::move(value), limits);
+}
+
+/// A pattern of keys with a character set can also match values that are no text, or that name their own set.
+DecodedValue detectInCharset(const QByteArray &value, const Encoding &chosen, const DecodingLimits &limits)
+{
+    DecodedValue text = unwrapLayers(value, {textDecoder.id, chosen.wrappers}, limits);
+    if (const bool isMarked = markedCharset(value).has_value(); isMarked || !holdsText(text)) {
+        DecodedValue other = detectLayers({{binaryDecoder.id}, {value}}, limits);
+        const bool isKnown = other.encoding.format != binaryDecoder.id || !other.encoding.wrappers.isEmpty();
+        const bool isOtherText =
+            decoderOf(other.encoding.format).isText && charsetOf(other.encoding) == Charset::Utf8;
+        if (isOtherText ? isMarked : isKnown || detectValue(value).content != KnownContent::None)
+            return other;
     }
-    return value;
+    if (text.error)
+        return text;
+    return detectFormat(std::move(text), limits);
 }
 
 } // namespace
@@ -117,27 +189,38 @@ QString encodingName(const Encoding &encoding)
     QStringList names;
     for (const QByteArray &id : encoding.wrappers)
         names += wrapperOf(id) ? QString::fromLatin1(wrapperOf(id)->name) : QString::fromLatin1(id);
-    names += QString::fromLatin1(decoderOf(encoding.format).name);
+    if (!encoding.format.isEmpty() || names.isEmpty())
+        names += QString::fromLatin1(decoderOf(encoding.format).name);
     if (!encoding.message.isEmpty())
         names += encoding.message.section(u'.', -1);
     return names.join(QLatin1String(" > "));
+}
+
+Charset charsetOf(const Encoding &encoding)
+{
+    return encoding.wrappers.isEmpty()
+               ? Charset::Utf8
+               : charsetNamed(QString::fromLatin1(encoding.wrappers.last())).value_or(Charset::Utf8);
+}
+
+Encoding withCharset(Encoding encoding, Charset charset)
+{
+    if (charsetOf(encoding) != Charset::Utf8)
+        encoding.wrappers.removeLast();
+    if (charset != Charset::Utf8)
+        encoding.wrappers += charsetName(charset).toLatin1();
+    return encoding;
 }
 
 DecodedValue decodeValue(const QByteArray &value, const Encoding &encoding, const DecodingLimits &limits)
 {
     if (encoding.isAutomatic())
         return detectLayers({{binaryDecoder.id}, {value}}, limits);
-    DecodedValue decoded{encoding, {value}};
-    for (const QByteArray &id : encoding.wrappers) {
-        if (const ValueWrapper *const wrapper = wrapperOf(id))
-            unwrapLayer(decoded, *wrapper, limits);
-        else
-            decoded.error =
-                DecodingError{.problem = DecodingProblem::UnknownType, .step = QString::fromLatin1(id)};
-        if (decoded.error)
-            return decoded;
-    }
-    decodeContent(decoded, decoderOf(encoding.format), limits);
+    if (encoding.format.isEmpty())
+        return detectInCharset(value, encoding, limits);
+    DecodedValue decoded = unwrapLayers(value, encoding, limits);
+    if (!decoded.error)
+        decodeContent(decoded, decoderOf(encoding.format), limits);
     return decoded;
 }
 
@@ -169,13 +252,41 @@ EncodedValue encodeValue(const DecodedValue &former, const Datum &wanted)
     }
     if (!writing.ok())
         return {.error = errorOfStep(writing, decoder.name)};
-    return {wrapValue(former, content)};
+    return valueOfContent(former, content);
+}
+
+EncodedValue valueOfContent(const DecodedValue &former, const QByteArray &content)
+{
+    if (!former.layers.isEmpty() && content == former.layers.last())
+        return {former.layers.first()};
+    const Charset charset = charsetOf(former.encoding);
+    if (charset == Charset::Utf8)
+        return {wrapValue(former, content)};
+    const Recoded stored =
+        recodeEdit(former.layers.value(former.encoding.wrappers.size() - 1), content, charset);
+    if (!stored.ok())
+        return {.error = unstorableAt(content, stored.failedAt, charset)};
+    return {wrapValue(former, stored.bytes)};
+}
+
+std::optional<Encoding> proposedEncoding(const DecodedValue &value)
+{
+    const QByteArray &bytes = value.layers.last();
+    if (value.error || value.encoding.format != binaryDecoder.id ||
+        detectValue(bytes).content != KnownContent::None || richContentOf(bytes) != RichContent::None)
+        return std::nullopt;
+    const Charset charset = proposedCharset(bytes).value_or(Charset::Utf8);
+    if (charset == Charset::Utf8)
+        return std::nullopt;
+    DecodedValue text = value;
+    recodeLayer(text, charset, {});
+    if (!holdsText(text))
+        return std::nullopt;
+    return withCharset({.wrappers = value.encoding.wrappers}, charset);
 }
 
 QByteArray wrapValue(const DecodedValue &former, QByteArray content)
 {
-    if (!former.layers.isEmpty() && content == former.layers.last())
-        return former.layers.first();
     for (qsizetype i = former.encoding.wrappers.size() - 1; i >= 0; --i) {
         if (const ValueWrapper *const wrapper = wrapperOf(former.encoding.wrappers[i]))
             content = wrapper->wrap(content, former.layers.value(i));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/text/charset.h"
 #include "core/values/coding.h"
 
 #include <QByteArrayList>
@@ -54,10 +55,13 @@ struct ValueWrapper
 [[nodiscard]] const ValueDecoder &decoderOf(const QByteArray &id);
 /// "gzip > JSON".
 [[nodiscard]] QString encodingName(const Encoding &encoding);
+/// The character set that the last wrapper names; UTF-8 if it names none.
+[[nodiscard]] Charset charsetOf(const Encoding &encoding);
+[[nodiscard]] Encoding withCharset(Encoding encoding, Charset charset);
 
 struct DecodedValue
 {
-    Encoding encoding = {};     ///< never automatic
+    Encoding encoding = {};     ///< always with a format
     QByteArrayList layers = {}; ///< the value, and then the content of each wrapper that could be undone
     Datum datum = {};
     std::optional<DecodingError> error = {};
@@ -70,13 +74,20 @@ struct EncodedValue
 };
 
 /// Undoes the wrappers and reads the format. A chosen encoding that does not fit is an error. Detection ends
-/// with "text" or "binary". Takes some 20 ms for 1 MiB.
+/// with "text" or "binary", and takes a character set only from a byte order mark. If a character set is
+/// chosen but no format, it holds for texts without such a mark. Takes some 20 ms for 1 MiB.
 [[nodiscard]] DecodedValue decodeValue(const QByteArray &value, const Encoding &encoding = {},
                                        const DecodingLimits &limits = {});
 /// Returns the value that holds `wanted` instead of `former.datum`. For a new value, `former` has only an
 /// encoding.
 [[nodiscard]] EncodedValue encodeValue(const DecodedValue &former, const Datum &wanted);
-/// Puts the wrappers of `former` around `content`. The same content gives the very same bytes.
+/// Returns the value that holds `content` instead of the last layer of `former`. The same content gives the
+/// very same bytes. Fails for a character that the character set does not have, with its place in `content`.
+[[nodiscard]] EncodedValue valueOfContent(const DecodedValue &former, const QByteArray &content);
+/// For a value that was detected as binary: the encoding in which it reads like text. This is a guess, which
+/// only the user may accept. Its format is left to detection.
+[[nodiscard]] std::optional<Encoding> proposedEncoding(const DecodedValue &value);
+/// Puts the compressions and the Base64 of `former` around `content`.
 [[nodiscard]] QByteArray wrapValue(const DecodedValue &former, QByteArray content);
 
 } // namespace etcdscope

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/valuemerge.h"
 
+#include "core/values/charsetedit.h"
 #include "core/values/datummerge.h"
 #include "core/values/valuetext.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace etcdscope {
@@ -78,9 +80,10 @@ void mergeMembers(ValueMerge &merge, const DecodedValue &base, const DecodedValu
 ValueMerge mergeValues(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
                        const Encoding &encoding)
 {
-    const Encoding used = encoding.isAutomatic()
-                              ? decodeValue(base.isEmpty() ? mine : base, {}, {.needsTree = false}).encoding
-                              : encoding;
+    const Encoding used =
+        encoding.format.isEmpty()
+            ? decodeValue(base.isEmpty() ? mine : base, encoding, {.needsTree = false}).encoding
+            : encoding;
     ValueMerge merge = mergeLines(base, mine, theirs);
     const bool isPlainText = used.wrappers.isEmpty() && decoderOf(used.format).isText;
     const bool hasMembers = used.format == "json" || !decoderOf(used.format).isText;
@@ -102,8 +105,10 @@ ValueMerge mergeValues(const QByteArray &base, const QByteArray &mine, const QBy
     merge.shown = mergeOf(*baseText, *myText, *theirText);
     if (!hasMembers) { // a text in a wrapper
         if (!merge.isWhole && !merge.shown.binary && !theirs.isEmpty() && !mine.isEmpty()) {
-            merge.bytes = wrapValue(decodeValue(theirs, used), mergedOverTheirs(merge.shown));
-            merge.isWhole = merge.shown.conflicts == 0;
+            const EncodedValue both =
+                valueOfContent(decodeValue(theirs, used), mergedOverTheirs(merge.shown));
+            merge.bytes = both.error ? mine : both.bytes;
+            merge.isWhole = !both.error && merge.shown.conflicts == 0;
         }
         return merge;
     }
@@ -111,6 +116,30 @@ ValueMerge mergeValues(const QByteArray &base, const QByteArray &mine, const QBy
         mergeMembers(merge, decodeValue(base, used), decodeValue(mine, used), decodeValue(theirs, used));
     agreeWithMembers(merge.shown, merge.isWhole);
     return merge;
+}
+
+QByteArray valueWithMarkers(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
+                            const Encoding &encoding, const QByteArray &mineLabel,
+                            const QByteArray &theirsLabel)
+{
+    const ValueMerge merge = mergeValues(base, mine, theirs, encoding);
+    if (merge.isWhole)
+        return merge.bytes;
+    if (merge.isPlainText)
+        return mergedWithMarkers(mergeOf(base, mine, theirs), mineLabel, theirsLabel);
+    const Encoding text{"text", decodeValue(mine, encoding, {.needsTree = false}).encoding.wrappers};
+    const Charset charset = charsetOf(text);
+    if (charset == Charset::Utf8)
+        return merge.bytes;
+    const std::array sides{decodeValue(base, text), decodeValue(mine, text), decodeValue(theirs, text)};
+    if (std::ranges::any_of(sides, [](const DecodedValue &side) { return side.error.has_value(); }))
+        return merge.bytes;
+    const Merge lines = mergeOf(sides[0].layers.last(), sides[1].layers.last(), sides[2].layers.last());
+    const bool hasLabels = !firstUnstorable(mineLabel + theirsLabel, charset);
+    const EncodedValue marked =
+        valueOfContent(sides[2], hasLabels ? mergedWithMarkers(lines, mineLabel, theirsLabel)
+                                           : mergedWithMarkers(lines, "mine", "theirs"));
+    return lines.binary || marked.error ? merge.bytes : marked.bytes;
 }
 
 } // namespace etcdscope

@@ -20,5 +20,10 @@ struct ValueMerge
 /// as conflicts. Call it on a worker.
 [[nodiscard]] ValueMerge mergeValues(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
                                      const Encoding &encoding = {});
+/// Returns the value with which a merge by hand begins. A text in any character set has its conflicts between
+/// markers, see mergedWithMarkers(). Any other value is ValueMerge::bytes. Call it on a worker.
+[[nodiscard]] QByteArray valueWithMarkers(const QByteArray &base, const QByteArray &mine,
+                                          const QByteArray &theirs, const Encoding &encoding,
+                                          const QByteArray &mineLabel, const QByteArray &theirsLabel);
 
 } // namespace etcdscope

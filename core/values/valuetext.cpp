@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/valuetext.h"
 
+#include "core/values/charsetedit.h"
 #include "core/values/formats/yaml.h"
 #include "core/values/jsonrewriter.h"
 #include "core/values/jsonstyle.h"
@@ -84,9 +85,14 @@ EncodedValue valueOfText(const ValueText &former, const QByteArray &edited)
     const DecodedValue &value = former.value;
     if (edited == former.text)
         return {value.layers.first()};
-    if (former.syntax != TextSyntax::Notation)
-        return {wrapValue(
-            value, former.syntax == TextSyntax::Json ? jsonInStyleOf(value.layers.last(), edited) : edited)};
+    if (former.syntax != TextSyntax::Notation) {
+        const bool isLaidOut = former.syntax == TextSyntax::Json;
+        EncodedValue encoded =
+            valueOfContent(value, isLaidOut ? jsonInStyleOf(value.layers.last(), edited) : edited);
+        if (encoded.error && isLaidOut) // it has other lines there
+            encoded.error = firstUnstorable(edited, charsetOf(value.encoding)).value_or(*encoded.error);
+        return encoded;
+    }
     Coding notation(edited);
     const Datum wanted = parseNotation(notation);
     EncodedValue encoded = notation.ok()
@@ -123,7 +129,7 @@ Difference readableDifference(const QByteArray &left, const QByteArray &right, c
     constexpr qsizetype readableLine = 60;
     const QByteArray &example = left.isEmpty() ? right : left;
     const Encoding used =
-        encoding.isAutomatic() ? decodeValue(example, {}, {.needsTree = false}).encoding : encoding;
+        encoding.format.isEmpty() ? decodeValue(example, encoding, {.needsTree = false}).encoding : encoding;
     const bool isReadable = used.isBare("json") ? !isOneLine(example) || right.count('\n') >= 3 ||
                                                       std::max(left.size(), right.size()) <= readableLine
                                                 : used.isBare("text") || used.isBare("yaml");

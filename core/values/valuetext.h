@@ -27,11 +27,11 @@ struct ValueText
 
 /// Returns the value after its text was edited. Only the edited parts differ from the former bytes. A text
 /// format gives bytes also if it is no longer valid. For the others that is an error, whose place is in
-/// `edited`.
+/// `edited`. So is a character that the character set does not have.
 [[nodiscard]] EncodedValue valueOfText(const ValueText &former, const QByteArray &edited);
 
 /// Returns the text by which a value is compared with another: decoded, and with one member a line. Returns
-/// std::nullopt if the value has no text in this encoding, which is not automatic. Call it on a worker.
+/// std::nullopt if the value has no text in this encoding, which has a format. Call it on a worker.
 [[nodiscard]] std::optional<QByteArray> comparedText(const QByteArray &value, const Encoding &encoding);
 /// Compares two values as a person reads them: minified JSON by member, and binary formats decoded. Where
 /// that would show no difference, or one side cannot be decoded, it is differenceOf(). Call it on a worker.

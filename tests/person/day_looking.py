@@ -131,12 +131,12 @@ def undo_in_the_bytes(me):
 
 
 def edit_bytes_that_are_no_text(me):
-    me.has("raw", b"\xff\xfe\x80A")
+    me.has("raw", b"\xff\xfd\x80A")
     me.opens("raw")
     me.presses("ctrl+Home")
     me.types("00")
     me.saves()
-    me.expects_on_server("raw", b"\x00\xfe\x80A")
+    me.expects_on_server("raw", b"\x00\xfd\x80A")
 
 
 def edit_a_large_value(me):

@@ -84,10 +84,7 @@ void SettleSheet::mergeByHand()
     const auto marked = [change = m_change, encoding, mine = tr("mine").toUtf8(),
                          theirs = tr("theirs").toUtf8()] {
         const QByteArray base = change->write.expected.value_or(Entry()).value;
-        const ValueMerge merge = mergeValues(base, change->write.value, change->theirs->value, encoding);
-        if (merge.isWhole || !merge.isPlainText)
-            return merge.bytes;
-        return mergedWithMarkers(mergeOf(base, change->write.value, change->theirs->value), mine, theirs);
+        return valueWithMarkers(base, change->write.value, change->theirs->value, encoding, mine, theirs);
     };
     inBackground(this, marked, [this, theirs = *m_change->theirs](const QByteArray &value) {
         m_keys.drafts().restore({.key = theirs.key, .base = theirs, .value = value});

@@ -43,6 +43,7 @@ etcdscope_room(
   valueviewer.h
   USES
   base
+  text
   values
   kubernetes
   preferences

@@ -106,4 +106,10 @@ QString DecodingText::notEncoded(const DecodingError &error)
                             : tr("Cannot be saved: %1").arg(problem(error));
 }
 
+QString DecodingText::notInserted(const DecodingError &error)
+{
+    return tr("Not inserted at %1: %2 does not have the character %3.")
+        .arg(place(error), error.step, error.detail);
+}
+
 } // namespace etcdscope

@@ -21,6 +21,8 @@ public:
     [[nodiscard]] static QString damage(const DecodingError &error);
     /// Why a text has no bytes.
     [[nodiscard]] static QString notEncoded(const DecodingError &error);
+    /// Why typed or pasted text is not in the editor.
+    [[nodiscard]] static QString notInserted(const DecodingError &error);
 
 private:
     [[nodiscard]] static QString place(const DecodingError &error);

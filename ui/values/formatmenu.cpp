@@ -2,6 +2,7 @@
 #include "ui/values/formatmenu.h"
 
 #include "core/values/valuedecoder.h"
+#include "ui/widgets/charsetbox.h"
 #include "ui/widgets/formatname.h"
 #include "ui/widgets/menubutton.h"
 
@@ -9,6 +10,18 @@
 #include <QMap>
 
 namespace etcdscope {
+
+void fillCharsetMenu(QMenu &menu, const Encoding &used, const std::function<void(const Encoding &)> &choose)
+{
+    for (const Charset charset : allCharsets()) {
+        Encoding encoding = withCharset({.wrappers = used.wrappers}, charset);
+        if (charset == Charset::Utf8 && !encoding.wrappers.isEmpty()) // wrappers alone are no choice
+            encoding.format = used.format.isEmpty() ? QByteArray("text") : used.format;
+        const bool isText = used.format.isEmpty() || decoderOf(used.format).isText;
+        addChoice(menu, CharsetBox::label(charset), isText && charset == charsetOf(used),
+                  [choose, encoding] { choose(encoding); });
+    }
+}
 
 void fillFormatMenu(QMenu &menu, const Encoding &used, bool isDetected,
                     const std::function<void(const Encoding &)> &choose)
@@ -21,7 +34,9 @@ void fillFormatMenu(QMenu &menu, const Encoding &used, bool isDetected,
     for (const ValueDecoder *const decoder : valueDecoders())
         byName[formatName(encodingName({decoder->id}))] = decoder;
     for (const auto [name, decoder] : byName.asKeyValueRange()) {
-        const Encoding encoding = used.format == decoder->id ? used : Encoding{decoder->id, used.wrappers};
+        const Encoding other =
+            withCharset({decoder->id, used.wrappers}, decoder->isText ? charsetOf(used) : Charset::Utf8);
+        const Encoding encoding = used.format == decoder->id ? used : other;
         addChoice(decoder->recognises ? menu : *others, name, encoding == used,
                   [choose, encoding] { choose(encoding); });
     }
@@ -32,14 +47,16 @@ void fillFormatMenu(QMenu &menu, const Encoding &used, bool isDetected,
     for (const ValueWrapper &wrapper : valueWrappers()) {
         // A compression replaces another one, and Base64 stands around it.
         const QByteArray id = wrapper.id;
-        Encoding encoding = used;
+        Encoding encoding = withCharset(used, Charset::Utf8);
         encoding.wrappers.removeIf(
             [&id](const QByteArray &other) { return (other == "base64") == (id == "base64"); });
         if (!used.wrappers.contains(id))
             encoding.wrappers.insert(id == "base64" ? 0 : encoding.wrappers.size(), id);
+        encoding = withCharset(encoding, charsetOf(used));
         addChoice(*wrappers, QString::fromLatin1(wrapper.name), used.wrappers.contains(id),
                   [choose, encoding] { choose(encoding); });
     }
+    fillCharsetMenu(*menu.addMenu(QCoreApplication::translate("FormatMenu", "Character Set")), used, choose);
 }
 
 } // namespace etcdscope

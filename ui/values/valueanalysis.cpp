@@ -4,6 +4,7 @@
 #include "core/base/background.h"
 #include "ui/values/valuereader.h"
 
+#include <tuple>
 #include <utility>
 
 namespace etcdscope {
@@ -12,6 +13,7 @@ void ValueAnalysis::forget()
 {
     m_encoding = {};
     m_damage.reset();
+    m_proposal.reset();
 }
 
 void ValueAnalysis::look(const QByteArray &value, const QByteArray &saved, const Encoding &chosen)
@@ -20,11 +22,12 @@ void ValueAnalysis::look(const QByteArray &value, const QByteArray &saved, const
     const bool isEdited = !value.isSharedWith(saved) && value != saved;
     if (!isEdited)
         forget();
-    bool isKnown = !chosen.isAutomatic();
+    bool isKnown = !chosen.format.isEmpty();
     if (isKnown) {
         m_encoding = chosen;
     } else if (m_encoding.isAutomatic() && value.size() <= quickValue) {
-        const DecodedValue quick = decodeValue(value, {}, quickLimits);
+        const DecodedValue quick = decodeValue(value, chosen, quickLimits);
+        m_proposal = chosen.isAutomatic() ? proposedEncoding(quick) : std::nullopt;
         m_encoding = quick.encoding;
         isKnown = !quick.error;
     }
@@ -34,18 +37,19 @@ void ValueAnalysis::look(const QByteArray &value, const QByteArray &saved, const
         this,
         [=, isCancelled = m_isCancelled] {
             const auto damage = isEdited && !*isCancelled ? damageOf(saved, value, chosen) : std::nullopt;
-            if (!chosen.isAutomatic() || *isCancelled)
-                return std::pair(chosen, damage);
+            if (!chosen.format.isEmpty() || *isCancelled)
+                return std::tuple(chosen, damage, std::optional<Encoding>());
             // What is valid for so many items is of that format.
-            return std::pair(decodeValue(damage ? saved : value, {},
-                                         {.items = 50'000, .needsTree = false, .isCancelled = isCancelled})
-                                 .encoding,
-                             damage);
+            const DecodedValue found =
+                decodeValue(damage ? saved : value, chosen,
+                            {.items = 50'000, .needsTree = false, .isCancelled = isCancelled});
+            return std::tuple(found.encoding, damage,
+                              chosen.isAutomatic() ? proposedEncoding(found) : std::nullopt);
         },
         [this, isCancelled = m_isCancelled](const auto &found) {
             if (*isCancelled)
                 return;
-            std::tie(m_encoding, m_damage) = found;
+            std::tie(m_encoding, m_damage, m_proposal) = found;
             emit changed();
         });
 }

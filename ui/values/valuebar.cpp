@@ -89,7 +89,7 @@ QToolButton *ValueBar::makeButton(const ValueViewer &viewer)
 
 void ValueBar::setViewer(const ValueViewer &viewer)
 {
-    m_viewers.value(viewer.isRich() ? QByteArray(decodedViewer) : viewer.id)->setChecked(true);
+    m_viewers.value(viewer.buttonId())->setChecked(true);
 }
 
 void ValueBar::setMenuActions(const QList<QAction *> &actions)

@@ -89,7 +89,7 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     connect(m_note, &ValueNote::placeRequested, this, [this, goTo](const DecodingError &error) {
         goTo(error.line > 0 ? textViewer : hexViewer);
         if (error.line > 0)
-            m_text->goTo(error.line, error.column);
+            shownText()->goTo(error.line, error.column);
         else
             m_hex->select(error.offset, error.offset);
     });
@@ -114,6 +114,7 @@ void ValueEditor::connectViewers()
         connect(viewer, &CodeEditor::redoExhausted, this, &ValueEditor::redoReplacement);
         connect(viewer, &CodeEditor::editRefused, m_note, &ValueNote::sayLoading);
         connect(viewer, &CodeEditor::pasteRefused, m_note, &ValueNote::sayPasteRefused);
+        connect(viewer, &CodeEditor::characterRefused, m_note, &ValueNote::sayCharacterRefused);
         connect(viewer, &CodeEditor::pasteLevelled, m_note, &ValueNote::sayPasteLevelled);
     }
     connect(m_hex, &HexView::dataEdited, this, [this] { hold(m_hex->data().size()); });
@@ -339,7 +340,7 @@ QWidget *ValueEditor::shownWidget() const
 void ValueEditor::chooseViewer(const QByteArray &id)
 {
     showIn(id);
-    emit viewerChosen(m_viewer.isRich() ? QByteArray(decodedViewer) : m_viewer.id);
+    emit viewerChosen(m_viewer.buttonId());
 }
 
 void ValueEditor::showIn(const QByteArray &id)
@@ -377,6 +378,7 @@ void ValueEditor::fill()
 {
     m_filled.insert(m_viewer.id);
     if (m_viewer.decodes()) {
+        m_filled.remove(m_viewer.id == decodedViewer ? recodedViewer : decodedViewer); // they share a widget
         m_readerError.reset();
         m_isBlocked = false;
         m_reader->decode(m_value, readerEncoding());

@@ -146,6 +146,10 @@ private:
     void analyse();
     void analysed();
     void refillReader();
+    void chooseEncoding(const Encoding &encoding);
+    [[nodiscard]] const Encoding &expectedEncoding() const;
+    [[nodiscard]] bool isRecoded() const;
+    [[nodiscard]] Encoding formattedEncoding() const;
     [[nodiscard]] Encoding readerEncoding() const;
     [[nodiscard]] bool isLocked() const;
     void takeDecodedEdit(const std::optional<QByteArray> &bytes, const std::optional<DecodingError> &error);
@@ -161,6 +165,7 @@ private:
     [[nodiscard]] bool hasEarlier() const;
     void updateNote();
     void updateDetection();
+    void updateText();
 
     QByteArray m_value;
     Detection m_detection;
@@ -175,6 +180,7 @@ private:
     std::vector<QByteArray> m_later;   // the same for redo
     std::optional<QByteArray> m_saved;
     Encoding m_chosen;
+    std::optional<Encoding> m_proposal;         // as of the last updateNote()
     std::optional<DecodingError> m_readerError; // of the edited text in the reader
     bool m_isBlocked = false;
     bool m_isOwned = false;        // by a Kubernetes API server

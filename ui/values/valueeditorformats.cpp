@@ -38,13 +38,19 @@ void ValueEditor::connectFormats()
             refillReader();
         if (m_awaitsEncoding)
             showIn(suitableViewer());
+        else if (m_viewer.id == textViewer && isRecoded() && !m_held)
+            showIn(textViewer);
+        else if (m_proposal != m_analysis->proposal())
+            updateNote();
     });
     connect(m_bar, &ValueBar::formatsRequested, this, [this](QMenu *menu) {
-        fillFormatMenu(*menu, encoding(), m_chosen.isAutomatic(), [this](const Encoding &chosen) {
-            setEncoding(chosen);
-            emit encodingChosen(chosen);
-        });
+        fillFormatMenu(*menu, encoding(), m_chosen.isAutomatic(),
+                       [this](const Encoding &chosen) { chooseEncoding(chosen); });
         emit formatsRequested(menu);
+    });
+    connect(m_note, &ValueNote::encodingChosen, this, [this](const Encoding &chosen) {
+        chooseEncoding(chosen);
+        focusViewer();
     });
     connect(m_note, &ValueNote::unlockRequested, this, [this] {
         m_isUnlocked = true;
@@ -69,8 +75,28 @@ void ValueEditor::setEncoding(const Encoding &encoding)
     m_chosen = encoding;
     m_analysis->forget();
     analyse();
-    m_filled.remove(decodedViewer);
-    showIn(encoding.isAutomatic() || hasNoFormat(encoding) ? suitableViewer() : decodedViewer);
+    m_filled -= {decodedViewer, recodedViewer};
+    const bool isText = hasNoFormat(withCharset(encoding, Charset::Utf8));
+    showIn(encoding.format.isEmpty() || isText ? suitableViewer() : decodedViewer);
+    m_awaitsEncoding = m_analysis->encoding().isAutomatic();
+}
+
+void ValueEditor::chooseEncoding(const Encoding &encoding)
+{
+    setEncoding(encoding);
+    emit encodingChosen(encoding);
+}
+
+/// A chosen character set counts before the format in it is detected.
+const Encoding &ValueEditor::expectedEncoding() const
+{
+    return encoding().isAutomatic() ? m_chosen : encoding();
+}
+
+/// Whether nothing but a character set stands between the bytes and their text.
+bool ValueEditor::isRecoded() const
+{
+    return expectedEncoding().wrappers.size() == 1 && charsetOf(expectedEncoding()) != Charset::Utf8;
 }
 
 void ValueEditor::setSaved(const QByteArray &value)
@@ -89,10 +115,6 @@ void ValueEditor::analyse()
 
 void ValueEditor::analysed()
 {
-    const bool isJson = encoding().isBare("json") || m_detection.format == ValueFormat::Json;
-    m_text->setSyntax(encoding().isBare("yaml") ? TextSyntax::Yaml
-                      : isJson                  ? TextSyntax::Json
-                                                : TextSyntax::Plain);
     if (m_text->isEditable() != (m_editable && !isLocked()))
         updateNote();
     setEditable(m_editable);
@@ -105,29 +127,34 @@ bool ValueEditor::isLocked() const
     return m_isOwned && !m_isUnlocked;
 }
 
-/// A text without a format is tried as JSON, so that the reader says where it fails.
 Encoding ValueEditor::readerEncoding() const
+{
+    return m_viewer.id == recodedViewer ? Encoding{"text", expectedEncoding().wrappers} : formattedEncoding();
+}
+
+/// A text without a format is tried as JSON, so that the reader says where it fails.
+Encoding ValueEditor::formattedEncoding() const
 {
     if (encoding().format == "kubernetes" && !isLocked())
         return {m_detection.format == ValueFormat::Json ? "json" : "kubernetes-fields", encoding().wrappers};
     return (m_chosen.isAutomatic() && hasNoFormat(encoding())) ||
-                   (encoding().isAutomatic() && m_detection.format == ValueFormat::Json)
+                   (expectedEncoding().isAutomatic() && m_detection.format == ValueFormat::Json)
                ? Encoding{"json"}
-               : encoding();
+               : expectedEncoding();
 }
 
 void ValueEditor::refillReader()
 {
     m_isBlocked = false;
-    m_filled.remove(decodedViewer);
+    m_filled -= {decodedViewer, recodedViewer};
     if (m_viewer.decodes())
-        showIn(decodedViewer);
+        showIn(m_viewer.id);
 }
 
 /// A format that the user has chosen goes first.
 RichContent ValueEditor::richContent() const
 {
-    return m_chosen.isAutomatic() || hasNoFormat(m_chosen) ? m_content : RichContent::None;
+    return m_chosen.format.isEmpty() || hasNoFormat(m_chosen) ? m_content : RichContent::None;
 }
 
 bool ValueEditor::showsImage() const
@@ -139,22 +166,27 @@ ValueViewer ValueEditor::viewerFor(const QByteArray &id) const
 {
     if (richContent() != RichContent::None && (id == decodedViewer || id == richViewer))
         return {richViewer, {}};
-    return viewerOf(id == richViewer ? suitableViewer() : id);
+    const ValueViewer viewer = viewerOf(id == richViewer ? suitableViewer() : id);
+    return viewer.id == textViewer && isRecoded() ? ValueViewer{recodedViewer, {}} : viewer;
 }
 
 QByteArray ValueEditor::suitableViewer() const
 {
-    if (m_chosen.isAutomatic() && m_content != RichContent::None)
+    if (m_chosen.format.isEmpty() && m_content != RichContent::None)
         return decodedViewer;
+    const Encoding used = withCharset(encoding(), Charset::Utf8);
     // JSON that is short, or that somebody has laid out already, is shown as it is.
-    if (encoding().isBare("json") || (encoding().isAutomatic() && m_detection.format == ValueFormat::Json))
-        return m_value.size() > 60 && !QByteArrayView(m_value).chopped(1).contains('\n') ? decodedViewer
-                                                                                         : textViewer;
-    if (encoding().isAutomatic())
+    if (used.isBare("json") || (used.isAutomatic() && m_detection.format == ValueFormat::Json)) {
+        const qsizetype lastCharacter = isRecoded() ? 2 : 1; // as in UTF-16
+        return m_value.size() > 60 && !QByteArrayView(m_value).chopped(lastCharacter).contains('\n')
+                   ? decodedViewer
+                   : textViewer;
+    }
+    if (used.isAutomatic())
         return m_detection.format == ValueFormat::Binary ? hexViewer : textViewer;
-    return encoding().isBare("binary")                              ? hexViewer
-           : encoding().isBare("text") || encoding().isBare("yaml") ? textViewer
-                                                                    : decodedViewer;
+    return used.isBare("binary")                        ? hexViewer
+           : used.isBare("text") || used.isBare("yaml") ? textViewer
+                                                        : decodedViewer;
 }
 
 void ValueEditor::takeDecodedEdit(const std::optional<QByteArray> &bytes,
@@ -175,9 +207,10 @@ void ValueEditor::unblock()
 
 std::function<void()> ValueEditor::resumer()
 {
-    return [this, decoded = m_reader->decoded(), typed = m_reader->snapshot(), error = m_readerError] {
+    return [this, decoded = m_reader->decoded(), typed = m_reader->snapshot(), error = m_readerError,
+            viewer = m_viewer.id == recodedViewer ? recodedViewer : decodedViewer] {
         m_isUnlocked = true;
-        showIn(decodedViewer);
+        showIn(viewer);
         m_reader->cancel();
         m_reader->present(decoded);
         m_reader->updateBytes(typed.bytes());
@@ -189,15 +222,17 @@ QString ValueEditor::problem() const
 {
     if (isBlocked())
         return DecodingText::notEncoded(*m_readerError);
-    const auto &error = m_viewer.decodes() && m_reader->isModified() ? m_readerError : m_analysis->damage();
+    const auto &error =
+        m_viewer.id == decodedViewer && m_reader->isModified() ? m_readerError : m_analysis->damage();
     return error ? DecodingText::damage(*error) : QString();
 }
 
 void ValueEditor::updateNote()
 {
+    m_proposal = m_analysis->proposal();
     if (m_viewer.isRich())
         return m_note->sayOfCredential(showsImage() ? CredentialText() : m_credential->shown());
-    m_note->update(m_viewer, m_value.size(), m_editable && isLocked());
+    m_note->update(m_viewer, m_editable && isLocked(), m_proposal);
 }
 
 void ValueEditor::updateDetection()
@@ -205,29 +240,45 @@ void ValueEditor::updateDetection()
     QString name = encoding().isAutomatic() ? QStringLiteral("…") : formatName(encodingName(encoding()));
     if (m_chosen.isAutomatic() && hasNoFormat(encoding()) && m_detection.content != KnownContent::None)
         name = QString::fromUtf8(contentName(m_detection.content));
-    QString format = readerEncoding().format == "text" || readerEncoding().format == "binary" ||
-                             readerEncoding().isAutomatic()
+    const QByteArray formatted = formattedEncoding().format;
+    QString format = formatted == "text" || formatted == "binary" || formatted.isEmpty()
                          ? tr("Content")
-                         : formatName(encodingName({readerEncoding().format}));
+                         : formatName(encodingName({formatted}));
+    // A chosen character set does not hold for a value that is no text, or that names its own.
+    const bool isDetected =
+        m_chosen.isAutomatic() ||
+        (m_chosen.format.isEmpty() && !encoding().isAutomatic() && encoding().wrappers != m_chosen.wrappers);
     if (richContent() != RichContent::None) {
-        name = m_chosen.isAutomatic() ? richFormatName(m_value) : name;
+        name = isDetected ? richFormatName(m_value) : name;
         format = m_content == RichContent::Image         ? tr("Image")
                  : m_content == RichContent::Certificate ? tr("Certificate")
                                                          : QStringLiteral("JWT");
     }
-    m_bar->setEncoding(m_chosen.isAutomatic() ? tr("detected: %1").arg(m_value.isEmpty() ? tr("empty") : name)
-                                              : tr("chosen: %1").arg(name),
+    m_bar->setEncoding(isDetected ? tr("detected: %1").arg(m_value.isEmpty() ? tr("empty") : name)
+                                  : tr("chosen: %1").arg(name),
                        format);
-    m_reader->setAccessibleName(tr("Value as formatted %1").arg(format));
+    m_reader->setAccessibleName(m_viewer.id == recodedViewer ? m_text->accessibleName()
+                                                             : tr("Value as formatted %1").arg(format));
     if (m_viewer.decodes() && m_reader->isDecoding())
         m_bar->setRemark(tr("formatting…"));
     else if (m_viewer.id != hexViewer && shownText()->isLoading())
         m_bar->setRemark(tr("loading %1 %").arg(shownText()->loadedPercent()));
     else
         m_bar->setRemark(m_reader->decoded().subject);
+    updateText();
+}
+
+/// Gives the text that is shown as it is stored the colours of its format, and marks its error.
+void ValueEditor::updateText()
+{
+    const bool isInReader = m_viewer.id == recodedViewer;
+    CodeEditor *const text = isInReader ? m_reader : m_text;
+    const Encoding used = isInReader ? withCharset(encoding(), Charset::Utf8) : encoding();
+    const bool isJson = used.isBare("json") || m_detection.format == ValueFormat::Json;
+    text->setSyntax(used.isBare("yaml") ? TextSyntax::Yaml : isJson ? TextSyntax::Json : TextSyntax::Plain);
     const DecodingError damage =
-        encoding().wrappers.isEmpty() ? m_analysis->damage().value_or(DecodingError()) : DecodingError();
-    m_text->markError(damage.line, damage.column);
+        used.wrappers.isEmpty() ? m_analysis->damage().value_or(DecodingError()) : DecodingError();
+    text->markError(damage.line, damage.column);
 }
 
 } // namespace etcdscope

@@ -6,6 +6,7 @@
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/textfaultsentence.h"
 
 #include <QDir>
 #include <QFile>
@@ -144,8 +145,8 @@ void ValueFiles::loaded(const QString &path, const FileWork &work)
         fail(tr("Nothing was loaded: %1 is not a file.").arg(shown(path)));
         return;
     case FileWork::Problem::TooLarge:
-        fail(tr("Nothing was loaded: %1 is %2. The limit is %3.")
-                 .arg(shown(path), formatSize(work.size), formatSize(largestFile)));
+        fail(tr("Nothing was loaded: %1 is too large. %2")
+                 .arg(shown(path), beyondLimitSentence(work.size, largestFile)));
         return;
     case FileWork::Problem::Failed:
         fail(tr("Nothing was loaded: %1 could not be read. %2").arg(shown(path), work.reason));

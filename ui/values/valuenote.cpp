@@ -3,13 +3,19 @@
 
 #include "ui/values/credentialtext.h"
 #include "ui/values/decodingtext.h"
+#include "ui/values/formatmenu.h"
 #include "ui/values/valuereader.h"
 #include "ui/values/valueviewer.h"
+#include "ui/widgets/charsetbox.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/textfaultsentence.h"
 
+#include <QMenu>
 #include <QPushButton>
+
+#include <utility>
 
 namespace etcdscope {
 
@@ -21,10 +27,12 @@ ValueNote::ValueNote(MessageBar &bar, const CodeEditor &text, const ValueReader 
 {
 }
 
-void ValueNote::update(const ValueViewer &viewer, qint64 size, bool isLocked)
+void ValueNote::update(const ValueViewer &viewer, bool isLocked, const std::optional<Encoding> &proposal)
 {
     const bool isText = viewer.id == textViewer;
-    if (viewer.decodes() && m_reader.error()) {
+    if (proposal) {
+        propose(*proposal);
+    } else if (viewer.decodes() && m_reader.error()) {
         sayNotDecoded();
     } else if (isLocked) {
         if (say(tr(
@@ -32,10 +40,9 @@ void ValueNote::update(const ValueViewer &viewer, qint64 size, bool isLocked)
             connect(m_bar.addButton(tr("Edit Anyway"), QStringLiteral("noteUnlock")), &QPushButton::clicked,
                     this, &ValueNote::unlockRequested);
     } else if (isText && m_text.isTruncated()) {
-        sayCut(size);
+        sayCut(m_text);
     } else if (viewer.decodes() && m_reader.isTruncated()) {
-        if (say(tr("The formatted value is too large. Only the beginning is shown.")))
-            offerFile();
+        sayCut(m_reader);
     } else if (isText && m_text.obstacle() != TextObstacle::None) {
         sayObstacle(m_text);
     } else if (viewer.decodes() && m_reader.obstacle() != TextObstacle::None) {
@@ -43,6 +50,10 @@ void ValueNote::update(const ValueViewer &viewer, qint64 size, bool isLocked)
     } else if (viewer.decodes() && m_reader.decoded().value.encoding.format == "flatbuffers" &&
                !m_reader.decoded().isEditable) {
         (void)say(tr("Without a schema, the types of the fields are guessed, and they cannot be edited."));
+    } else if (isText ? m_text.mixesLineEndings() && m_text.isEditable()
+                      : viewer.decodes() && m_reader.mixesLineEndings() && m_reader.isEditable()) {
+        (void)say(tr("This value mixes line endings. Each line keeps its own, and Enter repeats that of the "
+                     "current line."));
     } else {
         m_bar.dismiss();
     }
@@ -79,6 +90,29 @@ void ValueNote::offerFile()
             &ValueNote::saveToFileRequested);
 }
 
+void ValueNote::offerCharsets(const QString &words, const Encoding &used)
+{
+    QPushButton *const button = m_bar.addButton(words, QStringLiteral("noteCharsets"));
+    connect(button, &QPushButton::clicked, this, [this, button, used] {
+        auto *const menu = new QMenu(&m_bar); // a choice removes the button
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        fillCharsetMenu(*menu, used, [this](const Encoding &chosen) { emit encodingChosen(chosen); });
+        menu->popup(button->mapToGlobal(QPoint(0, button->height())));
+    });
+}
+
+void ValueNote::propose(const Encoding &proposal)
+{
+    if (std::exchange(m_proposal, proposal) != proposal)
+        m_bar.dismiss(); // the same words can stand for other wrappers
+    const Charset charset = charsetOf(proposal);
+    if (!say(tr("This value is not UTF-8. It may be text in %1.").arg(CharsetBox::label(charset))))
+        return;
+    connect(m_bar.addButton(tr("Read as %1").arg(charsetName(charset)), QStringLiteral("noteReadAs")),
+            &QPushButton::clicked, this, [this, proposal] { emit encodingChosen(Encoding(proposal)); });
+    offerCharsets(tr("Other Set…"), withCharset({"binary", proposal.wrappers}, Charset::Utf8));
+}
+
 void ValueNote::sayNotDecoded()
 {
     const DecodingError error = m_reader.error().value_or(DecodingError());
@@ -91,22 +125,26 @@ void ValueNote::sayNotDecoded()
     const bool hasPlace = m_reader.decoded().value.layers.size() == 1 &&
                           error.problem != DecodingProblem::NoSchema &&
                           error.problem != DecodingProblem::Encrypted;
-    if (!say(m_reader.decoded().text.isEmpty() ? text : tr("%1 The original text is shown.").arg(text)) ||
-        !hasPlace)
+    if (!say(m_reader.decoded().text.isEmpty() ? text : tr("%1 The original text is shown.").arg(text)))
+        return;
+    if (charsetNamed(error.step))
+        offerCharsets(tr("Character Set…"), m_reader.decoded().value.encoding);
+    if (!hasPlace)
         return;
     connect(m_bar.addButton(tr("Go to Error"), QStringLiteral("noteShowPlace")), &QPushButton::clicked, this,
             [this, error] { emit placeRequested(error); });
 }
 
-void ValueNote::sayCut(qint64 size)
+void ValueNote::sayCut(const CodeEditor &editor)
 {
-    const QString text =
-        size > CodeEditor::largestValue
-            ? tr("Too large to edit as text. Only the beginning of %1 is shown.").arg(formatSize(size))
-            : tr("Values with more than %1 lines cannot be edited as text. Only the beginning of %2 is "
-                 "shown.")
-                  .arg(formatNumber(CodeEditor::mostLines), formatSize(size));
-    if (!say(text))
+    const QByteArray bytes = editor.bytes();
+    const bool mayBeCut = &editor == &m_reader && bytes.size() >= longestText;
+    const QString excess =
+        bytes.size() > CodeEditor::largestValue
+            ? beyondLimitSentence(mayBeCut ? -1 : bytes.size(), CodeEditor::largestValue)
+            : tr("It has %1 lines; the limit is %2.")
+                  .arg(formatNumber(bytes.count('\n') + 1), formatNumber(CodeEditor::mostLines));
+    if (!say(tr("This text is too large to edit, and only its beginning is shown. %1").arg(excess)))
         return;
     offerHex();
     offerFile();
@@ -115,21 +153,15 @@ void ValueNote::sayCut(qint64 size)
 void ValueNote::sayObstacle(const CodeEditor &editor)
 {
     const QString offset = formatNumber(editor.obstacleOffset());
-    QString text;
-    switch (editor.obstacle()) {
-    case TextObstacle::InvalidUtf8:
-        text = tr("Byte %1 is not UTF-8, so this value cannot be edited as text.").arg(offset);
-        break;
-    case TextObstacle::MixedLineEndings:
-        text =
-            tr("This value mixes line endings (from byte %1), so it cannot be edited as text.").arg(offset);
-        break;
-    default:
-        text = tr("Byte %1 starts a special character, so this value cannot be edited as text.").arg(offset);
-        break;
-    }
-    if (say(text))
-        offerHex();
+    const bool isInvalid = editor.obstacle() == TextObstacle::InvalidUtf8;
+    const QString text =
+        isInvalid ? tr("Byte %1 is not UTF-8, so this value cannot be edited as text.")
+                  : tr("Byte %1 starts a special character, so this value cannot be edited as text.");
+    if (!say(text.arg(offset)))
+        return;
+    offerHex();
+    if (isInvalid && &editor == &m_text)
+        offerCharsets(tr("Character Set…"), {"binary"});
 }
 
 /// Until update(), which comes when everything is loaded.
@@ -145,11 +177,17 @@ void ValueNote::sayPasteLevelled()
                       tr("The line endings of the pasted text were changed to match the value."));
 }
 
-void ValueNote::sayPasteRefused(qint64 bytes)
+void ValueNote::sayPasteRefused(qint64 bytes, qint64 limit)
 {
-    m_bar.showMessage(
-        MessageBar::Severity::Warning,
-        tr("%1 is too much to paste as text. Load the value from a file instead.").arg(formatSize(bytes)));
+    const QString text = limit == CodeEditor::largestPaste
+                             ? tr("The text is too large to paste. %1 Load the value from a file instead.")
+                             : tr("Not pasted: with this text, the value is too large to edit. %1");
+    m_bar.showMessage(MessageBar::Severity::Warning, text.arg(beyondLimitSentence(bytes, limit)));
+}
+
+void ValueNote::sayCharacterRefused(const DecodingError &error)
+{
+    m_bar.showMessage(MessageBar::Severity::Warning, DecodingText::notInserted(error));
 }
 
 } // namespace etcdscope

@@ -2,8 +2,11 @@
 #pragma once
 
 #include "core/values/decodingerror.h"
+#include "core/values/encoding.h"
 
 #include <QObject>
+
+#include <optional>
 
 class QString;
 
@@ -26,13 +29,14 @@ class ValueNote final : public QObject
 public:
     ValueNote(MessageBar &bar, const CodeEditor &text, const ValueReader &reader, QObject *parent);
 
-    /// Says what is wrong with a value of `size` bytes in `viewer`, or closes the bar. The editor calls this
-    /// when the viewer or the value changes.
-    void update(const ValueViewer &viewer, qint64 size, bool isLocked);
+    /// Says what is wrong with the value in `viewer`, or closes the bar. The editor calls this when the
+    /// viewer or the value changes. `proposal` is that of ValueAnalysis.
+    void update(const ValueViewer &viewer, bool isLocked, const std::optional<Encoding> &proposal);
     /// In place of update(): shows the note of a certificate or a JWT, or closes the bar if it has none.
     void sayOfCredential(const CredentialText &credential);
     void sayLoading();
-    void sayPasteRefused(qint64 bytes);
+    void sayPasteRefused(qint64 bytes, qint64 limit);
+    void sayCharacterRefused(const DecodingError &error);
     void sayPasteLevelled();
 
 signals:
@@ -41,6 +45,8 @@ signals:
     /// The user wants to see the place where the value could not be decoded.
     void placeRequested(const etcdscope::DecodingError &error);
     void saveToFileRequested();
+    /// The user has accepted the proposed character set, or has chosen another.
+    void encodingChosen(const etcdscope::Encoding &encoding);
     /// The user wants to edit a Kubernetes object.
     void unlockRequested();
 
@@ -49,12 +55,15 @@ private:
     void offerHex();
     void offerFile();
     void sayNotDecoded();
-    void sayCut(qint64 size);
+    void offerCharsets(const QString &words, const Encoding &used);
+    void propose(const Encoding &proposal);
+    void sayCut(const CodeEditor &editor);
     void sayObstacle(const CodeEditor &editor);
 
     MessageBar &m_bar;
     const CodeEditor &m_text;
     const ValueReader &m_reader;
+    Encoding m_proposal;
 };
 
 } // namespace etcdscope

@@ -45,6 +45,7 @@ void ValueReader::present(const ValueText &decoded)
     m_decoded = decoded;
     setMayEdit(m_mayEdit);
     setSyntax(decoded.syntax);
+    setCharset(charsetOf(decoded.value.encoding));
     updateBytes(decoded.text);
 }
 

@@ -34,6 +34,13 @@ ValueViewer viewerOf(const QByteArray &id)
     return found == viewers.cend() ? viewers.front() : *found;
 }
 
+QByteArray ValueViewer::buttonId() const
+{
+    if (id == recodedViewer)
+        return textViewer;
+    return isRich() ? QByteArray(decodedViewer) : id;
+}
+
 QString ValueViewer::name() const
 {
     return withoutMnemonic(title);

@@ -16,6 +16,9 @@ inline constexpr char decodedViewer[] = "Decoded";
 /// Takes the place of the decoded viewer, with its button and its action, while the value is an image, a
 /// certificate or a JWT. It only reads.
 inline constexpr char richViewer[] = "Rich";
+/// Takes the place of the text viewer, with its button and its action, while the value is a text in another
+/// character set than UTF-8. It shares the widget of the decoded viewer.
+inline constexpr char recodedViewer[] = "Recoded";
 
 /// A way to show a value: a button above the value and an action in the menu.
 struct ValueViewer
@@ -23,8 +26,10 @@ struct ValueViewer
     QByteArray id; ///< never translated; the program remembers a choice by it
     QString title; ///< translated, with the mnemonic for the menu: "He&x"
 
-    [[nodiscard]] bool decodes() const { return id == decodedViewer; }
+    [[nodiscard]] bool decodes() const { return id == decodedViewer || id == recodedViewer; }
     [[nodiscard]] bool isRich() const { return id == richViewer; }
+    /// The id of the one of valueViewers() whose button stands for this viewer.
+    [[nodiscard]] QByteArray buttonId() const;
     /// The title without the mnemonic.
     [[nodiscard]] QString name() const;
 };

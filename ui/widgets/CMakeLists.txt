@@ -13,6 +13,7 @@ etcdscope_room(
   charsetbox.h
   codeeditor.cpp
   codeeditor.h
+  codeeditorendings.cpp
   codeeditorinput.cpp
   codeeditorpainting.cpp
   conflictview.cpp

@@ -52,7 +52,7 @@ QString TextSnapshot::text() const
 
 QByteArray TextSnapshot::bytes() const
 {
-    return toBytes(text(), ending);
+    return toBytes(text(), ending, endings);
 }
 
 std::vector<TextStretch> TextSnapshot::find(const QString &needle, Qt::CaseSensitivity sensitivity,
@@ -188,11 +188,13 @@ int CodeEditor::loadedPercent() const
     return m_reader && m_reader->size() > 0 ? int(100 * m_reader->position() / m_reader->size()) : 100;
 }
 
-void CodeEditor::append(const QString &text)
+void CodeEditor::append(const TextForm &piece)
 {
+    m_form.ending = m_reader->form().ending;
+    m_form.isMixed = m_reader->form().isMixed;
     QTextCursor end(document());
     end.setPosition(document()->characterCount() - 1); // to move there would lay out the last block
-    m_breaks->insert(end, text);
+    insertLines(end, piece);
 }
 
 void CodeEditor::finishLoading()
@@ -217,7 +219,8 @@ QByteArray CodeEditor::bytes() const
 
 TextSnapshot CodeEditor::snapshot() const
 {
-    return {document()->toRawText(), m_breaks->starts(), lineEnding()};
+    return {document()->toRawText(), m_breaks->starts(), lineEnding(),
+            endingsBetween(0, document()->characterCount())};
 }
 
 bool CodeEditor::isModified() const

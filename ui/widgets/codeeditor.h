@@ -2,6 +2,8 @@
 #pragma once
 
 #include "core/base/slicer.h"
+#include "core/text/charset.h"
+#include "core/values/decodingerror.h"
 #include "core/values/textreader.h"
 #include "ui/widgets/spacedtextedit.h"
 #include "ui/widgets/syntaxcolours.h"
@@ -34,6 +36,7 @@ struct TextSnapshot
     QString raw;                 ///< QTextDocument::toRawText()
     std::vector<int> softStarts; ///< SoftBreaks::starts()
     LineEnding ending = LineEnding::Lf;
+    std::vector<LineEnding> endings = {}; ///< of every line if they are mixed
 
     /// Returns the text as it is in the bytes: lines end with '\n', and there are no soft breaks.
     [[nodiscard]] QString text() const;
@@ -48,6 +51,9 @@ struct TextSnapshot
 /// length; a long line is kept in several blocks (SoftBreaks) and wrapped. A value is read-only if it cannot
 /// be converted to text and back exactly (obstacle()). It is also read-only if it is too large
 /// (isTruncated()); then only its beginning is shown.
+///
+/// In a text with mixed line endings every line keeps its own, which is shown behind it. Enter repeats the
+/// ending of the line that it splits, and pasted lines keep theirs.
 ///
 /// Tab leaves the editor. After Ctrl+M, Tab writes a tab, until Ctrl+M is pressed again. Enter keeps the
 /// indentation. With a syntax, Ctrl+[ folds the lines around the cursor and Ctrl+] unfolds them, as a click
@@ -85,11 +91,17 @@ public:
     [[nodiscard]] bool isEditable() const { return m_editable; }
     [[nodiscard]] bool canEditValue() const { return m_form.exact && !m_truncated && !isLoading(); }
 
+    /// The character set in which the text will be stored. Characters that it does not have cannot be typed
+    /// or pasted. setBytes() and bytes() are always UTF-8.
+    void setCharset(Charset charset) { m_charset = charset; }
+
     /// While a value is still loading, not final before loaded().
     [[nodiscard]] TextObstacle obstacle() const { return m_form.obstacle; }
     [[nodiscard]] qsizetype obstacleOffset() const { return m_form.obstacleOffset; }
-    /// The line ending of every line. If pasted text replaces all lines, its own line ending is kept.
+    /// The line ending of every line, unless they are mixed. Pasted text that replaces all lines keeps its
+    /// own.
     [[nodiscard]] LineEnding lineEnding() const;
+    [[nodiscard]] bool mixesLineEndings() const;
     [[nodiscard]] bool isTruncated() const { return m_truncated; }
     [[nodiscard]] bool isLoading() const { return m_loading.isActive(); }
     [[nodiscard]] int loadedPercent() const;
@@ -126,14 +138,18 @@ signals:
     void redoExhausted();
     /// The user tried to edit a value that is still loading. Nothing was changed.
     void editRefused();
-    /// A paste or drop was refused, because the inserted text or the resulting value would be too large.
-    void pasteRefused(qint64 bytes);
+    /// A paste or drop was refused. `limit` is largestPaste for the `bytes` of the inserted text, or
+    /// largestValue for those of the resulting value.
+    void pasteRefused(qint64 bytes, qint64 limit);
+    /// Typed or pasted text was not inserted, because the character set lacks this character of it.
+    void characterRefused(const etcdscope::DecodingError &error);
     /// The pasted lines had another line ending than the text, and were adapted.
     void pasteLevelled();
 
 protected:
     bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
+    void inputMethodEvent(QInputMethodEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
@@ -143,7 +159,7 @@ protected:
 private:
     [[nodiscard]] bool loadMore();
     void keyPressedWhileLoading(const QKeyEvent &event);
-    void append(const QString &text);
+    void append(const TextForm &piece);
     void finishLoading();
     [[nodiscard]] QTextCursor cursorAt(qsizetype line, qsizetype column) const;
     void updateSelections();
@@ -152,11 +168,18 @@ private:
     void placeGutter();
     void paintGutter(QPainter &painter, const QRect &area);
     void paintMarks();
+    void paintLineEndings();
     void colourVisible();
     void updateLook();
     void breakLine();
     [[nodiscard]] bool hasLineEndingOutside(const QTextCursor &selection) const;
-    void setLineEnding(LineEnding ending);
+    void adoptLineEndings(const TextForm &form);
+    [[nodiscard]] static LineEnding endingBefore(const QTextBlock &block, LineEnding usual);
+    [[nodiscard]] LineEnding endingOfLineAt(int position) const;
+    [[nodiscard]] std::vector<LineEnding> endingsBetween(int from, int to) const;
+    void insertLineEnding(QTextCursor &cursor, LineEnding ending) const;
+    void insertLines(QTextCursor &cursor, const TextForm &form) const;
+    [[nodiscard]] bool admits(const QString &text);
     void crossSoftBreak(const QKeyEvent &event);
 
     QByteArray m_bytes;
@@ -172,6 +195,7 @@ private:
     SyntaxColours m_colours;
     std::vector<TextStretch> m_marks;
     TextSyntax m_syntax = TextSyntax::Plain;
+    Charset m_charset = Charset::Utf8;
     bool m_editable = true;
     bool m_truncated = false;
     bool m_settingText = false;

@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/codeeditor.h"
 
+#include "core/values/charsetedit.h"
 #include "ui/widgets/folding.h"
 #include "ui/widgets/softbreaks.h"
 
+#include <QInputMethodEvent>
 #include <QKeyEvent>
 #include <QMimeData>
 #include <QTextBlock>
-#include <QTextFrame>
 
 #include <algorithm>
 
 namespace etcdscope {
 
 namespace {
-constexpr int pastedEnding = QTextFormat::UserProperty + 2;
 
 /// Whether the key would change a text that can be edited.
 bool wouldEdit(const QKeyEvent &event)
@@ -77,11 +77,38 @@ void CodeEditor::keyPressEvent(QKeyEvent *event)
         emit editRefused();
         return;
     }
+    if (!isReadOnly() && !admits(event->text()))
+        return;
     if (!isReadOnly())
         crossSoftBreak(*event);
     QPlainTextEdit::keyPressEvent(event);
     if (isLoading())
         keyPressedWhileLoading(*event);
+}
+
+void CodeEditor::inputMethodEvent(QInputMethodEvent *event)
+{
+    QInputMethodEvent nothing; // ends the composition
+    QPlainTextEdit::inputMethodEvent(isReadOnly() || admits(event->commitString()) ? event : &nothing);
+}
+
+/// Whether the character set has all of a text that is about to replace the selection. Says so if not.
+bool CodeEditor::admits(const QString &text)
+{
+    std::optional<DecodingError> error =
+        m_charset == Charset::Utf8 ? std::nullopt : firstUnstorable(text.toUtf8(), m_charset);
+    if (!error)
+        return true;
+    QTextCursor before(document());
+    before.setPosition(textCursor().selectionStart());
+    const int line = m_breaks->lineOf(before.block());
+    before.setPosition(m_breaks->blockOfLine(line).position(), QTextCursor::KeepAnchor);
+    if (error->line == 1)
+        error->column +=
+            SoftBreaks::joined(before.selectedText(), m_breaks->starts(), before.position()).toUcs4().size();
+    error->line += line;
+    emit characterRefused(*error);
+    return false;
 }
 
 /// The end that the cursor has reached is only the end of what is loaded so far.
@@ -124,9 +151,10 @@ void CodeEditor::breakLine()
         SoftBreaks::isContinuation(block) ? QString() : block.text().first(start - block.position());
     const auto indent =
         std::find_if(before.begin(), before.end(), [](QChar c) { return c != u' ' && c != u'\t'; });
+    const LineEnding ending = endingOfLineAt(start);
     cursor.beginEditBlock();
     cursor.removeSelectedText();
-    SoftBreaks::insertLineEnding(cursor);
+    insertLineEnding(cursor, ending);
     cursor.insertText(before.first(indent - before.begin()));
     cursor.endEditBlock();
     setTextCursor(cursor);
@@ -136,48 +164,32 @@ void CodeEditor::breakLine()
 void CodeEditor::insertFromMimeData(const QMimeData *source)
 {
     QString text = source->text();
-    if (text.size() > largestPaste || document()->characterCount() + text.size() > largestValue) {
-        emit pasteRefused(text.toUtf8().size());
+    if (text.size() > largestPaste) {
+        emit pasteRefused(text.toUtf8().size(), largestPaste);
         return;
     }
+    if (document()->characterCount() + text.size() > largestValue) {
+        emit pasteRefused(document()->characterCount() + text.toUtf8().size(), largestValue);
+        return;
+    }
+    const TextForm form = toTextForm(text.replace(QChar(QChar::ParagraphSeparator), u'\n').toUtf8());
+    if (!admits(form.text))
+        return;
     QTextCursor cursor = textCursor();
-    const TextForm form = toTextForm(text.toUtf8());
-    const bool isMixed = form.obstacle == TextObstacle::MixedLineEndings;
-    const bool isOther = form.text.contains(u'\n') && form.ending != lineEnding();
-    const bool takesEnding = isOther && !isMixed && !hasLineEndingOutside(cursor);
-    text = form.text;
-    text.replace(QChar(QChar::ParagraphSeparator), u'\n');
+    const bool hasLines = form.text.contains(u'\n');
+    const bool replacesAll = hasLines && !hasLineEndingOutside(cursor);
+    const bool isLevelled =
+        hasLines && !replacesAll && !mixesLineEndings() && (form.isMixed || form.ending != lineEnding());
     cursor.beginEditBlock();
     cursor.removeSelectedText();
-    if (takesEnding)
-        setLineEnding(form.ending);
-    m_breaks->insert(cursor, text);
+    if (replacesAll)
+        adoptLineEndings(form);
+    isLevelled ? m_breaks->insert(cursor, form.text) : insertLines(cursor, form);
     cursor.endEditBlock();
     setTextCursor(cursor);
     ensureCursorVisible();
-    if (isMixed || (isOther && !takesEnding))
+    if (isLevelled)
         emit pasteLevelled();
-}
-
-bool CodeEditor::hasLineEndingOutside(const QTextCursor &selection) const
-{
-    return m_breaks->lineOf(document()->findBlock(selection.selectionStart())) > 0 ||
-           m_breaks->lineOf(document()->findBlock(selection.selectionEnd())) < m_breaks->lineCount() - 1;
-}
-
-LineEnding CodeEditor::lineEnding() const
-{
-    const QTextFormat format = document()->rootFrame()->frameFormat();
-    return format.hasProperty(pastedEnding) ? LineEnding(format.intProperty(pastedEnding)) : m_form.ending;
-}
-
-/// It is a format of the document, because formats take part in undo.
-void CodeEditor::setLineEnding(LineEnding ending)
-{
-    QTextFrame *const whole = document()->rootFrame();
-    QTextFrameFormat format = whole->frameFormat();
-    format.setProperty(pastedEnding, int(ending));
-    whole->setFrameFormat(format);
 }
 
 QMimeData *CodeEditor::createMimeDataFromSelection() const
@@ -187,7 +199,8 @@ QMimeData *CodeEditor::createMimeDataFromSelection() const
     auto *const data = new QMimeData;
     const QString text =
         SoftBreaks::joined(cursor.selectedText(), m_breaks->starts(), cursor.selectionStart());
-    data->setText(withLineEnding(text, lineEnding()));
+    data->setText(
+        withLineEnding(text, lineEnding(), endingsBetween(cursor.selectionStart(), cursor.selectionEnd())));
     return data;
 }
 

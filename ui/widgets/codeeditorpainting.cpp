@@ -54,6 +54,33 @@ void CodeEditor::paintEvent(QPaintEvent *event)
         paintMarks();
     SpacedTextEdit::paintEvent(event);
     paintFolds(*this, firstVisibleBlock(), contentOffset());
+    if (mixesLineEndings())
+        paintLineEndings();
+}
+
+void CodeEditor::paintLineEndings()
+{
+    QPainter painter(viewport());
+    painter.setPen(toneText(palette(), Tone::Muted));
+    QFont small = font();
+    small.setPointSizeF(0.75 * fontInfo().pointSizeF());
+    painter.setFont(small);
+    const int gap = 2 * fontMetrics().horizontalAdvance(u' ');
+    QPointF at = contentOffset();
+    for (QTextBlock block = firstVisibleBlock(); block.next().isValid() && at.y() < viewport()->height();
+         block = block.next()) {
+        if (!block.isVisible())
+            continue;
+        const qreal height = blockBoundingRect(block).height();
+        if (const QTextLayout &layout = *block.layout(); !SoftBreaks::isContinuation(block.next()) &&
+                                                         !Folding::isFolded(block) &&
+                                                         layout.lineCount() > 0) {
+            const QTextLine last = layout.lineAt(layout.lineCount() - 1);
+            painter.drawText(at + QPointF(last.naturalTextRect().right() + gap, last.y() + last.ascent()),
+                             lineEndingName(endingBefore(block.next(), lineEnding())));
+        }
+        at.ry() += height;
+    }
 }
 
 void CodeEditor::colourVisible()

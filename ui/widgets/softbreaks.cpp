@@ -39,14 +39,15 @@ bool SoftBreaks::isContinuation(const QTextBlock &block)
     return block.blockFormat().boolProperty(continues);
 }
 
-void SoftBreaks::insertLineEnding(QTextCursor &cursor)
+void SoftBreaks::insertLineEnding(QTextCursor &cursor, const QTextCharFormat &format)
 {
-    cursor.insertBlock(formatOf(false));
+    cursor.insertBlock(formatOf(false), format);
 }
 
 void SoftBreaks::insert(QTextCursor &cursor, const QString &text) const
 {
     const QTextBlockFormat soft = formatOf(true);
+    const QTextCharFormat plain; // or the text would take the format of the line ending before it
     cursor.beginEditBlock();
     qsizetype column = cursor.positionInBlock();
     bool continuing = isContinuation(cursor.block());
@@ -58,7 +59,7 @@ void SoftBreaks::insert(QTextCursor &cursor, const QString &text) const
             qsizetype cut = start + std::max<qsizetype>(1, blockLength - column);
             if (text[cut - 1].isHighSurrogate() && text[cut].isLowSurrogate())
                 ++cut;
-            cursor.insertText(text.sliced(from, cut - from));
+            cursor.insertText(text.sliced(from, cut - from), plain);
             cursor.insertBlock(soft);
             from = start = cut;
             column = 0;
@@ -68,14 +69,14 @@ void SoftBreaks::insert(QTextCursor &cursor, const QString &text) const
             break;
         // What follows a continuing block would continue too: insertText() copies the format of the block.
         if (std::exchange(continuing, false)) {
-            cursor.insertText(text.sliced(from, end - from));
+            cursor.insertText(text.sliced(from, end - from), plain);
             insertLineEnding(cursor);
             from = end + 1;
         }
         start = end + 1;
         column = 0;
     }
-    cursor.insertText(text.sliced(from));
+    cursor.insertText(text.sliced(from), plain);
     cursor.endEditBlock();
 }
 

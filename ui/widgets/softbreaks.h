@@ -31,8 +31,9 @@ public:
 
     /// Inserts text whose lines end with '\n'. Lines that are too long for one block get soft breaks.
     void insert(QTextCursor &cursor, const QString &text) const;
-    /// Inserts a real line ending, which is part of the bytes.
-    static void insertLineEnding(QTextCursor &cursor);
+    /// Inserts a real line ending, which is part of the bytes. QTextBlock::charFormat() of the next block is
+    /// `format`. The line endings of insert() have none.
+    static void insertLineEnding(QTextCursor &cursor, const QTextCharFormat &format = {});
 
     [[nodiscard]] static bool isContinuation(const QTextBlock &block);
 

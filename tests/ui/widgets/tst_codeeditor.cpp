@@ -74,6 +74,7 @@ private slots:
         QTest::newRow("plain") << QByteArray("abc\ndef");
         QTest::newRow("CRLF") << QByteArray("a\r\nb\r\n");
         QTest::newRow("CR") << QByteArray("a\rb\r");
+        QTest::newRow("mixed endings") << QByteArray("a\r\n\nb\r\r\n\nc\n");
         QTest::newRow("no-break space") << QByteArray("a\xc2\xa0"
                                                       "b");
         QTest::newRow("line separator") << QByteArray("a\xe2\x80\xa8"
@@ -127,7 +128,6 @@ private slots:
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<TextObstacle>("obstacle");
         QTest::newRow("Latin 1") << QByteArray("caf\xe9") << TextObstacle::InvalidUtf8;
-        QTest::newRow("mixed endings") << QByteArray("a\r\nb\n") << TextObstacle::MixedLineEndings;
         QTest::newRow("paragraph separator")
             << QByteArray("a\xe2\x80\xa9") << TextObstacle::ReservedCharacter;
     }
@@ -358,6 +358,7 @@ private slots:
         QSignalSpy refused(&editor, &CodeEditor::pasteRefused);
         paste(editor, QString(CodeEditor::largestPaste + 1, u'x'));
         QCOMPARE(refused.count(), 1);
+        QCOMPARE(refused.first().at(1).toLongLong(), CodeEditor::largestPaste);
         QCOMPARE(editor.bytes(), QByteArray("abc"));
         paste(editor, QStringLiteral("1\u00a02\n"));
         QCOMPARE(refused.count(), 1);
@@ -375,6 +376,7 @@ private slots:
         QTest::newRow("two") << line + '\n' + line + '\n';
         QTest::newRow("CRLF") << line + "\r\nshort\r\n" + line;
         QTest::newRow("CR") << line + "\rshort\r" + line;
+        QTest::newRow("mixed, in turns") << QByteArray(line + "\n\r\n" + line + "\rshort\r\n").repeated(9);
         QTest::newRow("NUL and separators") << "a\xe2\x80\xa8" + line + QByteArray(1, '\0') + line;
         QTest::newRow("byte order mark") << "\xef\xbb\xbf" + line;
         QTest::newRow("pairs of surrogates") << "a" + QByteArray("\xf0\x9f\x98\x80").repeated(10'000);
@@ -453,7 +455,11 @@ private slots:
         QTest::newRow("among others")
             << QByteArray("a\nb") << 1 << QStringLiteral("x\r\n") << QByteArray("ax\n\nb") << true;
         QTest::newRow("mixed") << QByteArray("a\nb") << -1 << QStringLiteral("x\r\ny\n")
-                               << QByteArray("x\ny\n") << true;
+                               << QByteArray("x\r\ny\n") << false;
+        QTest::newRow("mixed among others")
+            << QByteArray("a\nb") << 0 << QStringLiteral("x\r\ny\n") << QByteArray("x\ny\na\nb") << true;
+        QTest::newRow("among mixed") << QByteArray("a\nb\r\n") << 2 << QStringLiteral("x\ry\n")
+                                     << QByteArray("a\nx\ry\nb\r\n") << false;
     }
     void pastedLinesKeepTheirEndings()
     {
@@ -489,6 +495,10 @@ private slots:
         editor.selectAll();
         editor.copy();
         QCOMPARE(QGuiApplication::clipboard()->text().toUtf8(), QByteArray("a\r\nb\r\n"));
+        editor.setBytes("a\r\nb\nc\rd\r\n");
+        editor.select({2, 6});
+        editor.copy();
+        QCOMPARE(QGuiApplication::clipboard()->text().toUtf8(), QByteArray("b\nc\r"));
     }
 
     void linesAreCountedAsTheBytesHaveThem()
@@ -598,6 +608,61 @@ private slots:
         while (editor.document()->isRedoAvailable())
             editor.redo();
         QCOMPARE(editor.bytes(), last);
+    }
+
+    /// The oracle is a list with the bytes of each character and of each line ending.
+    void mixedLineEndingsStayThroughAnyEdit()
+    {
+        const QByteArrayList pieces{"\n", "\r\n", "\r", "a", "b"};
+        for (quint32 seed = 1; seed <= 30; ++seed) {
+            QRandomGenerator random(seed);
+            const auto someText = [&](int size) {
+                QByteArrayList text;
+                while (text.size() < size) {
+                    const QByteArray &piece = pieces[random.bounded(pieces.size())];
+                    if (piece != "\n" || !text.endsWith("\r"))
+                        text += piece;
+                }
+                return text;
+            };
+            // The first two lines are never edited, so the text stays mixed.
+            QByteArrayList text = QByteArrayList{"\n", "\r\n"} + someText(40);
+            CodeEditor editor;
+            editor.setBytes(text.join());
+            QByteArrayList history{text.join()};
+            for (int step = 0; step < 40; ++step) {
+                const int from = random.bounded(2, int(text.size()) + 1);
+                const int to = std::min(from + random.bounded(4), int(text.size()));
+                editor.select({from, to});
+                const auto isEnding = [](const QByteArray &piece) { return piece.at(0) < ' '; };
+                const auto own = std::find_if(text.cbegin() + from, text.cend(), isEnding);
+                QByteArrayList inserted;
+                if (const int kind = random.bounded(4); kind == 0) {
+                    inserted +=
+                        own != text.cend() ? *own : *std::find_if(text.crbegin(), text.crend(), isEnding);
+                    QTest::keyClick(&editor, Qt::Key_Return);
+                } else if (kind == 1) {
+                    inserted += "Z";
+                    QTest::keyClick(&editor, 'Z');
+                } else if (kind == 2) {
+                    inserted = someText(4);
+                    paste(editor, QString::fromUtf8(inserted.join()));
+                } else if (from < to) {
+                    QTest::keyClick(&editor, Qt::Key_Backspace);
+                }
+                text = text.first(from) + inserted + text.sliced(to);
+                QCOMPARE(editor.bytes(), text.join());
+                history += text.join();
+            }
+            while (editor.document()->isUndoAvailable()) {
+                editor.undo();
+                QVERIFY(history.contains(editor.snapshot().bytes()));
+            }
+            QCOMPARE(editor.snapshot().bytes(), history.first());
+            while (editor.document()->isRedoAvailable())
+                editor.redo();
+            QCOMPARE(editor.bytes(), history.last());
+        }
     }
 
     void undoBeyondTheTextIsTheOwners()

@@ -1,9 +1,10 @@
-etcdscope_tests(values USES base values tables)
+etcdscope_tests(values USES base text values preferences tables)
 configure_file(places.h.in places.h)
 target_include_directories(test_values PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 etcdscope_test_classes(
   values
   CLASSES
+  charsetvalues
   difference
   hexdump
   formatconformance

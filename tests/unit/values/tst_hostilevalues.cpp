@@ -86,6 +86,10 @@ private slots:
             QTest::newRow(format) << Encoding{format} << QByteArray(format[0] == 'u' ? 16 : 8, '\0');
         for (const ValueWrapper &wrapper : valueWrappers())
             row(wrapper.id, {"cbor", {wrapper.id}}, map + map + "1}}");
+        QTest::newRow("Shift-JIS") << Encoding{"json", {"Shift-JIS"}}
+                                   << QByteArray("[\"\x87\x90\x81\xe0\xed\x40\x83\x5c\",\r\n1]");
+        QTest::newRow("GB 18030") << Encoding{"", {"GB 18030"}} << QByteArray("k=\xb6\xa9\x94\x39\xfc\x36\n");
+        QTest::newRow("UTF-16") << Encoding() << QByteArray::fromHex("fffe5b0022003dd800de22005d00");
         QTest::newRow("snappy frames")
             << Encoding{"text", {"snappy"}}
             << QByteArray::fromHex("ff060000734e61507059 010d0000 e5b08ac7 313233343536373839");

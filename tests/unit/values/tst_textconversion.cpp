@@ -75,9 +75,9 @@ private slots:
             Ending::Lf);
         row("NUL", QByteArrayView("a\0b", 3), Ending::Lf);
         row("replacement character", "\xef\xbf\xbd", Ending::Lf);
-        row("LF then CRLF", "a\nb\r\n", Ending::Lf, TextObstacle::MixedLineEndings, 3);
-        row("CRLF then LF", "a\r\nb\n", Ending::CrLf, TextObstacle::MixedLineEndings, 4);
-        row("CR before CRLF", "a\r\r\n", Ending::Cr, TextObstacle::MixedLineEndings, 2);
+        row("LF then CRLF", "a\nb\r\n", Ending::Lf);
+        row("CRLF then LF", "a\r\nb\n", Ending::CrLf);
+        row("CR before CRLF", "a\r\r\n", Ending::Cr);
         row("paragraph separator", "ab\xe2\x80\xa9", Ending::Lf, TextObstacle::ReservedCharacter, 2);
         row("U+FDD0", "\xef\xb7\x90", Ending::Lf, TextObstacle::ReservedCharacter, 0);
         row("U+FDD1", "a\xef\xb7\x91", Ending::Lf, TextObstacle::ReservedCharacter, 1);
@@ -101,7 +101,7 @@ private slots:
         QCOMPARE(form.exact, obstacle == TextObstacle::None);
         QVERIFY(!form.text.contains(u'\r'));
         if (form.exact)
-            QCOMPARE(toBytes(form.text, form.ending), bytes);
+            QCOMPARE(toBytes(form.text, form.ending, form.endings), bytes);
     }
 
     void whatIsExactComesBackByteForByte()
@@ -114,10 +114,10 @@ private slots:
             QCOMPARE(form.exact, form.obstacleOffset < 0);
             if (form.exact) {
                 ++exact;
-                QCOMPARE(toBytes(form.text, form.ending), bytes);
+                QCOMPARE(toBytes(form.text, form.ending, form.endings), bytes);
             }
         }
-        QVERIFY(exact > 5'000 && exact < 19'000);
+        QVERIFY(exact > 5'000 && exact < 20'000);
     }
 
     void findsTheFirstInvalidByteAsQtSeesIt()

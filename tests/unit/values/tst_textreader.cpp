@@ -46,13 +46,14 @@ private slots:
             QString text;
             while (!reader.atEnd()) {
                 const qsizetype before = reader.position();
-                text += reader.next(budget);
+                text += reader.next(budget).text;
                 QVERIFY(reader.position() > before);
             }
             QCOMPARE(reader.form().exact, whole.exact);
             QCOMPARE(reader.form().obstacle, whole.obstacle);
             QCOMPARE(reader.form().obstacleOffset, whole.obstacleOffset);
             QCOMPARE(reader.form().ending, whole.ending);
+            QCOMPARE(reader.form().isMixed, whole.isMixed);
             if (whole.obstacle != TextObstacle::InvalidUtf8)
                 QCOMPARE(text, whole.text);
         }

@@ -54,7 +54,9 @@ void KeyFormat::editRule()
                                  ? key.first(key.lastIndexOf(m_key.keys().index().separator()) + 1)
                                  : slotOf(key)) +
                   u'*';
-    (new FormatDialog(preferences, key, {pattern, m_editor.encoding()}, parentWidget()))->open();
+    // A character set alone suits the other keys better than with the format of this one.
+    const Encoding proposed = encoding().isAutomatic() ? m_editor.encoding() : encoding();
+    (new FormatDialog(preferences, key, {pattern, proposed}, parentWidget()))->open();
 }
 
 } // namespace etcdscope
