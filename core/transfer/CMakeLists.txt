@@ -15,9 +15,21 @@ etcdscope_room(
   exportrun.h
   filesource.cpp
   filesource.h
+  folderexport.cpp
+  folderexport.h
+  folderwriter.cpp
+  folderwriter.h
   import/bundlereader.cpp
+  import/diskfolder.cpp
+  import/diskfolder.h
   import/etcdctlreader.cpp
   import/exportreader.cpp
+  import/filenames.cpp
+  import/filenames.h
+  import/folderlisting.cpp
+  import/folderlisting.h
+  import/folderreader.cpp
+  import/folderreader.h
   import/importchoice.h
   import/jsonkeyreader.cpp
   import/jsonkeyreader.h

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/import/diskfolder.h"
+
+#include <QFile>
+#include <QRandomGenerator>
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <system_error>
+
+#ifdef Q_OS_UNIX
+#include <cerrno>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#endif
+
+namespace etcdscope {
+
+namespace {
+
+Error diskError(const std::error_code &code)
+{
+    return Error::local(QString::fromLocal8Bit(code.message().c_str()));
+}
+
+Error diskError(std::errc code)
+{
+    return diskError(std::make_error_code(code));
+}
+
+/// Opens a regular file for reading, or makes a new one for writing. There is no buffer.
+Result<void> openInFolder(QFile &file, const std::filesystem::path &path, bool isNew)
+{
+    const QIODevice::OpenMode mode =
+        QIODevice::Unbuffered | (isNew ? QIODevice::WriteOnly : QIODevice::ReadOnly);
+#ifdef Q_OS_UNIX
+    // The file may have become a link or a pipe since it was listed.
+    const int handle =
+        ::open(path.c_str(),
+               O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK | (isNew ? O_WRONLY | O_CREAT | O_EXCL : O_RDONLY), 0600);
+    if (handle < 0)
+        return diskError(std::errc(errno));
+    struct stat facts = {};
+    if (::fstat(handle, &facts) == 0 && S_ISREG(facts.st_mode) &&
+        file.open(handle, mode, QFile::AutoCloseHandle))
+        return {};
+    ::close(handle);
+    return diskError(std::errc::operation_not_supported);
+#else
+    file.setFileName(path);
+    return file.open(isNew ? mode | QIODevice::NewOnly : mode) ? Result<void>()
+                                                               : Error::local(file.errorString());
+#endif
+}
+
+Result<void> writeNewInFolder(const std::filesystem::path &path, QByteArrayView bytes, bool isExecutable)
+{
+    QFile file;
+    if (const Result<void> opened = openInFolder(file, path, true); !opened)
+        return opened.error();
+    while (!bytes.isEmpty()) { // a write that fills the disk is only short; the next one tells the reason
+        const qint64 written = file.write(bytes.data(), bytes.size());
+        if (written <= 0)
+            return Error::local(file.errorString());
+        bytes = bytes.sliced(written);
+    }
+    if (isExecutable) // git keeps this one right
+        file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    return {};
+}
+
+} // namespace
+
+DiskFolder::DiskFolder(const QString &root)
+    : m_root(QFile(root).filesystemFileName())
+{
+}
+
+std::filesystem::path DiskFolder::fullPath(const QByteArray &path) const
+{
+    return m_root /
+           std::u8string_view(reinterpret_cast<const char8_t *>(path.constData()), size_t(path.size()));
+}
+
+Result<QByteArrayList> DiskFolder::names(const QByteArray &folder, qsizetype maxNames) const
+{
+    QByteArrayList names;
+    std::error_code code;
+    for (std::filesystem::directory_iterator entry(fullPath(folder), code);
+         !code && entry != std::filesystem::directory_iterator() && names.size() < maxNames;
+         entry.increment(code)) {
+        const std::u8string name = entry->path().filename().u8string();
+        names.emplace_back(reinterpret_cast<const char *>(name.data()), qsizetype(name.size()));
+    }
+    if (code)
+        return diskError(code);
+    std::sort(names.begin(), names.end());
+    return names;
+}
+
+Result<DiskFolder::Status> DiskFolder::status(const QByteArray &path) const
+{
+    const std::filesystem::path full = fullPath(path);
+#ifdef Q_OS_LINUX
+    // Unlike the time of the content, that of the inode cannot be set back, as `cp -p` does.
+    struct stat facts = {};
+    if (::lstat(full.c_str(), &facts) != 0)
+        return errno == ENOENT ? Result<Status>(Status()) : diskError(std::errc(errno));
+    return Status{S_ISREG(facts.st_mode)   ? Type::File
+                  : S_ISDIR(facts.st_mode) ? Type::Folder
+                  : S_ISLNK(facts.st_mode) ? Type::Link
+                                           : Type::Special,
+                  facts.st_size, facts.st_ctim.tv_sec * 1'000'000'000LL + facts.st_ctim.tv_nsec,
+                  (facts.st_mode & S_IXUSR) != 0};
+#else
+    using namespace std::filesystem;
+    std::error_code code;
+    const file_status facts = symlink_status(full, code);
+    if (facts.type() == file_type::not_found)
+        return Status();
+    if (code)
+        return diskError(code);
+    if (!is_regular_file(facts))
+        return Status{is_directory(facts) ? Type::Folder : is_symlink(facts) ? Type::Link : Type::Special};
+    return Status{Type::File, qint64(file_size(full, code)),
+                  qint64(last_write_time(full, code).time_since_epoch().count()),
+                  (facts.permissions() & perms::owner_exec) != perms::none};
+#endif
+}
+
+Result<void> DiskFolder::checkFoldersAbove(const QByteArray &path, bool makesThem) const
+{
+    for (qsizetype end = path.indexOf('/'); end >= 0; end = path.indexOf('/', end + 1)) {
+        const QByteArray folder = path.left(end);
+        const Result<Status> found = status(folder);
+        if (!found)
+            return found.error();
+        if (found->type == Type::Folder || (found->type == Type::Missing && !makesThem))
+            continue;
+        if (found->type != Type::Missing)
+            return diskError(std::errc::not_a_directory);
+        std::error_code code;
+        std::filesystem::create_directory(fullPath(folder), code);
+        if (code)
+            return diskError(code);
+        // Not every file system has rights.
+        std::filesystem::permissions(fullPath(folder), std::filesystem::perms::owner_all, code);
+    }
+    return {};
+}
+
+Result<QByteArray> DiskFolder::read(const QByteArray &path, qint64 maxBytes) const
+{
+    QFile file;
+    Result<void> opened = checkFoldersAbove(path, false);
+    if (opened)
+        opened = openInFolder(file, fullPath(path), false);
+    if (!opened)
+        return opened.error();
+    QByteArray bytes;
+    while (bytes.size() < maxBytes) {
+        const QByteArray piece = file.read(std::min<qint64>(maxBytes - bytes.size(), 64 * 1024));
+        if (file.error() != QFile::NoError)
+            return Error::local(file.errorString());
+        if (piece.isEmpty())
+            break;
+        bytes += piece;
+    }
+    bytes.squeeze();
+    return bytes;
+}
+
+Result<void> DiskFolder::write(const QByteArray &path, const QByteArray &bytes, Existing existing) const
+{
+    if (const Result<void> made = checkFoldersAbove(path, true); !made)
+        return made.error();
+    const Result<Status> former = status(path);
+    if (!former)
+        return former.error();
+    if (former->type != Type::Missing && (existing == Existing::Refuse || former->type != Type::File))
+        return diskError(std::errc::file_exists);
+    // If a crash leaves this file behind, its damaged mark keeps it from being read as a key.
+    const std::filesystem::path unfinished =
+        fullPath(path.left(path.lastIndexOf('/') + 1) + "%key=%unfinished-" +
+                 QByteArray::number(QRandomGenerator::global()->generate64(), 16));
+    Result<void> written = writeNewInFolder(unfinished, bytes, former->isExecutable);
+    std::error_code code;
+    if (written)
+        std::filesystem::rename(unfinished, fullPath(path), code);
+    if (code)
+        written = diskError(code);
+    if (!written)
+        std::filesystem::remove(unfinished, code);
+    return written;
+}
+
+Result<void> DiskFolder::remove(const QByteArray &path) const
+{
+    if (const Result<void> checked = checkFoldersAbove(path, false); !checked)
+        return checked.error();
+    const Result<Status> found = status(path);
+    if (!found)
+        return found.error();
+    if (found->type == Type::Missing)
+        return {};
+    if (found->type != Type::File)
+        return diskError(std::errc::operation_not_supported);
+    std::error_code code;
+    if (std::filesystem::remove(fullPath(path), code); code)
+        return diskError(code);
+    qsizetype end = path.lastIndexOf('/');
+    while (end > 0 &&
+           std::filesystem::remove(fullPath(path.left(end)), code)) // refuses a folder with content
+        end = path.lastIndexOf('/', end - 1);
+    return {};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/import/filenames.h"
+
+#include "core/base/utf8.h"
+
+#include <QByteArrayView>
+#include <QChar>
+#include <QCryptographicHash>
+#include <QString>
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr QByteArrayView nameMark("%key");
+constexpr QByteArrayView nameFileEnding(".name");
+constexpr qsizetype nameHashDigits = 32;
+
+bool isHexOfName(char c)
+{
+    return std::string_view("0123456789abcdefABCDEF").find(c) != std::string_view::npos;
+}
+
+/// As a file system that ignores case and normalisation sees a path. Windows compares in upper case.
+QByteArray foldedPath(const QByteArray &path)
+{
+    return wholeText(path).normalized(QString::NormalizationForm_D).toUpper().toCaseFolded().toUtf8();
+}
+
+/// The devices of Windows, with any ending, and the names that mean something to git.
+bool isReservedName(const QByteArray &name)
+{
+    static constexpr std::array<std::string_view, 5> ofGit{".git", "git~1", ".gitignore", ".gitattributes",
+                                                           ".gitmodules"};
+    static constexpr std::array<std::string_view, 6> devices{"con", "prn", "aux", "nul", "conin$", "conout$"};
+    const auto view = [](const QByteArray &bytes) {
+        return std::string_view(bytes.constData(), size_t(bytes.size()));
+    };
+    const QByteArray lower = name.toLower();
+    const QByteArray stem = lower.left(lower.contains('.') ? lower.indexOf('.') : lower.size()).trimmed();
+    const QString port =
+        stem.startsWith("com") || stem.startsWith("lpt") ? wholeText(stem.mid(3)) : QString();
+    return std::ranges::find(ofGit, view(lower)) != ofGit.end() ||
+           std::ranges::find(devices, view(stem)) != devices.end() ||
+           (port.size() == 1 && port.front().isNumber()) || lower.startsWith(nameMark);
+}
+
+/// Percent-encodes what some file system refuses or changes, and '%' itself if asked to.
+QByteArray escapedSegment(const QByteArray &segment, bool escapesPercent)
+{
+    const QString text = wholeText(segment);
+    const bool isComposed = text == text.normalized(QString::NormalizationForm_C); // git on macOS composes
+    QByteArray name;
+    for (qsizetype at = 0; at < segment.size();) {
+        char32_t character = 0;
+        const int length = utf8Length(segment, at, &character);
+        const QByteArray bytes = segment.mid(at, std::max(length, 1));
+        at += bytes.size();
+        const bool isKept = length > 0 && QChar::isPrint(character) && (length == 1 || isComposed) &&
+                            !QByteArray("<>:\"\\|?*").contains(bytes) && !(escapesPercent && bytes == "%") &&
+                            !(at == segment.size() && (bytes == "." || bytes == " "));
+        name += isKept ? bytes : QByteArray('%' + bytes.toHex('%').toUpper());
+    }
+    return name;
+}
+
+} // namespace
+
+std::optional<QByteArray> segmentOfName(const QByteArray &name)
+{
+    if (!name.startsWith(nameMark))
+        return name;
+    qsizetype at = nameMark.size();
+    while (at < name.size() && name[at] >= '0' && name[at] <= '9')
+        ++at;
+    if (at == name.size() || name[at] != '=')
+        return name;
+    QByteArray segment;
+    for (++at; at < name.size(); ++at) {
+        if (name[at] != '%') {
+            segment += name[at];
+            continue;
+        }
+        if (at + 2 >= name.size() || !isHexOfName(name[at + 1]) || !isHexOfName(name[at + 2]))
+            return std::nullopt;
+        segment += QByteArray::fromHex(name.mid(at + 1, 2));
+        at += 2;
+    }
+    return segment.contains('/') ? std::nullopt : std::optional(segment);
+}
+
+QByteArray hashedNameOf(const QByteArray &key)
+{
+    return nameMark.toByteArray() + '-' +
+           QCryptographicHash::hash(key, QCryptographicHash::Sha256).toHex().left(nameHashDigits);
+}
+
+bool isHashedName(const QByteArray &name)
+{
+    return name.size() == nameMark.size() + 1 + nameHashDigits && name.startsWith(nameMark) &&
+           name[nameMark.size()] == '-' && std::all_of(name.end() - nameHashDigits, name.end(), isHexOfName);
+}
+
+QByteArray nameFileOf(const QByteArray &hashedName)
+{
+    return hashedName + nameFileEnding.toByteArray();
+}
+
+bool isNameFile(const QByteArray &name)
+{
+    return name.endsWith(nameFileEnding) && isHashedName(name.chopped(nameFileEnding.size()));
+}
+
+void FileNames::reserve(const QByteArray &path)
+{
+    m_taken.insert(foldedPath(path));
+}
+
+void FileNames::reserveFolder(const QByteArray &path, const QByteArray &prefix)
+{
+    reserve(path);
+    if (!m_folders.contains(prefix))
+        m_folders.insert(prefix, path + '/');
+}
+
+QByteArrayList FileNames::assign(const QByteArrayList &keys)
+{
+    QList<std::optional<QByteArray>> folders;
+    for (const QByteArray &key : keys)
+        folders += folderOf(key);
+    QByteArrayList paths;
+    for (qsizetype i = 0; i < keys.size(); ++i) {
+        const std::optional<QByteArray> path =
+            folders[i] ? takePath(*folders[i], keys[i].mid(keys[i].lastIndexOf('/') + 1)) : std::nullopt;
+        paths += path ? *path : hashedNameOf(keys[i]);
+    }
+    return paths;
+}
+
+std::optional<QByteArray> FileNames::folderOf(const QByteArray &key)
+{
+    if (key.size() > maxPath)
+        return std::nullopt;
+    QByteArray folder;
+    for (qsizetype begin = 0, end = key.indexOf('/'); end >= 0;
+         begin = end + 1, end = key.indexOf('/', begin)) {
+        const QByteArray prefix = key.left(end + 1);
+        if (!m_folders.contains(prefix)) {
+            const std::optional<QByteArray> path = takePath(folder, key.mid(begin, end - begin));
+            if (!path)
+                return std::nullopt;
+            m_folders.insert(prefix, *path + '/');
+        }
+        folder = m_folders.value(prefix);
+    }
+    return folder;
+}
+
+std::optional<QByteArray> FileNames::takePath(const QByteArray &folder, const QByteArray &segment)
+{
+    QByteArray name = segment;
+    if (segment.isEmpty() || isReservedName(segment) || escapedSegment(segment, false) != segment ||
+        m_taken.contains(foldedPath(folder + name))) {
+        const QByteArray mark = nameMark.toByteArray();
+        const QByteArray rest = '=' + escapedSegment(segment, true);
+        int &number = m_lastNumber[foldedPath(folder + mark + rest)];
+        do
+            name = mark + (++number == 1 ? QByteArray() : QByteArray::number(number)) + rest;
+        while (m_taken.contains(foldedPath(folder + name)));
+    }
+    const QByteArray path = folder + name;
+    if (name.size() > maxName || path.size() > maxPath)
+        return std::nullopt;
+    reserve(path);
+    return path;
+}
+
+} // namespace etcdscope
