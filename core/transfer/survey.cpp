@@ -36,7 +36,7 @@ Write writeOfDifference(const KeyPair &pair, bool isForSource)
 } // namespace
 
 Survey::Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const Mapping &mapping,
-               Extent extent, qint64 expectedKeys)
+               Extent extent, qint64 expectedKeys, const SourceChoice &ofDestination)
     : Job(Type::Comparison, State::Running)
     , m_choice(choice)
     , m_from(from)
@@ -44,15 +44,17 @@ Survey::Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const M
     , m_mapping(mapping)
     , m_extent(extent)
     , m_expectedKeys(expectedKeys)
+    , m_ofDestination(ofDestination)
 {
     if (from) // its session may show other keys when the copy is resumed
         m_choice.ranges = choice.ranges.within(from->feed().ranges());
-    follow(std::make_unique<Pairing>(KeySource::open(choice, from), to, mapping));
+    follow(std::make_unique<Pairing>(KeySource::open(choice, from), to, mapping, 0, ofDestination.at));
 }
 
 Survey::~Survey()
 {
-    QThreadPool::globalInstance()->start([last = std::move(m_rows)] {}); // 100,000 take some 20 ms to free
+    // 100,000 take some 20 ms to free.
+    QThreadPool::globalInstance()->start([rows = std::move(m_rows), names = std::move(m_folderNames)] {});
 }
 
 qint64 Survey::madePermanent(const CopyChoices &choices) const
@@ -80,6 +82,12 @@ void Survey::take(std::vector<KeyPair> &pairs)
         pair.isReversed = isReversed;
         if (isReversed && pair.there)
             continue;
+        if (comparesFolder()) {
+            m_folderNames.insert(m_folderNames.end(), pair.name);
+            pair.hasOtherExpiry = false;
+            if (pair.there && pair.there->value == pair.source.value)
+                pair.standing = KeyPair::Standing::Same;
+        }
         m_onlyInDestination += isReversed;
         if (!isReversed)
             m_counts.add(pair);
@@ -93,12 +101,17 @@ void Survey::take(std::vector<KeyPair> &pairs)
         m_suspectValues +=
             m_pairing->sourceFacts().api == Api::V2 && pair.source.value.contains("\xef\xbf\xbd");
         m_journalBytes += Journal::bytesFor(pair.name.size(), before, pair.source.value.size());
-        m_rowBytes += pair.name.size() + before + pair.source.value.size();
-        m_hasAllRows = m_hasAllRows && m_rows.size() < mostRows && m_rowBytes <= mostBytes;
-        if (m_hasAllRows)
-            m_rows += std::make_shared<const KeyPair>(std::move(pair));
+        keepRow(std::move(pair));
     }
     m_pairing->next();
+}
+
+void Survey::keepRow(KeyPair pair)
+{
+    m_rowBytes += pair.name.size() + (pair.there ? pair.there->value.size() : 0) + pair.source.value.size();
+    m_hasAllRows = m_hasAllRows && m_rows.size() < mostRows && m_rowBytes <= mostBytes;
+    if (m_hasAllRows)
+        m_rows += std::make_shared<const KeyPair>(std::move(pair));
 }
 
 void Survey::turnRound()
@@ -122,10 +135,68 @@ void Survey::turnRound()
     if (m_extent == Extent::Source)
         return end(std::nullopt);
     SourceChoice back{.ranges = KeyRange::prefix(m_mapping.to)};
+    if (comparesFolder()) {
+        for (const SkippedFile &file : std::as_const(m_facts.import.skipped))
+            m_skippedNames.insert(file.key);
+        back.at = m_ofDestination.at;
+        back.hidden = m_ofDestination.hidden;
+        m_pairing.reset();
+        m_destination = KeySource::open(back, m_to);
+        return readDestination();
+    }
     for (const QByteArray &path : std::as_const(m_choice.hidden))
         back.hidden += m_mapping.to + path.mid(m_mapping.from.size());
     follow(std::make_unique<Pairing>(KeySource::open(back, m_to), *m_from,
                                      Mapping{m_mapping.to, m_mapping.from}, 0, m_choice.at));
+}
+
+bool Survey::comparesFolder() const
+{
+    return m_extent == Extent::BothWays && !m_choice.file.isEmpty();
+}
+
+void Survey::readDestination()
+{
+    m_reading = m_destination->next();
+    m_reading.then(this, [this](const Result<SharedPart> &part) {
+        if (!part)
+            return end(m_destination->failure());
+        if (!*part)
+            return turnRound();
+        takeDestination(**part);
+        readDestination();
+    });
+}
+
+void Survey::takeDestination(const SourcePart &part)
+{
+    for (qsizetype i = 0; i < part.keys.size(); ++i) {
+        const QByteArray key = part.keys.key(i).toByteArray();
+        if (part.keys.at(i).kind == Entry::Kind::Directory || !key.startsWith(m_mapping.to) ||
+            m_folderNames.contains(key))
+            continue;
+        const QByteArray name = m_mapping.from + key.sliced(m_mapping.to.size());
+        if (mayBeSkipped(name)) {
+            ++m_notCompared;
+            continue;
+        }
+        ++m_onlyInDestination;
+        keepRow({.source = part.keys.entry(i),
+                 .seconds = part.seconds[size_t(i)],
+                 .name = name,
+                 .isReversed = true});
+    }
+}
+
+bool Survey::mayBeSkipped(const QByteArray &key) const
+{
+    if (m_facts.import.skippedCount > m_facts.import.skipped.size()) // it is unknown which the others are
+        return true;
+    for (qsizetype end = key.indexOf('/'); end >= 0; end = key.indexOf('/', end + 1)) {
+        if (m_skippedNames.contains(QByteArray::fromRawData(key.constData(), end)))
+            return true;
+    }
+    return m_skippedNames.contains(key);
 }
 
 void Survey::end(std::optional<TransferFailure> failure)
@@ -148,7 +219,7 @@ StagedChanges changesOfCopy(const QList<SharedPair> &rows, const CopyChoices &ch
     return sortedByKey(std::move(changes));
 }
 
-StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSource)
+StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSource, bool deletes)
 {
     const CopyChoices newKeys{.keepsDirectories = true};
     StagedChanges changes;
@@ -157,6 +228,8 @@ StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSourc
             changes += sharedChange({writeOfDifference(*row, isForSource)});
         else if (row->isReversed == isForSource && newKeys.takes(row->standing, row->sort))
             changes += sharedChange({newKeys.writeOf(*row)});
+        else if (row->isReversed != isForSource && deletes)
+            changes += sharedChange({Write::remove(row->source)});
     }
     return sortedByKey(std::move(changes));
 }

@@ -10,6 +10,7 @@
 
 #include <memory>
 #include <optional>
+#include <set>
 
 namespace etcdscope {
 
@@ -27,18 +28,23 @@ public:
     static constexpr qint64 mostBytes = 64 * 1024 * 1024;
 
     enum class Extent {
-        Source,   ///< only the keys of the source
-        BothWays, ///< then also those that only the destination has; not for a file
+        Source, ///< only the keys of the source
+        /// Then also those that only the destination has. Not for a file, but for a folder: since that knows
+        /// no expiry, only values are compared.
+        BothWays,
     };
 
     /// Starts at once. `from` is null for a file. Both key spaces may be closed at any time.
-    /// `expectedKeys` is for total().
+    /// `expectedKeys` is for total(). Beside a folder, `ofDestination` may have a position and hidden paths.
     Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const Mapping &mapping, Extent extent,
-           qint64 expectedKeys = 0);
+           qint64 expectedKeys = 0, const SourceChoice &ofDestination = {});
     ~Survey() override;
 
     [[nodiscard]] const PairCounts &counts() const { return m_counts; }
     [[nodiscard]] qint64 onlyInDestination() const { return m_onlyInDestination; }
+    /// Keys of the destination for which a folder may have a file among those that it has skipped. They are
+    /// in no row and no other count, so that nobody takes them for deleted.
+    [[nodiscard]] qint64 notCompared() const { return m_notCompared; }
     /// Keys of the source that were read, also outside of the mapping.
     [[nodiscard]] qint64 progress() const override { return m_keysRead; }
     [[nodiscard]] qint64 total() const override { return m_expectedKeys; }
@@ -68,7 +74,12 @@ public:
 private:
     void follow(std::unique_ptr<Pairing> pairing);
     void take(std::vector<KeyPair> &pairs);
+    void keepRow(KeyPair pair);
     void turnRound();
+    [[nodiscard]] bool comparesFolder() const;
+    void readDestination();
+    void takeDestination(const SourcePart &part);
+    [[nodiscard]] bool mayBeSkipped(const QByteArray &key) const;
     void end(std::optional<TransferFailure> failure);
 
     SourceChoice m_choice;
@@ -77,8 +88,14 @@ private:
     Mapping m_mapping;
     const Extent m_extent;
     const qint64 m_expectedKeys;
+    const SourceChoice m_ofDestination;
     std::optional<TransferFailure> m_failure;
     std::unique_ptr<Pairing> m_pairing;
+    // Keys cannot be looked up in a folder. So its names are kept, and the destination is read beside them.
+    std::set<QByteArray> m_folderNames;  // as in the destination
+    std::set<QByteArray> m_skippedNames; // as in the folder
+    std::unique_ptr<KeySource> m_destination;
+    Call<SharedPart> m_reading;
     SourceFacts m_facts;
     Position m_startedAt;
     PairCounts m_counts;
@@ -88,6 +105,7 @@ private:
     qsizetype m_forwardRows = -1; // -1 = the source is still being read
     qint64 m_rowBytes = 0;
     qint64 m_onlyInDestination = 0;
+    qint64 m_notCompared = 0;
     qint64 m_keysRead = 0;
     qint64 m_suspectValues = 0;
     qint64 m_journalBytes = 0;
@@ -98,8 +116,10 @@ private:
 
 /// Returns the changes that a copy with these choices would write.
 [[nodiscard]] StagedChanges changesOfCopy(const QList<SharedPair> &rows, const CopyChoices &choices);
-/// Returns the changes that give one side of a comparison the values of the other. Nothing is deleted. A key
-/// that exists keeps its lease, and a new one gets the time to live of the other side.
-[[nodiscard]] StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSource);
+/// Returns the changes that give one side of a comparison the values of the other. A key that exists keeps
+/// its lease, and a new one gets the time to live of the other side. With `deletes`, a key that the other
+/// side lacks is deleted.
+[[nodiscard]] StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSource,
+                                                bool deletes = false);
 
 } // namespace etcdscope

@@ -7,6 +7,8 @@ etcdscope_room(
   differencespage.h
   exportpage.cpp
   exportpage.h
+  folderplanview.cpp
+  folderplanview.h
   importfaulttext.cpp
   importfaulttext.h
   importoptions.cpp

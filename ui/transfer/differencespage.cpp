@@ -4,29 +4,36 @@
 #include "core/edit/keyspace.h"
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
+#include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/transferrequest.h"
 
+#include <QCheckBox>
 #include <QLabel>
 #include <QPushButton>
 #include <QStringList>
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
 DifferencesPage::DifferencesPage(OpenPlaces &places, QWidget *parent)
     : SurveyPage(QStringLiteral("differences"), places, parent)
+    , m_deletes(new QCheckBox(tr("Also stage the &deletion of selected keys that have no file"), this))
     , m_toLeft(addButton(tr("Stage Copy to Left"), "ToLeft"))
     , m_toRight(addButton(tr("Stage Copy to Right"), "ToRight"))
     , m_compare(addButton(tr("Compare"), "Start"))
 {
     setSides(new PlaceForm(QStringLiteral("left"), tr("&Left"), tr("Left &prefix"), places,
-                           {.isSource = true}, this),
-             new PlaceForm(QStringLiteral("right"), tr("&Right"), tr("Right prefi&x"), places, {}, this));
+                           {.isSource = true, .hasFolder = true}, this),
+             new PlaceForm(QStringLiteral("right"), tr("&Right"), tr("Right prefi&x"), places,
+                           {.hasFolder = true}, this));
+    m_deletes->setObjectName(QStringLiteral("differencesDelete"));
+    card().add(m_deletes);
     setButtonRole(*m_compare, ButtonRole::Main);
     for (const PlaceForm *const side : {m_source, m_destination})
         connect(side, &PlaceForm::entered, m_compare, &QPushButton::click);
@@ -50,37 +57,63 @@ void DifferencesPage::present(const TransferRequest &request)
     m_destination->choose(other == all.end() ? request.keys : other->keys, request.prefix);
 }
 
+bool DifferencesPage::hasFolder() const
+{
+    return m_source->isFolder() || m_destination->isFolder();
+}
+
+QString DifferencesPage::problem() const
+{
+    return m_source->isFolder() && m_destination->isFolder() ? tr("Only one side can be a folder of files.")
+                                                             : SurveyPage::problem();
+}
+
 void DifferencesPage::refresh()
 {
     using enum KeyPair::Standing;
     const Survey *const found = survey();
     m_compare->setVisible(!isWorking());
     setObjection(*m_compare, problem());
+    m_deletes->setChecked(false); // it is asked for each comparison
     if (!found) {
         m_list->showNothing(
             isWorking() ? QString() : tr("Compare two folders or clusters"),
-            isWorking() ? QString()
-                        : tr("Keys are matched by their names after the prefixes. To compare with another "
-                             "cluster or a snapshot, open it in another tab."));
+            isWorking()
+                ? QString()
+                : tr("Keys are matched by their names after the prefixes. To compare with another "
+                     "cluster or a snapshot, open it in another tab. One side can be a folder of files."));
         if (!isWorking())
             status().setText(problem());
         return offerStaging();
     }
     const PairCounts &counts = found->counts();
+    const bool isSwapped = m_destination->isFolder();
+    std::pair only{counts.of(New) + counts.of(Unfit), found->onlyInDestination()};
+    if (isSwapped)
+        std::swap(only.first, only.second);
     QStringList facts{tr("%1 same").arg(formatNumber(counts.of(Same))),
                       tr("%1 different").arg(formatNumber(counts.of(Changed) + counts.of(Conflicting))),
-                      tr("%1 only left").arg(formatNumber(counts.of(New) + counts.of(Unfit))),
-                      tr("%1 only right").arg(formatNumber(found->onlyInDestination()))};
+                      tr("%1 only left").arg(formatNumber(only.first)),
+                      tr("%1 only right").arg(formatNumber(only.second))};
+    if (found->notCompared() > 0)
+        facts += tr("%1 not compared (skipped files)").arg(formatNumber(found->notCompared()));
     if (!found->hasAllRows())
         facts += tr("%1 are listed").arg(formatNumber(found->rows().size()));
     status().setText(facts.join(QStringLiteral(" · ")));
-    if (found->rows().isEmpty() && found->hasAllRows())
+    const bool isSame = found->rows().isEmpty() && found->hasAllRows();
+    if (isSame && found->notCompared() > 0)
+        m_list->showNothing(tr("No differences found"),
+                            tr("Keys that a skipped file may stand for were not compared."));
+    else if (isSame && hasFolder() && counts.all() > 0)
+        m_list->showNothing(tr("No differences"),
+                            tr("Both sides have the same names and values. Files have no TTL to compare."));
+    else if (isSame)
         m_list->showNothing(counts.all() == 0 ? tr("No keys") : tr("No differences"),
                             counts.all() == 0
                                 ? tr("Neither side has a key with its prefix.")
                                 : tr("Both sides have the same names and values, and the same keys expire."));
     else
-        m_list->showComparison(found->rows(), found->mapping());
+        m_list->showComparison(found->rows(), found->mapping(), isSwapped);
     offerStaging();
 }
 
@@ -93,13 +126,22 @@ void DifferencesPage::offerStaging()
                               : side->choice().at.isValid() ? tr("The past cannot be changed.")
                                                             : QString());
     }
+    m_deletes->setVisible(hasFolder() && survey() && survey()->onlyInDestination() > 0 &&
+                          !(m_toLeft->isHidden() && m_toRight->isHidden()) &&
+                          !m_source->choice().at.isValid());
 }
 
 void DifferencesPage::stageFor(const PlaceForm &side)
 {
-    stage(*side.place(), [rows = m_list->selected(), isLeft = &side == m_source] {
-        return changesOfComparison(rows, isLeft);
-    });
+    const auto changes = [rows = m_list->selected(), isForSource = &side == m_source && !hasFolder(),
+                          deletes = m_deletes->isChecked()] {
+        return changesOfComparison(rows, isForSource, deletes);
+    };
+    stage(*side.place(), changes,
+          hasFolder()
+              ? tr("Nothing was staged. The cluster cannot store these files, or the keys have no file and "
+                   "you have not asked for their deletion.")
+              : QString());
 }
 
 } // namespace etcdscope

@@ -3,11 +3,14 @@
 
 #include "ui/transfer/surveypage.h"
 
+class QCheckBox;
+
 namespace etcdscope {
 
 struct TransferRequest;
 
 /// Compares the keys below two prefixes, of one cluster or of two. Values can be staged for either side.
+/// One side may be a folder of files. It is never changed, and on request the keys that it lacks are deleted.
 class DifferencesPage final : public SurveyPage
 {
     Q_OBJECT
@@ -19,10 +22,14 @@ public:
     void present(const TransferRequest &request);
 
 private:
+    [[nodiscard]] bool hasFolder() const;
+    [[nodiscard]] bool sharesPrefix() const override { return !hasFolder(); }
+    [[nodiscard]] QString problem() const override;
     void refresh() override;
     void offerStaging();
     void stageFor(const PlaceForm &side);
 
+    QCheckBox *m_deletes;
     QPushButton *m_toLeft;
     QPushButton *m_toRight;
     QPushButton *m_compare;

@@ -5,8 +5,10 @@
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
 #include "core/tables/slots.h"
+#include "core/transfer/import/filenames.h"
 #include "core/values/safefilename.h"
 #include "core/values/valuetext.h"
+#include "ui/transfer/folderplanview.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/card.h"
@@ -21,14 +23,19 @@
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 
+#include <QApplication>
 #include <QComboBox>
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QPalette>
 #include <QPushButton>
+#include <QThreadPool>
 #include <QVBoxLayout>
+
+#include <utility>
 
 namespace etcdscope {
 
@@ -39,7 +46,7 @@ struct OfferedFormat
     QString name;
     const char *ending;
     QString about;
-    std::unique_ptr<ExportFormat> (*make)(const FormatRules &rules);
+    std::unique_ptr<ExportFormat> (*make)(const FormatRules &rules); ///< null for a folder
 };
 
 /// "slot 2 · 300" for a key of a typed table, whose bytes tell nobody anything.
@@ -52,22 +59,62 @@ QString exportedName(const QByteArray &key)
     return ExportPage::tr("slot %1 · %2").arg(slotNumber(slot)).arg(KeyType::propose({name}).text(name));
 }
 
+QStringList exportedNames(const QByteArrayList &keys)
+{
+    QStringList names;
+    for (const QByteArray &key : keys)
+        names += exportedName(key);
+    return names;
+}
+
+/// As in an empty folder.
+QStringList exportedFiles(QByteArrayList keys, const QByteArray &prefix)
+{
+    for (QByteArray &key : keys)
+        key = key.mid(prefix.size());
+    QStringList files;
+    for (const QByteArray &path : FileNames().assign(keys))
+        files += shortName(path);
+    return files;
+}
+
+/// Null if the request has no search.
+FolderWriter::Filter filterOfSearch(const TransferRequest &request, const FormatRules &rules)
+{
+    const KeyMatcher matcher(request.search);
+    if (matcher.isEmpty())
+        return {};
+    return [matcher, rules, inValues = request.searchesValues](QByteArrayView key, QByteArrayView value) {
+        const auto matches = [&matcher](QByteArrayView text) {
+            return matcher.match(text) != KeyMatcher::Answer::No; // rather a key too many
+        };
+        if (matches(key) || !inValues)
+            return matches(key);
+        const QByteArray decoded = searchText(value, rules.ruleOf(key).encoding);
+        return matches(value) || (!decoded.isEmpty() && matches(decoded));
+    };
+}
+
 QList<OfferedFormat> offeredFormats()
 {
-    return {{ExportPage::tr("JSON Lines"), "jsonl",
-             ExportPage::tr(
-                 "One line per key, with its exact bytes and its TTL. Only this format can be imported."),
-             [](const FormatRules &) { return jsonLinesFormat(); }},
-            {ExportPage::tr("YAML of decoded values"), "yaml",
-             ExportPage::tr("For reading. It cannot be imported."), yamlFormat},
-            {ExportPage::tr("CSV of decoded values"), "csv",
-             ExportPage::tr("For a spreadsheet. A text that looks like a formula gets an apostrophe in "
-                            "front. It cannot be imported."),
-             csvFormat},
-            {ExportPage::tr("etcdctl script"), "sh",
-             ExportPage::tr("A shell script that puts the exact bytes, with new leases. It overwrites keys "
-                            "without comparing them."),
-             [](const FormatRules &) { return scriptFormat(); }}};
+    return {
+        {ExportPage::tr("JSON Lines"), "jsonl",
+         ExportPage::tr("One line per key, with its exact bytes and its TTL. An import restores both."),
+         [](const FormatRules &) { return jsonLinesFormat(); }},
+        {ExportPage::tr("Folder of files"), nullptr,
+         ExportPage::tr("One file per key, with its exact bytes, for example for git. The names are without "
+                        "the prefix. Leases and TTLs are not kept."),
+         nullptr},
+        {ExportPage::tr("YAML of decoded values"), "yaml",
+         ExportPage::tr("For reading. Only values that are text can be imported again."), yamlFormat},
+        {ExportPage::tr("CSV of decoded values"), "csv",
+         ExportPage::tr("For a spreadsheet. A text that looks like a formula gets an apostrophe in "
+                        "front. Only values that are text can be imported again."),
+         csvFormat},
+        {ExportPage::tr("etcdctl script"), "sh",
+         ExportPage::tr("A shell script that puts the exact bytes, with new leases. It overwrites keys "
+                        "without comparing them."),
+         [](const FormatRules &) { return scriptFormat(); }}};
 }
 
 } // namespace
@@ -82,6 +129,10 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
     , m_count(new NoteLine(Glyph::Information, QStringLiteral("exportCount"), this))
     , m_names(new GroupedList({{tr("Key")}}, GroupedList::Lines::One,
                               std::bind_front(&ExportPage::cell, this), this))
+    , m_plan(new FolderPlanView(this))
+    , m_previewParts(new QWidget(this))
+    , m_cancel(addButton(tr("Cancel"), "Cancel"))
+    , m_proceed(addButton(tr("Export"), "Proceed"))
     , m_export(addButton(tr("Export…"), "Start"))
 {
     m_format->setObjectName(QStringLiteral("exportFormat"));
@@ -95,11 +146,14 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
     m_names->setHeaderHidden(true);
     m_names->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_names->hide();
-    auto *const preview = new QVBoxLayout;
+    auto *const preview = new QVBoxLayout(m_previewParts);
+    preview->setContentsMargins(0, 0, 0, 0);
     preview->setSpacing(4);
     for (QWidget *const part : QList<QWidget *>{m_searchNote, m_count, m_names, m_about})
         preview->addWidget(part);
-    card().add(preview);
+    card().add(m_previewParts);
+    card().add(m_plan);
+    setButtonRole(*m_proceed, ButtonRole::Main);
     setButtonRole(*m_export, ButtonRole::Main);
     connect(m_source, &PlaceForm::changed, this, &ExportPage::refresh);
     connect(m_source, &PlaceForm::changed, this, &ExportPage::startPreview);
@@ -111,6 +165,11 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
         showPreview();
     });
     connect(m_format, &QComboBox::currentIndexChanged, this, &ExportPage::refresh);
+    connect(m_format, &QComboBox::currentIndexChanged, this, &ExportPage::showPreview);
+    connect(m_cancel, &QPushButton::clicked, this, &ExportPage::dropFolder);
+    connect(m_proceed, &QPushButton::clicked, this, [this] {
+        runFolder(m_plan->deletes() ? FolderExport::Step::WriteAndDelete : FolderExport::Step::Write);
+    });
     connect(m_source, &PlaceForm::entered, m_export, &QPushButton::click);
     connect(m_export, &QPushButton::clicked, this, &ExportPage::askForFile);
     connect(this, &TransferPage::stateChanged, this, &ExportPage::refresh);
@@ -126,6 +185,7 @@ void ExportPage::present(const TransferRequest &request)
 {
     if (isWorking())
         return;
+    dropFolder();
     m_request = request;
     message().dismiss();
     m_source->choose(request.keys, request.prefix, request.selection);
@@ -140,6 +200,14 @@ void ExportPage::showEvent(QShowEvent *)
 void ExportPage::hideEvent(QHideEvent *)
 {
     m_preview.cancel();
+}
+
+void ExportPage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape && m_folder && !isWorking())
+        dropFolder();
+    else
+        TransferPage::keyPressEvent(event);
 }
 
 void ExportPage::startPreview()
@@ -162,7 +230,11 @@ void ExportPage::showPreview()
         m_count->setText(tr("Counting the keys…"), tr("Stop Counting"));
     else
         m_count->setText(TransferText::count({}), tr("Count Again"));
-    const qsizetype names = isChosen && outcome ? outcome->names.size() : 0;
+    const QByteArrayList first = isChosen && outcome ? outcome->names : QByteArrayList();
+    m_firstNames = isToFolder() ? exportedFiles(first, m_source->prefix()) : exportedNames(first);
+    m_names->setAccessibleName(isToFolder() ? tr("First files") : tr("First keys"));
+    refresh();
+    const qsizetype names = first.size();
     const bool hasMore =
         names > 0 && outcome->certainty == ExportPreview::Certainty::Exact && outcome->keys > names;
     const int rows = int(names) + (hasMore ? 1 : 0);
@@ -179,8 +251,8 @@ ListCell ExportPage::cell(const QByteArray &row, int) const
     const std::optional<ExportPreview::Outcome> &outcome = m_preview.outcome();
     if (!outcome)
         return {};
-    if (row.toInt() < outcome->names.size())
-        return {.text = exportedName(outcome->names[row.toInt()]), .isFixed = true};
+    if (row.toInt() < m_firstNames.size())
+        return {.text = m_firstNames[row.toInt()], .isFixed = true};
     return {.text = tr("and %1 more").arg(formatNumber(outcome->keys - outcome->names.size())),
             .tone = Tone::Muted};
 }
@@ -198,17 +270,39 @@ void ExportPage::refresh()
     m_count->setEnabled(!isWorking());
     QStringList about{
         offeredFormats()[m_format->currentIndex()].about,
-        tr("Only you can read the file. It has no address, user or password of the connection.")};
+        isToFolder()
+            ? tr("Only you can read the files that are written.")
+            : tr("Only you can read the file. It has no address, user or password of the connection.")};
+    if (isToFolder() && m_firstNames.value(0).startsWith(QLatin1String("%key=/")))
+        about += tr("For plain names, add “/” to the prefix.");
     if (const KeySpace *const keys = m_source->keys();
         keys && keys->feed().ranges() != KeyRanges::prefixes({}))
         about += tr("Keys that this session does not show are left out.");
     if (KeySpace *const keys = m_source->keys(); keys && keys->store().features().explicitDirectories)
-        about += tr("Empty directories are exported in addition to the keys.");
+        about += isToFolder() ? tr("Empty directories are left out.")
+                              : tr("Empty directories are exported in addition to the keys.");
     m_about->setText(about.join(u' '));
-    m_export->setVisible(!isWorking());
+    const bool isAsking = m_folder && !isWorking();
+    m_previewParts->setVisible(!isAsking);
+    for (QWidget *const part : QList<QWidget *>{m_plan, m_cancel, m_proceed})
+        part->setVisible(isAsking);
+    m_export->setVisible(!isWorking() && !isAsking);
     setObjection(*m_export, m_source->problem());
     if (!isWorking())
         status().setText(m_source->problem());
+}
+
+bool ExportPage::isToFolder() const
+{
+    return !offeredFormats()[m_format->currentIndex()].make;
+}
+
+qint64 ExportPage::expectedKeys() const
+{
+    const QByteArray prefix = m_source->prefix();
+    return m_source->choice().ranges == KeyRanges(KeyRange::prefix(prefix))
+               ? estimatedKeys(*m_source->keys(), prefix)
+               : 0;
 }
 
 void ExportPage::askForFile()
@@ -218,37 +312,32 @@ void ExportPage::askForFile()
     auto *const dialog =
         new QFileDialog(this, tr("Export Keys"), m_path.isEmpty() ? QString() : QFileInfo(m_path).path());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->selectFile((prefix.size() < 2 ? QStringLiteral("keys")
-                                          : safeFileName(prefix, m_source->keys()->index().separator())) +
-                       u'.' + ending);
+    if (isToFolder()) {
+        dialog->setFileMode(QFileDialog::Directory);
+        dialog->setOption(QFileDialog::ShowDirsOnly);
+    } else {
+        dialog->setAcceptMode(QFileDialog::AcceptSave);
+        dialog->selectFile((prefix.size() < 2 ? QStringLiteral("keys")
+                                              : safeFileName(prefix, m_source->keys()->index().separator())) +
+                           u'.' + ending);
+    }
     connect(dialog, &QFileDialog::fileSelected, this, &ExportPage::start);
     dialog->open();
 }
 
 void ExportPage::start(const QString &path)
 {
-    if (isWorking()) // a second file dialog was open
+    if (isWorking() || m_folder) // a second file dialog was open
         return;
+    if (isToFolder())
+        return compareFolder(path);
     KeySpace &keys = *m_source->keys();
     const FormatRules rules = keys.preferences().rules();
     const SourceChoice choice = m_source->choice();
     ExportRun::Order order{path, m_source->prefix(), offeredFormats()[m_format->currentIndex()].make(rules)};
-    if (const KeyMatcher matcher(m_request.search); !matcher.isEmpty()) {
-        order.filter = [matcher, rules, inValues = m_request.searchesValues](QByteArrayView key,
-                                                                             QByteArrayView value) {
-            const auto matches = [&matcher](QByteArrayView text) {
-                return matcher.match(text) != KeyMatcher::Answer::No; // rather a key too many
-            };
-            if (matches(key) || !inValues)
-                return matches(key);
-            const QByteArray decoded = searchText(value, rules.ruleOf(key).encoding);
-            return matches(value) || (!decoded.isEmpty() && matches(decoded));
-        };
-    }
+    order.filter = filterOfSearch(m_request, rules);
+    order.expectedKeys = expectedKeys();
     m_path = path;
-    order.expectedKeys =
-        choice.ranges == KeyRanges(KeyRange::prefix(order.prefix)) ? estimatedKeys(keys, order.prefix) : 0;
     ExportRun *const run =
         keys.jobs().adopt(std::make_unique<ExportRun>(KeySource::open(choice, &keys), std::move(order)));
     connect(run, &Job::finished, this, [this, run] { finish(*run); });
@@ -277,6 +366,91 @@ void ExportPage::finish(const ExportRun &run)
                                        path, formatSize(QFileInfo(m_path).size()), missing)
                                   .trimmed());
     endWork();
+}
+
+void ExportPage::compareFolder(const QString &path)
+{
+    KeySpace &keys = *m_source->keys();
+    const auto isListed = [ranges = m_source->choice().ranges.within(keys.feed().ranges()),
+                           hides = keys.store().features().hiddenKeys](const QByteArray &key) {
+        return ranges.contains(key) && !(hides && key.contains("/_"));
+    };
+    m_path = path;
+    m_folder = std::make_shared<FolderWriter>(FolderWriter::Order{
+        path, m_source->prefix(), isListed, filterOfSearch(m_request, keys.preferences().rules())});
+    message().dismiss();
+    runFolder(FolderExport::Step::Compare);
+}
+
+void ExportPage::runFolder(FolderExport::Step step)
+{
+    KeySpace &keys = *m_source->keys();
+    const bool compares = step == FolderExport::Step::Compare;
+    SourceChoice choice = m_source->choice();
+    if (!compares && keys.store().features().history)
+        choice.at = m_compared.position;
+    FolderExport *const run = keys.jobs().adopt(std::make_unique<FolderExport>(
+        step, compares || m_folder->plan().writes() > 0 ? KeySource::open(choice, &keys) : nullptr, m_folder,
+        expectedKeys()));
+    connect(run, &Job::finished, this, [this, run, step] { finishFolder(*run, step); });
+    connect(run, &Job::finished, run, &QObject::deleteLater);
+    beginWork(*run, compares ? tr("Comparing with the folder: %1") : tr("Exporting: %1"));
+}
+
+void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
+{
+    using Severity = MessageBar::Severity;
+    const FolderPlan &plan = run.plan();
+    const QString path = QDir::toNativeSeparators(m_path);
+    if (run.state() == Job::State::Finished && step == FolderExport::Step::Compare) {
+        m_compared = run.facts();
+        if (plan.replaced.isEmpty() && plan.unmatched.isEmpty())
+            return runFolder(FolderExport::Step::Write);
+        const bool hadFocus = isAncestorOf(QApplication::focusWidget());
+        m_plan->present(plan, path);
+        endWork();
+        setFormsLocked(true);
+        if (hadFocus)
+            m_cancel->setFocus(Qt::OtherFocusReason);
+        return;
+    }
+    if (run.state() == Job::State::Stopped) {
+        message().showMessage(
+            plan.written + plan.deleted > 0 ? Severity::Warning : Severity::Information,
+            tr("The export to %1 was stopped. %2").arg(path, FolderPlanView::unfinished(plan)));
+    } else if (run.state() == Job::State::Failed) {
+        const TransferFailure &failure = run.failure();
+        const QString cause = failure.import.cause == ImportFault::Cause::TooManyFiles
+                                  ? tr("The folder would have more than the limit of %1 files and folders.")
+                                        .arg(formatNumber(failure.import.limit))
+                                  : TransferText::failure(failure);
+        message().showMessage(
+            Severity::Error,
+            tr("The export to %1 has failed. %2 %3").arg(path, cause, FolderPlanView::unfinished(plan)));
+    } else {
+        const QString missing = TransferText::notFound(m_compared);
+        message().showMessage(
+            missing.isEmpty() ? Severity::Information : Severity::Warning,
+            tr("Exported %1 at %2 to %3. %4 %5")
+                .arg(keysText(plan.keys - plan.writes() + plan.written),
+                     positionText(m_source->keys()->store().features(), m_compared.position.value), path,
+                     FolderPlanView::outcome(plan), missing)
+                .trimmed());
+    }
+    m_folder.reset(); // the job still has it, and frees it on a worker
+    endWork();
+}
+
+void ExportPage::dropFolder()
+{
+    if (!m_folder)
+        return;
+    const bool hadFocus = isAncestorOf(QApplication::focusWidget());
+    QThreadPool::globalInstance()->start([last = std::exchange(m_folder, nullptr)] {}); // freeing takes long
+    setFormsLocked(false);
+    refresh();
+    if (hadFocus)
+        m_export->setFocus(Qt::OtherFocusReason);
 }
 
 } // namespace etcdscope

@@ -3,22 +3,26 @@
 
 #include "core/transfer/exportpreview.h"
 #include "core/transfer/exportrun.h"
+#include "core/transfer/folderexport.h"
 #include "ui/transfer/transferpage.h"
 #include "ui/workspace/transferrequest.h"
+
+#include <memory>
 
 class QComboBox;
 class QLabel;
 
 namespace etcdscope {
 
+class FolderPlanView;
 class GroupedList;
 class NoteLine;
 class OpenPlaces;
 class Session;
 struct ListCell;
 
-/// Writes keys of this session to a file. While it is shown, it says how many keys that will be, and
-/// names the first ones.
+/// Writes keys of this session to a file, or to a folder of files. While it is shown, it says how many keys
+/// that will be, and names the first ones. It asks before it overwrites or deletes files of a folder.
 class ExportPage final : public TransferPage
 {
     Q_OBJECT
@@ -32,6 +36,7 @@ public:
 protected:
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
     void startPreview();
@@ -40,6 +45,12 @@ private:
     void askForFile();
     void start(const QString &path);
     void finish(const ExportRun &run);
+    [[nodiscard]] bool isToFolder() const;
+    [[nodiscard]] qint64 expectedKeys() const;
+    void compareFolder(const QString &path);
+    void runFolder(FolderExport::Step step);
+    void finishFolder(const FolderExport &run, FolderExport::Step step);
+    void dropFolder();
     void refresh();
 
     PlaceForm *m_source;
@@ -48,10 +59,18 @@ private:
     QLabel *m_about;
     NoteLine *m_count;
     GroupedList *m_names;
+    FolderPlanView *m_plan;
+    QWidget *m_previewParts;
+    QPushButton *m_cancel;
+    QPushButton *m_proceed;
     QPushButton *m_export;
     TransferRequest m_request; // for its search
     QString m_path;
     ExportPreview m_preview;
+    QStringList m_firstNames; // of keys or of files
+    // From the comparison with a folder until it is written. While no job runs, the user is being asked.
+    std::shared_ptr<FolderWriter> m_folder;
+    SourceFacts m_compared;
 };
 
 } // namespace etcdscope

@@ -85,9 +85,9 @@ public:
         }
     }
 
-    [[nodiscard]] static std::optional<QByteArray> valueOf(const KeyPair &pair, bool isOfSource)
+    [[nodiscard]] std::optional<QByteArray> valueOf(const KeyPair &pair, bool isLeft) const
     {
-        if (isOfSource != pair.isReversed)
+        if ((isLeft != isSwapped) != pair.isReversed)
             return pair.source.value;
         return pair.there ? std::optional(pair.there->value) : std::nullopt;
     }
@@ -106,10 +106,10 @@ public:
                 choices ? pair.name
                         : pair.source.key.sliced((pair.isReversed ? mapping.to : mapping.from).size()));
         if (column == StandingColumn)
-            return choices           ? effect(pair)
-                   : pair.there      ? difference(pair)
-                   : pair.isReversed ? PairList::tr("only right")
-                                     : PairList::tr("only left");
+            return choices                        ? effect(pair)
+                   : pair.there                   ? difference(pair)
+                   : pair.isReversed != isSwapped ? PairList::tr("only right")
+                                                  : PairList::tr("only left");
         const std::optional<QByteArray> value = valueOf(pair, column == SourceColumn);
         if (!value)
             return QStringLiteral("–");
@@ -126,13 +126,16 @@ public:
         return PairList::tr("%1 · %2", "a lease, a value")
             .arg(seconds > 0    ? PairList::tr("TTL %1").arg(formatDuration(std::chrono::seconds(seconds)))
                  : seconds == 0 ? PairList::tr("no TTL")
-                                : PairList::tr("lease has ended"),
+                 : areLeasesUnknown && column == SourceColumn ? PairList::tr("TTL unknown")
+                                                              : PairList::tr("lease has ended"),
                  excerpt);
     }
 
     QList<SharedPair> rows;
     std::optional<CopyChoices> choices; ///< empty = a comparison
     Mapping mapping;
+    bool isSwapped = false; ///< the source is shown on the right
+    bool areLeasesUnknown = false;
     FormatRules sourceRules;
     FormatRules destinationRules;
 
@@ -160,8 +163,9 @@ private:
         case KeyPair::Standing::New:
             return isTaken                                 ? PairList::tr("will be created")
                    : pair.sort == KeyPair::Sort::Directory ? PairList::tr("skipped: empty directory")
-                   : pair.sort == KeyPair::Sort::Ended     ? PairList::tr("skipped: lease has ended")
-                                                           : PairList::tr("skipped: has a TTL");
+                   : pair.sort != KeyPair::Sort::Ended     ? PairList::tr("skipped: has a TTL")
+                   : areLeasesUnknown                      ? PairList::tr("skipped: TTL unknown")
+                                                           : PairList::tr("skipped: lease has ended");
         case KeyPair::Standing::Changed:
             return isTaken ? PairList::tr("will be overwritten") : PairList::tr("skipped: already exists");
         case KeyPair::Standing::Conflicting:
@@ -241,6 +245,11 @@ void PairList::setFormats(const FormatRules &source, const FormatRules &destinat
     m_model->destinationRules = destination;
 }
 
+void PairList::setLeasesUnknown(bool areUnknown)
+{
+    m_model->areLeasesUnknown = areUnknown;
+}
+
 void PairList::showNothing(const QString &title, const QString &explanation)
 {
     if (!m_model->rows.isEmpty())
@@ -257,8 +266,9 @@ void PairList::showCopy(const QList<SharedPair> &rows, const CopyChoices &choice
     showRows();
 }
 
-void PairList::showComparison(const QList<SharedPair> &rows, const Mapping &mapping)
+void PairList::showComparison(const QList<SharedPair> &rows, const Mapping &mapping, bool isSwapped)
 {
+    m_model->isSwapped = isSwapped;
     m_model->choices.reset();
     m_model->mapping = mapping;
     m_model->setRows(rows);
@@ -290,8 +300,8 @@ void PairList::showCurrent()
     m_difference->setVisible(pair && hasRoomForValues());
     if (!pair)
         return;
-    const std::optional<QByteArray> source = PairModel::valueOf(*pair, true);
-    const std::optional<QByteArray> destination = PairModel::valueOf(*pair, false);
+    const std::optional<QByteArray> source = m_model->valueOf(*pair, true);
+    const std::optional<QByteArray> destination = m_model->valueOf(*pair, false);
     const QString key = m_model->text(*pair, PairModel::KeyColumn);
     if (m_model->choices)
         m_difference->present(tr("%1 · − destination, + source").arg(key), destination, source,

@@ -30,11 +30,13 @@ public:
 
     /// The formats that the user chose on each side. Those of the source come first.
     void setFormats(const FormatRules &source, const FormatRules &destination);
+    /// Says that KeyPair::Sort::Ended stands for leases whose times the source does not have.
+    void setLeasesUnknown(bool areUnknown);
     void showNothing(const QString &title, const QString &explanation);
     /// Shows a preview: the names in the destination, and what a copy would do.
     void showCopy(const QList<SharedPair> &rows, const CopyChoices &choices);
-    /// Shows a comparison: the names without their prefixes.
-    void showComparison(const QList<SharedPair> &rows, const Mapping &mapping);
+    /// Shows a comparison: the names without their prefixes. The source is the left side, unless `isSwapped`.
+    void showComparison(const QList<SharedPair> &rows, const Mapping &mapping, bool isSwapped = false);
 
     [[nodiscard]] QList<SharedPair> selected() const;
     [[nodiscard]] bool hasSelection() const;

@@ -31,7 +31,10 @@ void SurveyPage::setSides(PlaceForm *source, PlaceForm *destination)
 {
     addForm(m_source = source);
     addForm(m_destination = destination);
-    connect(source, &PlaceForm::changed, this, [this] { m_destination->propose(m_source->prefix()); });
+    connect(source, &PlaceForm::changed, this, [this] {
+        if (sharesPrefix())
+            m_destination->propose(m_source->prefix());
+    });
     for (const PlaceForm *const side : {source, destination})
         connect(side, &PlaceForm::changed, this, &SurveyPage::forgetSurvey);
 }
@@ -47,20 +50,23 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
         return;
     if (message().severity() == MessageBar::Severity::Error)
         message().dismiss();
-    KeySpace *const from = m_source->keys();
-    const SourceChoice choice = m_source->choice();
+    const bool isSwapped = m_destination->isFolder();
+    const PlaceForm &source = isSwapped ? *m_destination : *m_source;
+    const PlaceForm &destination = isSwapped ? *m_source : *m_destination;
+    KeySpace *const from = source.keys();
+    KeySpace *const to = destination.keys();
+    const SourceChoice choice = source.choice();
     m_isSurveyed = false;
-    const qint64 expected = from && choice.ranges == KeyRanges(KeyRange::prefix(m_source->prefix()))
-                                ? estimatedKeys(*from, m_source->prefix())
+    const qint64 expected = from && choice.ranges == KeyRanges(KeyRange::prefix(source.prefix()))
+                                ? estimatedKeys(*from, source.prefix())
                                 : 0;
-    m_survey = std::make_unique<Survey>(choice, from, *m_destination->keys(),
-                                        Mapping{m_source->prefix(), m_destination->prefix(), unchangedSince},
-                                        extent, expected);
-    m_list->setFormats(from ? from->preferences().rules() : FormatRules(),
-                       m_destination->keys()->preferences().rules());
+    m_survey = std::make_unique<Survey>(choice, from, *to,
+                                        Mapping{source.prefix(), destination.prefix(), unchangedSince},
+                                        extent, expected, destination.choice());
+    m_list->setFormats(from ? from->preferences().rules() : FormatRules(), to->preferences().rules());
     m_extent = extent;
     m_isOutdated = false;
-    for (KeySpace *const keys : {from, m_destination->keys()}) {
+    for (KeySpace *const keys : {from, to}) {
         if (keys)
             connect(
                 &keys->journal(), &Journal::added, m_survey.get(), [this] { noteWrite(); },
@@ -91,7 +97,8 @@ void SurveyPage::takeSurvey()
     const std::optional<TransferFailure> failure = m_survey->failure();
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
     m_isSurveyed = !failure;
-    m_source->takeSurvey(*m_survey);
+    (m_destination->isFolder() ? m_destination : m_source)->takeSurvey(*m_survey);
+    m_list->setLeasesUnknown(m_survey->sourceFacts().import.unknownTtls > 0);
     if (failure && message().isHidden()) // the outcome of a copy matters more
         message().showMessage(MessageBar::Severity::Error, TransferText::failure(*failure));
     endWork();
@@ -119,9 +126,10 @@ void SurveyPage::stop()
     m_survey ? forgetSurvey() : TransferPage::stop();
 }
 
-void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> &changes)
+void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> &changes,
+                       const QString &ifNone)
 {
-    inBackground(this, changes, [this, keys = place.keys](const StagedChanges &made) {
+    inBackground(this, changes, [this, keys = place.keys, ifNone](const StagedChanges &made) {
         const std::optional<Place> open = m_places.find(keys);
         if (!open)
             return;
@@ -130,9 +138,12 @@ void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> 
             [keys](const SharedChange &change) { return bool(keys->stage().find(change->write.key)); });
         keys->stage().add(fresh);
         if (made.isEmpty())
-            message().showMessage(MessageBar::Severity::Information,
-                                  tr("Nothing was staged. These keys cannot be copied in this direction, and "
-                                     "a copy never deletes keys."));
+            message().showMessage(
+                MessageBar::Severity::Information,
+                !ifNone.isEmpty()
+                    ? ifNone
+                    : tr("Nothing was staged. These keys cannot be copied in this direction, and "
+                         "a copy never deletes keys."));
         else if (leftOut > 0)
             message().showMessage(
                 MessageBar::Severity::Warning,

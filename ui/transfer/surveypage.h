@@ -24,9 +24,11 @@ protected:
 
     /// Takes both forms. The prefix of the second follows that of the first, until the user types one.
     void setSides(PlaceForm *source, PlaceForm *destination);
+    /// Whether the second prefix follows the first at present.
+    [[nodiscard]] virtual bool sharesPrefix() const { return true; }
     /// Why the sides cannot be compared; empty when they can.
     [[nodiscard]] virtual QString problem() const;
-    /// Does nothing if there is a problem().
+    /// Does nothing if there is a problem(). A folder is the survey's source, whichever form has it.
     /// For `unchangedSince`, see Mapping.
     void startSurvey(Survey::Extent extent, Position unchangedSince = {});
     void forgetSurvey();
@@ -36,8 +38,8 @@ protected:
     virtual void refresh() = 0;
     /// A survey has finished or failed, and refresh() has shown it. It must not be forgotten in here.
     virtual void surveyEnded(const Survey & /*ended*/) {}
-    /// Makes the changes on a worker, stages them, and leads to them.
-    void stage(const Place &place, const std::function<StagedChanges()> &changes);
+    /// Makes the changes on a worker, stages them, and leads to them. `ifNone` says why there may be none.
+    void stage(const Place &place, const std::function<StagedChanges()> &changes, const QString &ifNone = {});
 
     void stop() override;
     void showEvent(QShowEvent *event) override;

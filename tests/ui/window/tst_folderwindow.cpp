@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/integration/sessionfixture.h"
+#include "tests/support/fulldisk.h"
+#include "tests/ui/window/transferfixture.h"
+
+#include <QAbstractButton>
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QTest>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// A folder of real files beside a real cluster: export, import and differences. etcdctl is the judge.
+class TestFolderWindow : public QObject, TransferFixture
+{
+    Q_OBJECT
+
+    void writeFile(const char *name, const QByteArray &bytes) const
+    {
+        QDir().mkpath(QFileInfo(path(name)).path());
+        QFile file(path(name));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size());
+    }
+
+    [[nodiscard]] bool exportToFolder(const QByteArray &prefix) const
+    {
+        return w->trigger("view.transfer") && w->click("transferExport") &&
+               w->choose("exportFormat", "Folder") && (prefix.isEmpty() || w->type("exportPrefix", prefix)) &&
+               startExport("git");
+    }
+
+    /// `side` has the folder, and `opposite` the prefix /app/.
+    [[nodiscard]] bool compare(const QByteArray &side, const QByteArray &opposite) const
+    {
+        return w->trigger("view.transfer") && w->click("transferDifferences") &&
+               w->type(QByteArray(opposite + "Prefix").constData(), "/app/") &&
+               w->choose(QByteArray(side + "Place").constData(), "Folder") &&
+               w->type(QByteArray(side + "Folder").constData(), QFile::encodeName(path("git"))) &&
+               w->click("differencesStart");
+    }
+
+    [[nodiscard]] QStringList filesIn(const char *folder) const
+    {
+        return QDir(path(folder)).entryList(QDir::Files | QDir::Hidden);
+    }
+
+private slots:
+    void init()
+    {
+        beginBoth();
+        QVERIFY(QDir().mkdir(path("git")));
+    }
+    void cleanup() { end(); }
+
+    void everyKeyComesBack()
+    {
+        openTransfer();
+        putOddOnes();
+        QVERIFY(exportToFolder({}) && tells("exportMessage", "Exported"));
+        openOther();
+        QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") && w->choose("fromPlace", "Folder") &&
+                w->type("fromFolder", QFile::encodeName(path("git"))) && w->click("copyPreview"));
+        QVERIFY(startCopy() && w->click("kubernetesConfirm") && tells("copyMessage", "Copied"));
+        QVERIFY(contentsOf(*other) == contentsOf(*server));
+    }
+
+    void editedFilesAreStagedAndApplied_data()
+    {
+        QTest::addColumn<QByteArray>("side");
+        QTest::addColumn<QByteArray>("opposite");
+        QTest::newRow("the folder is left") << "left"_ba
+                                            << "right"_ba;
+        QTest::newRow("the folder is right") << "right"_ba
+                                             << "left"_ba;
+    }
+
+    void editedFilesAreStagedAndApplied()
+    {
+        QFETCH(const QByteArray, side);
+        QFETCH(const QByteArray, opposite);
+        const bool isLeft = side == "left";
+        const char *const toCluster = isLeft ? "differencesToRight" : "differencesToLeft";
+        leaseWithKeys(*server, 600, {"/app/leased", "/app/leased2"});
+        for (const char *command : {"put /app/db/port 1", "put /app/gone 1", "put /app/link 1",
+                                    "put /app/linked/k 1", "put /beside 1"})
+            ctl(command);
+        openTransfer();
+        QVERIFY(exportToFolder("/app/") && tells("exportMessage", "do not have the TTL of 2 key"));
+        QCOMPARE(bytesOf("git/db/port"), "1");
+        const QAbstractItemModel *const preview = w->part<QAbstractItemView>("exportKeys")->model();
+        ETCDSCOPE_SOON(preview->index(0, 0).data() == u"db/port"_s);
+        Contents expected = contentsOf(*server);
+
+        writeFile("git/.git/HEAD", "ref");
+        writeFile("git/db/port", expected["/app/db/port"] = "2\r\n");
+        writeFile("git/leased", expected["/app/leased"] = "edited");
+        writeFile("git/50%.txt", expected["/app/50%.txt"] = "new");
+        QVERIFY(QFile::remove(path("git/gone")) && QFile::remove(path("git/link")) &&
+                QFile::link(path("git/leased"), path("git/link")) &&
+                QDir().rename(path("git/linked"), path("moved")) &&
+                QFile::link(path("moved"), path("git/linked")));
+        QVERIFY(compare(side, opposite));
+        for (const char *count : {"1 same", "2 different", "1 only left", "1 only right", "2 not compared"})
+            QVERIFY2(tells("differencesStatus", count), count);
+        QVERIFY(w->row("differencesRows", "gone").contains(QByteArray("only " + opposite)));
+        QVERIFY(w->row("differencesRows", "50%").endsWith(isLeft ? "|new|–|" : "|–|new|"));
+        QVERIFY(w->part(QByteArray(side + "Skipped").constData()));
+        QVERIFY(!w->part(isLeft ? "differencesToLeft" : "differencesToRight"));
+        QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
+        w->part<QAbstractItemView>("differencesRows")->selectAll();
+        QVERIFY(w->click(toCluster) && apply());
+        QVERIFY(contentsOf(*server) == expected);
+        QCOMPARE(grantedFor(*server, "/app/leased"), 600);
+
+        QVERIFY(w->trigger("view.transfer") && tells("differencesStatus", "4 same") && w->click(toCluster) &&
+                tells("differencesMessage", "Nothing was staged"));
+        QVERIFY(w->click("differencesDelete") && w->click(toCluster) && apply());
+        expected.erase("/app/gone");
+        ETCDSCOPE_SOON(contentsOf(*server) == expected);
+    }
+
+    void withMoreSkippedFilesThanAreListedNothingIsDeleted()
+    {
+        ctl("put /app/z 1");
+        for (int i = 0; i < 1'000; ++i)
+            QVERIFY(QFile::link(u"nowhere"_s, path("git/") + QString::number(i)));
+        QVERIFY(QFile::link(u"nowhere"_s, path("git/z")));
+        openTransfer();
+        QVERIFY(compare("left", "right") && tells("differencesStatus", "1 not compared"));
+        QVERIFY(!w->part("differencesDelete") && !w->says("differencesEmpty", "No keys"));
+        QVERIFY(w->choose("rightPlace", "Folder") && tells("differencesStatus", "Only one side"));
+    }
+
+    void aSecondExportAsksFirst()
+    {
+        for (const char *command : {"put /app/a 1", "put /app/b 1", "put /app/old/c 1"})
+            ctl(command);
+        writeFile("git/.git/HEAD", "ref");
+        openTransfer();
+        QVERIFY(exportToFolder("/app/") && tells("exportMessage", "Wrote 3 file"));
+        for (const char *command : {"put /app/a 2", "del /app/old/c", "put /app/d 1"})
+            ctl(command);
+        QVERIFY(startExport("git") && tells("exportPlan", "no key for 1 file"));
+        QCOMPARE(w->row("exportFiles", "a|") + w->row("exportFiles", "old/c"),
+                 "a|will be overwritten|old/c|no key, stays|");
+        QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
+        QVERIFY(w->click("exportCancel") && bytesOf("git/a") == "1" && !QFile::exists(path("git/d")));
+
+        QVERIFY(startExport("git") && tells("exportPlan", "1 file(s) will be created"));
+        ctl("put /app/a later"); // the files are those of one revision
+        QVERIFY(w->click("exportProceed") && tells("exportMessage", "Wrote 2 file(s). Kept 1 file"));
+        QCOMPARE(bytesOf("git/a") + bytesOf("git/d") + bytesOf("git/old/c"), "211");
+
+        QVERIFY(startExport("git") && w->click("exportDelete") && w->click("exportProceed") &&
+                tells("exportMessage", "Deleted 1 file"));
+        QVERIFY(!QFile::exists(path("git/old")) && bytesOf("git/.git/HEAD") == "ref");
+
+        QVERIFY(goTo("/app/a") && w->trigger("keys.export") && startExport("git") &&
+                tells("exportMessage", "Exported 1 key"));
+        QCOMPARE(filesIn("git").join(u' '), u"a b d"_s);
+    }
+
+    void anUnfinishedExportSaysWhatItHasWritten()
+    {
+        openTransfer();
+        putMany();
+        put({{"/many/1000", QByteArray(1'200'000, 'x')}});
+        writeFile("git/1000", "former");
+        QVERIFY(exportToFolder("/many/") && tells("exportPlan", "will be overwritten"));
+        {
+            const FullDisk disk(1'000'000);
+            QVERIFY(w->click("exportProceed") && tells("exportMessage", "No file was changed"));
+        }
+        QVERIFY(w->says("exportMessage", "1000: ") && bytesOf("git/1000") == "former");
+
+        QVERIFY(startExport("git") && tells("exportPlan", "will be overwritten"));
+        relay->setBytesPerSecond(1'000'000);
+        QVERIFY(w->click("exportProceed"));
+        ETCDSCOPE_SOON(QFile::exists(path("git/1001")));
+        QVERIFY(w->click("exportStop") && tells("exportMessage", "was stopped"));
+        relay->setBytesPerSecond(0);
+        QVERIFY(w->says("exportMessage",
+                        "Files written: " + QLocale(u"en"_s).toString(filesIn("git").size()).toUtf8() +
+                            " of 3,000"));
+        QVERIFY(startExport("git") && tells("exportMessage", "Exported 3,000 key"));
+        QCOMPARE(filesIn("git").size(), 3'000);
+    }
+
+    void hiddenKeysAndEmptyDirectoriesOfV2LoseNothing()
+    {
+        if (!EtcdServer::hasV2())
+            QSKIP("this etcd has no v2 API");
+        beginBoth(v2Options().arguments);
+        QVERIFY(python("import etcd as old\nv2 = old.Client('127.0.0.1', port)\n"
+                       "v2.write('/app/a', '1')\nv2.write('/app/_hidden', '2')\n"
+                       "v2.write('/app/empty', None, dir=True)"));
+        writeFile("git/_hidden", "2");
+        settings.api = Profile::ApiChoice::V2;
+        openTransfer();
+        QVERIFY(exportToFolder("/app/") && tells("exportMessage", "Left out 1 empty director"));
+        QCOMPARE(filesIn("git").join(u' '), u"_hidden a"_s);
+        QVERIFY(compare("left", "right") && tells("differencesStatus", "2 same") &&
+                tells("differencesEmpty", "No differences"));
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestFolderWindow, QApplication)
+#include "tst_folderwindow.moc"
