@@ -71,7 +71,7 @@ private slots:
         QVERIFY(w->click("valueFormat") && w->pick("Schema and Key Pattern…") && w->click("ruleKeep"));
         QVERIFY(goTo("/jp/json"));
         ETCDSCOPE_SOON(w->says("valueFormat", "chosen: Shift-JIS > JSON"));
-        const KeyTreeModel &tree = w->view->findChild<KeyTreeView *>()->keys();
+        KeyTreeModel &tree = w->view->findChild<KeyTreeView *>()->keys();
         ETCDSCOPE_SOON(
             KeyTreeDelegate::cellText(tree.indexOf("/jp/json").siblingAtColumn(KeyTreeModel::ValueColumn))
                 .contains(u'≒'));
