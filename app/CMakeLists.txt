@@ -68,12 +68,14 @@ target_link_libraries(
   etcdscope_app
   PRIVATE etcdscope_options
           etcdscope_base
+          etcdscope_text
           etcdscope_net
           etcdscope_rpc
           etcdscope_store
           etcdscope_snapshot
           etcdscope_keys
           etcdscope_edit
+          etcdscope_transfer
           etcdscope_coordination
           etcdscope_preferences
           etcdscope_tunnel

@@ -396,7 +396,8 @@ ParsedCommandLine parseCommandLine(const QStringList &arguments, const QString &
         QStringLiteral("[link |"));
     parser.addPositionalArgument(
         QStringLiteral("file"),
-        CommandLineText::tr("A snapshot, a data directory, an export, a recording or a file of connections."),
+        CommandLineText::tr(
+            "A snapshot, a data directory, a file or folder of keys, a recording or a file of connections."),
         QStringLiteral("file]"));
 
     ParsedCommandLine parsed;

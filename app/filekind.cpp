@@ -4,6 +4,10 @@
 #include "core/base/error.h"
 #include "core/profiles/foreignconnections.h"
 #include "core/profiles/profiledocument.h"
+#include "core/profiles/profileimport.h"
+#include "core/snapshot/packedsnapshot.h"
+#include "core/text/textinput.h"
+#include "core/transfer/import/recognition.h"
 
 #include <QByteArrayView>
 #include <QDir>
@@ -16,6 +20,7 @@
 #include <algorithm>
 #include <array>
 #include <initializer_list>
+#include <optional>
 
 namespace etcdscope {
 
@@ -49,18 +54,23 @@ bool isBoltFile(const QByteArray &head)
                                [&head](int page) { return hasBytesAt(head, page + 16, "\xed\xda\x0c\xed"); });
 }
 
-/// gzip, zstd, xz, bzip2, zip and tar.
-bool isPackedFile(const QByteArray &head)
+/// zip and tar.
+bool isArchiveFile(const QByteArray &head)
 {
-    const std::initializer_list<QByteArrayView> magics{"\x1f\x8b", "\x28\xb5\x2f\xfd", "\xfd\x37zXZ", "BZh",
-                                                       "PK\x03\x04"};
-    return std::ranges::any_of(magics, [&head](QByteArrayView magic) { return head.startsWith(magic); }) ||
-           hasBytesAt(head, 257, "ustar");
+    return head.startsWith("PK\x03\x04") || hasBytesAt(head, 257, "ustar");
 }
 
+/// gzip, zstd, xz and bzip2.
+bool isCompressedFile(const QByteArray &head)
+{
+    const std::initializer_list<QByteArrayView> magics{"\x1f\x8b", "\x28\xb5\x2f\xfd", "\xfd\x37zXZ", "BZh"};
+    return std::ranges::any_of(magics, [&head](QByteArrayView magic) { return head.startsWith(magic); });
+}
+
+/// Its values may look like any other kind of file.
 bool isExportFile(const QByteArray &head)
 {
-    return firstJsonLine(head).value(u"format").toString() == u"etcdscope-export";
+    return headMatches(head, R"(\A\s*(# )?\{"format":"etcdscope-export")");
 }
 
 /// The first event may be longer than the head.
@@ -71,9 +81,9 @@ bool isRecordingFile(const QByteArray &head)
            (!head.contains('\n') && headMatches(head, R"(\A\{("api":2,)?"event":"\w+","key)"));
 }
 
-bool isDecodedExportFile(const QByteArray &head)
+bool isScriptExportFile(const QByteArray &head)
 {
-    return headMatches(head, R"(\A(#.*\n)*# \{"format":"etcdscope-export")");
+    return headMatches(head, R"(\A#!.*\n# \{"format":"etcdscope-export")");
 }
 
 /// After the length of the first record comes its type, which is that of a checksum.
@@ -101,15 +111,17 @@ struct FileSignature
     bool (*matches)(const QByteArray &head);
 };
 
-/// The first match counts.
+/// For the start of the file as it is stored. The first match counts.
 constexpr std::array fileSignatures{
-    FileSignature{FileKind::Packed, isPackedFile},
     FileSignature{FileKind::Snapshot, isBoltFile},
-    FileSignature{FileKind::Export, isExportFile},
-    FileSignature{FileKind::Recording, isRecordingFile},
-    FileSignature{FileKind::DecodedExport, isDecodedExportFile},
+    FileSignature{FileKind::Snapshot, isArchiveFile}, // its opening says what else is in it
     FileSignature{FileKind::WriteAheadLog, isWriteAheadFile},
-    FileSignature{FileKind::ServerLog, isServerLogFile},
+};
+
+/// For the start of its text, unpacked and in UTF-8.
+constexpr std::array textSignatures{
+    FileSignature{FileKind::Keys, isExportFile},         FileSignature{FileKind::Recording, isRecordingFile},
+    FileSignature{FileKind::Script, isScriptExportFile}, FileSignature{FileKind::ServerLog, isServerLogFile},
     FileSignature{FileKind::Certificate, isPemFile},
 };
 
@@ -121,16 +133,78 @@ bool holdsConnections(const QByteArray &content)
            ForeignConnections::read(content);
 }
 
+/// Commands and variables of etcdctl, and the settings of a server, would also pass for .env or YAML. In
+/// other formats of keys, such words can only be in a value.
+bool holdsCommands(const QByteArray &text, std::optional<ImportFormat> format)
+{
+    using enum ImportFormat;
+    if (text.size() > fileHeadSize || (format && format != Env && format != Properties && format != Yaml &&
+                                       format != Csv && format != EtcdctlPlain))
+        return false;
+    return headMatches(format == Csv ? text.left(text.indexOf('\n')) : text,
+                       R"(\bETCDCTL_\w+\s*=|\betcdctl(\.exe)?\s|\bETCD_(LISTEN|ADVERTISE)_CLIENT_URLS=)"
+                       R"(|--(etcd-servers|(listen|advertise)-client-urls)\b)") &&
+           ProfileImport::fromText(QString::fromUtf8(text)).profile != Profile();
+}
+
+/// A folder of keys may have a file called "db" too.
+bool isMemberDatabase(const QFileInfo &database)
+{
+    if (!database.isFile())
+        return false;
+    QFile file(database.filePath());
+    return database.dir().dirName() == u"snap" ||
+           (file.open(QIODevice::ReadOnly) && isBoltFile(file.read(fileHeadSize)));
+}
+
 /// The user may choose the data directory or a folder in it.
 RecognisedFile recogniseFolder(const QString &path)
 {
     if (!QFileInfo(path).isReadable())
         return {.kind = FileKind::Unreadable, .path = path, .detail = QStringLiteral("Permission denied")};
+    const QDir folder(path);
     for (const char *inside : {"member/snap/db", "snap/db", "db"}) {
-        if (const QFileInfo database(QDir(path).filePath(QLatin1String(inside))); database.isFile())
+        if (const QFileInfo database(folder.filePath(QLatin1String(inside))); isMemberDatabase(database))
             return {.kind = FileKind::DataDirectory, .path = database.filePath(), .size = database.size()};
     }
-    return {.kind = FileKind::OtherFolder, .path = path};
+    const bool isOfMember =
+        std::ranges::any_of(std::array{"member/wal", "wal", "."}, [&folder](const char *inside) {
+            return !QDir(folder.filePath(QLatin1String(inside)), QStringLiteral("*.wal")).isEmpty();
+        });
+    return {.kind = isOfMember ? FileKind::OtherFolder : FileKind::KeyFolder, .path = path};
+}
+
+/// A file in another character set is recognised all the same; its reader then asks about that.
+QByteArray textHeadOf(const QString &path, TextOptions &options)
+{
+    TextInput input(path, options);
+    const QByteArray head = input.peek(fileHeadSize);
+    if (!input.fault() || !input.fault()->proposed)
+        return head;
+    options.charset = input.fault()->proposed;
+    return TextInput(path, options).peek(fileHeadSize);
+}
+
+RecognisedFile recogniseText(const QFileInfo &info, FileKind otherwise)
+{
+    const QString path = info.filePath();
+    const auto asKind = [&](FileKind kind, const QByteArray &content = {}) {
+        return RecognisedFile{.kind = kind, .path = path, .size = info.size(), .content = content};
+    };
+    TextOptions options;
+    const QByteArray head = textHeadOf(path, options);
+    for (const FileSignature &signature : textSignatures) {
+        if (signature.matches(head))
+            return asKind(signature.kind);
+    }
+    const std::optional<ImportFormat> format = recogniseFormat(head, path);
+    options.limit = largestConnectionsFile;
+    if (const WholeText whole = readWholeText(path, options);
+        !whole.fault && (holdsConnections(whole.utf8) || holdsCommands(whole.utf8, format)))
+        return asKind(FileKind::Connections, whole.utf8);
+    return asKind(!format                                ? otherwise
+                  : format == ImportFormat::EtcdctlPlain ? FileKind::PlainOutput
+                                                         : FileKind::Keys);
 }
 
 } // namespace
@@ -150,11 +224,11 @@ RecognisedFile recogniseFile(const QString &path)
         if (signature.matches(head))
             return {.kind = signature.kind, .path = path, .size = info.size()};
     }
-    if (info.size() <= largestConnectionsFile) {
-        if (const QByteArray content = head + file.read(largestConnectionsFile); holdsConnections(content))
-            return {.kind = FileKind::Connections, .path = path, .size = info.size(), .content = content};
-    }
-    return {.kind = FileKind::Unknown, .path = path, .size = info.size()};
+    if (!isCompressedFile(head))
+        return recogniseText(info, FileKind::Unknown);
+    if (holdsPackedSnapshot(path))
+        return {.kind = FileKind::Snapshot, .path = path, .size = info.size()};
+    return recogniseText(info, FileKind::Packed);
 }
 
 } // namespace etcdscope

@@ -6,23 +6,25 @@
 
 namespace etcdscope {
 
-/// What a file or a folder is, going by its content and never by its name.
+/// What a file or a folder is, going by its content. The name only decides between formats of keys.
 struct RecognisedFile
 {
     enum class Kind {
         // These can be opened.
-        Snapshot,
+        Snapshot, ///< also a packed one, and any zip or tar
         DataDirectory,
-        Export,
+        Keys,      ///< in any format that can be imported
+        KeyFolder, ///< a file for each key
         Recording,
-        Connections, ///< of this program or another
+        Connections, ///< exported by this program or another, or commands and variables
         // These can only be named.
-        Packed,
-        DecodedExport, ///< YAML, or an etcdctl script
+        Packed,      ///< in a way that is not read, or damaged
+        Script,      ///< an export as commands of etcdctl
+        PlainOutput, ///< of etcdctl
         WriteAheadLog,
         ServerLog,
         Certificate, ///< or a key
-        OtherFolder,
+        OtherFolder, ///< of a member, without its database
         Unknown,
         Missing,
         Unreadable,

@@ -5,8 +5,10 @@
 #include "core/base/onworker.h"
 #include "core/session/session.h"
 #include "core/snapshot/snapshotopening.h"
+#include "core/transfer/import/importchoice.h"
 #include "ui/connections/connections.h"
 #include "ui/connections/importdialog.h"
+#include "ui/transfer/importfaulttext.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
@@ -49,16 +51,20 @@ QString whyNotOpened(const RecognisedFile &file, const QString &name)
     switch (file.kind) {
     case Snapshot:
     case DataDirectory:
-    case Export:
+    case Keys:
+    case KeyFolder:
     case Recording:
     case Connections:
         return {};
     case Packed:
-        return FileOpener::tr("%1 is compressed or an archive. Unpack it, and open what is in it.").arg(name);
-    case DecodedExport:
-        return FileOpener::tr(
-                   "%1 is an export as YAML or as a script. Only exports as JSON Lines can be imported.")
+        return FileOpener::tr("%1 is compressed, and no snapshot or file of keys was found in it. Unpack it, "
+                              "and open what is in it.")
             .arg(name);
+    case Script:
+        return FileOpener::tr("%1 is an export as a script, which cannot be imported. Run it in a shell.")
+            .arg(name);
+    case PlainOutput:
+        return importFaultText({.cause = ImportFault::Cause::PlainOutput});
     case WriteAheadLog:
         return FileOpener::tr("%1 is a write-ahead log of etcd, which Etcdscope cannot read. To see the "
                               "keys, open the member's data directory.")
@@ -78,7 +84,19 @@ QString whyNotOpened(const RecognisedFile &file, const QString &name)
     case Unknown:
         break;
     }
-    return FileOpener::tr("%1 is not a snapshot, an export, a recording or a file of connections.").arg(name);
+    return FileOpener::tr("%1 is not a snapshot, a recording, or a file of keys or connections.").arg(name);
+}
+
+QString waitingSentence(RecognisedFile::Kind kind)
+{
+    if (kind == RecognisedFile::Kind::Keys)
+        return FileOpener::tr(
+            "%1 is a file of keys. Open the cluster to import it into. You will see a preview first.");
+    if (kind == RecognisedFile::Kind::KeyFolder)
+        return FileOpener::tr("%1 is not a data directory of etcd. To import its files as keys, open a "
+                              "cluster. You will see a preview first.");
+    return FileOpener::tr("%1 is a recording of a watch. Open any cluster, or the playground, to replay it. "
+                          "That writes nothing.");
 }
 
 } // namespace
@@ -95,7 +113,7 @@ FileOpener::FileOpener(MainWindow &window, Connections &connections)
         connect(page, &StartPage::fileCancelled, this, &FileOpener::stop);
     });
     connect(&m_progress, &QTimer::timeout, this, &FileOpener::showProgress);
-    connect(&m_waiting, &QTimer::timeout, this, &FileOpener::lookForCluster);
+    connect(&window, &MainWindow::tabsChanged, this, &FileOpener::lookForCluster, Qt::QueuedConnection);
 }
 
 FileOpener::~FileOpener() = default;
@@ -119,8 +137,7 @@ bool FileOpener::eventFilter(QObject * /*watched*/, QEvent *event)
 
 void FileOpener::ask(bool forFolder)
 {
-    auto *const dialog =
-        new QFileDialog(&m_window, forFolder ? tr("Open a Data Directory") : tr("Open a File"));
+    auto *const dialog = new QFileDialog(&m_window, forFolder ? tr("Open a Folder") : tr("Open a File"));
     dialog->setObjectName(QStringLiteral("fileDialog"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(forFolder ? QFileDialog::Directory : QFileDialog::ExistingFile);
@@ -168,7 +185,7 @@ void FileOpener::take(const RecognisedFile &file)
         if (SessionView *const view = m_window.currentSession(); !view || view->session().snapshot())
             m_window.showStartPage();
         emit opened(m_path, file);
-        m_waiting.start(progressInterval);
+        m_isWaiting = true;
         lookForCluster();
     }
     emit offered();
@@ -208,28 +225,27 @@ void FileOpener::showProgress()
                            m_opening && m_opening->isUnpacking());
 }
 
-/// A session makes its workspaces one by one after it has connected, so this is called until they are there.
+/// Called whenever another tab is in front, and for each workspace that its session makes after connecting.
 void FileOpener::lookForCluster()
 {
-    SessionView *const view = m_window.currentSession();
-    if (view && !view->session().snapshot() && handTo(*view))
-        return stop();
+    if (!m_isWaiting)
+        return;
+    disconnect(m_workspaceAdded);
+    if (SessionView *const view = m_window.currentSession(); view && !view->session().snapshot()) {
+        if (handTo(*view))
+            return stop();
+        m_workspaceAdded = connect(view, &SessionView::actionsChanged, this, &FileOpener::lookForCluster,
+                                   Qt::QueuedConnection);
+    }
     StartPage *const page = m_window.startPage();
     if (!page || std::exchange(m_page, page) == page)
         return;
-    page->setFileWaiting(
-        m_file.kind == RecognisedFile::Kind::Export
-            ? tr("%1 is an export of keys. Open the cluster to import it into. You will see a preview first.")
-                  .arg(m_name)
-            : tr("%1 is a recording of a watch. Open any cluster, or the playground, to replay it. That "
-                 "writes nothing.")
-                  .arg(m_name));
+    page->setFileWaiting(waitingSentence(m_file.kind).arg(m_name));
 }
 
 bool FileOpener::handTo(SessionView &view) const
 {
-    const bool isExport = m_file.kind == RecognisedFile::Kind::Export;
-    const QByteArray id = isExport ? "transfer" : "watch";
+    const QByteArray id = m_file.kind == RecognisedFile::Kind::Recording ? "watch" : "transfer";
     Workspace *const workspace = view.workspace(id);
     if (!workspace)
         return false;
@@ -247,7 +263,8 @@ bool FileOpener::handTo(SessionView &view) const
 void FileOpener::stop()
 {
     m_progress.stop();
-    m_waiting.stop();
+    m_isWaiting = false;
+    disconnect(m_workspaceAdded);
     m_recognising.cancel();
     m_opening.reset();
     if (m_page) {

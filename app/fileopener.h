@@ -23,8 +23,8 @@ class StartPage;
 /// Opens what the user chooses, drops on the window or passes as an argument, one file at a time.
 /// - A snapshot or a data directory becomes a session.
 /// - Connections are imported.
-/// - An export or a recording goes to the cluster in front, or else waits for the next one. That writes
-/// nothing.
+/// - A file or folder of keys, or a recording, goes to the cluster in front, or else waits for the next one.
+///   That writes nothing.
 ///
 /// If reading takes more than a moment, the start page shows the progress and offers to cancel. Closing that
 /// page cancels too.
@@ -76,7 +76,8 @@ private:
     std::unique_ptr<SnapshotOpening> m_opening;
     QPointer<StartPage> m_page; // while it shows the progress, or that the file waits
     QTimer m_progress;
-    QTimer m_waiting;
+    bool m_isWaiting = false; // for a cluster to hand m_file to
+    QMetaObject::Connection m_workspaceAdded;
 };
 
 } // namespace etcdscope

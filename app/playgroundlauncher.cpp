@@ -46,7 +46,7 @@ void PlaygroundLauncher::fill()
     m_endpoints = {};
     for (const PlaygroundMember *member : members)
         m_endpoints.add(member->endpoint());
-    m_stops = tourStops();
+    m_stops = tourStops(m_playground.folder());
     m_stops.front().keys.push_back({welcomeKey, welcomeText(m_stops, int(members.size())).toUtf8()});
     m_writer = std::make_unique<SampleWriter>(m_endpoints, m_stops);
     // Queued, because both may end the writer.

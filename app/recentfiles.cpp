@@ -27,7 +27,9 @@ constexpr std::array recentKinds{
     RecentKind{RecognisedFile::Kind::Snapshot, "snapshot", QT_TRANSLATE_NOOP("RecentFile", "Snapshot")},
     RecentKind{RecognisedFile::Kind::DataDirectory, "dataDirectory",
                QT_TRANSLATE_NOOP("RecentFile", "Data directory")},
-    RecentKind{RecognisedFile::Kind::Export, "export", QT_TRANSLATE_NOOP("RecentFile", "Export of keys")},
+    RecentKind{RecognisedFile::Kind::Keys, "export", QT_TRANSLATE_NOOP("RecentFile", "File of keys")},
+    RecentKind{RecognisedFile::Kind::KeyFolder, "keyFolder",
+               QT_TRANSLATE_NOOP("RecentFile", "Folder of keys")},
     RecentKind{RecognisedFile::Kind::Recording, "recording",
                QT_TRANSLATE_NOOP("RecentFile", "Recording of a watch")},
 };
@@ -54,6 +56,8 @@ QString RecentFile::description() const
     const auto found = std::ranges::find(recentKinds, kind, &RecentKind::kind);
     if (found == recentKinds.end())
         return formatSize(size);
+    if (kind == RecognisedFile::Kind::KeyFolder) // its files are not counted
+        return QCoreApplication::translate("RecentFile", found->shown);
     return QStringLiteral("%1 · %2").arg(QCoreApplication::translate("RecentFile", found->shown),
                                          formatSize(size));
 }

@@ -172,9 +172,10 @@ void StartList::present()
     const QDateTime now = QDateTime::currentDateTimeUtc();
     for (const RecentFile &file : recentFiles(m_settings)) {
         const QFileInfo name(file.path);
-        items.append({file.kind == RecognisedFile::Kind::DataDirectory ? RecentItem::Kind::Folder
-                                                                       : RecentItem::Kind::File,
-                      file.path, name.fileName(), QDir::toNativeSeparators(name.path())});
+        const bool isFolder =
+            file.kind == RecognisedFile::Kind::DataDirectory || file.kind == RecognisedFile::Kind::KeyFolder;
+        items.append({isFolder ? RecentItem::Kind::Folder : RecentItem::Kind::File, file.path,
+                      name.fileName(), QDir::toNativeSeparators(name.path())});
         statuses.insert(
             file.path,
             {.health = file.description(), .seen = timeAgoText(file.opened, now), .seenAt = file.opened});

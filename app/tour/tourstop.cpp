@@ -7,6 +7,8 @@
 #include "ui/workspace/transferrequest.h"
 
 #include <QCoreApplication>
+#include <QDir>
+#include <QFile>
 
 #include <algorithm>
 #include <memory>
@@ -136,24 +138,39 @@ TourStop accessStop()
             .accounts = std::move(changes)};
 }
 
-TourStop transferStop()
+/// As a spreadsheet saves it, with a title and more columns than are needed.
+constexpr char sampleSheet[] = "Features for spring;;\r\n"
+                               "key;value;owner\r\n"
+                               "/staging/features/answer;42;alice\r\n"
+                               "/staging/features/gift-wrap;false;bruno\r\n"
+                               "/staging/features/iced-tea;true;chiyo\r\n";
+
+TourStop transferStop(const QString &folder)
 {
-    const auto showExport = [](Workspace &workspace, Link &link) {
-        const TransferRequest request{.keys = &link.keys(), .prefix = "/config/"};
-        workspace.showItem(
-            {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
-    };
+    const auto fillPages =
+        [path = QDir(folder).filePath(QStringLiteral("features.csv"))](Workspace &workspace, Link &link) {
+            const auto present = [&workspace](const TransferRequest &request) {
+                workspace.showItem({.workspace = "transfer",
+                                    .item = {},
+                                    .transfer = std::make_shared<TransferRequest>(request)});
+            };
+            if (QFile sheet(path);
+                sheet.open(QIODevice::WriteOnly) && sheet.write(sampleSheet) > 0 && sheet.flush())
+                present({.kind = TransferRequest::Kind::Import, .file = path});
+            present({.keys = &link.keys(), .prefix = "/config/"});
+        };
     return {.workspace = "transfer",
             .title = Tour::tr("Transfer"),
             .hint = Tour::tr("Under Differences, compare /config/features/ with\n"
-                             "/staging/features/."),
+                             "/staging/features/. Under Import and Copy, a table from\n"
+                             "a spreadsheet waits for you to click Preview."),
             .keys = {{"/staging/features/answer", "42"},
                      {"/staging/features/free-samples", "true"},
                      {"/staging/features/gift-wrap", "true"},
                      {"/staging/features/maintenance-mode", "true"},
                      {"/staging/features/new-checkout.json",
                       R"({"enabled":true,"percent":100,"owner":"till","since":"2024-02-12"})"}},
-            .prepare = showExport};
+            .prepare = fillPages};
 }
 
 TourStop logStop()
@@ -165,10 +182,10 @@ TourStop logStop()
 
 } // namespace
 
-std::vector<TourStop> tourStops()
+std::vector<TourStop> tourStops(const QString &folder)
 {
-    return {keysStop(),    watchStop(),  leasesStop(),   locksStop(), changesStop(),
-            clusterStop(), accessStop(), transferStop(), logStop()};
+    return {keysStop(),    watchStop(),  leasesStop(),         locksStop(), changesStop(),
+            clusterStop(), accessStop(), transferStop(folder), logStop()};
 }
 
 QString welcomeText(const std::vector<TourStop> &stops, int members)

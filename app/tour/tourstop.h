@@ -50,8 +50,8 @@ inline constexpr char welcomeKey[] = "/welcome.txt";
 /// The password of all sample users, root included.
 inline constexpr char samplePassword[] = "tea";
 
-/// Returns the stops of the tour, in the order of the rail.
-[[nodiscard]] std::vector<TourStop> tourStops();
+/// Returns the stops of the tour, in the order of the rail. Their `prepare` may put files into `folder`.
+[[nodiscard]] std::vector<TourStop> tourStops(const QString &folder);
 
 /// Returns the introduction to a playground with this many members, with the hints of `stops`.
 [[nodiscard]] QString welcomeText(const std::vector<TourStop> &stops, int members);

@@ -57,6 +57,10 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
     for (const PlaceForm *const side : {m_source, m_destination})
         connect(side, &PlaceForm::entered, m_preview, &QPushButton::click);
     connect(m_preview, &QPushButton::clicked, this, &CopyPage::preview);
+    connect(m_source, &PlaceForm::readingChanged, this, [this] {
+        if (!survey() && !m_run && !isWorking() && problem().isEmpty())
+            status().setText(m_source->isReading() ? tr("Reading the file…") : QString());
+    });
     connect(m_source, &PlaceForm::changed, this, [this] {
         const bool isImport = m_source->isFile() || m_source->isFolder();
         if (!m_run && isImport && message().severity() == MessageBar::Severity::Error)
@@ -124,28 +128,10 @@ void CopyPage::preview()
 
 void CopyPage::surveyEnded(const Survey &ended)
 {
-    if (ended.failure()) {
-        if (ended.failure()->cause == TransferFailure::Cause::Import &&
-            message().severity() == MessageBar::Severity::Error)
-            offerAnswers(ended.failure()->import);
-    } else if (missesKeys(ended)) {
-        QMetaObject::invokeMethod(
-            this,
-            [this] {
-                if (!survey())
-                    return;
-                m_source->propose({});
-                preview();
-            },
-            Qt::QueuedConnection);
-    }
-}
-
-/// Whether the prefix that the head of a file has proposed leaves out some of its keys, as in joined exports.
-bool CopyPage::missesKeys(const Survey &found) const
-{
-    return m_source->hasPrefixOfFile() && !m_destination->hasOwnPrefix() && !found.mapping().from.isEmpty() &&
-           found.progress() > found.counts().all();
+    const std::optional<TransferFailure> &failure = ended.failure();
+    if (failure && failure->cause == TransferFailure::Cause::Import &&
+        message().severity() == MessageBar::Severity::Error)
+        offerAnswers(failure->import);
 }
 
 /// Where a fault is a question with few answers, each is a button of the message.
@@ -203,7 +189,7 @@ QString CopyPage::effect() const
 
 void CopyPage::refresh()
 {
-    const Survey *const found = m_run || (survey() && missesKeys(*survey())) ? nullptr : survey();
+    const Survey *const found = m_run ? nullptr : survey();
     const qint64 taken = found ? found->counts().taken(choices()) : 0;
     const CopyChoices everything{CopyChoices::Existing::Overwrite, {}, true};
     m_directories->setVisible(found && found->counts().taken(everything, KeyPair::Sort::Directory) > 0);
@@ -239,6 +225,8 @@ void CopyPage::refresh()
         m_list->showNothing(tr("No keys"), found->mapping().from.isEmpty()
                                                ? tr("The source is empty.")
                                                : tr("The source has no key with this prefix."));
+    else if (found->counts().keptValues() > 0)
+        m_list->showNothing(tr("No new keys"), {});
     else
         m_list->showNothing(tr("No differences"),
                             tr("The destination has every key of the source, with the same value."));

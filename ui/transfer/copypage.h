@@ -44,7 +44,6 @@ private:
     void preview();
     void refresh() override;
     void surveyEnded(const Survey &ended) override;
-    [[nodiscard]] bool missesKeys(const Survey &found) const;
     void offerAnswers(const ImportFault &fault);
     [[nodiscard]] QString question() const;
     void ask();

@@ -48,7 +48,7 @@ QString ImportFaultText::of(const ImportFault &fault)
         return tr("The file is empty.");
     case UnknownFormat:
         return tr("The format of this file is not recognised. Choose it under Format. For a snapshot, use "
-                  "File > Open Snapshot.");
+                  "File > Open a File.");
     case PlainOutput:
         return tr("This looks like the plain output of etcdctl, which is ambiguous: a line can be a key or "
                   "part of a value. Run etcdctl get again with -w json, and import that.");

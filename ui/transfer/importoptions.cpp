@@ -138,7 +138,7 @@ void ImportOptions::addTableFields(QBoxLayout &line, const QString &name)
 
     m_headerRow = addField<QSpinBox>(line, name + QLatin1String("HeaderRow"), tr("Header row"));
     m_headerRow->setRange(0, 999);
-    m_headerRow->setSpecialValueText(tr("none", "header row"));
+    m_headerRow->setSpecialValueText(tr("no header"));
     m_headerRow->setToolTip(tr("The row with the names of the columns. Keys begin below it."));
     connect(m_headerRow, &QSpinBox::valueChanged, this, [this, reshape](int row) {
         if (m_isArranging)

@@ -140,7 +140,7 @@ QLineEdit *PlaceForm::addLine(const QString &label, const QString &name, const Q
     line->setPlaceholderText(example);
     addRow(label, line);
     connect(line, &QLineEdit::textChanged, this, &PlaceForm::changed);
-    connect(line, &QLineEdit::returnPressed, this, &PlaceForm::entered);
+    connect(line, &QLineEdit::returnPressed, this, &PlaceForm::enter);
     return line;
 }
 
@@ -247,18 +247,12 @@ void PlaceForm::propose(const QByteArray &prefix)
         m_prefix->setText(printable(prefix));
 }
 
-bool PlaceForm::hasOwnPrefix() const
-{
-    return m_prefix->isModified();
-}
-
 /// The start of a file tells its format, and perhaps the prefix of its keys. A folder is not read, because
 /// the path passes "/" while it is typed.
 void PlaceForm::readHead()
 {
     m_head.cancel();
     m_headSource.reset();
-    m_tookPrefix = false;
     if (isFile())
         propose({});
     emit changed();
@@ -272,12 +266,13 @@ void PlaceForm::readHead()
         if (!head && m_headSource->failure().cause == TransferFailure::Cause::Import)
             m_options->showFault(m_headSource->failure().import);
         m_options->setVisible(QFileInfo(m_file->path()).isFile());
-        m_tookPrefix = head && m_awaitsPrefix;
-        if (m_tookPrefix)
+        if (head && m_awaitsPrefix)
             propose(m_headSource->facts().prefix);
+        emit readingChanged();
         if (std::exchange(m_entersAfterHead, false))
             emit entered();
     });
+    emit readingChanged();
 }
 
 void PlaceForm::takeSurvey(const Survey &survey)

@@ -53,7 +53,7 @@ public:
     void choose(const KeySpace *keys, const QByteArray &prefix, const KeyRanges &selection = {});
     /// Enters the path, as if the user had chosen it. Only for a form that offers files and folders.
     void setFile(const QString &path);
-    /// Emits entered(), as soon as the start of the file is read.
+    /// Emits entered(), as soon as isReading() is false.
     void enter();
     /// Shows what a copy has stored.
     void restore(const KeySpace *keys, const QByteArray &prefix, const SourceChoice &choice);
@@ -62,10 +62,8 @@ public:
 
     /// The prefix that the file may still propose is not taken, because it would end a preview.
     void keepPrefix() { m_awaitsPrefix = false; }
-    /// Whether the user has typed the prefix.
-    [[nodiscard]] bool hasOwnPrefix() const;
-    /// Whether the prefix is the one that the head of the file names.
-    [[nodiscard]] bool hasPrefixOfFile() const { return m_tookPrefix && isFile() && !hasOwnPrefix(); }
+    /// Whether the format and the prefix of the file are still being found out.
+    [[nodiscard]] bool isReading() const { return m_head.isActive(); }
     /// Shows what a survey of this source has found out about the file or folder. changed() is not emitted.
     void takeSurvey(const Survey &survey);
     /// Null unless the form offers a file. The page gives them a place; the form shows and hides them.
@@ -83,6 +81,8 @@ public:
 
 signals:
     void changed();
+    /// See isReading().
+    void readingChanged();
     /// Enter in a field.
     void entered();
 
@@ -112,7 +112,6 @@ private:
     Call<SharedPart> m_head;
     bool m_entersAfterHead = false;
     bool m_awaitsPrefix = false;
-    bool m_tookPrefix = false;
 };
 
 } // namespace etcdscope

@@ -42,6 +42,10 @@ QString TransferText::failure(const TransferFailure &failure)
                   "cut short or mistyped.")
             .arg(formatNumber(failure.line));
     case RepeatedKey:
+        if (failure.firstLine == failure.line)
+            return tr("The key %1 stands twice in the file, with different values or TTLs. Remove one of "
+                      "them.")
+                .arg(shortName(failure.key));
         return tr("The key %1 stands twice in the file, in lines %2 and %3. Remove one of them.")
             .arg(shortName(failure.key), formatNumber(failure.firstLine), formatNumber(failure.line));
     case Changed:
@@ -67,9 +71,11 @@ QString TransferText::counts(const Survey &survey)
     using enum KeyPair::Standing;
     const PairCounts &counts = survey.counts();
     QStringList facts{tr("%1 new").arg(formatNumber(counts.of(New))),
-                      tr("%1 same").arg(formatNumber(counts.of(Same))),
+                      tr("%1 same").arg(formatNumber(counts.of(Same) - counts.keptValues())),
                       tr("%1 changed").arg(formatNumber(counts.of(Changed))),
                       tr("%1 conflicting").arg(formatNumber(counts.of(Conflicting)))};
+    if (counts.keptValues() > 0)
+        facts += tr("%1 left unchanged").arg(formatNumber(counts.keptValues()));
     if (counts.of(Unfit) > 0)
         facts += tr("%1 cannot be stored").arg(formatNumber(counts.of(Unfit)));
     if (const qint64 outside = survey.progress() - counts.all(); outside > 0)

@@ -117,7 +117,7 @@ void StartPage::buildFileCard()
     m_fileCard = new StartCard(Glyph::File, tr("Open a File"), QStringLiteral("start.fileNote"), m_content);
     m_file = cardButton("start.file", tr("Choose File…"), *m_fileCard);
     m_folder = cardButton("start.folder", tr("Choose Folder…"), *m_fileCard);
-    m_folder->setToolTip(tr("The data directory of a stopped member"));
+    m_folder->setToolTip(tr("The data directory of a stopped member, or files to import as keys"));
     m_fileProgress = cardProgress("start.fileProgress", tr("Reading the file"), *m_fileCard);
     m_fileCancel = cardButton("start.fileCancel", tr("Cancel"), *m_fileCard);
     m_fileCancel->setAccessibleDescription(tr("Stops reading the file"));
@@ -206,11 +206,11 @@ void StartPage::setFileReading(const QString &name, double share, bool isUnpacki
     const bool isReading = !name.isEmpty();
     const bool begins = isReading && m_fileCancel->isHidden();
     const bool hadFocus = m_fileCancel->hasFocus();
-    m_fileCard->setNote(isReading
-                            ? (isUnpacking ? tr("Unpacking %1…") : tr("Reading %1…"))
-                                  .arg(fontMetrics().elidedText(name, Qt::ElideMiddle, 160))
-                            : tr("A snapshot, a data directory, an export or a recording. You can also drop "
-                                 "it on this window."));
+    m_fileCard->setNote(
+        isReading ? (isUnpacking ? tr("Unpacking %1…") : tr("Reading %1…"))
+                        .arg(fontMetrics().elidedText(name, Qt::ElideMiddle, 160))
+                  : tr("A snapshot, a data directory, keys to import or a recording. You can also drop "
+                       "it on this window."));
     m_fileProgress->setValue(int(share * m_fileProgress->maximum()));
     m_fileProgress->setVisible(isReading);
     m_fileCancel->setVisible(isReading);

@@ -234,8 +234,7 @@ private slots:
             QTest::newRow(name) << bytes << QByteArray(said == "cut short" ? "copyWarning" : "copyMessage")
                                 << said;
         };
-        add("empty", "", "not an export");
-        add("YAML", "a: 1\n", "not an export");
+        add("empty", "", "is empty");
         add("a line is missing", start, "cut short");
         add("half a line", start + R"({"key":"/b","value")", "Line 3");
         add("mistyped", start + R"({"key":"/b","vaule":"1"})", "Line 3");

@@ -19,6 +19,7 @@
 #include <QDir>
 #include <QDropEvent>
 #include <QFile>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMimeData>
 #include <QTcpServer>
@@ -27,6 +28,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <utility>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -329,10 +331,27 @@ private slots:
                                       R"({"key":"a","value":"1"})"
                                       "\n");
         drop(path);
-        START_SOON(said().startsWith(u"some.bin is an export of keys."));
+        START_SOON(said().startsWith(u"some.bin is a file of keys."));
         enter(QString::fromLatin1(server.endpoint()));
         START_SOON(part<QLineEdit>("fromFile") && part<QLineEdit>("fromFile")->text() == path);
+        START_SOON(part("copyStart")); // the preview has run
         QCOMPARE(server.etcdctl({"get", "a"}), QByteArray());
+
+        const auto previews = [this](const QString &start) {
+            return part<QLabel>("copyEffect") && part<QLabel>("copyEffect")->text().startsWith(start);
+        };
+        for (const auto &[bytes, reading] :
+             {std::pair{"key;value\n/a;etcdctl --endpoints=127.0.0.1:1 get a\n"_ba, u"Read as CSV."_s},
+              {"shop:\n  port: 1\n"_ba, u"Read as YAML."_s},
+              {QByteArray::fromHex("1f8b0800000000000203ab56d24f54b2523254aa05003e2cd24b0a000000"),
+               u"Read as JSON (gzip)."_s}}) {
+            drop(fileWith(bytes));
+            START_SOON(previews(reading));
+        }
+        const QDir folder(m_folder->filePath(u"config"_s));
+        QVERIFY(folder.mkpath(u"."_s) && QFile::copy(path, folder.filePath(u"db"_s)));
+        drop(folder.path());
+        START_SOON(part<QLineEdit>("fromFolder") && part<QLineEdit>("fromFolder")->text() == folder.path());
 
         drop(fileWith(R"({"event":"created","key":"a","revision":5,"seen":1000,"value":"1"})"
                       "\n"));
@@ -357,15 +376,30 @@ private slots:
         START_SOON(lists(u"theirs|"_s));
     }
 
+    void droppedVariablesOfEtcdctlAreAConnectionAndNoKeys()
+    {
+        start();
+        drop(fileWith("export ETCDCTL_ENDPOINTS=127.0.0.1:1\n"));
+        const auto found = [this] {
+            return std::ranges::any_of(m_run->window->findChildren<QLabel *>(), [](const QLabel *label) {
+                return label->isVisible() && label->text().contains(u"127.0.0.1:1");
+            });
+        };
+        START_SOON(found());
+    }
+
     void otherFilesAreNamedForWhatTheyAre_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("named");
         QTest::newRow("gzip") << QByteArray("\x1f\x8b\x08") << u"is compressed"_s;
-        QTest::newRow("yaml") << QByteArray(R"(# {"format":"etcdscope-export","version":1})") << u"as YAML"_s;
+        QTest::newRow("script") << QByteArray("#!/bin/sh\n"
+                                              R"(# {"format":"etcdscope-export","version":1})")
+                                << u"as a script"_s;
+        QTest::newRow("etcdctl") << QByteArray("/shop/a\n1\n/shop/b\n2\n") << u"-w json"_s;
         QTest::newRow("pem") << QByteArray("-----BEGIN CERTIFICATE-----\n") << u"is a certificate"_s;
         QTest::newRow("empty") << QByteArray() << u"is not a snapshot"_s;
-        QTest::newRow("other JSON") << QByteArray(R"({"name":"a"})") << u"is not a snapshot"_s;
+        QTest::newRow("binary") << QByteArray("\x7f\x01\x02\xfe\x03") << u"is not a snapshot"_s;
     }
 
     void otherFilesAreNamedForWhatTheyAre()

@@ -16,6 +16,7 @@
 #include <QDirIterator>
 #include <QElapsedTimer>
 #include <QFile>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPointer>
 #include <QTemporaryDir>
@@ -58,7 +59,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(m_view->session().firstLink() && keys().index().find(welcomeKey), patience);
         reportTime("open the playground", clock.elapsed(), 3'000);
 
-        const std::vector<TourStop> stops = tourStops();
+        const std::vector<TourStop> stops = tourStops({});
         QTRY_COMPARE_WITH_TIMEOUT(size_t(m_view->workspaces().size()), stops.size(), patience);
         const QString welcome = QString::fromUtf8(read(welcomeKey).value);
         for (const TourStop &stop : stops) {
@@ -94,6 +95,14 @@ private slots:
     {
         QCOMPARE(m_view->findChild<QLineEdit *>(u"exportPrefix"_s)->text(), u"/config/"_s);
         QVERIFY(m_view->workspace("keys")->isAncestorOf(m_run->window->focusWidget()));
+    }
+
+    void theSampleTableIsReadyToImport()
+    {
+        QVERIFY(m_view->showWorkspace("transfer") && click("transferCopy") && click("copyPreview"));
+        const auto *const status = m_view->findChild<QLabel *>(u"copyStatus"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(status->text().startsWith(u"1 new · 1 same · 1 changed"), patience);
+        QVERIFY(m_view->showWorkspace("keys"));
     }
 
     void anotherServerTakesOverARevokedLease()
