@@ -6,6 +6,8 @@ etcdscope_room(
   charsetproposal.cpp
   textinput.cpp
   textinput.h
+  typednumbers.cpp
+  typednumbers.h
   unpacker.cpp
   unpacker.h
   USES

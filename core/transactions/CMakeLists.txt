@@ -5,6 +5,8 @@ etcdscope_room(
   handtransaction.h
   transactioncheck.cpp
   transactioncheck.h
+  txncommand.cpp
+  txncommand.h
   txnparser.cpp
   txnparser.h
   USES

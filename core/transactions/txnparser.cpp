@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transactions/txnparser.h"
 
+#include "core/text/textinput.h"
+#include "core/text/typednumbers.h"
+#include "core/transactions/txncommand.h"
+
 #include <QByteArrayView>
 #include <QList>
 #include <QMap>
@@ -55,15 +59,14 @@ private:
     }
     qint64 number(const QByteArray &digits, int base = 10)
     {
-        bool isNumber = false;
-        const qint64 value =
-            base == 16 ? qint64(digits.toULongLong(&isNumber, base)) : digits.toLongLong(&isNumber, base);
-        require(isNumber, Problem::Number);
-        return value;
+        const auto value = (base == 16 ? readLeaseId : readWholeNumber)(QString::fromUtf8(digits));
+        require(value.has_value(), Problem::Number);
+        return value.value_or(0);
     }
+    bool atComment() { return !atEnd() && QByteArrayView(m_text).sliced(m_at).startsWith("# "); }
     QByteArray word(QByteArrayView ends = " \t");
     QByteArray escape();
-    void readArguments();
+    void readArguments(qsizetype least);
     bool flag(const char *name);
     qint64 option(const char *name, int base);
     KeyRange range();
@@ -133,7 +136,7 @@ Condition TxnLine::condition()
         condition.value = word();
     else
         condition.number = number(word(), condition.target == Lease ? 16 : 10);
-    require(atEnd(), Problem::Compare);
+    require(atEnd() || atComment(), Problem::Compare);
     if (condition.target == CreateRevision && condition.number == 0 &&
         (condition.relation == Equal || condition.relation == Greater)) {
         condition.target = Existence;
@@ -142,9 +145,9 @@ Condition TxnLine::condition()
     return condition;
 }
 
-void TxnLine::readArguments()
+void TxnLine::readArguments(qsizetype least)
 {
-    for (bool takesOptions = true; !atEnd();) {
+    for (bool takesOptions = true; !atEnd() && (m_arguments.size() < least || !atComment());) {
         const QByteArray next = word();
         const qsizetype equals = next.indexOf('=');
         if (!takesOptions || !next.startsWith("--"))
@@ -184,7 +187,7 @@ KeyRange TxnLine::range()
 Step TxnLine::step()
 {
     const QByteArray verb = word();
-    readArguments();
+    readArguments(verb == "put" ? 2 : 1);
     Step step;
     if (verb == "get") {
         step = ReadStep{.range = range(),
@@ -334,17 +337,34 @@ Transaction readLists(const QList<QByteArray> &lines, ParsedTxn &parsed, int dep
     return transaction;
 }
 
+ParsedTxn parseAfter(int linesBefore, const QString &text)
+{
+    ParsedTxn parsed;
+    parsed.transaction = readLists(text.toUtf8().split('\n'), parsed, 0);
+    parsed.line += linesBefore;
+    return parsed;
+}
+
 } // namespace
 
 ParsedTxn parseTxn(const QString &text)
 {
-    ParsedTxn parsed;
-    const QStringView content = QStringView(text).sliced(text.startsWith(QChar::ByteOrderMark) ? 1 : 0);
-    parsed.transaction = readLists(content.toUtf8().split('\n'), parsed, 0);
-    static const QRegularExpression command(QStringLiteral(R"(^(?!\s*(#|put\b)).*?\betcdctl\s(.*\s)?txn\b)"),
-                                            QRegularExpression::MultilineOption);
-    if (parsed.problem == Problem::Compare && command.match(text).hasMatch())
-        parsed.problem = Problem::ShellCommand;
+    const QString content = pastedText(text);
+    // The line of a fence is empty now, and would end the comparisons.
+    static const QRegularExpression fence(QStringLiteral("^\\x{feff}?\\s*(```|~~~)"));
+    const QRegularExpressionMatch opening = fence.match(text);
+    const int skipped = opening.hasMatch() && !fence.match(content).hasMatch()
+                            ? int(opening.capturedView().count(u'\n')) + 1
+                            : 0;
+    ParsedTxn parsed = parseAfter(skipped, content.section(u'\n', skipped));
+    const std::optional<TxnCommand> command =
+        parsed.problem == Problem::None ? std::nullopt : readTxnCommand(content);
+    if (!command)
+        return parsed;
+    if (command->problem != Problem::None)
+        return {.transaction = {}, .problem = command->problem, .line = command->linesBefore + 1};
+    parsed = parseAfter(command->linesBefore, command->input);
+    parsed.input = command->input;
     return parsed;
 }
 

@@ -16,6 +16,7 @@
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QComboBox>
@@ -203,8 +204,11 @@ void StagePanel::askForTimeToLive()
         sheet->setShown(time, choice->currentIndex() == 0);
         if (choice->currentIndex() > 0)
             return {choice->currentIndex() == 1 ? tr("The keys will never expire.") : QString()};
-        return {tr("The keys share one new lease, which begins when you apply. Nobody renews it."),
-                readDuration(time->text()) ? QString() : tr("Enter a time such as “90 s” or “2 h”.")};
+        const std::optional<qint64> seconds = readDuration(time->text());
+        if (!seconds)
+            return {{}, tr("Enter a time such as “90 s” or “2 h”.")};
+        return {tr("The keys share one new lease, which ends %1 after you apply. Nobody renews it.")
+                    .arg(timeLeftText(*seconds * 1'000))};
     });
     connect(sheet, &EffectSheet::confirmed, this, [this, choice, time] {
         Stage &stage = m_keys.stage();

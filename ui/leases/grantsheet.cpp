@@ -5,6 +5,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/timetolivefield.h"
+#include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -31,6 +32,7 @@ GrantSheet::GrantSheet(WriteTarget &target)
     m_keep->setObjectName(QStringLiteral("grantKeep"));
     QLabel *const problem = makeSentences(QStringLiteral("grantProblem"), this);
     addField(tr("&TTL"), m_timeToLive);
+    addField({}, m_timeToLive->makeEndNote());
     addField(tr("&ID, hexadecimal"), m_id);
     add(m_keep); // too long for the column of the fields
     add(problem);
@@ -48,7 +50,7 @@ GrantSheet::GrantSheet(WriteTarget &target)
 
 qint64 GrantSheet::id() const
 {
-    return m_id->text().trimmed().toLongLong(nullptr, 16);
+    return readLease(m_id->text()).value_or(0);
 }
 
 QString GrantSheet::objection() const

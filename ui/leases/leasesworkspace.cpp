@@ -18,6 +18,7 @@
 #include "ui/workspace/fieldsheet.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
@@ -136,11 +137,13 @@ void LeasesWorkspace::updateRows()
     const QByteArray text = fromPrintable(filterText());
     m_search.setText(text);
     const auto matches = [this](const QByteArray &key) { return m_search.matches(key); };
+    const qint64 typedId = readLease(filterText()).value_or(0);
+    const qint64 decimalId = text.toLongLong();
     std::vector<const KnownLease *> leases;
     for (const auto &[id, lease] : m_board.all()) {
         if (matches(lease.firstKey) || m_search.hasFound(id) ||
-            std::ranges::any_of(lease.lastKeys, matches) ||
-            matches(QByteArray::number(id, 16).rightJustified(16, '0')) || id == text.toLongLong())
+            std::ranges::any_of(lease.lastKeys, matches) || matches(leaseText(id).toLatin1()) ||
+            id == typedId || id == decimalId)
             leases.push_back(&lease);
     }
     std::ranges::stable_sort(leases, [](const KnownLease *one, const KnownLease *other) {

@@ -34,6 +34,7 @@ PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &contents, q
     m_timeToLive->lineEdit()->selectAll();
     QLabel *const facts = makeSentences(QStringLiteral("putBackFacts"), this);
     addField(tr("&TTL"), m_timeToLive);
+    addField({}, m_timeToLive->makeEndNote());
     add(facts);
     add(m_keys);
     m_keys->list().fitToRows();

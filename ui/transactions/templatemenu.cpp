@@ -3,6 +3,8 @@
 
 #include "core/commands/txnsource.h"
 #include "core/edit/keyspace.h"
+#include "core/transactions/txnparser.h"
+#include "ui/widgets/plaintext.h"
 
 #include <QInputDialog>
 
@@ -52,7 +54,7 @@ void TemplateMenu::fill()
     addSeparator();
     const TemplateStore::Texts kept = m_keys.templates().texts();
     for (const QString &name : kept.keys()) {
-        const QString label = QString(name).replace(u'&', QStringLiteral("&&"));
+        const QString label = withPlainAmpersands(name);
         addAction(label, this, [this, text = kept[name]] { emit chosen(text); });
         m_forget->addAction(label, this, [this, name] {
             TemplateStore::Texts rest = m_keys.templates().texts();
@@ -86,8 +88,13 @@ void TemplateMenu::askForName()
         const QString name = typed.simplified();
         if (name.isEmpty())
             return emit noted(tr("Nothing was kept: a template needs a name."));
+        // A template is written to disk, and a pasted command may have a password.
+        const ParsedTxn parsed = parseTxn(m_text());
+        if (parsed.problem == ParsedTxn::Problem::ShellCommand ||
+            parsed.problem == ParsedTxn::Problem::ShellVariable)
+            return emit noted(tr("Nothing was kept: remove the command around the transaction first."));
         TemplateStore::Texts texts = m_keys.templates().texts();
-        texts[name] = m_text();
+        texts[name] = parsed.input.value_or(m_text());
         m_keys.templates().setTexts(texts);
         emit noted((m_keys.drafts().isKept() ? tr("“%1” is kept with this connection.")
                                              : tr("“%1” is kept until you close this tab."))

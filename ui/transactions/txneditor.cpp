@@ -52,7 +52,12 @@ TxnEditor::TxnEditor(const StoreFeatures &features, QWidget *parent)
     connect(m_pages, &QButtonGroup::idClicked, this, &TxnEditor::turnTo);
     connect(m_form, &TxnForm::changed, this, &TxnEditor::changed);
     connect(m_text, &QPlainTextEdit::textChanged, this, &TxnEditor::changed);
-    connect(this, &TxnEditor::changed, this, [this] { m_note->setText({}); });
+    connect(this, &TxnEditor::changed, this, [this] {
+        const bool isCommand = m_stack->currentIndex() == TextPage && parseTxn(text()).input;
+        m_note->setText(isCommand ? tr("Only the transaction is taken from this command. It runs in this "
+                                       "tab, whatever endpoints and user the command names.")
+                                  : QString());
+    });
 }
 
 void TxnEditor::setText(const QString &text)

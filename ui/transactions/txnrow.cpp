@@ -9,6 +9,7 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QComboBox>
@@ -199,13 +200,12 @@ Condition TxnRow::condition(QString &problem) const
         return condition;
     }
     condition.relation = Condition::Relation(m_relation->currentIndex());
-    bool isRead = true;
+    const QString typed = m_operand->text();
     if (kind() == Value)
-        condition.value = fromPrintable(m_operand->text());
+        condition.value = fromPrintable(typed);
+    else if (const auto number = kind() == Lease ? readLease(typed) : readComparedNumber(typed))
+        condition.number = *number;
     else
-        condition.number = kind() == Lease ? qint64(m_operand->text().toULongLong(&isRead, 16))
-                                           : QLocale().toLongLong(m_operand->text(), &isRead);
-    if (!isRead)
         problem = tr("Enter a number to compare the %1 with.").arg(m_kind->currentText());
     return condition;
 }
@@ -217,13 +217,12 @@ Step TxnRow::step(QString &problem) const
     if (kind() != Put)
         return kind() == Get ? Step(ReadStep{range(problem)}) : Step(RemoveStep{range(problem)});
     const int choice = m_lease->findText(m_lease->currentText());
-    bool isRead = true;
-    const qint64 id = choice < 0 ? qint64(m_lease->currentText().toULongLong(&isRead, 16)) : 0;
-    if (!isRead)
-        problem = tr("“%1” is not a lease ID. Enter a hexadecimal number.").arg(m_lease->currentText());
+    const std::optional<qint64> id = choice < 0 ? readLease(m_lease->currentText()) : 0;
+    if (!id)
+        problem = noLeaseText(m_lease->currentText());
     return PutStep{.key = range(problem).begin,
                    .value = fromPrintable(m_operand->text()),
-                   .lease = choice == 1 ? LeaseChoice::keep() : LeaseChoice::of(id)};
+                   .lease = choice == 1 ? LeaseChoice::keep() : LeaseChoice::of(id.value_or(0))};
 }
 
 } // namespace etcdscope

@@ -209,7 +209,9 @@ QString TxnWords::problem(const ParsedTxn &parsed)
         {Typography,
          tr("A word begins with a curly quote or a long dash. Type \" or -- instead. If the sign is "
             "part of a key or value, put straight quotes around that.")},
-        {ShellCommand, tr("This is a command for a shell. Keep only the lines that etcdctl txn reads.")},
+        {ShellCommand, tr("It is not certain what this command gives to etcdctl, or further commands stand "
+                          "beside it. Keep only the lines that etcdctl txn reads.")},
+        {ShellVariable, tr("A shell would replace $ or ` in this command. Put the values in their place.")},
         {Structure,
          tr("A transaction has three lists, with one empty line between them. Each “txn {” needs its “}”.")}};
     return parsed.problem == None ? QString() : tr("Line %1: %2").arg(parsed.line).arg(texts[parsed.problem]);

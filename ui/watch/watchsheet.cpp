@@ -7,7 +7,7 @@
 #include "ui/workspace/apiswitch.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
+#include "ui/workspace/typedtext.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -23,6 +23,11 @@ QLabel *plainLabel(const QString &text, QWidget *parent)
     return label;
 }
 
+QString withPlainAmpersands(QString text)
+{
+    return text.replace(u'&', QLatin1String("&&"));
+}
+
 QString withoutMnemonic(QString text)
 {
     for (qsizetype i = text.indexOf(u'&'); i >= 0; i = text.indexOf(u'&', i)) {

@@ -22,6 +22,9 @@ namespace etcdscope {
 /// mnemonic in brackets, and these go too.
 [[nodiscard]] QString withoutMnemonic(QString text);
 
+/// Returns somebody's text for a tab, a button or a menu, where "&" would make a mnemonic.
+[[nodiscard]] QString withPlainAmpersands(QString text);
+
 /// Makes a label of several lines that does not widen its panel. `name` is its object name.
 [[nodiscard]] QLabel *makeSentences(const QString &name, QWidget *parent);
 /// Shows the label in bold, as a heading.

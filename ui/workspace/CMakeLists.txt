@@ -43,6 +43,8 @@ etcdscope_room(
   timetolivefield.cpp
   timetolivefield.h
   transferrequest.h
+  typedtext.cpp
+  typedtext.h
   undonote.cpp
   undonote.h
   workspace.h
@@ -53,6 +55,7 @@ etcdscope_room(
   tunneltext.h
   USES
   base
+  text
   net
   store
   keys

@@ -8,8 +8,8 @@
 #include "ui/workspace/keytext.h"
 
 #include <QCoreApplication>
-#include <QLocale>
-#include <QRegularExpression>
+
+#include <algorithm>
 
 namespace etcdscope {
 
@@ -20,44 +20,7 @@ struct StoreWords
     Q_DECLARE_TR_FUNCTIONS(StoreWords)
 };
 
-constexpr qint64 nearEnd = 10'000;            // milliseconds
-constexpr qint64 longestTime = 1'000'000'000; // seconds
-
-/// Of one unit, as it may be typed in English or in the user's language; 0 for none.
-qint64 secondsIn(const QString &unit)
-{
-    //: Words that may be typed after a number, separated by blanks. The English words are always understood.
-    const char *const seconds = QT_TRANSLATE_NOOP("StoreWords", "s sec second seconds");
-    const std::pair<const char *, qint64> units[] = {
-        {seconds, 1},
-        {QT_TRANSLATE_NOOP("StoreWords", "m min minute minutes"), 60},
-        {QT_TRANSLATE_NOOP("StoreWords", "h hour hours"), 3'600},
-        {QT_TRANSLATE_NOOP("StoreWords", "d day days"), 86'400},
-        {QT_TRANSLATE_NOOP("StoreWords", "w week weeks"), 604'800}};
-    for (const auto &[words, length] : units) {
-        if (QString(QLatin1String(words) + u' ' + StoreWords::tr(words))
-                .split(u' ')
-                .contains(unit, Qt::CaseInsensitive))
-            return length;
-    }
-    return unit.isEmpty() ? 1 : 0;
-}
-
-/// Input methods for Chinese type digits and punctuation in full width.
-QString narrowed(const QString &typed)
-{
-    return typed.normalized(QString::NormalizationForm_KC).simplified();
-}
-
-/// Takes only forms in which day and month cannot be mistaken for each other.
-QDate readDate(const QString &text)
-{
-    for (const QStringView form : {u"yyyy-M-d", u"yyyy/M/d", u"d.M.yyyy"}) {
-        if (const QDate date = QDate::fromString(text, form); date.isValid())
-            return date;
-    }
-    return {};
-}
+constexpr qint64 nearEnd = 10'000; // milliseconds
 
 } // namespace
 
@@ -155,45 +118,6 @@ bool isNearEnd(qint64 milliseconds)
     return milliseconds <= nearEnd;
 }
 
-std::optional<qint64> readDuration(const QString &text)
-{
-    // Three digits after a point or comma may be thousands, so they are refused.
-    static const QRegularExpression part(
-        QStringLiteral(R"(\G ?(\d{1,10})(?:[.,](\d\d?))?(?!\d) ?(?:(\p{L}+)\.?)?)"));
-    qint64 seconds = 0;
-    qsizetype at = 0;
-    const QString trimmed = narrowed(text);
-    while (at < trimmed.size()) {
-        const QRegularExpressionMatch match = part.match(trimmed, at);
-        const qint64 unit = match.hasMatch() ? secondsIn(match.captured(3)) : 0;
-        const qint64 hundredths = match.captured(2).leftJustified(2, u'0').toInt() * unit;
-        // A bare number must stand alone. "1 000" is not 1 s + 0 s, and "1 h 30" is hardly 1 h + 30 s.
-        const bool lacksUnit = match.capturedLength(3) == 0 && match.capturedLength() != trimmed.size();
-        if (unit == 0 || lacksUnit || hundredths % 100 != 0)
-            return std::nullopt;
-        seconds += match.captured(1).toLongLong() * unit + hundredths / 100;
-        if (seconds > longestTime)
-            return std::nullopt;
-        at = match.capturedEnd();
-    }
-    return seconds > 0 ? std::optional(seconds) : std::nullopt;
-}
-
-std::optional<qint64> readDeadline(const QString &text, const QDateTime &now)
-{
-    static const QRegularExpression form(
-        QStringLiteral(R"(^(?:at )?(?:([-./\d]+)(?:T|,? ))?(\d\d?):(\d\d)(?::(\d\d))?$)"));
-    const QRegularExpressionMatch match = form.match(narrowed(text));
-    const bool hasDate = match.capturedLength(1) > 0;
-    const QDate date = hasDate ? readDate(match.captured(1)) : now.date();
-    const QTime time(match.captured(2).toInt(), match.captured(3).toInt(), match.captured(4).toInt());
-    if (!match.hasMatch() || !date.isValid() || !time.isValid())
-        return std::nullopt;
-    const QDateTime end(date.addDays(!hasDate && time <= now.time() ? 1 : 0), time);
-    const qint64 seconds = (now.msecsTo(end) + 999) / 1'000;
-    return seconds > 0 && seconds <= longestTime ? std::optional(seconds) : std::nullopt;
-}
-
 QString timeOfDayText(qint64 moment)
 {
     const QDateTime now = QDateTime::currentDateTime();
@@ -214,12 +138,6 @@ QString localReadText(Link &link)
     return status ? StoreWords::tr("read from %1, may be stale")
                         .arg(shortName(link.memberName(status->memberId).toUtf8()))
                   : StoreWords::tr("read from one member, may be stale");
-}
-
-qint64 readPosition(QString text)
-{
-    text = text.trimmed().remove(QLocale().groupSeparator());
-    return std::max<qint64>(text.mid(text.startsWith(u'r') ? 1 : 0).toLongLong(), 0);
 }
 
 } // namespace etcdscope

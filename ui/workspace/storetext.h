@@ -2,10 +2,7 @@
 #pragma once
 
 #include <QByteArray>
-#include <QDateTime>
 #include <QString>
-
-#include <optional>
 
 namespace etcdscope {
 
@@ -16,8 +13,6 @@ struct StoreFeatures;
 /// "revision 48,201"; "index 97" if the store cannot read older data.
 [[nodiscard]] QString positionText(const StoreFeatures &features, qint64 position);
 
-/// Parses a revision or an index that the user typed or pasted: "48201", "r 48,201". 0 for anything else.
-[[nodiscard]] qint64 readPosition(QString text);
 /// "v3 keys": the name of a key space, for sessions with several.
 [[nodiscard]] QString spaceName(const KeyStore &store);
 /// "48,213 keys · live at revision 812": the heading of a key space, for sessions with several.
@@ -33,14 +28,6 @@ struct StoreFeatures;
 [[nodiscard]] QString timeLeftText(qint64 milliseconds);
 /// Whether so little time is left that the user should be warned.
 [[nodiscard]] bool isNearEnd(qint64 milliseconds);
-/// Parses a duration that the user typed: "90", "90 s", "1 min 30 s", "2h", "1.5 days", "1,5 h". Returns
-/// whole seconds, from 1 to 1,000,000,000; std::nullopt for anything else.
-[[nodiscard]] std::optional<qint64> readDuration(const QString &text);
-
-/// Parses a local time that the user typed: "14:30", "at 14:30:15", "2027-01-31 18:00", "31.1.2027 18:00". A
-/// time without a date is the next such time. Returns the seconds from `now` until then, in the range of
-/// readDuration().
-[[nodiscard]] std::optional<qint64> readDeadline(const QString &text, const QDateTime &now);
 
 /// Returns the local time of day of a moment of steadyNow(): "14:21:07".
 [[nodiscard]] QString timeOfDayText(qint64 moment);

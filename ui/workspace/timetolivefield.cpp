@@ -2,9 +2,11 @@
 #include "ui/workspace/timetolivefield.h"
 
 #include "ui/widgets/format.h"
-#include "ui/workspace/storetext.h"
+#include "ui/widgets/formlayout.h"
+#include "ui/workspace/typedtext.h"
 
 #include <QLineEdit>
+#include <QTimer>
 
 namespace etcdscope {
 
@@ -26,6 +28,7 @@ TimeToLiveField::TimeToLiveField(bool mayBeEmpty, QWidget *parent)
     lineEdit()->setAccessibleName(accessibleName());
     lineEdit()->setObjectName(QStringLiteral("timeToLiveText"));
     setMinimumContentsLength(10);
+    m_given = currentText();
 }
 
 std::optional<qint64> TimeToLiveField::seconds() const
@@ -40,15 +43,53 @@ std::optional<qint64> TimeToLiveField::seconds() const
 void TimeToLiveField::setSeconds(std::optional<qint64> seconds)
 {
     const int known = seconds ? findData(*seconds) : -1;
+    m_given = known >= 0 ? itemText(known)
+              : seconds  ? formatDuration(std::chrono::seconds(*seconds))
+                         : QString();
+    if (known < 0 && seconds && readDuration(m_given) != seconds) // it has two units at most
+        m_given = QString::number(*seconds) + tr(" s");
     setCurrentIndex(known);
     if (known < 0)
-        setEditText(seconds ? formatDuration(std::chrono::seconds(*seconds)) : QString());
+        setEditText(m_given);
+}
+
+QString TimeToLiveField::endText() const
+{
+    const std::optional<qint64> time = seconds();
+    if (!time)
+        return {};
+    const QDateTime now = QDateTime::currentDateTime();
+    const QDateTime end = now.addSecs(*time);
+    const QString clock = end.toString(u"HH:mm");
+    const QString left = formatDuration(std::chrono::seconds(*time));
+    return end.date() == now.date() ? tr("This TTL ends in %1, at %2, unless it is renewed.").arg(left, clock)
+                                    : tr("This TTL ends in %1, on %2 at %3, unless it is renewed.")
+                                          .arg(left, end.date().toString(Qt::ISODate), clock);
+}
+
+QWidget *TimeToLiveField::makeEndNote(Shown shown)
+{
+    auto *const note = new FieldNote(this);
+    auto *const clock = new QTimer(note);
+    clock->setSingleShot(true);
+    const auto say = [this, note, clock, shown] {
+        const QString text = shown == Shown::Always || currentText() != m_given ? endText() : QString();
+        if (text != note->text())
+            note->explain(text);
+        text.isEmpty() ? clock->stop() : clock->start(1'000);
+    };
+    connect(this, &QComboBox::editTextChanged, note, say);
+    connect(clock, &QTimer::timeout, this, say);
+    say();
+    return note;
 }
 
 QString TimeToLiveField::problem() const
 {
     if (seconds() || (m_mayBeEmpty && currentText().trimmed().isEmpty()))
         return {};
+    if (currentText().trimmed().toULongLong() > 0)
+        return tr("A TTL has at most %1 seconds.").arg(formatNumber(9'000'000'000));
     return tr("“%1” is not a valid TTL. Enter a number with a unit, for example 90 s, 10 min or 7 d, or a "
               "future time such as 14:30.")
         .arg(currentText().trimmed());

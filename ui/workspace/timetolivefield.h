@@ -24,7 +24,18 @@ public:
     /// What is wrong with what was typed; empty when nothing is.
     [[nodiscard]] QString problem() const;
 
+    enum class Shown {
+        Always,
+        AfterTyping, ///< for a field that stands beside the time that a key has left
+    };
+    /// A line that says when the time to live would end. Every form puts it below the field, because "01:30"
+    /// can be meant as a duration. Give the field its object name first.
+    [[nodiscard]] QWidget *makeEndNote(Shown shown = Shown::Always);
+
 private:
+    [[nodiscard]] QString endText() const;
+
+    QString m_given; // the text that the user has not changed
     const bool m_mayBeEmpty;
 };
 

@@ -5,6 +5,7 @@
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/typedtext.h"
 
 #include <QSet>
 #include <QTest>
@@ -29,6 +30,8 @@ private slots:
     void whatIsNotMadeAsTypedIsShown();
     void durationsAreReadWithTheirUnits_data();
     void durationsAreReadWithTheirUnits();
+    void revisionsAreReadAsTheyArePrinted();
+    void leasesAreReadAsTheyArePrinted();
 };
 
 void TestKeyWords::everyKindOfErrorHasASentenceOfItsOwn()
@@ -150,8 +153,19 @@ void TestKeyWords::durationsAreReadWithTheirUnits_data()
     row("2h", 7'200);
     row("1 day", 86'400);
     row("7 d", 604'800);
-    row("1000000000", 1'000'000'000);
-    row("1000000001", 0);
+    row("9000000000", 9'000'000'000);
+    row("9,000,000,000 s", 9'000'000'000);
+    row("9000000001", 0);
+    row("10 mins", 600);
+    row("2 hrs", 7'200);
+    row("1h30m0s", 5'400);
+    row("TTL(60s)", 60);
+    row("--ttl=45", 45);
+    row("00:10:00", 600);
+    row("36:00:00", 129'600);
+    row("14:30:00", 0);
+    row("86,400", 86'400);
+    row("1.000", 0);
     row("0", 0);
     row("", 0);
     row("-5", 0);
@@ -161,8 +175,8 @@ void TestKeyWords::durationsAreReadWithTheirUnits_data()
     row("1.5 s", 0);
     row("1,500 min", 0);
     row("1. h", 0);
-    row("1 000", 0);
-    row("3 600 s", 0);
+    row("1 000", 1'000);
+    row("3 600 s", 3'600);
     row("1 h 30", 0);
     row("1 h. 30 min.", 5'400);
     row("2 weeks", 1'209'600);
@@ -177,6 +191,37 @@ void TestKeyWords::durationsAreReadWithTheirUnits()
     QFETCH(const QString, text);
     QFETCH(const qint64, seconds);
     QCOMPARE(readDuration(text).value_or(0), seconds);
+}
+
+void TestKeyWords::revisionsAreReadAsTheyArePrinted()
+{
+    for (const char *text :
+         {"1234", " 1,234 ", "1.234", "1\u202f234", "revision 1,234", "Revision: 1234", "r1234", "rev 1234.",
+          "#1234", "--rev=1234", "index 1,234", "\"mod_revision\":1234,", "\"revision\": \"1234\"",
+          "live at revision 1,234", "１２３４"})
+        QVERIFY2(readPosition(QString::fromUtf8(text)) == 1'234, text);
+    for (const char *text :
+         {"", "1,5", "12,34", "1,234.5", "0.123", ".5", "-5", "last 100", "0x10", "5 7", "1e3"})
+        QVERIFY2(readPosition(QString::fromUtf8(text)) == 0, text);
+}
+
+void TestKeyWords::leasesAreReadAsTheyArePrinted()
+{
+    for (const qint64 id : {qint64(0x694d94a1b2c3d402), qint64(0x1234567890123456), qint64(-77),
+                            qint64(-0x694d94a1b2c3d402), std::numeric_limits<qint64>::min()}) {
+        const QString hex = leaseText(id);
+        const QString bits = QString::number(quint64(id), 16);
+        for (const char *form : {"%1", " %1 ", "lease %1", "--lease=%1", "lease %1 granted with TTL(60s)",
+                                 "Lease %1, in decimal 5", "\"lease\":\"%1\""})
+            QVERIFY2(readLease(QString::fromUtf8(form).arg(hex)) == id, form);
+        QCOMPARE(readLease(QLatin1String("0x") + bits.toUpper()), id);
+        QCOMPARE(readLease(QString::number(quint64(id))), id);
+        QCOMPARE(readLease(QStringLiteral("\"ID\" : %1").arg(id)), id);
+    }
+    QCOMPARE(readLease(QString::number(-0x694d94a1b2c3d402)), -0x694d94a1b2c3d402);
+    QCOMPARE(readLease(QStringLiteral("10")), 16);
+    for (const char *text : {"", "xyz", "abc def", "10 min", "12345678901234567890123", "1694d94a1b2c3d402"})
+        QVERIFY2(!readLease(QString::fromUtf8(text)), text);
 }
 
 ETCDSCOPE_TEST_MAIN(TestKeyWords, QCoreApplication)

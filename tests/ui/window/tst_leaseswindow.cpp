@@ -6,7 +6,7 @@
 #include "ui/keys/keysworkspace.h"
 #include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"
-#include "ui/workspace/storetext.h"
+#include "ui/workspace/typedtext.h"
 
 #include <QAction>
 #include <QApplication>
@@ -51,6 +51,17 @@ private slots:
         QVERIFY(!readDeadline(u"02/03/2030 15:00"_s, now));
         for (const QString &wrong : {u"2030-01-15 13:00"_s, u"25:00"_s, u"2030-02-30 10:00"_s, u"soon"_s})
             QVERIFY(!readDeadline(wrong, now));
+    }
+
+    void theEndOfATimeToLiveIsShownBeforeItIsUsed()
+    {
+        QVERIFY(w->trigger("keys.new") && w->type("newKeyName", "/long") &&
+                w->type("newKeyTimeToLive", "00:10:00"));
+        ETCDSCOPE_SOON(w->says("newKeyTimeToLive.note", "ends in 10 min"));
+        w->view->findChild<QComboBox *>(u"newKeyTimeToLive"_s)->setEditText(u"9,000,000,000"_s);
+        ETCDSCOPE_SOON(w->says("newKeyTimeToLive.note", "ends in 104166 d 16 h"));
+        QVERIFY(w->click("newKeyCreate"));
+        ETCDSCOPE_SOON(w->says("timeToLiveLeft", "Expires in 104166 d"));
     }
 
     void aNewKeyExpires()

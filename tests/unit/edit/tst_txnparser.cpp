@@ -135,7 +135,31 @@ private slots:
         row("a long dash", "\ndel a —prefix", refusal(Typography, 2));
         row("curly quotes in straight ones", "\nput a \"“b”\"", u"|put a “b”|"_s);
         row("a quote closed by the next", "\nput \"a \"b\"", refusal(Quotes, 2));
-        row("a here document", "etcdctl --user=a txn <<END\n\nput a 1\n\n\nEND", refusal(ShellCommand, 1));
+        row("a here document", "etcdctl --user=a txn <<END\n\nput a 1\n\n\nEND", u"|put a 1|"_s);
+        row("continued lines",
+            "$ etcdctl \\\n --user=a \\\n txn <<'E'\nver(a) = 1\n\nput a $b\n\n\nE\nSUCCESS\n\nOK",
+            u"version(a) = 1|put a $b|"_s);
+        row("a variable", "cd /\netcdctl txn <<E\n\nput a $b\n\n\nE", refusal(ShellVariable, 2));
+        row("from a terminal", "# cat <<E | etcdctl txn\n>\n> put a 1\n>\n> del a\n> E", u"|put a 1|del a"_s);
+        row("a here document without its end", "etcdctl txn <<E\n\nput a 1", refusal(ShellCommand, 1));
+        row("a here string", "etcdctl txn <<<'\nput a '\\''b c'\\''\n\n' -w json", u"|put a b c|"_s);
+        row("a mistake in a here string", "\netcdctl txn <<<'\nput a\n'", refusal(Operation, 3));
+        row("printf", "printf 'ver(a) = 1\\n\\nput a 5%%\\n\\n\\n' | etcdctl txn",
+            u"version(a) = 1|put a 5%|"_s);
+        row("printf with arguments", "printf '\\nput a %s\\n' b | etcdctl txn", refusal(ShellCommand, 1));
+        row("echo", "echo \"\nput a \\\"b c\\\"\n\ndel a\n\" | sudo etcdctl txn", u"|put a b c|del a"_s);
+        row("echo -e", "echo -e '\\n\\ndel a\\n' | etcdctl txn", u"||del a"_s);
+        row("typed after the command",
+            "etcdctl txn -i\ncompares:\n\nsuccess requests:\nput a 1\n\nSUCCESS\nOK", u"|put a 1|"_s);
+        row("from a file", "etcdctl txn < job.txt", refusal(ShellCommand, 1));
+        row("a command after it", "etcdctl txn <<<'\nput a 1\n'\netcdctl del b", refusal(ShellCommand, 1));
+        row("a command before it", "etcdctl del b\netcdctl txn <<<'\nput a 1\n'", refusal(ShellCommand, 2));
+        row("a comment about the command", "# for etcdctl txn\nver(a) = 1\n\nput a", refusal(Operation, 4));
+        row("a fence", "```text\nver(a) = 1\n\nput a 1\n```\n", u"version(a) = 1|put a 1|"_s);
+        row("comments after statements", "mod(a) = \"1,234\" # old\n\nput a #fff # white\n\ndel a # gone",
+            u"mod(a) = 1234|put a #fff|del a"_s);
+        row("a lease in decimal", "\nput --lease=7587884369398977538 a 1",
+            u"|put --lease=694d94a1b2c3d402 a 1|"_s);
         row("from Windows",
             "\xef\xbb\xbf"
             "compares:\r\n\r\nput a 1\r\n",
@@ -157,7 +181,7 @@ private slots:
              {std::pair{"prompts-empty-success", u"value(a) = x||del a"_s},
               {"prompts-two-blank", u"value(a) = x|put a 1|"_s},
               {"smart", refusal(Typography, 1)},
-              {"whole-command", refusal(ShellCommand, 1)},
+              {"whole-command", u"version(/job/state) = 0|put /job/state started|get /job/state"_s},
               {"with-comments", u"version(/job/state) = 0|put /job/state started|get /job/state"_s}}) {
             QFile file(u"%1/%2.txt"_s.arg(folder, QLatin1String(name)));
             QVERIFY(file.open(QIODevice::ReadOnly));

@@ -5,6 +5,7 @@
 #include "ui/cluster/membertext.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
+#include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -97,7 +98,7 @@ EffectSheet::Effect PlanSheet::makePlan()
 Position PlanSheet::choosePosition(Effect &effect) const
 {
     const qint64 newest = newestRevision(m_state);
-    const qint64 number = m_number->text().remove(u' ').remove(locale().groupSeparator()).toLongLong();
+    const qint64 number = readPosition(m_number->text());
     if (number < 1 || number > newest) {
         effect.problem =
             tr("The cluster is at revision %1. Enter a number from 1 to %1.").arg(formatNumber(newest));

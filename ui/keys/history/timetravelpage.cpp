@@ -16,7 +16,7 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
+#include "ui/workspace/typedtext.h"
 
 #include <QAbstractSlider>
 #include <QEvent>

@@ -20,6 +20,7 @@
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/targetheader.h"
 #include "ui/workspace/timetolivefield.h"
+#include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
@@ -110,6 +111,7 @@ NewKeyPage::NewKeyPage(KeyWriter &writer, Stage &stage, WriteTarget &target, con
     form->addRow(m_keyLabel, m_key);
     form->addRow(QString(), m_keyProblem);
     form->addRow(tr("&TTL:"), m_timeToLive);
+    form->addRow(QString(), m_timeToLive->makeEndNote());
     if (features.leases)
         form->addRow(tr("&Lease:"), m_lease);
     m_make->setVisible(m_make->count() > 1);
@@ -223,11 +225,8 @@ std::optional<LeaseChoice> NewKeyPage::lease() const
     const QString text = m_lease->text().trimmed();
     if (text.isEmpty())
         return LeaseChoice::detach();
-    bool valid = false;
-    const quint64 id = text.toULongLong(&valid, 16);
-    if (!valid || id == 0)
-        return std::nullopt;
-    return LeaseChoice::attach(qint64(id));
+    const qint64 id = readLease(text).value_or(0);
+    return id != 0 ? std::optional(LeaseChoice::attach(id)) : std::nullopt;
 }
 
 TimeToLive NewKeyPage::timeToLive() const
@@ -264,7 +263,7 @@ QString NewKeyPage::problem() const
     if (m_timeToLive->seconds() && !m_lease->text().trimmed().isEmpty())
         return tr("Enter a TTL or a lease, not both. A TTL makes a new lease.");
     if (!lease())
-        return tr("“%1” is not a lease ID. Enter a hexadecimal number.").arg(m_lease->text().trimmed());
+        return noLeaseText(m_lease->text());
     return {};
 }
 

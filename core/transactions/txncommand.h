@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transactions/txnparser.h"
+
+#include <QString>
+
+#include <optional>
+
+namespace etcdscope {
+
+/// What a command for a shell gives to `etcdctl txn`.
+struct TxnCommand
+{
+    QString input = {};
+    int linesBefore = 0; ///< in the whole text, before the input; with a problem, before the command
+    ParsedTxn::Problem problem = ParsedTxn::Problem::None; ///< or ShellCommand, or ShellVariable
+};
+
+/// Reads a here document, a here string, `echo` or `printf` before a pipe, or the lines that were typed after
+/// the command. etcdctl's answer may follow, but no further command. Nothing if `text` has no `etcdctl txn`.
+[[nodiscard]] std::optional<TxnCommand> readTxnCommand(const QString &text);
+
+} // namespace etcdscope

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/workspace/typedtext.h"
+
+#include "core/text/typednumbers.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+#include <QRegularExpression>
+#include <QStringList>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+struct TypedWords
+{
+    Q_DECLARE_TR_FUNCTIONS(TypedWords)
+};
+
+constexpr qint64 longestTime = 9'000'000'000; // seconds
+
+/// Of one unit, as it may be typed in English or in the user's language; 0 for none.
+qint64 secondsIn(const QString &unit)
+{
+    //: Words that may be typed after a number, separated by blanks. The English words are always understood.
+    const char *const seconds = QT_TRANSLATE_NOOP("TypedWords", "s sec second seconds");
+    const std::pair<const char *, qint64> units[] = {
+        {seconds, 1},
+        {QT_TRANSLATE_NOOP("TypedWords", "m min minute minutes"), 60},
+        {QT_TRANSLATE_NOOP("TypedWords", "h hour hours"), 3'600},
+        {QT_TRANSLATE_NOOP("TypedWords", "d day days"), 86'400},
+        {QT_TRANSLATE_NOOP("TypedWords", "w week weeks"), 604'800}};
+    const QLatin1String shortForms[] = {QLatin1String("secs"), QLatin1String("mins"), QLatin1String("hr hrs"),
+                                        QLatin1String("d"), QLatin1String("wk wks")};
+    for (const QLatin1String *more = shortForms; const auto &[words, length] : units) {
+        if (QString(QLatin1String(words) + u' ' + *more++ + u' ' + TypedWords::tr(words))
+                .split(u' ')
+                .contains(unit, Qt::CaseInsensitive))
+            return length;
+    }
+    return unit.isEmpty() ? 1 : 0;
+}
+
+/// Input methods for Chinese type digits and punctuation in full width.
+QString narrowed(const QString &typed)
+{
+    return typed.normalized(QString::NormalizationForm_KC).simplified();
+}
+
+/// Whether `label`, which stood before a number, ends in one of the English `words` or in the word that
+/// `sentence` has for it. Signs do not count.
+bool isLabel(const QString &label, const QStringList &words, const QStringList &sentences)
+{
+    static const QRegularExpression signs(QStringLiteral(R"(\P{L})"));
+    const QString letters = QString(label).remove(signs);
+    return letters.isEmpty() || std::ranges::any_of(words + sentences, [&letters](QString word) {
+               return letters.endsWith(word.remove(signs), Qt::CaseInsensitive);
+           });
+}
+
+/// "86,400" and "3 600 s". Seconds have no fraction, but "1.000" may still be meant as one.
+std::optional<qint64> groupedSeconds(const QString &text)
+{
+    static const QRegularExpression form(QStringLiteral(R"(^(\d+(\D)\d{3}(\D\d{3})*) ?(\p{L}*)$)"));
+    const QRegularExpressionMatch match = form.match(text);
+    const bool isGrouped = match.captured(2) != QLocale().decimalPoint() || match.capturedLength(3) > 0;
+    return match.hasMatch() && isGrouped && secondsIn(match.captured(4)) == 1
+               ? readWholeNumber(match.captured(1))
+               : std::nullopt;
+}
+
+std::optional<qint64> clockedSeconds(const QString &text)
+{
+    static const QRegularExpression form(QStringLiteral(R"(^(\d{1,7}):([0-5]\d):([0-5]\d)$)"));
+    const QRegularExpressionMatch match = form.match(text);
+    const qint64 hours = match.captured(1).toLongLong();
+    if (!match.hasMatch() || (hours > 0 && hours < 24))
+        return std::nullopt;
+    return (hours * 60 + match.captured(2).toInt()) * 60 + match.captured(3).toInt();
+}
+
+/// Takes only forms in which day and month cannot be mistaken for each other.
+QDate readDate(const QString &text)
+{
+    for (const QStringView form : {u"yyyy-M-d", u"yyyy/M/d", u"d.M.yyyy"}) {
+        if (const QDate date = QDate::fromString(text, form); date.isValid())
+            return date;
+    }
+    return {};
+}
+
+} // namespace
+
+std::optional<qint64> readDuration(const QString &text)
+{
+    // Three digits after a point or comma may be thousands, so they are refused.
+    static const QRegularExpression part(
+        QStringLiteral(R"(\G ?(\d{1,10})(?:[.,](\d\d?))?(?!\d) ?(?:(\p{L}+)\.?)?)"));
+    qint64 seconds = 0;
+    qsizetype at = 0;
+    static const QRegularExpression labelled(QStringLiteral(R"(^\W*ttl[\s"=:(]*(.*?)[),]*$)"),
+                                             QRegularExpression::CaseInsensitiveOption);
+    const QString trimmed = narrowed(text).replace(labelled, QStringLiteral("\\1"));
+    for (const std::optional<qint64> whole : {groupedSeconds(trimmed), clockedSeconds(trimmed)}) {
+        if (whole)
+            return *whole > 0 && *whole <= longestTime ? whole : std::nullopt;
+    }
+    while (at < trimmed.size()) {
+        const QRegularExpressionMatch match = part.match(trimmed, at);
+        const qint64 unit = match.hasMatch() ? secondsIn(match.captured(3)) : 0;
+        const qint64 hundredths = match.captured(2).leftJustified(2, u'0').toInt() * unit;
+        // A bare number must stand alone. "1 000" is not 1 s + 0 s, and "1 h 30" is hardly 1 h + 30 s.
+        const bool lacksUnit = match.capturedLength(3) == 0 && match.capturedLength() != trimmed.size();
+        if (unit == 0 || lacksUnit || hundredths % 100 != 0)
+            return std::nullopt;
+        seconds += match.captured(1).toLongLong() * unit + hundredths / 100;
+        if (seconds > longestTime)
+            return std::nullopt;
+        at = match.capturedEnd();
+    }
+    return seconds > 0 ? std::optional(seconds) : std::nullopt;
+}
+
+std::optional<qint64> readDeadline(const QString &text, const QDateTime &now)
+{
+    static const QRegularExpression form(
+        QStringLiteral(R"(^(?:at )?(?:([-./\d]+)(?:T|,? ))?(\d\d?):(\d\d)(?::(\d\d))?$)"));
+    const QRegularExpressionMatch match = form.match(narrowed(text));
+    const bool hasDate = match.capturedLength(1) > 0;
+    const QDate date = hasDate ? readDate(match.captured(1)) : now.date();
+    const QTime time(match.captured(2).toInt(), match.captured(3).toInt(), match.captured(4).toInt());
+    if (!match.hasMatch() || !date.isValid() || !time.isValid())
+        return std::nullopt;
+    const QDateTime end(date.addDays(!hasDate && time <= now.time() ? 1 : 0), time);
+    const qint64 seconds = (now.msecsTo(end) + 999) / 1'000;
+    return seconds > 0 && seconds <= longestTime ? std::optional(seconds) : std::nullopt;
+}
+
+std::optional<qint64> readComparedNumber(const QString &text)
+{
+    static const QRegularExpression form(QStringLiteral(R"(^(\D*?)(-?\d.*?)[",.;]*$)"));
+    const QRegularExpressionMatch match = form.match(narrowed(text));
+    const QString label = match.captured(1).trimmed();
+    const bool isKnown =
+        label == u'r' || isLabel(label,
+                                 {QStringLiteral("rev"), QStringLiteral("revision"), QStringLiteral("index"),
+                                  QStringLiteral("version")},
+                                 {TypedWords::tr("revision %1"), TypedWords::tr("index %1")});
+    // ".5" is not 5.
+    return match.hasMatch() && isKnown && label != u'.' && label != u',' ? readWholeNumber(match.captured(2))
+                                                                         : std::nullopt;
+}
+
+qint64 readPosition(const QString &text)
+{
+    return std::max<qint64>(readComparedNumber(text).value_or(0), 0);
+}
+
+std::optional<qint64> readLease(const QString &text)
+{
+    // What JSON calls a lease is decimal, however short. etcdctl's sentences go on after the id.
+    static const QRegularExpression json(QStringLiteral(R"re(^"(?:lease|id)" ?: ?(-?\d+),?$)re"),
+                                         QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression sentence(
+        QStringLiteral(R"re(^(?:((?:--|")?\p{L}+(?: id)?"?)[ =:]+)?"?(-?\w+)"?(?:[,.]|,? \p{L}{2}.*)?$)re"),
+        QRegularExpression::CaseInsensitiveOption);
+    const QString typed = narrowed(text);
+    if (const QRegularExpressionMatch match = json.match(typed); match.hasMatch())
+        return readWholeNumber(match.captured(1));
+    const QRegularExpressionMatch match = sentence.match(typed);
+    const QString label = match.captured(1);
+    const bool isAlone = typed.size() <= match.capturedEnd(2) + 2;
+    const bool isKnown = label.isEmpty() ? isAlone
+                                         : isLabel(label, {QStringLiteral("lease"), QStringLiteral("id")},
+                                                   {TypedWords::tr("lease %1")});
+    return match.hasMatch() && isKnown ? readLeaseId(match.captured(2)) : std::nullopt;
+}
+
+QString noLeaseText(const QString &text)
+{
+    return TypedWords::tr("“%1” is not a lease ID. Enter it in hexadecimal as etcdctl prints it, or the long "
+                          "decimal number.")
+        .arg(text.trimmed());
+}
+
+} // namespace etcdscope

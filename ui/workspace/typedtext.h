@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QDateTime>
+#include <QString>
+
+#include <optional>
+
+namespace etcdscope {
+
+// A field takes what this window and etcdctl print, so that it can be copied from there.
+
+/// Parses a revision or an index that the user typed or pasted: "48201", "revision 48,201", "--rev=57",
+/// `"mod_revision":57`. 0 for anything else.
+[[nodiscard]] qint64 readPosition(const QString &text);
+/// The same for any whole number that is compared with a revision or a version.
+[[nodiscard]] std::optional<qint64> readComparedNumber(const QString &text);
+/// Parses the id of a lease as readLeaseId() does, also within the words of etcdctl or of this window.
+[[nodiscard]] std::optional<qint64> readLease(const QString &text);
+/// Why readLease() has refused `text`.
+[[nodiscard]] QString noLeaseText(const QString &text);
+
+/// Parses a duration that the user typed: "90", "90 s", "1 min 30 s", "2h", "1.5 days", "1,5 h", "TTL(60s)".
+/// With colons it is a duration only where a time of day is unlikely: "00:10:00", "36:00:00". Returns whole
+/// seconds, from 1 to 9,000,000,000, which is etcd's longest lease; std::nullopt for anything else.
+[[nodiscard]] std::optional<qint64> readDuration(const QString &text);
+
+/// Parses a local time that the user typed: "14:30", "at 14:30:15", "2027-01-31 18:00", "31.1.2027 18:00". A
+/// time without a date is the next such time. Returns the seconds from `now` until then, in the range of
+/// readDuration().
+[[nodiscard]] std::optional<qint64> readDeadline(const QString &text, const QDateTime &now);
+
+} // namespace etcdscope
