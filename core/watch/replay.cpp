@@ -3,9 +3,6 @@
 
 #include "core/base/background.h"
 
-#include <QFile>
-#include <QFileInfo>
-
 #include <optional>
 #include <utility>
 #include <vector>
@@ -39,28 +36,28 @@ void Replay::resume()
     setState(State::Running);
 }
 
-Replay::Piece Replay::readPiece(const QString &path, qint64 offset, qint64 lines)
+Replay::Piece Replay::readPiece(const QString &path, std::shared_ptr<TextInput> input, qint64 lines)
 {
     constexpr qint64 longestLine = 128 * 1024 * 1024;
-    Piece piece{.offset = offset, .lines = lines};
-    QFile file(path);
-    if (!QFileInfo(path).isFile() || !file.open(QFile::ReadOnly) || !file.seek(offset))
-        piece.problem = QStringLiteral("the file cannot be read");
-    while (piece.problem.isEmpty() && !file.atEnd() && piece.events.size() < 2'000 &&
-           piece.offset - offset < 4 * 1024 * 1024) {
-        QByteArray line;
-        do
-            line += file.readLine(4'096);
-        while (!line.endsWith('\n') && !file.atEnd() && file.error() == QFile::NoError &&
-               line.size() < longestLine);
-        piece.offset = file.pos();
+    Piece piece{.input = input ? std::move(input) : std::make_shared<TextInput>(path), .lines = lines};
+    QByteArray line;
+    for (qsizetype bytes = 0;
+         piece.problem.isEmpty() && piece.events.size() < 2'000 && bytes < 4 * 1024 * 1024;
+         bytes += line.size() + 1) {
+        if (!piece.input->readLine(line, longestLine)) {
+            piece.isLast = true;
+            piece.fault = std::exchange(piece.input, {})->fault();
+            piece.problem = piece.fault ? QStringLiteral("the file cannot be read") : QString();
+            break;
+        }
+        if (piece.input->line() <= piece.lines)
+            continue; // played before the file was opened again
         ++piece.lines;
         if (const auto event = WatchEvent::fromLine(line))
             piece.events += *event;
-        else if (line != "\n")
+        else if (!line.trimmed().isEmpty())
             piece.problem = QStringLiteral("line %1 is no recorded event").arg(piece.lines);
     }
-    piece.isLast = file.isOpen() && file.atEnd();
     return piece;
 }
 
@@ -86,7 +83,7 @@ void Replay::play()
     }
     if (std::exchange(m_isReading, true))
         return;
-    inBackground(this, std::bind_front(readPiece, m_path, m_piece.offset, m_piece.lines),
+    inBackground(this, std::bind_front(readPiece, m_path, m_piece.input, m_piece.lines),
                  [this](const Piece &piece) {
                      m_isReading = false;
                      m_piece = piece;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/history/restoring.h"
+#include "core/text/textinput.h"
 #include "core/watch/eventsource.h"
 
 #include <QElapsedTimer>
@@ -9,6 +10,8 @@
 #include <QTimer>
 
 #include <map>
+#include <memory>
+#include <optional>
 
 namespace etcdscope {
 
@@ -37,18 +40,21 @@ public:
     [[nodiscard]] Call<StagedChanges> outcomeIn(KeyStore &store) const;
     /// There was a marker, a damaged line, or the deletion of a directory whose keys are not named.
     [[nodiscard]] bool mayLackChanges() const { return m_mayLackChanges; }
+    /// After a failure: why the file gives no text, if that is the cause.
+    [[nodiscard]] const std::optional<TextFault> &textFault() const { return m_piece.fault; }
 
 private:
     struct Piece
     {
         QList<WatchEvent> events = {};
-        qint64 offset = 0; ///< behind it in the file
-        qint64 lines = 0;  ///< up to there
+        std::shared_ptr<TextInput> input = {}; ///< behind it; null = the file has to be opened
+        qint64 lines = 0;                      ///< up to there
         bool isLast = false;
         QString problem = {};
+        std::optional<TextFault> fault = {};
     };
 
-    [[nodiscard]] static Piece readPiece(const QString &path, qint64 offset, qint64 lines);
+    [[nodiscard]] static Piece readPiece(const QString &path, std::shared_ptr<TextInput> input, qint64 lines);
     void play();
     void remember(const WatchEvent &event);
 

@@ -17,6 +17,7 @@ etcdscope_room(
   watchworkspace.h
   USES
   base
+  text
   values
   preferences
   store

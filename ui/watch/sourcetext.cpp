@@ -4,6 +4,7 @@
 #include "core/watch/replay.h"
 #include "core/watch/watcher.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/textfaultsentence.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 
@@ -66,7 +67,10 @@ ListCell SourceText::cell(const EventSource &source, bool notifies)
 
 QString SourceText::problem(const EventSource &source)
 {
-    if (source.error() && qobject_cast<const Replay *>(&source))
+    const auto *const replay = qobject_cast<const Replay *>(&source);
+    if (source.error() && replay && replay->textFault())
+        return tr("%1: %2").arg(name(source), textFaultSentence(*replay->textFault()));
+    if (source.error() && replay)
         return tr("%1 was not read to its end: %2. Click Resume to try again.")
             .arg(name(source), source.error()->detail);
     return source.error() ? tr("%1: %2").arg(name(source), errorText(*source.error())) : QString();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/formats/schema.h"
 
+#include "core/text/textinput.h"
+
 #include <QByteArrayView>
 #include <QDateTime>
 #include <QDeadlineTimer>
@@ -16,6 +18,7 @@
 #include <flatbuffers/idl.h>
 #include <google/protobuf/compiler/importer.h>
 #include <google/protobuf/descriptor.pb.h>
+#include <google/protobuf/io/zero_copy_stream_impl_lite.h>
 
 namespace etcdscope {
 
@@ -44,6 +47,52 @@ struct ImportErrors final : pb::compiler::MultiFileErrorCollector
     }
 
     std::string first;
+};
+
+constexpr qint64 largestSchema = 32 * 1024 * 1024;
+
+/// Names in a schema are ASCII, so another character set matters only to comments, and those bytes pass.
+QByteArray schemaText(const QByteArray &bytes)
+{
+    const WholeText text = wholeTextOf(bytes, {.limit = largestSchema});
+    return text.fault ? bytes : text.utf8;
+}
+
+/// Gives protobuf's parser each file through schemaText(), also those that are imported.
+class SchemaFolders final : public pb::compiler::SourceTree
+{
+public:
+    explicit SchemaFolders(QDir folder)
+    {
+        do
+            m_disk.MapPath("", folder.path().toStdString());
+        while (!folder.isRoot() && folder.cdUp());
+    }
+
+#if GOOGLE_PROTOBUF_VERSION >= 4022000
+    pb::io::ZeroCopyInputStream *Open(absl::string_view name) override
+#else
+    pb::io::ZeroCopyInputStream *Open(const std::string &name) override
+#endif
+    {
+        const std::unique_ptr<pb::io::ZeroCopyInputStream> file(m_disk.Open(name));
+        if (!file)
+            return nullptr;
+        QByteArray bytes;
+        const void *piece = nullptr;
+        for (int size = 0; bytes.size() <= largestSchema && file->Next(&piece, &size);)
+            bytes.append(static_cast<const char *>(piece), size);
+        m_texts.append(schemaText(bytes));
+        return new pb::io::ArrayInputStream(m_texts.last().constData(), int(m_texts.last().size()));
+    }
+    std::string GetLastErrorMessage() override
+    {
+        return m_disk.GetLastErrorMessage();
+    }
+
+private:
+    pb::compiler::DiskSourceTree m_disk;
+    QList<QByteArray> m_texts; // the streams only point to them
 };
 
 const MessageType *addMessage(Schema &schema, const pb::Descriptor &descriptor)
@@ -87,12 +136,7 @@ void readProtobufSchema(Schema &schema, const QFileInfo &file, const QByteArray 
             names.insert(names.begin(), one.name());
         }
     }
-    pb::compiler::DiskSourceTree folders;
-    QDir folder = file.absoluteDir();
-    do
-        folders.MapPath("", folder.path().toStdString());
-    while (!folder.isRoot() && folder.cdUp());
-
+    SchemaFolders folders(file.absoluteDir());
     ImportErrors errors;
     pb::DescriptorPoolDatabase wellKnown(*pb::DescriptorPool::generated_pool());
     pb::compiler::SourceTreeDescriptorDatabase sources(&folders, &wellKnown);
@@ -113,7 +157,7 @@ void readFlatBuffersSchema(Schema &schema, const QFileInfo &file, QByteArray byt
         flatbuffers::Parser parser;
         const QByteArray folder = QFile::encodeName(file.absolutePath());
         const char *folders[] = {folder.constData(), nullptr};
-        if (!parser.Parse(bytes.constData(), folders,
+        if (!parser.Parse(schemaText(bytes).constData(), folders,
                           QFile::encodeName(file.absoluteFilePath()).constData())) {
             schema.error = QString::fromStdString(parser.error_);
             return;
@@ -135,11 +179,13 @@ void readFlatBuffersSchema(Schema &schema, const QFileInfo &file, QByteArray byt
 
 std::shared_ptr<const Schema> readSchema(const QByteArray &format, const QFileInfo &place)
 {
-    constexpr qint64 largestSchema = 32 * 1024 * 1024;
     const auto schema = std::make_shared<Schema>();
     QFile file(place.filePath());
     if (!place.isFile() || !file.open(QIODevice::ReadOnly))
         schema->error = QStringLiteral("%1 cannot be read").arg(place.filePath());
+    else if (place.size() > largestSchema)
+        schema->error = QStringLiteral("%1 has %2 bytes; the limit is 32 MiB")
+                            .arg(place.fileName(), QString::number(place.size()));
     else if (format == "protobuf")
         readProtobufSchema(*schema, place, file.read(largestSchema));
     else

@@ -17,6 +17,7 @@
 #include "ui/window/sessionview.h"
 
 #include <QHeaderView>
+#include <QTemporaryFile>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -216,6 +217,24 @@ private slots:
                 change.previous == "old" && change.lease == 0x1f && change.revision == 5);
         QVERIFY(log.find(1)->kind == Missed && log.find(1)->missedFrom == 6);
         QVERIFY(log.find(2)->kind == Expired && log.find(2)->isOfV2 && log.find(2)->isDirectory);
+    }
+
+    void aRecordingThatWindowsHasSavedAndThatGrows()
+    {
+        QFile stored(storedPath(u"1e44c42/recording.jsonl"_s));
+        QVERIFY(stored.open(QIODevice::ReadOnly));
+        const QByteArray lines = stored.readAll().replace("\n", "\r\n \r\n");
+        const QByteArray saved = recodeFromUtf8(lines, Charset::Utf16Le).bytes;
+        QTemporaryFile file;
+        QVERIFY(file.open() && file.write("\xff\xfe" + saved) > 0 && file.flush());
+        EventLog log;
+        Replay replay(log, 1, file.fileName(), 0);
+        QTRY_VERIFY(replay.state() == EventSource::State::Ended);
+        QCOMPARE(log.end(), 3);
+        QVERIFY(file.write(saved) > 0 && file.flush());
+        replay.resume();
+        QTRY_VERIFY(replay.state() == EventSource::State::Ended);
+        QCOMPARE(log.end(), 6);
     }
 };
 

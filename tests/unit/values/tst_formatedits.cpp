@@ -161,6 +161,24 @@ private slots:
         QCOMPARE(damageOf(text, "a: 1\nb: c: d\n").value_or(DecodingError()).line, 2);
     }
 
+    void aSchemaThatWindowsHasSaved()
+    {
+        const QTemporaryDir folder;
+        const auto save = [&folder](const char *name, QStringView text) {
+            QFile file(folder.filePath(QLatin1String(name)));
+            const QString marked = QChar::ByteOrderMark + text.toString();
+            QVERIFY(file.open(QIODevice::WriteOnly));
+            file.write(reinterpret_cast<const char *>(marked.utf16()), 2 * marked.size());
+        };
+        save("part.proto", u"syntax = 'proto3'; // größer\rmessage Part { string name = 1; }\r");
+        save("whole.proto",
+             u"syntax = 'proto3';\r\nimport 'part.proto';\r\nmessage Whole { Part part = 1; }");
+        const Encoding schema{
+            "protobuf", {}, folder.filePath(QStringLiteral("whole.proto")), QStringLiteral("Whole")};
+        const Datum whole = decodeValue(QByteArray::fromHex("0a030a0178"), schema).datum;
+        QVERIFY(whole.find("part") && whole.find("part")->find("name"));
+    }
+
     void asProtocWrites()
     {
         const QByteArray text = "customer: 'ada' delta: -41 sizes: [1, 300] lines { sku: 'tea' price: 4.2 } "
