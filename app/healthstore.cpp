@@ -25,7 +25,8 @@ constexpr int pauseWithoutNews = 60'000; // an open tab renews the time all the 
 QHash<QString, HealthStore::Record> readHealthFile(const QString &path)
 {
     QFile file(path);
-    if (path.isEmpty() || !file.open(QIODevice::ReadOnly))
+    constexpr qint64 largestFile = 16 * 1024 * 1024; // it only spares a check, and is written anew
+    if (path.isEmpty() || !file.open(QIODevice::ReadOnly) || file.size() > largestFile)
         return {};
     const QJsonObject root = QJsonDocument::fromJson(file.readAll()).object();
     if (root[u"version"].toInt() != healthFileVersion)

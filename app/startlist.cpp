@@ -223,6 +223,7 @@ WaitingWork StartList::workAt(const QString &id) const
     for (const WaitingWork &work : m_work) {
         sum.staged += work.connection == id ? work.staged : 0;
         sum.edited += work.connection == id ? work.edited : 0;
+        sum.isUnreadable |= work.connection == id && work.isUnreadable;
     }
     if (SessionView *const view = m_checks.tabOf(id); view && !view->session().settings().keepWork) {
         for (Link *const link : view->session().links()) {
@@ -246,6 +247,8 @@ RowStatus StartList::statusOf(const QString &id, const QString &place) const
         status.facts = tr("Not checked: %1", "why").arg(why);
     const WaitingWork work = workAt(id);
     status.setWork(work.staged, work.edited);
+    if (work.isUnreadable)
+        status.work += tr("Saved work cannot be read");
     return status;
 }
 

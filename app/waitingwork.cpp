@@ -50,6 +50,7 @@ WorkFiles countWaitingWork(const QString &folder, const WorkFiles &known)
                     .name = read ? read->origin.connection : QString(),
                     .staged = read ? stagedCount(*read) : 0,
                     .edited = read ? read->drafts.size() : 0,
+                    .isUnreadable = !read,
                     .changed = file.lastModified(),
                     .size = file.size()};
         }

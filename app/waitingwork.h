@@ -16,8 +16,9 @@ struct WaitingWork
     QString name;       ///< see WorkOrigin::connection
     qsizetype staged = 0;
     qsizetype edited = 0;
-    QDateTime changed; ///< of the file
-    qint64 size = 0;   ///< of the file
+    bool isUnreadable = false; ///< so it may have any work
+    QDateTime changed;         ///< of the file
+    qint64 size = 0;           ///< of the file
 
     [[nodiscard]] bool isEmpty() const { return staged == 0 && edited == 0; }
 };

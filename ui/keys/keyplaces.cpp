@@ -6,6 +6,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
 
@@ -49,7 +50,7 @@ void KeyPlaces::showMenu(QWidget &list)
         if (keys.isEmpty())
             menu->addAction(none)->setEnabled(false);
         for (const QByteArray &key : keys)
-            menu->addAction(glyphIcon(glyph), shortName(key).replace(u'&', QLatin1String("&&")), this,
+            menu->addAction(glyphIcon(glyph), withPlainAmpersands(shortName(key)), this,
                             [this, key] { emit chosen(key); });
     };
     add(m_preferences.favourites(), Glyph::Star, tr("No favourites. Ctrl+D adds one."));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/menubutton.h"
+#include "ui/widgets/plaintext.h"
 
 #include <QAction>
 #include <QPoint>
@@ -26,7 +27,7 @@ MenuButton::MenuButton(const QString &name, const std::function<void(QMenu &)> &
 
 void MenuButton::setWords(const QString &words)
 {
-    setText(QString(words).replace(u'&', QLatin1String("&&")) + QStringLiteral(" ▾"));
+    setText(withPlainAmpersands(words) + QStringLiteral(" ▾"));
     setAccessibleName(words);
 }
 

@@ -116,7 +116,7 @@ SessionView *MainWindow::replaceSession(SessionView *former, std::unique_ptr<Ses
 SessionView *MainWindow::insertSession(int place, std::unique_ptr<Session> session)
 {
     auto *view = new SessionView(std::move(session), m_workspaces, m_actions, m_settings, m_tabs);
-    m_tabs->insertTab(place, view, view->session().name());
+    m_tabs->insertTab(place, view, withPlainAmpersands(view->session().name()));
     addMark(view, view->session().settings().environment);
     addCloseButton(view);
     connect(&tabEnd(*m_tabs, m_tabs->indexOf(view)).alertButton(), &AlertButton::clicked, view, [this, view] {
@@ -132,7 +132,7 @@ RestoredPage *MainWindow::addRestored(const QString &name, const Environment &en
 {
     auto *page = new RestoredPage(name, m_tabs);
     const QSignalBlocker quiet(m_tabs); // one that is the first is no more shown than the others
-    m_tabs->addTab(page, name);
+    m_tabs->addTab(page, withPlainAmpersands(name));
     addMark(page, environment);
     m_tabs->bar().setAccessibleTabName(m_tabs->indexOf(page), tabText(name, environment));
     addCloseButton(page);
@@ -317,8 +317,9 @@ void MainWindow::updateTab(SessionView *view)
         ->setState(view->summary().level, alert.severity);
     const bool isResized = tabEnd(*m_tabs, index).setAlert(alert);
     const QString name = view->session().name();
-    if (m_tabs->tabText(index) != name || isResized) { // compared, because a new text lays out all tabs
-        m_tabs->setTabText(index, name);
+    const QString label = withPlainAmpersands(name);
+    if (m_tabs->tabText(index) != label || isResized) { // compared, because a new text lays out all tabs
+        m_tabs->setTabText(index, label);
         nameCloseButton(index);
     }
     m_tabs->bar().setAccessibleTabName(index, tabText(name, view->session().settings().environment));
@@ -344,7 +345,7 @@ void MainWindow::addCloseButton(QWidget *tab)
 void MainWindow::nameCloseButton(int index)
 {
     QToolButton *const button = &tabEnd(*m_tabs, index).closeButton();
-    button->setAccessibleName(tr("Close %1", "a tab").arg(m_tabs->tabText(index)));
+    button->setAccessibleName(tr("Close %1", "a tab").arg(withoutMnemonic(m_tabs->tabText(index))));
     button->setToolTip(plainToolTip(button->accessibleName()));
 }
 

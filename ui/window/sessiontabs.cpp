@@ -31,7 +31,7 @@ SessionTabBar::SessionTabBar(QWidget *parent)
 
 QSize SessionTabBar::minimumTabSizeHint(int index) const
 {
-    const int name = fontMetrics().horizontalAdvance(tabText(index));
+    const int name = fontMetrics().size(Qt::TextShowMnemonic, tabText(index)).width();
     const int kept = leastLetters * fontMetrics().horizontalAdvance(u'0');
     return tabSizeHint(index) - QSize(std::max(0, name - kept), 0);
 }

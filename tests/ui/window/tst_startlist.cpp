@@ -22,6 +22,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMimeData>
+#include <QTabWidget>
 #include <QTcpServer>
 #include <QTest>
 #include <QThreadPool>
@@ -260,6 +261,32 @@ private slots:
         trigger("discardWork");
         part<QAbstractButton>("connections.discard")->click();
         START_SOON(lists(address) && !lists(u"staged"_s));
+    }
+
+    void workThatCannotBeReadIsNotCalledNone()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        save({at(u"kept"_s, server.port())});
+        start({u"--profile"_s, u"kept"_s});
+        START_SOON(isLive() && view()->session().firstLink()->keys().workKeeper());
+        view()->session().firstLink()->keys().stage().put({Write::create("/c", "staged")});
+        m_run.reset();
+        QVERIFY(QThreadPool::globalInstance()->waitForDone());
+        const QFileInfoList files = QDir(m_folder->filePath(u"work"_s)).entryInfoList({u"*.work"_s});
+        QVERIFY(!files.isEmpty() && QFile::resize(files.first().filePath(), 9));
+        QFile::remove(m_folder->filePath(u"tabs.json"_s));
+        start();
+        START_SOON(lists(u"Saved work cannot be read"_s));
+    }
+
+    void aTabKeepsTheAmpersandOfItsName()
+    {
+        save({at(u"a&b"_s, 1)});
+        start({u"--profile"_s, u"a&b"_s});
+        START_SOON(view());
+        const auto *const tabs = m_run->window->findChild<QTabWidget *>();
+        QCOMPARE(tabs->tabText(tabs->indexOf(view())), u"a&&b"_s);
     }
 
     void workThatIsOnlyInATabIsListedToo()
