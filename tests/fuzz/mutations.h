@@ -11,6 +11,11 @@
 
 namespace etcdscope {
 
+/// Lets libFuzzer go on from the seed for $ETCDSCOPE_FUZZ_SECONDS, or 10. False after a finding, whose input
+/// is left in the working folder. Exists only in the preset `fuzz`.
+[[nodiscard]] bool survivesLibFuzzer(const QByteArray &seed,
+                                     const std::function<bool(const QByteArray &)> &parse);
+
 /// Gives `parse` the seed, and then 3,000 mutations of it, or as many as $ETCDSCOPE_FUZZ_RUNS says. They are
 /// the same in every run. `parse` returns whether it has accepted the bytes; accepted ones are mutated
 /// further. The test fails unless the seed and some mutations are accepted, and some are refused: otherwise
@@ -36,6 +41,9 @@ inline void parseMutations(const QByteArray &seed, const std::function<bool(cons
     }
     qInfo("%d of %d mutations were accepted", accepted, runs);
     QVERIFY(accepted > runs / 200 && accepted < runs);
+#ifdef ETCDSCOPE_HAS_LIBFUZZER
+    QVERIFY(survivesLibFuzzer(seed, parse));
+#endif
 }
 
 } // namespace etcdscope

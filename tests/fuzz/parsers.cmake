@@ -29,19 +29,26 @@ etcdscope_sanitized_sources(rpc gatewayjson status)
 etcdscope_sanitized_sources(snapshot boltreader keyorder rawfile snapshotcontents snapshotreader storedrecords
                             versionlog)
 etcdscope_sanitized_sources(store)
-etcdscope_sanitized_sources(transactions txnparser)
+etcdscope_sanitized_sources(text)
+etcdscope_sanitized_sources(transactions txncommand txnparser)
 etcdscope_sanitized_sources(transfer copyjob exportlines)
 etcdscope_sanitized_sources(tunnel tunnelsettings)
 etcdscope_sanitized_sources(v2 errors keysjson v2entries v2listingreader v2nodescanner)
 etcdscope_sanitized_sources(values)
 etcdscope_sanitized_sources(watch watchevent)
 
+if(ETCDSCOPE_HAS_LIBFUZZER)
+  set(SANITIZED_TIMEOUT 7200) # each seed gets its own run of libFuzzer
+else()
+  set(SANITIZED_TIMEOUT 300)
+endif()
 foreach(
   class
   fuzz/tst_mutatedanswers
   fuzz/tst_mutatedconnections
   fuzz/tst_mutatedcontent
   fuzz/tst_mutatedfiles
+  fuzz/tst_mutatedtext
   fuzz/tst_sanitizers
   unit/edit/tst_txnparser
   unit/kubernetes/tst_storedobject
@@ -53,7 +60,7 @@ foreach(
   set_source_files_properties("${source}" PROPERTIES UNITY_GROUP tests)
   string(REGEX REPLACE ".*/tst_" "" class ${class})
   add_test(NAME sanitized_${class} COMMAND test_sanitized tst_${class})
-  set_tests_properties(sanitized_${class} PROPERTIES LABELS sanitized TIMEOUT 300)
+  set_tests_properties(sanitized_${class} PROPERTIES LABELS sanitized TIMEOUT ${SANITIZED_TIMEOUT})
 endforeach()
 
 set_target_properties(test_sanitized PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY} UNITY_BUILD_MODE GROUP
@@ -72,4 +79,12 @@ if(ETCDSCOPE_HAS_SANITIZERS)
   # The check of dynamic types would need the type information of the classes that are left out.
   target_compile_options(test_sanitized PRIVATE ${FUZZ_CHECKS} -fno-sanitize=vptr)
   target_link_options(test_sanitized PRIVATE ${FUZZ_CHECKS})
+endif()
+if(ETCDSCOPE_HAS_LIBFUZZER)
+  execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-file-name=libclang_rt.fuzzer_no_main-${CMAKE_SYSTEM_PROCESSOR}.a
+                  OUTPUT_VARIABLE LIBFUZZER OUTPUT_STRIP_TRAILING_WHITESPACE)
+  target_sources(test_sanitized PRIVATE libfuzzerrun.cpp)
+  target_compile_definitions(test_sanitized PRIVATE ETCDSCOPE_HAS_LIBFUZZER)
+  target_compile_options(test_sanitized PRIVATE -fsanitize=fuzzer-no-link)
+  target_link_libraries(test_sanitized PRIVATE "${LIBFUZZER}")
 endif()

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/text/textinput.h"
+#include "core/text/typednumbers.h"
+#include "core/transactions/txnparser.h"
+#include "tests/fuzz/mutations.h"
+#include "tests/support/testclass.h"
+
+#include <QTest>
+
+using namespace etcdscope;
+
+class TestMutatedText : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void files()
+    {
+        const QByteArray text = "```env\r\nname=Zürich 订单\r\n\r\nport=7\r```\n";
+        const QByteArrayList seeds{
+            text, recodeFromUtf8("\xef\xbb\xbf" + text, Charset::Utf16Be).bytes,
+            QByteArray::fromHex("1f8b08000000000002034bb435e44ab235e202005383788508000000"),
+            QByteArray::fromHex("28b52ffd2008410000613d310a623d320a")};
+        for (const QByteArray &seed : seeds) {
+            parseMutations(seed, [](const QByteArray &bytes) {
+                const WholeText whole = wholeTextOf(bytes, {.limit = 1'000'000});
+                TextInput input(bytes, {.limit = 1'000'000, .keepsLineEnds = true});
+                QByteArray joined;
+                for (QByteArray line; input.readLine(line, 1'000'000);)
+                    joined += line + '\n';
+                [&] {
+                    QCOMPARE(input.fault().has_value(), whole.fault.has_value());
+                    QVERIFY(whole.utf8.isValidUtf8());
+                    QVERIFY(whole.fault || joined == whole.utf8 || joined == whole.utf8 + '\n');
+                }();
+                return !whole.fault;
+            });
+        }
+    }
+
+    void proposals()
+    {
+        parseMutations(recodeFromUtf8("title=用户中心", Charset::Gbk).bytes, [](const QByteArray &bytes) {
+            const std::optional<Charset> charset = proposedCharset(bytes);
+            [&] { QVERIFY(!charset || recodeToUtf8(bytes, *charset).ok()); }();
+            return charset.has_value();
+        });
+    }
+
+    void numbers()
+    {
+        parseMutations("-1,234,567", [](const QByteArray &bytes) {
+            const QString text = QString::fromUtf8(bytes);
+            return readWholeNumber(text) || readLeaseId(text);
+        });
+    }
+
+    void transactionCommands()
+    {
+        for (const char *seed : {"$ etcdctl \\\n txn <<E\nver(a) = 1\n\nput a \\$b # c\n\n\nE\nSUCCESS",
+                                 "printf 'ver(a) = 1\\n\\nput a 5%%\\n\\n' | etcdctl txn",
+                                 "```\netcdctl txn <<<$'\\nput a '\"b\"'\n\n'\n```"}) {
+            parseMutations(seed, [](const QByteArray &bytes) {
+                return parseTxn(QString::fromUtf8(bytes)).problem == ParsedTxn::Problem::None;
+            });
+        }
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestMutatedText, QCoreApplication)
+#include "tst_mutatedtext.moc"
