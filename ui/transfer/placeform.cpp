@@ -18,6 +18,7 @@
 #include "ui/workspace/apiswitch.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QApplication>
