@@ -279,7 +279,13 @@ void readFileArgument(const QCommandLineParser &parser, const Options &options, 
         return;
     // A desktop passes a file as a URL.
     line.file = rest.first().startsWith(u"file://") ? QUrl(rest.first()).toLocalFile() : rest.first();
-    if (!QFileInfo::exists(line.file))
+    static const QRegularExpression address(QStringLiteral(R"(^(https?://|unixs?:|[^/]+:\d+$))"),
+                                            QRegularExpression::CaseInsensitiveOption);
+    if (!QFileInfo::exists(line.file) &&
+        rest.first().contains(address)) // not repeated: it may have a password
+        refusal.add(
+            CommandLineText::tr("To open a cluster by its address, put --endpoint before the address."));
+    else if (!QFileInfo::exists(line.file))
         refusal.add(CommandLineText::tr("Neither a link nor a file that exists: %1").arg(rest.first()));
     else if (rest.size() > 1)
         refusal.add(CommandLineText::tr("Only one file can be opened."));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/rememberedtabs.h"
 
+#include "core/net/unixendpoint.h"
 #include "core/profiles/profilejson.h"
 #include "core/session/profilesettings.h"
 
@@ -20,7 +21,7 @@ QStringList textsOf(const EndpointSet &endpoints)
     QStringList texts;
     const auto urls = endpoints.urls();
     for (const QUrl &url : urls)
-        texts += url.toString();
+        texts += endpointText(url);
     return texts;
 }
 

@@ -2,6 +2,7 @@
 #include "app/sessionrestore.h"
 
 #include "core/base/wholefile.h"
+#include "core/net/unixendpoint.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/restoredpage.h"
 #include "ui/window/sessionview.h"
@@ -206,9 +207,9 @@ RememberedTab SessionRestore::tabOf(SessionView &view)
     tab.environment = settings.environment;
     const auto urls = settings.endpoints.urls();
     for (const QUrl &url : urls)
-        tab.endpoints += url.toString();
+        tab.endpoints += endpointText(url);
     for (const QUrl &url : settings.olderEndpoints)
-        tab.olderEndpoints += url.toString();
+        tab.olderEndpoints += endpointText(url);
     tab.api = settings.api;
     tab.basePath = settings.basePath;
     tab.versionPrefix = settings.versionPrefix;

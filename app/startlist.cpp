@@ -5,6 +5,7 @@
 #include "app/recentfiles.h"
 #include "app/workshelf.h"
 #include "core/base/background.h"
+#include "core/net/unixendpoint.h"
 #include "core/profiles/profilejson.h"
 #include "core/session/profilesettings.h"
 #include "core/session/session.h"
@@ -104,7 +105,7 @@ void StartList::rememberAddress(Session &session)
 {
     connect(&session, &Session::opened, this, [this, &session] {
         QStringList urls = profileOf(session.settings()).endpoints;
-        if (const QString used = session.endpointInUse().toString(); !urls.contains(used))
+        if (const QString used = endpointText(session.endpointInUse()); !urls.contains(used))
             urls = QStringList{used}; // the older port
         const QString address = urls.join(u',');
         QStringList recent = m_settings.value(recentAddressesSetting).toStringList();

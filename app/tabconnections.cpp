@@ -29,7 +29,7 @@ bool opensTheSame(const Profile &one, Profile other)
 
 bool isEmpty(const ProfileSecrets &secrets)
 {
-    return !secrets.password && !secrets.passphrase && !secrets.proxyPassword;
+    return !secrets.password && !secrets.passphrase && !secrets.proxyPassword && !secrets.token;
 }
 
 /// What a session knows of the secrets that its connection wants now, behind those typed.
@@ -42,6 +42,7 @@ ProfileSecrets knownSecrets(const SessionSettings &settings, const Profile &now,
     };
     const bool isSameCluster = !SecretKeeper::isForOthers(now, profileOf(settings));
     put(known.password, isSameCluster && settings.login.user == now.user, settings.login.password);
+    put(known.token, isSameCluster && now.usesToken, settings.login.token);
     put(known.passphrase, settings.tls.keyFile == now.tls.keyFile, settings.keyPassphrase);
     put(known.proxyPassword, settings.proxy == now.proxy, settings.proxyPassword);
     return known;
@@ -146,8 +147,11 @@ void TabConnections::look()
         if (change == changes.cend() || openedWith == m_openedWith.cend() || !now)
             continue;
         Profile inUse = *openedWith;
-        if (view->session().settings().login.user == now->user)
+        const Login &login = view->session().settings().login;
+        if (login.user == now->user && login.token.isEmpty() != now->usesToken) {
             inUse.user = now->user; // the user has signed in with another name since
+            inUse.usesToken = now->usesToken;
+        }
         if (opensTheSame(inUse, *now) && isEmpty(change->typed))
             continue;
         const bool isStopped = view->session().state() == Session::State::Closed;

@@ -5,6 +5,7 @@
 #include "core/base/background.h"
 #include "core/base/printable.h"
 #include "core/edit/savedwork.h"
+#include "core/net/unixendpoint.h"
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
 #include "ui/widgets/flatstyle.h"
@@ -89,7 +90,7 @@ QString shelfName(const SessionSettings &settings)
     QStringList addresses;
     const auto urls = settings.endpoints.urls();
     for (const QUrl &url : urls)
-        addresses += url.toString();
+        addresses += endpointText(url);
     addresses.sort();
     if (settings.tunnel.isSet())
         addresses << settings.tunnel.jumpHosts << settings.tunnel.farEnd();

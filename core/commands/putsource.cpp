@@ -27,7 +27,7 @@ QString curlPut(const Entry &entry, Api api, const QString &url, EtcdctlAccess a
                                   expiryOption(entry, "&ttl=%1")),
                         curlStart("PUT", access),
                         shellWord(url + QString::fromLatin1("/keys" + entry.key.toPercentEncoding("/"))));
-    const QString token = std::exchange(access.user, {}).isEmpty()
+    const QString token = std::exchange(access.user, {}).isEmpty() && !access.usesToken
                               ? QString()
                               : QStringLiteral(" -H \"Authorization: $ETCD_TOKEN\"");
     const QString body = QStringLiteral("{\"key\":\"%1\",\"value\":\"%2\"%3}")

@@ -2,6 +2,7 @@
 #include "core/commands/shellcommand.h"
 
 #include "core/commands/quoting.h"
+#include "core/net/unixendpoint.h"
 #include "core/session/session.h"
 
 #include <QRegularExpression>
@@ -40,12 +41,16 @@ QString etcdctlProgram(const EtcdctlAccess &access, std::string_view words)
 {
     if (access.endpoint.isEmpty())
         return QStringLiteral("etcdctl");
-    QString text = QStringLiteral("env");
+    // Set by the shell, because other users could read an argument of env.
+    QString text =
+        QLatin1String(access.usesToken ? R"(ETCDCTL_AUTH_JWT_TOKEN="${ETCD_TOKEN:?}" env)" : "env");
     const auto unset = [&text](const char *name) {
         text += QLatin1String(" -u ETCDCTL_") + QLatin1String(name);
     };
-    for (const char *name : {"API", "ENDPOINTS", "DISCOVERY_SRV", "USER", "AUTH_JWT_TOKEN", "CERT", "KEY"})
-        unset(name);
+    for (const char *name : {"API", "ENDPOINTS", "DISCOVERY_SRV", "USER", "AUTH_JWT_TOKEN", "CERT", "KEY"}) {
+        if (!access.usesToken || std::string_view(name) != "AUTH_JWT_TOKEN")
+            unset(name);
+    }
     // etcdctl has no flag for an accepted fingerprint, so the shell's authority may be all that it has.
     if (access.tls.acceptedFingerprints.isEmpty() || !access.tls.authorityFile.isEmpty())
         unset("CACERT");
@@ -129,11 +134,12 @@ EtcdctlAccess etcdctlAccess(const Session &session)
         link && link->pulse().status()
             ? QVersionNumber::fromString(QLatin1String(link->pulse().status()->version))
             : QVersionNumber();
-    return {.endpoint = session.endpointInUse().toString(),
+    return {.endpoint = endpointText(session.endpointInUse()),
             .user = settings.login.user,
             .tls = settings.tls,
             .isTunnelled = settings.tunnel.isSet(),
-            .needsApiVariable = !version.isNull() && version < QVersionNumber(3, 4)};
+            .needsApiVariable = !version.isNull() && version < QVersionNumber(3, 4),
+            .usesToken = !settings.login.token.isEmpty()};
 }
 
 std::optional<QString> etcdctlGet(QByteArrayView key, const EtcdctlAccess &access)
@@ -202,7 +208,10 @@ QString passwordPrompt()
 QString apiUrl(const Session &session, const Link &link)
 {
     const SessionSettings &settings = session.settings();
-    return link.endpoint().toString(QUrl::StripTrailingSlash) + settings.basePath +
+    QUrl url = link.endpoint();
+    if (isSocket(url)) // curl gets the socket by an option, and checks a certificate against this host
+        url.setAuthority(url.scheme() == u"https" ? certificateHostOf(url) : QStringLiteral("localhost"));
+    return url.toString(QUrl::StripTrailingSlash) + settings.basePath +
            (link.api() == Api::V3              ? QStringLiteral("/v3")
             : settings.versionPrefix.isEmpty() ? QStringLiteral("/v2")
                                                : settings.versionPrefix);
@@ -213,6 +222,9 @@ QString curlStart(const char *method, const EtcdctlAccess &access)
     QString line = QLatin1String("curl -X ") + QLatin1String(method);
     if (access.isTunnelled)
         line += QStringLiteral(" --connect-to \"::%1\"").arg(tunnelVariable(access.endpoint));
+    if (isSocketAddress(access.endpoint))
+        line +=
+            QLatin1String(" --unix-socket ") + shellWord(access.endpoint.section(QLatin1String("://"), 1));
     for (const auto &[option, value] : loginOptions(access)) {
         if (!value.isEmpty())
             line += QStringLiteral(" %1 %2").arg(option, shellWord(value));

@@ -28,6 +28,8 @@ struct EtcdctlAccess
     bool isTunnelled = false;
     /// The cluster is older than 3.4. The etcdctl of such a release needs ETCDCTL_API=3, of which 3.6 warns.
     bool needsApiVariable = false;
+    /// The login is a given token. Commands take it from ETCD_TOKEN, and do not run while that is not set.
+    bool usesToken = false;
 };
 
 /// Returns the access for this session, with the endpoint in use.
@@ -57,7 +59,7 @@ struct EtcdctlAccess
 
 /// Returns the URL below which a link's API answers HTTP requests: "https://host:2379/v3".
 [[nodiscard]] QString apiUrl(const Session &session, const Link &link);
-/// Returns the beginning of a curl command, with the options for user and TLS.
+/// Returns the beginning of a curl command, with the options for user, TLS and a socket.
 [[nodiscard]] QString curlStart(const char *method, const EtcdctlAccess &access);
 
 } // namespace etcdscope

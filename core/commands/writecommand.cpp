@@ -4,10 +4,10 @@
 #include "core/commands/quoting.h"
 #include "core/commands/txnsource.h"
 #include "core/net/operation.h"
+#include "core/net/unixendpoint.h"
 #include "core/session/session.h"
 
 #include <QStringList>
-#include <QUrl>
 
 #include <array>
 #include <utility>
@@ -91,8 +91,10 @@ std::optional<QString> operationCommand(const Operation &operation, EtcdctlAcces
     for (const auto &[method, command] : plainCommands) {
         if (operation.method != method || operation.mutates)
             continue;
+        const QString place = QString::fromUtf8(operation.endpoint);
+        const bool isSecure = access.endpoint.startsWith(u"https:") || access.endpoint.startsWith(u"unixs:");
         access.endpoint =
-            QUrl(access.endpoint).scheme() + QLatin1String("://") + QString::fromUtf8(operation.endpoint);
+            isSocketAddress(place) ? place : QLatin1String(isSecure ? "https://" : "http://") + place;
         return etcdctlCommand(command, access);
     }
     return std::nullopt;

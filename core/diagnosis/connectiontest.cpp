@@ -57,7 +57,7 @@ ConnectionTest::ConnectionTest(SessionSettings settings, QObject *parent)
 ConnectionTest::~ConnectionTest()
 {
     m_tests.clear();
-    wipe(m_settings.login.password);
+    wipe(m_settings.login);
     wipe(m_settings.keyPassphrase);
     wipe(m_settings.proxyPassword);
 }

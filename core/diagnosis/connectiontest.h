@@ -78,6 +78,7 @@ public:
         NoAnswer,         ///< no answer within the time limit; possible in all later stages too
         ConnectionClosed, ///< by the peer, without a reason; possible in all later stages too
         ProxyFailed,
+        NoSocket, ///< a Unix socket is missing, or closed to this user; the error says which
 
         // Tls
         CertificateExpired,
@@ -110,6 +111,7 @@ public:
 
         // Authentication
         WrongPassword,            ///< or the user does not exist; etcd does not say which
+        TokenRefused,             ///< a given token is wrong or has expired
         AuthenticationDisabled,   ///< warning: the cluster needs no login, but a user and password are set
         LoginRequired,            ///< there is neither a user nor a certificate that names one
         CommonNameThroughGateway, ///< users named by certificates work only over gRPC

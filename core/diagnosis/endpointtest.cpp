@@ -4,6 +4,7 @@
 #include "core/diagnosis/connectioncause.h"
 #include "core/net/callpolicy.h"
 #include "core/net/tlscause.h"
+#include "core/net/unixendpoint.h"
 #include "core/rpc/gatewaychannel.h"
 #include "core/rpc/grpcchannel.h"
 #include "core/session/sessionnetwork.h"
@@ -70,8 +71,20 @@ bool EndpointTest::isSecure() const
     return m_result.endpoint.scheme() == QLatin1String("https");
 }
 
+QNetworkProxy EndpointTest::proxy() const
+{
+    return m_gate ? m_gate->proxy() : networkProxy(m_settings.proxy, m_settings.proxyPassword);
+}
+
 void EndpointTest::lookUp()
 {
+    if (isSocket(m_result.endpoint)) {
+        skip(Stage::Name);
+        if (const std::optional<Error> problem = socketProblem(m_result.endpoint))
+            return fail(Stage::Tcp, Cause::NoSocket, *problem);
+        m_gate = std::make_unique<SocketGate>(QList{m_result.endpoint});
+        return connectTcp();
+    }
     const QString host = m_result.endpoint.host();
     const ProxySettings::Kind proxy = m_settings.proxy.kind;
     if (proxy == ProxySettings::Kind::Http || proxy == ProxySettings::Kind::Socks5) {
@@ -106,8 +119,7 @@ void EndpointTest::connectTcp()
     begin(Stage::Tcp);
     limit(Stage::Tcp);
     const QString host = m_result.endpoint.host();
-    m_connector = std::make_unique<HostConnector>(host, quint16(m_result.endpoint.port()),
-                                                  networkProxy(m_settings.proxy, m_settings.proxyPassword),
+    m_connector = std::make_unique<HostConnector>(host, quint16(m_result.endpoint.port()), proxy(),
                                                   [] { return std::make_unique<QSslSocket>(); });
     connect(m_connector.get(), &HostConnector::connected, this, [this, host](const auto &socket) {
         m_socket = std::static_pointer_cast<QSslSocket>(socket);
@@ -135,7 +147,7 @@ void EndpointTest::shakeHands()
     QSslConfiguration configuration = m_identity.configuration;
     configuration.setAllowedNextProtocols({QByteArrayLiteral("h2"), QByteArrayLiteral("http/1.1")});
     m_socket->setSslConfiguration(configuration);
-    m_socket->setPeerVerifyName(m_identity.serverName.isEmpty() ? m_result.endpoint.host()
+    m_socket->setPeerVerifyName(m_identity.serverName.isEmpty() ? certificateHostOf(m_result.endpoint)
                                                                 : m_identity.serverName);
     connect(m_socket.get(), &QSslSocket::sslErrors, this, [this](const QList<QSslError> &errors) {
         m_result.chain = m_socket->peerCertificateChain();
@@ -274,13 +286,18 @@ void EndpointTest::authenticate()
         });
     m_cluster->setCallTimeout(m_settings.callTimeout);
     Authenticator &authenticator = m_cluster->authenticator();
-    if (m_settings.login.user.isEmpty()) {
+    if (!m_settings.login.isSet()) {
         skip(Stage::Authentication);
         readOne();
         return;
     }
     begin(Stage::Authentication);
     authenticator.setLogin(m_settings.login);
+    if (authenticator.hasGivenToken()) { // only a call shows what the token is worth
+        pass(Stage::Authentication);
+        readOne();
+        return;
+    }
     connect(&authenticator, &Authenticator::settled, this, &EndpointTest::authenticated);
     authenticator.renew();
 }
@@ -343,7 +360,8 @@ void EndpointTest::readFailed(const Error &error)
 {
     if (error.kind == ErrorKind::Unauthenticated) {
         skip(Stage::Read);
-        fail(Stage::Authentication, Cause::LoginRequired, error);
+        fail(Stage::Authentication,
+             m_settings.login.token.isEmpty() ? Cause::LoginRequired : Cause::TokenRefused, error);
     } else if (error.kind == ErrorKind::PermissionDenied && m_settings.prefixes.isEmpty()) {
         at(Stage::Read).error = error;
         pass(Stage::Read, Cause::PermissionDenied);
@@ -380,7 +398,7 @@ void EndpointTest::get(const QString &path, Next next)
 void EndpointTest::prepareNetwork()
 {
     for (NetworkAccess *network : {&m_network, &m_polls}) {
-        network->setProxy(networkProxy(m_settings.proxy, m_settings.proxyPassword));
+        network->setProxy(proxy());
         network->setConnectionTiming({.connect = m_settings.connectTimeout});
         network->setTlsIdentity(m_identity);
     }
@@ -440,9 +458,8 @@ void EndpointTest::fail(Stage stage, Cause cause, const Error &error)
 void EndpointTest::makeSocket()
 {
     m_socket = std::shared_ptr<QSslSocket>(new QSslSocket, [](QSslSocket *own) { own->deleteLater(); });
-    const QNetworkProxy proxy = networkProxy(m_settings.proxy, m_settings.proxyPassword);
-    if (proxy.type() != QNetworkProxy::DefaultProxy)
-        m_socket->setProxy(proxy);
+    if (proxy().type() != QNetworkProxy::DefaultProxy)
+        m_socket->setProxy(proxy());
 }
 
 void EndpointTest::dropSocket()

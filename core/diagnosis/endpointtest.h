@@ -8,6 +8,7 @@
 #include "core/net/tlsidentity.h"
 #include "core/rpc/channelprobe.h"
 #include "core/rpc/clusterchannel.h"
+#include "core/session/socketgate.h"
 #include "core/session/v2finder.h"
 #include "core/v3/v3keystore.h"
 
@@ -83,6 +84,7 @@ private:
     /// Sends a GET. `next` gets an empty answer if there was none.
     void get(const QString &path, Next next);
     [[nodiscard]] bool isSecure() const;
+    [[nodiscard]] QNetworkProxy proxy() const;
     [[nodiscard]] Profile::ApiChoice wantedApi() const
     {
         return m_result.isOlder ? Profile::ApiChoice::V2 : m_settings.api;
@@ -91,6 +93,7 @@ private:
     const SessionSettings &m_settings;
     const TlsIdentity &m_identity;
     ConnectionTest::EndpointResult m_result;
+    std::unique_ptr<SocketGate> m_gate; // null unless the endpoint is a socket
     NetworkAccess m_network;
     std::unique_ptr<HostConnector> m_connector;
     std::shared_ptr<QSslSocket> m_socket; // may be released in its own slots

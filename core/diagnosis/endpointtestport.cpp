@@ -5,6 +5,7 @@
 #include "core/diagnosis/endpointtest.h"
 #include "core/net/tlscause.h"
 #include "core/net/transporterror.h"
+#include "core/net/unixendpoint.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -60,7 +61,8 @@ void EndpointTest::lookForTlsServer(const Error &error)
         const TlsCause cause = causeOfHandshake(m_socket->errorString(), false);
         decide(!m_socket->peerCertificate().isNull() || cause == TlsCause::ClientCertificateRequired);
     });
-    m_socket->connectToHostEncrypted(m_place, quint16(m_result.endpoint.port()), m_result.endpoint.host());
+    m_socket->connectToHostEncrypted(m_place, quint16(m_result.endpoint.port()),
+                                     certificateHostOf(m_result.endpoint));
 }
 
 void EndpointTest::lookForEtcd(const Error &error)
@@ -111,7 +113,7 @@ void EndpointTest::lookForLateRefusal(const Error &error)
 {
     makeSocket();
     m_socket->setSslConfiguration(m_identity.configuration);
-    m_socket->setPeerVerifyName(m_identity.serverName.isEmpty() ? m_result.endpoint.host()
+    m_socket->setPeerVerifyName(m_identity.serverName.isEmpty() ? certificateHostOf(m_result.endpoint)
                                                                 : m_identity.serverName);
     limit(Stage::Http);
     connect(m_socket.get(), &QSslSocket::sslErrors, this, [this] {

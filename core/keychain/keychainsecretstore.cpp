@@ -43,6 +43,10 @@ QString keyOf(const SecretId &id)
         kind = "key-passphrase";
     else if (id.kind == SecretKind::ProxyPassword)
         kind = "proxy-password";
+    else if (id.kind == SecretKind::Token)
+        kind = "token";
+    else if (id.kind == SecretKind::SshAnswers)
+        kind = "ssh-answers";
     return id.profile.toString(QUuid::WithoutBraces) + QLatin1Char('/') + QLatin1String(kind);
 }
 

@@ -50,10 +50,14 @@ etcdscope_room(
   tlskey.cpp
   tlskey.h
   tlssettings.h
+  token.cpp
+  token.h
   transport.h
   transporterror.cpp
   transporterror.h
   txnnote.h
+  unixendpoint.cpp
+  unixendpoint.h
   USES
   base
   text

@@ -2,6 +2,7 @@
 #include "core/net/endpointcandidates.h"
 
 #include "core/net/endpointset.h"
+#include "core/net/unixendpoint.h"
 
 #include <QRegularExpression>
 
@@ -19,7 +20,7 @@ QStringList endpointCandidatesOfV2(const QStringList &texts)
             const QString endpoint = part.trimmed();
             typed << endpoint;
             const auto url = EndpointSet::parseOne(endpoint);
-            if (!url || withPort.match(endpoint).hasMatch())
+            if (!url || isSocket(*url) || withPort.match(endpoint).hasMatch())
                 continue;
             QUrl other = *url;
             other.setPort(OlderPort);

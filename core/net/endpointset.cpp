@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/net/endpointset.h"
 
+#include "core/net/unixendpoint.h"
+
 #include <algorithm>
 
 namespace etcdscope {
@@ -21,6 +23,8 @@ Result<QUrl> EndpointSet::parseOne(const QString &text)
     const QString typed = text.trimmed();
     if (typed.isEmpty())
         return Error::local(QStringLiteral("endpoint is empty"));
+    if (isSocketAddress(typed))
+        return parseSocketAddress(typed);
     if (typed.contains(QLatin1Char('@'))) {
         // The text is not repeated: what stands before the @ may be a password.
         return Error::local(
@@ -34,7 +38,7 @@ Result<QUrl> EndpointSet::parseOne(const QString &text)
         rest = typed.mid(mark + 3);
     }
     if (scheme != QLatin1String("http") && scheme != QLatin1String("https"))
-        return refused(typed, "the scheme must be http or https");
+        return refused(typed, "the scheme must be http, https, unix or unixs");
     if (rest.contains(QLatin1Char('?')) || rest.contains(QLatin1Char('#')))
         return refused(typed, "a query or fragment has no place here");
     if (rest.endsWith(QLatin1Char('/')))
@@ -139,6 +143,8 @@ void EndpointSet::remove(const QUrl &endpoint)
 
 QByteArray EndpointSet::hostAndPort(const QUrl &url)
 {
+    if (isSocket(url))
+        return endpointText(url).toUtf8();
     const int fallback = url.scheme() == QLatin1String("https") ? 443 : 80;
     const QString host = url.host();
     const bool literal6 = host.contains(QLatin1Char(':'));

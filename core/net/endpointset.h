@@ -21,7 +21,8 @@ public:
     /// Parses one endpoint as typed: `http://host:port`, `https://host:port`, `host:port` or `host`. The
     /// default scheme is http, the default port 2379. An IPv6 address stands in brackets, with its zone if it
     /// needs one: `[fe80::1%eth0]`. A path, a query, user info, another scheme or a port out of range is an
-    /// error of kind Local, whose text says what is wrong.
+    /// error of kind Local, whose text says what is wrong. For `unix:` and `unixs:`, see
+    /// parseSocketAddress().
     [[nodiscard]] static Result<QUrl> parseOne(const QString &text);
 
     /// Parses any number of endpoints. Each text may be a comma-separated list, as in ETCDCTL_ENDPOINTS.
@@ -36,7 +37,8 @@ public:
     /// other endpoints.
     void remove(const QUrl &endpoint);
 
-    /// Returns "host:port" for display and log; the port is always included.
+    /// Returns "host:port" for display and log; the port is always included. For a socket, returns
+    /// endpointText() in UTF-8.
     [[nodiscard]] static QByteArray hostAndPort(const QUrl &url);
 
     [[nodiscard]] bool isEmpty() const { return m_entries.empty(); }

@@ -4,6 +4,7 @@
 #include "core/net/http2stream.h"
 #include "core/net/requestheaders.h"
 #include "core/net/tlscause.h"
+#include "core/net/unixendpoint.h"
 
 #include <QSslCertificate>
 #include <QSslSocket>
@@ -140,7 +141,7 @@ void Http2Session::shakeHands(QSslSocket *socket)
     configuration.setAllowedNextProtocols({QByteArrayLiteral("h2")});
     socket->setSslConfiguration(configuration);
     // Certificates are checked against the host name, not against the address that was chosen.
-    socket->setPeerVerifyName(m_tls.serverName.isEmpty() ? m_origin.host() : m_tls.serverName);
+    socket->setPeerVerifyName(m_tls.serverName.isEmpty() ? certificateHostOf(m_origin) : m_tls.serverName);
     connect(socket, &QSslSocket::sslErrors, this, [this, socket](const QList<QSslError> &errors) {
         if (m_tls.accepts(socket->peerCertificate(), false)) {
             socket->ignoreSslErrors();

@@ -11,6 +11,9 @@ struct Login
 {
     QString user; ///< empty = nobody, or the user named by the client certificate
     QString password;
+    QString token = {}; ///< a secret that the user was given, instead of user and password; see isToken()
+
+    [[nodiscard]] bool isSet() const { return !user.isEmpty() || !token.isEmpty(); }
 };
 
 /// Empties the text. Its memory is overwritten first, unless another QString shares it.
@@ -21,6 +24,12 @@ inline void wipe(QString &secret)
             const_cast<volatile char16_t &>(character.unicode()) = 0;
     }
     secret.clear();
+}
+
+inline void wipe(Login &login)
+{
+    wipe(login.password);
+    wipe(login.token);
 }
 
 } // namespace etcdscope

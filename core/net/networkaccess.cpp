@@ -7,6 +7,7 @@
 #include "core/net/operationtap.h"
 #include "core/net/refusedreply.h"
 #include "core/net/tlscause.h"
+#include "core/net/unixendpoint.h"
 
 #include <QSslError>
 #include <QTimer>
@@ -55,6 +56,28 @@ void endAfterLostConnections(QNetworkReply *reply)
     });
 }
 
+/// Qt's HTTP has one proxy for all hosts, unless a factory chooses.
+class ProxyChoice final : public QNetworkProxyFactory
+{
+public:
+    ProxyChoice(const QNetworkProxy &usual, const QNetworkProxy &gate)
+        : m_usual(usual)
+        , m_gate(gate)
+    {
+    }
+
+    QList<QNetworkProxy> queryProxy(const QNetworkProxyQuery &query) override
+    {
+        if (isSocket(query.url()))
+            return {m_gate};
+        return m_usual.type() == QNetworkProxy::DefaultProxy ? proxyForQuery(query) : QList{m_usual};
+    }
+
+private:
+    const QNetworkProxy m_usual;
+    const QNetworkProxy m_gate;
+};
+
 } // namespace
 
 NetworkAccess::NetworkAccess(QObject *parent)
@@ -96,6 +119,20 @@ void NetworkAccess::setTlsIdentity(const TlsIdentity &identity)
         lane->setTlsIdentity(identity);
 }
 
+void NetworkAccess::setProxies(const QNetworkProxy &usual, const QNetworkProxy &gate)
+{
+    m_usualProxy = usual;
+    m_socketGate = gate;
+    setProxyFactory(new ProxyChoice(usual, gate));
+}
+
+QNetworkProxy NetworkAccess::proxyFor(const QUrl &url) const
+{
+    if (!proxyFactory())
+        return proxy();
+    return isSocket(url) ? m_socketGate : m_usualProxy;
+}
+
 void NetworkAccess::setConnectionTiming(const ConnectionTiming &timing)
 {
     m_timing = timing;
@@ -127,7 +164,10 @@ NetworkAccess &NetworkAccess::lane()
         connect(lane, &NetworkAccess::operationStarted, this, &NetworkAccess::operationStarted);
         connect(lane, &NetworkAccess::operationFinished, this, &NetworkAccess::operationFinished);
     }
-    lane->setProxy(proxy()); // nobody says when that changes
+    if (proxyFactory()) // nobody says when the proxy changes
+        lane->setProxies(m_usualProxy, m_socketGate);
+    else
+        lane->setProxy(proxy());
     return *lane;
 }
 
@@ -178,7 +218,7 @@ Http2Session *NetworkAccess::sessionFor(const QUrl &url, ConnectionKind kind)
     else if (kind == ConnectionKind::Patient)
         timing.pingAnswer = 7 * 24 * 3'600'000; // TCP still notices a host that is gone
     // One that takes no more lives on until its last stream has ended.
-    session = new Http2Session(url, m_tls, timing, proxy(), this);
+    session = new Http2Session(url, m_tls, timing, proxyFor(url), this);
     m_sessions.insert(origin, session);
     connect(session, &Http2Session::ended, this, [this, session, origin] {
         if (m_sessions.value(origin) == session)
@@ -221,12 +261,17 @@ QNetworkReply *NetworkAccess::viaQt(Operation operation, QNetworkRequest request
     // Qt 6.4 writes an HTTP/2 request in three segments without TCP_NODELAY: 44 ms a call.
     request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
     request.setSslConfiguration(m_tls.configuration);
+    if (isSocket(request.url())) {
+        request.setRawHeader("Host", "localhost");
+        request.setPeerVerifyName(certificateHostOf(request.url()));
+    }
     if (!m_tls.serverName.isEmpty())
         request.setPeerVerifyName(m_tls.serverName);
 
     // Not only when the proxy asks for it: then Qt would have to send the body a second time.
-    if (const QNetworkProxy by = proxy(); request.url().scheme() == QLatin1String("http") &&
-                                          by.type() == QNetworkProxy::HttpProxy && !by.user().isEmpty())
+    if (const QNetworkProxy by = proxyFor(request.url()); request.url().scheme() == QLatin1String("http") &&
+                                                          by.type() == QNetworkProxy::HttpProxy &&
+                                                          !by.user().isEmpty())
         request.setRawHeader("Proxy-Authorization",
                              "Basic " +
                                  QString(by.user() + QLatin1Char(':') + by.password()).toUtf8().toBase64());

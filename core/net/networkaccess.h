@@ -8,6 +8,7 @@
 
 #include <QHash>
 #include <QNetworkAccessManager>
+#include <QNetworkProxy>
 
 #include <memory>
 #include <vector>
@@ -57,6 +58,9 @@ public:
     /// The same with a TLS configuration alone.
     void setTlsConfiguration(const QSslConfiguration &configuration);
 
+    /// Instead of setProxy(): requests to Unix sockets go through `gate`, and all others through `usual`.
+    void setProxies(const QNetworkProxy &usual, const QNetworkProxy &gate);
+
     /// Sets the timeouts of new connections.
     void setConnectionTiming(const ConnectionTiming &timing);
 
@@ -91,9 +95,12 @@ private:
     void verifyPeer(QNetworkReply *reply) const;
     Http2Session *sessionFor(const QUrl &url, ConnectionKind kind);
     [[nodiscard]] bool hasRoom() const;
+    [[nodiscard]] QNetworkProxy proxyFor(const QUrl &url) const;
 
     const CallPolicy *m_policy = nullptr;
     TlsIdentity m_tls;
+    QNetworkProxy m_usualProxy; // both count only while there is a proxyFactory()
+    QNetworkProxy m_socketGate;
     ConnectionTiming m_timing;
     std::unique_ptr<OperationTap> m_tap;
     QHash<QByteArray, Http2Session *> m_sessions; // by origin; only sessions that still take requests

@@ -2,6 +2,7 @@
 #include "core/net/requestheaders.h"
 
 #include "core/net/endpointset.h"
+#include "core/net/unixendpoint.h"
 
 #include <QNetworkRequest>
 #include <QUrl>
@@ -13,6 +14,8 @@ namespace {
 /// Without the zone of an IPv6 address, which means something on this computer alone.
 QByteArray authorityOf(QUrl url)
 {
+    if (isSocket(url))
+        return QByteArrayLiteral("localhost");
     const QString host = url.host();
     if (const qsizetype zone = host.indexOf(QLatin1Char('%')); zone >= 0)
         url.setHost(host.first(zone));

@@ -65,7 +65,8 @@ struct Profile
     char separator = '/';
     LoadMode loadMode = LoadMode::Everything;
 
-    QString user; ///< empty = none
+    QString user;           ///< empty = none
+    bool usesToken = false; ///< sign in with a given token, SecretKind::Token; `user` is then not used
     SecretKeeping secretKeeping = SecretKeeping::Keychain;
     TlsSettings tls;
     ProxySettings proxy; ///< not used while there is a tunnel

@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/net/pathprefix.h"
+#include "core/net/unixendpoint.h"
 
 #include <QJsonArray>
 
@@ -54,6 +55,10 @@ template<class Enum, size_t N> QString wordOf(Enum value, const Words<Enum, N> &
 
 QString withoutUser(const QString &address)
 {
+    // The path of a socket may have an @: "unix:///run/etcd@1/client.sock".
+    if (isSocketAddress(address) && address.contains(u":/") && !address.contains(u',') &&
+        parseSocketAddress(address))
+        return address;
     const qsizetype scheme = address.indexOf(QLatin1String("://"));
     const qsizetype start = scheme < 0 ? 0 : scheme + 3;
     return address.left(start) + address.mid(std::max(start, address.lastIndexOf(QLatin1Char('@')) + 1));
@@ -262,6 +267,7 @@ QJsonObject profileToJson(const Profile &profile)
         {text("separator"), printable(QByteArrayView(&profile.separator, 1))},
         {text("loadMode"), wordOf(profile.loadMode, LoadModeWords)},
         {text("user"), profile.user},
+        {text("usesToken"), profile.usesToken},
         {text("secretKeeping"), wordOf(profile.secretKeeping, SecretWords)},
         {text("tls"), QJsonObject{{text("authorityFile"), profile.tls.authorityFile},
                                   {text("certificateFile"), profile.tls.certificateFile},
@@ -310,6 +316,7 @@ Profile profileFromJson(const QJsonObject &json, QStringList *unreadable)
     fields.readByte("separator", profile.separator);
     fields.read("loadMode", profile.loadMode, LoadModeWords, LoadMode::OnDemand);
     fields.read("user", profile.user);
+    fields.read("usesToken", profile.usesToken, false);
     fields.read("secretKeeping", profile.secretKeeping, SecretWords, Profile::SecretKeeping::AskEachTime);
     const Fields tls = fields.object("tls");
     tls.read("authorityFile", profile.tls.authorityFile);

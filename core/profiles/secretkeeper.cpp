@@ -10,7 +10,8 @@ namespace etcdscope {
 
 namespace {
 
-constexpr std::array allKinds{SecretKind::Password, SecretKind::KeyPassphrase, SecretKind::ProxyPassword};
+constexpr std::array allKinds{SecretKind::Password, SecretKind::KeyPassphrase, SecretKind::ProxyPassword,
+                              SecretKind::Token, SecretKind::SshAnswers};
 
 /// Holds the inner call until it is answered, or until the outer one is cancelled.
 template<class Inner, class Outer, class Answer>
@@ -84,6 +85,11 @@ Login SecretKeeper::environmentLogin() const
     return login;
 }
 
+QString SecretKeeper::environmentToken() const
+{
+    return m_environment.value(QStringLiteral("ETCDCTL_AUTH_JWT_TOKEN"));
+}
+
 SecretKeeper::Found SecretKeeper::fromEnvironment(const Profile &profile, SecretKind kind,
                                                   const std::optional<Error> &error) const
 {
@@ -146,6 +152,15 @@ void SecretKeeper::moveNext(const Profile &profile, Profile::SecretKeeping forme
             next.error = error;
         moveNext(profile, former, kind + 1, next, promise);
     };
+    if (id.kind == SecretKind::SshAnswers) { // they have no other place than the keychain
+        if (profile.secretKeeping == Profile::SecretKeeping::Keychain)
+            return proceed({});
+        follow(this, forget(id.profile, id.kind), promise,
+               [proceed](const Result<std::monostate> &forgotten) {
+                   proceed(forgotten ? std::nullopt : std::optional(forgotten.error()));
+               });
+        return;
+    }
     const auto put = [=, this](const QString &secret) {
         follow(this, keep(profile, id.kind, secret), promise, [=, this](const Result<Kept> &kept) {
             const auto error = kept ? kept->error : std::optional(kept.error());

@@ -51,13 +51,18 @@ public:
     /// environment is searched. The call never fails: a missing secret has Place::Nowhere.
     [[nodiscard]] Call<Found> find(const Profile &profile, SecretKind kind);
 
-    /// Whether `changed` sends its password to an address that `saved` does not have, or to the same address
-    /// without TLS. The saved password must not go there, because the user gave it for the other addresses.
+    /// Whether `changed` sends its password or token to an address that `saved` does not have, or to the same
+    /// address without TLS. The saved password must not go there, because the user gave it for the other
+    /// addresses.
     [[nodiscard]] static bool isForOthers(const Profile &changed, const Profile &saved);
 
     /// Returns the login in ETCDCTL_USER and ETCDCTL_PASSWORD. Without them, the user is empty and the
     /// password null.
     [[nodiscard]] Login environmentLogin() const;
+    /// Returns ETCDCTL_AUTH_JWT_TOKEN. Nothing tells which cluster it is for, so find() never uses it.
+    [[nodiscard]] QString environmentToken() const;
+
+    [[nodiscard]] SecretStore &keychain() { return m_keychain; }
 
     /// Stores a secret where the profile wants it. If the keychain refuses it, it is kept for this run.
     [[nodiscard]] Call<Kept> keep(const Profile &profile, SecretKind kind, const QString &secret);

@@ -12,7 +12,13 @@
 
 namespace etcdscope {
 
-enum class SecretKind { Password, KeyPassphrase, ProxyPassword };
+enum class SecretKind {
+    Password,
+    KeyPassphrase,
+    ProxyPassword,
+    Token,
+    SshAnswers, ///< all that a profile keeps for ssh, in the keychain alone; see SshAnswerStore
+};
 
 struct SecretId
 {

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rpc/authenticator.h"
 
-#include <QJsonDocument>
-#include <QJsonObject>
+#include "core/net/token.h"
+
 #include <QPointer>
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -16,12 +17,8 @@ namespace {
 /// same: else the login for it would be followed by the next one.
 QDateTime renewalOf(const QByteArray &token)
 {
-    const QList<QByteArray> parts = token.split('.');
-    if (parts.size() != 3)
-        return {};
-    const QJsonObject claims =
-        QJsonDocument::fromJson(QByteArray::fromBase64(parts[1], QByteArray::Base64UrlEncoding)).object();
-    const qint64 end = claims.value(QLatin1String("exp")).toInteger() * 1000;
+    const QDateTime expiry = TokenClaims::of(QString::fromLatin1(token)).expiry;
+    const qint64 end = expiry.isValid() ? expiry.toMSecsSinceEpoch() : 0;
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     constexpr qint64 shortestUse = 1'000;
     if (end <= now) // it says nothing, or the clocks differ: then the server's refusal tells
@@ -39,13 +36,13 @@ Authenticator::Authenticator(Ask ask, QObject *parent)
 
 Authenticator::~Authenticator()
 {
-    wipe(m_login.password);
+    wipe(m_login);
 }
 
 void Authenticator::setLogin(const Login &login)
 {
     m_call.cancel();
-    wipe(m_login.password);
+    wipe(m_login);
     m_login = login;
     m_disabled = false;
     dropToken();
@@ -61,6 +58,8 @@ void Authenticator::retry()
 
 bool Authenticator::isReady() const
 {
+    if (hasGivenToken())
+        return !m_refused;
     if (!hasLogin() || m_disabled)
         return true;
     const bool ends = m_renewAt.isValid() && m_renewAt <= QDateTime::currentDateTimeUtc();
@@ -107,10 +106,33 @@ bool Authenticator::mends(const Error &error, const QByteArray &token)
 {
     if (!hasLogin() || error.kind != ErrorKind::Unauthenticated)
         return false;
+    if (hasGivenToken())
+        return mendsGivenToken(error, token);
     m_disabled = false;
     if (token == m_credentials.token())
         dropToken();
     return !m_refused;
+}
+
+bool Authenticator::mendsGivenToken(const Error &error, const QByteArray &token)
+{
+    // A JSON web token names the revision of the auth store, and is void after any change of users or roles.
+    // A simple token names none: the store has only changed during the call.
+    const bool isPassing = !TokenClaims::of(m_login.token).isJwt &&
+                           error.serverMessage.contains(QLatin1String("revision of auth store is old"));
+    if (isPassing || token != m_credentials.token())
+        return !m_refused;
+    if (std::exchange(m_refused, true))
+        return false;
+    m_error = error;
+    QMetaObject::invokeMethod(
+        this,
+        [this] {
+            if (m_refused)
+                emit refused(Error(*m_error));
+        },
+        Qt::QueuedConnection);
+    return false;
 }
 
 void Authenticator::suspect(const QByteArray &token)
@@ -129,7 +151,7 @@ void Authenticator::noteCluster(quint64 id)
 
 void Authenticator::dropToken()
 {
-    m_credentials.setToken({});
+    m_credentials.setToken(m_login.token.toLatin1()); // empty unless the user gave one
     m_renewAt = {};
 }
 

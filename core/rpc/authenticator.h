@@ -16,6 +16,7 @@ namespace etcdscope {
 /// Keeps a valid token for a login. It asks for a token when one is first needed, and for a new one when the
 /// old one has expired or soon will. However many calls wait, only one Authenticate request is under way. A
 /// refusal is final until setLogin() or retry(): a wrong password is sent only once.
+/// A token that the user has given is sent as it is, and is never renewed.
 class Authenticator final : public QObject
 {
     Q_OBJECT
@@ -34,7 +35,8 @@ public:
     ~Authenticator() override;
 
     void setLogin(const Login &login);
-    [[nodiscard]] bool hasLogin() const { return !m_login.user.isEmpty(); }
+    [[nodiscard]] bool hasLogin() const { return m_login.isSet(); }
+    [[nodiscard]] bool hasGivenToken() const { return !m_login.token.isEmpty(); }
     /// Forgets a refusal, so that the same login is tried again.
     void retry();
 
@@ -68,6 +70,7 @@ signals:
 
 private:
     void answered(const Result<Token> &answer);
+    [[nodiscard]] bool mendsGivenToken(const Error &error, const QByteArray &token);
     void dropToken();
 
     Ask m_ask;

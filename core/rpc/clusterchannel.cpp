@@ -164,7 +164,8 @@ void ClusterChannel::noteRefusal(const QUrl &address, const Error &error)
 {
     const QByteArray token = m_authenticator.credentials().token();
     const bool hadToken = !token.isEmpty() && (m_trusted.contains(address) || member(address));
-    if (!hadToken || !m_tokenPause.hasExpired() || !m_authenticator.mends(error, token))
+    if (!hadToken || m_authenticator.hasGivenToken() || !m_tokenPause.hasExpired() ||
+        !m_authenticator.mends(error, token))
         return;
     m_tokenPause.setRemainingTime(30'000);
     m_authenticator.renew();

@@ -156,7 +156,9 @@ void ClusterStream::attemptFinished(std::optional<Error> error)
 bool ClusterStream::goesOn(const Error &error)
 {
     Authenticator &authenticator = m_channel->authenticator();
-    if (isAuthenticated() && authenticator.mends(error, m_token)) {
+    // A member that was restarted has forgotten a simple token, which the member in use may still accept.
+    const bool isBeside = authenticator.hasGivenToken() && m_endpoint != m_channel->endpoint();
+    if (isAuthenticated() && !isBeside && authenticator.mends(error, m_token)) {
         if (m_handed)
             return false;
         if (++m_tokens <= mostTokens)

@@ -21,6 +21,8 @@ etcdscope_room(
   sessionrights.cpp
   sessionrights.h
   sessionsettings.h
+  socketgate.cpp
+  socketgate.h
   v2finder.cpp
   v2finder.h
   v2link.cpp

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/clientendpoints.h"
 
+#include "core/net/unixendpoint.h"
+#include "core/session/socketgate.h"
+
 #include <QHostAddress>
 
 #include <algorithm>
@@ -12,7 +15,7 @@ namespace {
 bool isOfThisComputer(const QUrl &url)
 {
     const QHostAddress address(url.host());
-    return url.host() == QLatin1String("localhost") || address.isLoopback();
+    return url.host() == QLatin1String("localhost") || address.isLoopback() || isSocket(url);
 }
 
 /// Whether the URL has no usable host, such as http://0.0.0.0:2379. A member advertises such a URL when it
@@ -41,7 +44,12 @@ QList<QUrl> clientEndpoints(const std::vector<Member> &members, const EndpointSe
 
 QUrl clientEndpoint(const QString &advertised, const EndpointSet &known)
 {
+    // A relative path starts at the member's folder, which is unknown.
+    if (isSocketAddress(advertised) && !advertised.contains(u":///"))
+        return {};
     const Result<QUrl> url = EndpointSet::parseOne(advertised);
+    if (url && isSocket(*url) && !mayOpenSocket(*url, known.urls()))
+        return {};
     const bool isUsable = url && url->scheme() == known.current().scheme() && !isNowhere(*url) &&
                           (!isOfThisComputer(*url) || std::ranges::any_of(known.urls(), isOfThisComputer));
     return isUsable ? *url : QUrl();

@@ -17,7 +17,7 @@ namespace etcdscope {
 [[nodiscard]] QList<QUrl> clientEndpoints(const std::vector<Member> &members, const EndpointSet &known);
 
 /// Returns the endpoint of a URL that a member advertises. Empty if it has another scheme than `known`, or
-/// only works on another computer.
+/// only works on another computer. A socket needs a full path, and mayOpenSocket().
 [[nodiscard]] QUrl clientEndpoint(const QString &advertised, const EndpointSet &known);
 
 } // namespace etcdscope

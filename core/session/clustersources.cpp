@@ -86,33 +86,33 @@ Call<T> fetchPage(NetworkAccess &network, const QUrl &url, const QByteArray &met
 ClusterSources clusterSourcesOf(Session &session)
 {
     Link &link = *session.firstLink();
-    return {.members = *link.members(),
-            .maintenance = *link.maintenance(),
-            .endpoints = [&link] { return link.endpoints()->inTurn(); },
-            .addressOf =
-                [&link](const QString &advertised) { return clientEndpoint(advertised, *link.endpoints()); },
-            .fetchMetrics =
-                [&session, &link](QUrl url) {
-                    if (url.path().size() <= 1)
-                        url.setPath((link.endpoints()->urls().contains(url) ? session.settings().basePath
-                                                                            : QString()) +
-                                    QLatin1String("/metrics"));
-                    return fetchPage(session.network(), url, "GET /metrics", readMetrics);
-                },
-            .fetchAlarms =
-                [&session](QUrl url) {
-                    url.setPath(session.settings().basePath + QLatin1String("/health"));
-                    url.setQuery(QStringLiteral("serializable=true")); // asks no other member
-                    return fetchPage(session.network(), url, "GET /health", readHealth);
-                },
-            .pulse = [&pulse = link.pulse()]() -> Result<MemberStatus> {
-                if (pulse.error() || !pulse.status())
-                    return pulse.error().value_or(pulse.refusal().value_or(Error()));
-                return *pulse.status();
+    return {
+        .members = *link.members(),
+        .maintenance = *link.maintenance(),
+        .endpoints = [&link] { return link.endpoints()->inTurn(); },
+        .addressOf =
+            [&link](const QString &advertised) { return clientEndpoint(advertised, *link.endpoints()); },
+        .fetchMetrics =
+            [&session, &link](QUrl url) {
+                if (url.path().size() <= 1)
+                    url.setPath(
+                        (link.endpoints()->urls().contains(url) ? session.settings().basePath : QString()) +
+                        QLatin1String("/metrics"));
+                return fetchPage(session.network(), url, "GET /metrics", readMetrics);
             },
-            .hasLogin = [&session,
-                         &link] { return link.api() == Api::V3 && !session.settings().login.user.isEmpty(); },
-            .listHidesLearners = link.api() == Api::V2};
+        .fetchAlarms =
+            [&session](QUrl url) {
+                url.setPath(session.settings().basePath + QLatin1String("/health"));
+                url.setQuery(QStringLiteral("serializable=true")); // asks no other member
+                return fetchPage(session.network(), url, "GET /health", readHealth);
+            },
+        .pulse = [&pulse = link.pulse()]() -> Result<MemberStatus> {
+            if (pulse.error() || !pulse.status())
+                return pulse.error().value_or(pulse.refusal().value_or(Error()));
+            return *pulse.status();
+        },
+        .hasLogin = [&session, &link] { return link.api() == Api::V3 && session.settings().login.isSet(); },
+        .listHidesLearners = link.api() == Api::V2};
 }
 
 } // namespace etcdscope

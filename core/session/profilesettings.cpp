@@ -3,6 +3,7 @@
 
 #include "core/net/endpointcandidates.h"
 #include "core/net/pathprefix.h"
+#include "core/net/unixendpoint.h"
 
 #include <algorithm>
 
@@ -10,7 +11,8 @@ namespace etcdscope {
 
 namespace {
 
-/// Adds https to addresses without a scheme if the profile has any TLS setting, as etcdctl does.
+/// Adds https to addresses without a scheme, and TLS to sockets, if the profile has any TLS setting, as
+/// etcdctl does.
 QStringList addressesOf(const Profile &profile)
 {
     QStringList addresses =
@@ -18,7 +20,9 @@ QStringList addressesOf(const Profile &profile)
     if (!profile.tls.isSet())
         return addresses;
     for (QString &address : addresses) {
-        if (!address.contains(QLatin1String("://")))
+        if (isSocketAddress(address))
+            address = QLatin1String("unixs:") + address.section(u':', 1);
+        else if (!address.contains(QLatin1String("://")))
             address = QLatin1String("https://") + address.trimmed();
     }
     return addresses;
@@ -53,6 +57,8 @@ Result<SessionSettings> sessionSettings(const Profile &profile)
     auto endpoints = EndpointSet::parse(addresses);
     if (!endpoints)
         return endpoints.error();
+    if (profile.tunnel.isSet() && std::ranges::any_of(endpoints->urls(), isSocket))
+        return Error::local(QStringLiteral("a Unix socket cannot be reached through a tunnel"));
     SessionSettings settings;
     settings.name = profile.name;
     settings.endpoints = std::move(*endpoints);
@@ -67,7 +73,7 @@ Result<SessionSettings> sessionSettings(const Profile &profile)
     settings.transport = profile.transport;
     settings.loadMode = profile.loadMode;
     settings.tls = profile.tls;
-    settings.login.user = profile.user;
+    settings.login.user = profile.usesToken ? QString() : profile.user;
     settings.proxy = profile.proxy;
     settings.tunnel = profile.tunnel;
     settings.connectTimeout = profile.connectTimeout;
@@ -86,7 +92,7 @@ Profile profileOf(const SessionSettings &settings)
     profile.name = settings.name;
     const QList<QUrl> urls = settings.endpoints.urls();
     for (const QUrl &url : urls)
-        profile.endpoints += url.toString();
+        profile.endpoints += endpointText(url);
     profile.api = settings.api;
     profile.basePath = settings.basePath;
     profile.versionPrefix = settings.versionPrefix;
@@ -97,6 +103,7 @@ Profile profileOf(const SessionSettings &settings)
     profile.loadMode = settings.loadMode;
     profile.tls = settings.tls;
     profile.user = settings.login.user;
+    profile.usesToken = !settings.login.token.isEmpty();
     profile.proxy = settings.proxy;
     profile.tunnel = settings.tunnel;
     profile.connectTimeout = settings.connectTimeout;

@@ -2,6 +2,7 @@
 #include "core/session/session.h"
 
 #include "core/keys/indexcache.h"
+#include "core/net/token.h"
 #include "core/session/v2finder.h"
 #include "core/session/v3finder.h"
 #include "core/tunnel/tunnel.h"
@@ -64,7 +65,7 @@ Session::~Session()
 {
     m_jobs.clear(); // they use the links
     close();
-    wipe(m_settings.login.password);
+    wipe(m_settings.login);
     wipe(m_settings.keyPassphrase);
     wipe(m_settings.proxyPassword);
     m_links.clear(); // before the network, which the links use
@@ -268,6 +269,8 @@ QUrl Session::endpointInUse() const
 
 QByteArray Session::user() const
 {
+    if (!m_settings.login.token.isEmpty())
+        return TokenClaims::of(m_settings.login.token).user.toUtf8();
     return m_settings.login.user.isEmpty() ? m_network.certificateName() : m_settings.login.user.toUtf8();
 }
 
@@ -332,7 +335,7 @@ void Session::addLink(std::unique_ptr<Link> link)
 void Session::followLogin(Link &link)
 {
     const LiveFeed &feed = link.keys().feed();
-    const bool isAskedElsewhere = linkOf(Api::V3) && !m_settings.login.user.isEmpty();
+    const bool isAskedElsewhere = linkOf(Api::V3) && m_settings.login.isSet();
     if (isAskedElsewhere || m_state != State::Open || feed.state() != LiveFeed::State::Failed ||
         feed.lastError()->kind != ErrorKind::Unauthenticated || std::exchange(m_loginRefused, true))
         return;

@@ -64,7 +64,7 @@ public:
     void close();
     /// Chooses how keys are read from now on, and reads the keys anew.
     void setLoadMode(LoadMode mode);
-    /// Changes user and password. Needed after loginRefused().
+    /// Changes user and password, or the token. Needed after loginRefused().
     void setLogin(const Login &login);
     /// Secrets that connecting needs. A session that is Retrying connects now.
     void setKeyPassphrase(const QString &passphrase);
@@ -91,7 +91,8 @@ public:
     /// the port that etcd used before 2.0; then settings() and this name follow once the session is Open.
     [[nodiscard]] QString name() const;
     /// The user that the cluster sees: that of the login, or else the common name of the client's
-    /// certificate, which need not be a user of etcd. Empty when there is neither.
+    /// certificate, which need not be a user of etcd. Empty when there is neither, and for a token
+    /// that does not name its user.
     [[nodiscard]] QByteArray user() const;
     [[nodiscard]] State state() const { return m_state; }
     /// Why the session is Retrying. Once it is open, the error of the last status call of firstLink().

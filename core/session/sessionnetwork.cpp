@@ -2,14 +2,16 @@
 #include "core/session/sessionnetwork.h"
 
 #include "core/net/tlsidentity.h"
+#include "core/net/unixendpoint.h"
 #include "core/session/sessionpolicy.h"
 #include "core/session/sessionsettings.h"
+#include "core/session/socketgate.h"
 
 #include <QNetworkReply>
 #include <QPointer>
 #include <QSslCertificate>
 
-#include <array>
+#include <algorithm>
 
 namespace etcdscope {
 
@@ -35,6 +37,8 @@ SessionNetwork::SessionNetwork(CallPolicy &policy)
     m_polls.setCallPolicy(&policy);
 }
 
+SessionNetwork::~SessionNetwork() = default;
+
 void SessionNetwork::confineTo(const QNetworkProxy &proxy)
 {
     m_isConfined = true;
@@ -44,18 +48,32 @@ void SessionNetwork::confineTo(const QNetworkProxy &proxy)
 
 std::optional<Error> SessionNetwork::prepare(const SessionSettings &settings)
 {
-    const std::array networks{&m_calls, &m_polls};
-    for (NetworkAccess *network : networks) {
-        if (!m_isConfined)
-            network->setProxy(networkProxy(settings.proxy, settings.proxyPassword));
+    const QList<QUrl> urls = settings.endpoints.urls();
+    if (!m_isConfined && !m_sockets && std::ranges::any_of(urls, isSocket))
+        m_sockets = std::make_unique<SocketGate>(urls);
+    const QNetworkProxy proxy = networkProxy(settings.proxy, settings.proxyPassword);
+    for (NetworkAccess *network : {&m_calls, &m_polls}) {
+        if (m_sockets)
+            network->setProxies(proxy, m_sockets->proxy());
+        else if (!m_isConfined)
+            network->setProxy(proxy);
         network->setConnectionTiming({.connect = settings.connectTimeout});
     }
+    if (std::optional<Error> error = loadCertificates(settings))
+        return error;
+    const bool isHopeless =
+        std::ranges::all_of(urls, [](const QUrl &url) { return socketProblem(url).has_value(); });
+    return isHopeless ? socketProblem(urls.value(0)) : std::nullopt;
+}
+
+std::optional<Error> SessionNetwork::loadCertificates(const SessionSettings &settings)
+{
     if (settings.endpoints.current().scheme() != QLatin1String("https"))
         return std::nullopt;
     const Result<TlsIdentity> identity = loadTlsIdentity(settings.tls, settings.keyPassphrase);
     if (!identity)
         return identity.error();
-    for (NetworkAccess *network : networks)
+    for (NetworkAccess *network : {&m_calls, &m_polls})
         network->setTlsIdentity(*identity);
     m_certificateName =
         identity->configuration.localCertificate().subjectInfo(QSslCertificate::CommonName).value(0).toUtf8();

@@ -7,11 +7,13 @@
 #include <QByteArray>
 #include <QNetworkProxy>
 
+#include <memory>
 #include <optional>
 
 namespace etcdscope {
 
 class CallPolicy;
+class SocketGate;
 struct ProxySettings;
 struct SessionSettings;
 
@@ -25,6 +27,7 @@ class SessionNetwork final
 public:
     /// `policy` is borrowed and must outlive this object.
     explicit SessionNetwork(CallPolicy &policy);
+    ~SessionNetwork();
 
     [[nodiscard]] NetworkAccess &calls() { return m_calls; }
     [[nodiscard]] NetworkAccess &polls() { return m_polls; }
@@ -33,6 +36,7 @@ public:
     void confineTo(const QNetworkProxy &proxy);
     /// Sets proxy, timeouts and certificates. Certificate files are read each time, because they may have
     /// been replaced. If they cannot be read, the old contents stay in use, and the returned error says why.
+    /// It is an error too when every endpoint is a socket that cannot be opened.
     [[nodiscard]] std::optional<Error> prepare(const SessionSettings &settings);
     /// The common name of the client certificate, which may be a user of the cluster.
     [[nodiscard]] const QByteArray &certificateName() const { return m_certificateName; }
@@ -44,6 +48,9 @@ public:
     void endWritingStreams(const CallPolicy &policy);
 
 private:
+    [[nodiscard]] std::optional<Error> loadCertificates(const SessionSettings &settings);
+
+    std::unique_ptr<SocketGate> m_sockets; // null unless an endpoint is a socket
     NetworkAccess m_calls;
     NetworkAccess m_polls;
     QByteArray m_certificateName;

@@ -73,7 +73,7 @@ void V2Finder::settle()
 
 V2Finder::~V2Finder()
 {
-    wipe(m_settings.login.password);
+    wipe(m_settings.login);
     wipe(m_settings.keyPassphrase);
     wipe(m_settings.proxyPassword);
 }

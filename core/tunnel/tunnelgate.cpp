@@ -149,9 +149,14 @@ private:
     {
         if (!m_gate.m_exit)
             return answer(Refused);
-        const Exit exit = *m_gate.m_exit;
-        m_exitIsProxy = exit.onlyHost.isEmpty();
-        if (m_request[1] != 1 || (!m_exitIsProxy && !asksFor(m_request, exit.onlyHost, exit.onlyPort)))
+        Exit exit = *m_gate.m_exit;
+        m_exitIsProxy = exit.onlyHost.isEmpty() && !exit.socketOf;
+        if (exit.socketOf && m_request[3] == HostName)
+            exit.socketPath = exit.socketOf(QString::fromLatin1(m_request.mid(5).chopped(2)));
+        const bool isAllowed = exit.socketOf
+                                   ? !exit.socketPath.isEmpty()
+                                   : m_exitIsProxy || asksFor(m_request, exit.onlyHost, exit.onlyPort);
+        if (m_request[1] != 1 || !isAllowed)
             return answer(NotAllowed);
         m_step = Step::Dialling;
         if (!exit.socketPath.isEmpty()) {

@@ -4,6 +4,7 @@
 #include <QNetworkProxy>
 #include <QTcpServer>
 
+#include <functional>
 #include <optional>
 
 namespace etcdscope {
@@ -25,6 +26,9 @@ public:
         /// The one address that the exit leads to. No host: the exit is a SOCKS 5 proxy and leads anywhere.
         QString onlyHost = {};
         quint16 onlyPort = 0;
+        /// If set, there is no program: each host leads to the local socket that this returns. An empty path
+        /// refuses the host.
+        std::function<QString(const QString &host)> socketOf = {};
     };
 
     explicit TunnelGate(QObject *parent = nullptr);

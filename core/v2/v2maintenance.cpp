@@ -2,6 +2,7 @@
 #include "core/v2/v2maintenance.h"
 
 #include "core/base/chained.h"
+#include "core/net/unixendpoint.h"
 #include "core/v2/answers.h"
 #include "core/v2/statsapi.h"
 #include "core/v2/v2status.h"
@@ -77,7 +78,7 @@ Call<MemberStatus> V2Maintenance::status(const QUrl &endpoint)
 {
     if (!endpoint.isEmpty() && !m_client->endpoints().urls().contains(endpoint))
         return answered<MemberStatus>(
-            Error::local(QStringLiteral("%1 is no endpoint of this session").arg(endpoint.toString())));
+            Error::local(QStringLiteral("%1 is no endpoint of this session").arg(endpointText(endpoint))));
     return V2Status::ask(m_client, endpoint.isEmpty() ? m_client->endpoint() : endpoint, &m_context);
 }
 

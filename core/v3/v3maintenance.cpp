@@ -3,6 +3,7 @@
 
 #include "core/base/chained.h"
 #include "core/base/foreachcall.h"
+#include "core/net/unixendpoint.h"
 #include "core/rpc/methods.h"
 #include "core/v3/kv.h"
 #include "core/v3/maintenance.h"
@@ -71,7 +72,7 @@ Call<MemberStatus> V3Maintenance::status(const QUrl &endpoint)
     Channel *const member = endpoint.isEmpty() ? m_channel.get() : m_channel->member(endpoint);
     if (!member)
         return answered<MemberStatus>(
-            Error::local(QStringLiteral("%1 is no endpoint of this session").arg(endpoint.toString())));
+            Error::local(QStringLiteral("%1 is no endpoint of this session").arg(endpointText(endpoint))));
     return statusOf(*member, m_versionSeen);
 }
 

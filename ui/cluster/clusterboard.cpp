@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/clusterboard.h"
 
+#include "core/net/unixendpoint.h"
 #include "core/session/session.h"
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/chartlegend.h"
@@ -200,7 +201,7 @@ void ClusterBoard::refresh()
     for (const ClusterFinding &finding : findings) {
         const MemberState *const one = m_state.find(finding.memberId);
         texts.push_back(FindingText::of(finding, m_state,
-                                        one && !m_session.settings().login.user.isEmpty() &&
+                                        one && m_session.settings().login.isSet() &&
                                             !m_monitor.isTrusted(one->endpoint)));
     }
     m_findings->setFindings(std::move(texts));
@@ -219,7 +220,7 @@ void ClusterBoard::refresh()
     const std::map<QUrl, Error> errors = m_monitor.metricsErrors();
     QStringList addresses;
     for (const auto &[address, error] : errors)
-        addresses += address.authority();
+        addresses += isSocket(address) ? endpointText(address) : address.authority();
     m_metricsNote->setText(errors.empty()
                                ? QString()
                                : tr("Metrics are not reachable at %1. %2")

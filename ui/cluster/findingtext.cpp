@@ -2,6 +2,7 @@
 #include "ui/cluster/findingtext.h"
 
 #include "core/maintenance/maintenanceplan.h"
+#include "core/net/unixendpoint.h"
 #include "ui/cluster/membertext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
@@ -129,7 +130,7 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
         return {tr("No endpoint of this tab answers."),
                 tr("%1 answers at %2. This tab can go on there, with its login if it has one.")
                     .arg(MemberText::name(state, finding.memberId),
-                         state.find(finding.memberId)->endpoint.toString()),
+                         endpointText(state.find(finding.memberId)->endpoint)),
                 Step::Connect};
     case Proxy:
         return {tr("This endpoint is a gRPC proxy."),
@@ -283,7 +284,7 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
         if (mayLackLogin)
             return {tr("%1 wants a login.").arg(name),
                     tr("Yours was not sent to %1, because that address is not part of this connection.")
-                        .arg(one->endpoint.toString()),
+                        .arg(endpointText(one->endpoint)),
                     Step::SignInThere};
         return {tr("%1 does not tell this user its status.").arg(name),
                 tr("It refuses Maintenance.Status. %1").arg(errorSentence(one->error.value_or(Error()))),

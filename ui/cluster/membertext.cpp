@@ -4,6 +4,7 @@
 #include "core/base/steadytime.h"
 #include "core/cluster/findings.h"
 #include "core/commands/quoting.h"
+#include "core/net/unixendpoint.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
@@ -231,7 +232,7 @@ ListCell MemberText::cell(const ClusterState &state, const MemberState &one, int
         QStringList second{
             one.endpoint.isEmpty()
                 ? shortName(one.member.clientUrls.value(0, one.member.peerUrls.value(0)).toUtf8())
-                : one.endpoint.authority()};
+                : (isSocket(one.endpoint) ? endpointText(one.endpoint) : one.endpoint.authority())};
         if (one.endpoint == inUse && one.isKnownToRun())
             second += tr("connected here");
         if (one.answers() && !one.unreachableUrls.isEmpty())
@@ -279,7 +280,7 @@ Statistics MemberText::details(const ClusterState &state, const MemberState &one
     if (one.error)
         all.emplace_back(tr("Last attempt"), errorText(*one.error));
     if (!one.endpoint.isEmpty())
-        all.emplace_back(tr("Asked at"), one.endpoint.toString());
+        all.emplace_back(tr("Asked at"), endpointText(one.endpoint));
     for (const QString &url : one.member.clientUrls)
         all.emplace_back(tr("Advertised client address"), one.unreachableUrls.contains(url)
                                                               ? tr("%1 (not reachable from here)").arg(url)

@@ -50,6 +50,8 @@ etcdscope_room(
   tlsgroup.h
   tlstext.cpp
   tlstext.h
+  tokentext.cpp
+  tokentext.h
   tunnelgroup.cpp
   tunnelgroup.h
   USES

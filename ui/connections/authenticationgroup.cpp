@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/authenticationgroup.h"
 
+#include "core/net/token.h"
+#include "ui/connections/tokentext.h"
+
 #include <QComboBox>
 #include <QLineEdit>
 
@@ -12,15 +15,19 @@ AuthenticationGroup::AuthenticationGroup(bool isNew, const std::function<void(Fo
                                          QWidget *parent)
     : FormGroup(parent)
     , m_isNew(isNew)
+    , m_method(named(new QComboBox(this), "form.method", tr("Sign in with")))
     , m_user(named(new QLineEdit(this), "form.user", tr("User")))
     , m_userNote(new FieldNote(m_user))
     , m_password(named(new QLineEdit(this), "form.password", tr("Password")))
     , m_passwordNote(new FieldNote(m_password))
+    , m_token(named(new QLineEdit(this), "form.token", tr("Token")))
+    , m_tokenNote(new FieldNote(m_token))
     , m_keeping(named(new QComboBox(this), "form.keeping", tr("Save passwords")))
     , m_keepingNote(new FieldNote(m_keeping))
 {
     m_user->setPlaceholderText(tr("None"));
-    m_userNote->explain(tr("Leave empty if the cluster has no users, or knows you by a client certificate."));
+    m_method->addItems({tr("User and password"), tr("Token")});
+    m_token->setEchoMode(QLineEdit::Password);
     m_password->setEchoMode(QLineEdit::Password);
     m_keeping->addItem(tr("In the keychain"), int(Keeping::Keychain));
     m_keeping->addItem(tr("In memory until you quit"), int(Keeping::ThisRun));
@@ -28,13 +35,18 @@ AuthenticationGroup::AuthenticationGroup(bool isNew, const std::function<void(Fo
 
     auto *layout = new FormLayout(this);
     addFirstRows(*layout);
+    layout->addRow(tr("Sign in &with:"), m_method);
     layout->addRow(tr("&User:"), m_user);
     layout->addRow(QString(), m_userNote);
     layout->addRow(tr("&Password:"), m_password);
     layout->addRow(QString(), m_passwordNote);
+    layout->addRow(tr("To&ken:"), m_token);
+    layout->addRow(QString(), m_tokenNote);
     layout->addRow(tr("Sa&ve passwords:"), m_keeping);
     layout->addRow(QString(), m_keepingNote);
 
+    connect(m_method, &QComboBox::currentIndexChanged, this, &AuthenticationGroup::edited);
+    connect(m_token, &QLineEdit::textChanged, this, &AuthenticationGroup::edited);
     connect(m_user, &QLineEdit::textChanged, this, &AuthenticationGroup::edited);
     connect(m_password, &QLineEdit::textChanged, this, &AuthenticationGroup::edited);
     connect(m_keeping, &QComboBox::activated, this, [this] { m_keepingChosen = true; });
@@ -50,6 +62,7 @@ QString AuthenticationGroup::title() const
 void AuthenticationGroup::present(const Profile &profile)
 {
     const QSignalBlocker quiet(this);
+    m_method->setCurrentIndex(profile.usesToken ? 1 : 0);
     m_user->setText(profile.user);
     m_keeping->setCurrentIndex(m_keeping->findData(int(profile.secretKeeping)));
     check();
@@ -57,7 +70,8 @@ void AuthenticationGroup::present(const Profile &profile)
 
 void AuthenticationGroup::apply(Profile &profile) const
 {
-    profile.user = m_user->text().trimmed();
+    profile.usesToken = usesToken();
+    profile.user = usesToken() ? QString() : m_user->text().trimmed();
     profile.secretKeeping = keeping();
 }
 
@@ -65,17 +79,26 @@ void AuthenticationGroup::applySecrets(ProfileSecrets &secrets) const
 {
     if (m_password->isEnabled() && !m_password->text().isEmpty())
         secrets.password = m_password->text();
+    if (isToken(token()))
+        secrets.token = token();
+}
+
+QString AuthenticationGroup::problem() const
+{
+    return tokenProblem(token());
 }
 
 void AuthenticationGroup::focusFirst()
 {
-    m_user->setFocus();
+    (usesToken() ? m_token : m_user)->setFocus();
 }
 
 void AuthenticationGroup::takeSecrets(const ProfileSecrets &secrets)
 {
     if (secrets.password)
         m_password->setText(*secrets.password);
+    if (secrets.token)
+        m_token->setText(*secrets.token);
 }
 
 void AuthenticationGroup::setKeychainProblem(const QString &problem)
@@ -93,15 +116,33 @@ Keeping AuthenticationGroup::keeping() const
     return Keeping(m_keeping->currentData().toInt());
 }
 
+bool AuthenticationGroup::usesToken() const
+{
+    return m_method->currentIndex() == 1;
+}
+
+QString AuthenticationGroup::token() const
+{
+    return usesToken() ? cleanToken(m_token->text()) : QString();
+}
+
 void AuthenticationGroup::check()
 {
-    const bool hasUser = !m_user->text().trimmed().isEmpty();
+    m_user->setVisible(!usesToken());
+    m_userNote->explain(
+        usesToken() ? QString()
+                    : tr("Leave empty if the cluster has no users, or knows you by a client certificate."));
+    m_password->setVisible(!usesToken());
+    m_token->setVisible(usesToken());
+    describeToken(*m_tokenNote, token());
+    const bool hasUser = !usesToken() && !m_user->text().trimmed().isEmpty();
     m_password->setEnabled(hasUser);
     if (m_isNew || keeping() == Keeping::AskEachTime)
         m_password->setPlaceholderText(tr("Asked when you connect"));
     else
         m_password->setPlaceholderText(tr("Unchanged"));
-    const bool idle = keeping() == Keeping::AskEachTime && !m_password->text().isEmpty();
+    m_token->setPlaceholderText(m_password->placeholderText());
+    const bool idle = !usesToken() && keeping() == Keeping::AskEachTime && !m_password->text().isEmpty();
     m_passwordNote->explain(idle ? tr("Only used for the test.") : QString());
     const QString all =
         tr("Also applies to the key's passphrase and the proxy password. They are never written to a file.");

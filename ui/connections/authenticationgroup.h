@@ -10,8 +10,8 @@ class QLineEdit;
 
 namespace etcdscope {
 
-/// The user, the password, and where secrets are stored. The passphrase of the client key and the proxy's
-/// password are stored in the same place.
+/// The user and the password, or a token, and where secrets are stored. The passphrase of the client key and
+/// the proxy's password are stored in the same place.
 class AuthenticationGroup final : public FormGroup
 {
     Q_OBJECT
@@ -27,6 +27,7 @@ public:
     void apply(Profile &profile) const override;
     void applySecrets(ProfileSecrets &secrets) const override;
     void takeSecrets(const ProfileSecrets &secrets) override;
+    [[nodiscard]] QString problem() const override;
     void focusFirst() override;
 
     /// Says why secrets cannot be stored in a keychain here; empty = they can. Until the first call this is
@@ -37,12 +38,17 @@ private:
     void check();
     void edited();
     [[nodiscard]] Profile::SecretKeeping keeping() const;
+    [[nodiscard]] bool usesToken() const;
+    [[nodiscard]] QString token() const; ///< empty unless usesToken()
 
     const bool m_isNew;
+    QComboBox *m_method;
     QLineEdit *m_user;
     FieldNote *m_userNote;
     QLineEdit *m_password;
     FieldNote *m_passwordNote;
+    QLineEdit *m_token;
+    FieldNote *m_tokenNote;
     QComboBox *m_keeping;
     FieldNote *m_keepingNote;
     QString m_keychainProblem;

@@ -106,7 +106,9 @@ void Connections::prepareQuietly(const Profile &profile,
             [this, profile, proceed, refuse](const ProfileSecrets &secrets) {
                 resolve(profile, secrets, proceed, refuse);
             });
-    connect(inquiry, &SecretInquiry::missed, this, [refuse] { refuse(tr("it needs a password")); });
+    connect(inquiry, &SecretInquiry::missed, this, [refuse, usesToken = profile.usesToken] {
+        refuse(usesToken ? tr("it needs a token") : tr("it needs a password"));
+    });
     inquiry->start();
 }
 
@@ -267,6 +269,8 @@ void Connections::settle(const Profile &profile, const ProfileSecrets &secrets,
         return;
     }
     settings->login.password = secrets.password.value_or(QString());
+    if (profile.usesToken)
+        settings->login = {.user = {}, .password = {}, .token = secrets.token.value_or(QString())};
     settings->keyPassphrase = secrets.passphrase.value_or(QString());
     settings->proxyPassword = secrets.proxyPassword.value_or(QString());
     proceed(*settings);

@@ -57,8 +57,8 @@ public:
     /// Tests why a session with these settings cannot be opened. `id` is null if the session has no saved
     /// connection.
     void diagnose(const QUuid &id, const SessionSettings &settings, QWidget *window);
-    /// Asks for the user and password of a session, for example because the cluster refused them. Calls
-    /// `entered` once, or never if the user cancels.
+    /// Asks for the user and password of a session, or for a token, for example because the cluster refused
+    /// them. Calls `entered` once, or never if the user cancels.
     void askPassword(const SessionSettings &settings, QWidget *window,
                      const std::function<void(const Login &)> &entered);
     /// The same for another secret that the session needs to reach the cluster.
@@ -96,8 +96,8 @@ private:
 
     void tellOfOthers(const QList<QUuid> &contested);
     ProfileForm *showForm(const Profile &profile, bool isNew, QWidget *window);
-    /// Deletes the saved password if the changed connection would send it to another address, so that the
-    /// user is asked for it. Then calls `proceed`.
+    /// Deletes the saved password and token if the changed connection would send them to another address, so
+    /// that the user is asked. Then calls `proceed`.
     void forgetForOthers(const Profile &changed, const ProfileSecrets &secrets,
                          const std::function<void()> &proceed);
     /// Saves a connection with its secrets. Calls `proceed` when its other secrets have been moved to their

@@ -8,6 +8,7 @@
 #include "ui/connections/profiletext.h"
 #include "ui/connections/secretinquiry.h"
 
+#include <memory>
 #include <utility>
 
 namespace etcdscope {
@@ -16,14 +17,27 @@ void Connections::forgetForOthers(const Profile &changed, const ProfileSecrets &
                                   const std::function<void()> &proceed)
 {
     const auto saved = m_store.profile(changed.id);
-    if (!saved || secrets.password || !SecretKeeper::isForOthers(changed, *saved)) {
+    if (!saved || !SecretKeeper::isForOthers(changed, *saved)) {
         proceed();
         return;
     }
     std::erase_if(m_forgetting, [](const auto &call) { return !call.isActive(); });
-    auto call = m_secrets.forget(changed.id, SecretKind::Password);
-    call.then(this, [proceed](const Result<std::monostate> &) { proceed(); });
-    m_forgetting.push_back(std::move(call));
+    // Also the one that is not in use: the user may switch to it later.
+    const auto left = std::make_shared<int>(0);
+    ProfileSecrets typed = secrets;
+    for (const SecretKind kind : {SecretKind::Password, SecretKind::Token}) {
+        if (placeOf(typed, kind))
+            continue;
+        ++*left;
+        auto call = m_secrets.forget(changed.id, kind);
+        call.then(this, [proceed, left](const Result<std::monostate> &) {
+            if (--*left == 0)
+                proceed();
+        });
+        m_forgetting.push_back(std::move(call));
+    }
+    if (*left == 0)
+        proceed();
 }
 
 void Connections::keep(const Profile &profile, const ProfileSecrets &secrets,
@@ -63,7 +77,7 @@ void Connections::keepTyped(const Profile &profile, const ProfileSecrets &secret
         return;
     ProfileSecrets typed = secrets;
     for (const SecretKind kind :
-         {SecretKind::Password, SecretKind::KeyPassphrase, SecretKind::ProxyPassword}) {
+         {SecretKind::Password, SecretKind::KeyPassphrase, SecretKind::ProxyPassword, SecretKind::Token}) {
         const auto &secret = placeOf(typed, kind);
         if (!secret)
             continue;
@@ -117,10 +131,14 @@ void Connections::askPassword(const SessionSettings &settings, QWidget *window,
 {
     Profile profile = m_store.profile(settings.profile).value_or(profileOf(settings));
     profile.user = settings.login.user;
-    SecretDialog::Question question{
-        .purpose = SecretDialog::Purpose::SignIn, .kinds = {SecretKind::Password}, .asksUser = true};
+    profile.usesToken = !settings.login.token.isEmpty();
+    SecretDialog::Question question{.purpose = SecretDialog::Purpose::SignIn,
+                                    .kinds = {SecretKind::Password, SecretKind::Token},
+                                    .asksUser = true};
     const bool isNew = profile.user.isEmpty() && !profile.isFromOthers;
-    const Login known = isNew ? m_secrets.environmentLogin() : Login();
+    const Login known = isNew && !profile.usesToken ? m_secrets.environmentLogin() : Login();
+    if (isNew && known.user.isEmpty() && m_secrets.environmentToken() != settings.login.token)
+        question.offeredToken = m_secrets.environmentToken();
     if (!known.user.isEmpty())
         question.remark = tr("The user and password come from ETCDCTL_USER and ETCDCTL_PASSWORD. They are "
                              "only sent to the cluster above.");
@@ -132,12 +150,16 @@ void Connections::askPassword(const SessionSettings &settings, QWidget *window,
                 sheet.setSecret(SecretKind::Password, known.password);
         },
         [this, id = settings.profile, entered](const SecretDialog &sheet) {
-            const Login login{.user = sheet.user(), .password = sheet.secret(SecretKind::Password)};
+            const Login login = sheet.login();
             if (auto kept = m_store.profile(id)) {
                 kept->user = login.user;
+                kept->usesToken = !login.token.isEmpty();
                 kept->secretKeeping = sheet.keeping();
                 ProfileSecrets typed;
-                typed.password = login.password;
+                if (kept->usesToken)
+                    typed.token = login.token;
+                else
+                    typed.password = login.password;
                 keep(*kept, typed, [] {});
             }
             entered(login);

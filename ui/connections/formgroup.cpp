@@ -7,7 +7,10 @@ std::optional<QString> &placeOf(ProfileSecrets &secrets, SecretKind kind)
 {
     switch (kind) {
     case SecretKind::Password:
+    case SecretKind::SshAnswers:
         break;
+    case SecretKind::Token:
+        return secrets.token;
     case SecretKind::KeyPassphrase:
         return secrets.passphrase;
     case SecretKind::ProxyPassword:

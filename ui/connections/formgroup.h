@@ -18,8 +18,10 @@ struct ProfileSecrets
     std::optional<QString> password;
     std::optional<QString> passphrase; ///< of the client key
     std::optional<QString> proxyPassword;
+    std::optional<QString> token = {};
 };
 
+/// Precondition: `kind` is not SshAnswers.
 [[nodiscard]] std::optional<QString> &placeOf(ProfileSecrets &secrets, SecretKind kind);
 
 /// One page of the ProfileForm, with a group of fields.

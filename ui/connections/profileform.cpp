@@ -170,6 +170,8 @@ void ProfileForm::take(const Profile &read, const std::optional<QString> &passwo
     put(&Profile::prefixes);
     put(&Profile::separator);
     put(&Profile::user);
+    if (read.usesToken || !read.user.isEmpty())
+        now.usesToken = read.usesToken;
     put(&Profile::tls);
     put(&Profile::proxy);
     put(&Profile::tunnel);
@@ -177,7 +179,7 @@ void ProfileForm::take(const Profile &read, const std::optional<QString> &passwo
     put(&Profile::callTimeout);
     present(now);
     ProfileSecrets secrets;
-    secrets.password = password;
+    (read.usesToken ? secrets.token : secrets.password) = password;
     takeSecrets(secrets);
 }
 

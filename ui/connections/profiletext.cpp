@@ -31,7 +31,7 @@ QString profilePlace(const Profile &profile)
         return profile.srv.domain;
     const auto first = EndpointSet::parseOne(profile.endpoints.first());
     const QString shown =
-        first ? QString::fromLatin1(EndpointSet::hostAndPort(*first)) : profile.endpoints.first();
+        first ? QString::fromUtf8(EndpointSet::hostAndPort(*first)) : profile.endpoints.first();
     const auto more = int(profile.endpoints.size() - 1);
     return addressVia(more == 0 ? shown : ProfileText::tr("%1 and %n more", "endpoints", more).arg(shown),
                       profile.tunnel);

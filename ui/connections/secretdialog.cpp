@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/secretdialog.h"
 
+#include "core/net/token.h"
 #include "ui/connections/environmentchip.h"
 #include "ui/connections/profiletext.h"
 #include "ui/connections/tlstext.h"
+#include "ui/connections/tokentext.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/formkeys.h"
 
@@ -28,6 +30,10 @@ const char *nameOf(SecretKind kind)
         return "secrets.passphrase";
     case SecretKind::ProxyPassword:
         return "secrets.proxyPassword";
+    case SecretKind::Token:
+        return "secrets.token";
+    case SecretKind::SshAnswers:
+        break;
     }
     return "";
 }
@@ -42,6 +48,10 @@ QString labelOf(SecretKind kind, const Profile &profile)
             .arg(QFileInfo(profile.tls.keyFile).fileName());
     case SecretKind::ProxyPassword:
         return SecretDialog::tr("Proxy password for %1", "a user").arg(profile.proxy.user);
+    case SecretKind::Token:
+        return SecretDialog::tr("Token");
+    case SecretKind::SshAnswers:
+        break;
     }
     return {};
 }
@@ -81,7 +91,9 @@ SecretDialog::SecretDialog(const Profile &profile, const Question &question, QWi
     addButtons();
     explain();
     setMinimumWidth(fontMetrics().averageCharWidth() * 64);
-    if (m_user)
+    if (m_user && usesToken())
+        field(SecretKind::Token)->setFocus();
+    else if (m_user)
         m_user->setFocus();
     else if (!m_fields.isEmpty())
         m_fields.first().second->setFocus();
@@ -112,10 +124,20 @@ void SecretDialog::addHead(const Profile &profile)
 
 void SecretDialog::addFields(const Profile &profile)
 {
-    const auto add = [this](QLineEdit *field) {
-        m_layout->addWidget(plainLabel(field->accessibleName(), this));
+    const auto add = [this](QWidget *field, bool isOfToken = false) {
+        QLabel *const label = plainLabel(field->accessibleName(), this);
+        m_layout->addWidget(label);
         m_layout->addWidget(field);
+        if (m_method && field != m_method)
+            m_rowsOfMethod += {{label, isOfToken}, {field, isOfToken}};
     };
+    if (m_question.asksUser && m_question.kinds.contains(SecretKind::Token)) {
+        m_method = named(new QComboBox(this), "secrets.method", tr("Sign in with"));
+        m_method->addItems({tr("User and password"), tr("Token")});
+        m_method->setCurrentIndex(profile.usesToken || !m_question.offeredToken.isEmpty() ? 1 : 0);
+        connect(m_method, &QComboBox::currentIndexChanged, this, &SecretDialog::explain);
+        add(m_method);
+    }
     if (m_question.asksUser) {
         m_user = named(new QLineEdit(this), "secrets.user", tr("User"));
         connect(m_user, &QLineEdit::textChanged, this, &SecretDialog::explain);
@@ -126,7 +148,13 @@ void SecretDialog::addFields(const Profile &profile)
             m_user && kind == SecretKind::Password ? tr("Password") : labelOf(kind, profile);
         auto *field = named(new QLineEdit(this), nameOf(kind), label);
         field->setEchoMode(QLineEdit::Password);
-        add(field);
+        add(field, kind == SecretKind::Token);
+        if (kind == SecretKind::Token) {
+            field->setText(m_question.offeredToken);
+            m_tokenNote = new FieldNote(field);
+            m_layout->addWidget(m_tokenNote);
+            connect(field, &QLineEdit::textChanged, this, &SecretDialog::explain);
+        }
         if (kind == SecretKind::KeyPassphrase) {
             m_keyNote = new FieldNote(field);
             m_layout->addWidget(m_keyNote);
@@ -216,7 +244,20 @@ QLineEdit *SecretDialog::field(SecretKind kind) const
 QString SecretDialog::secret(SecretKind kind) const
 {
     const QLineEdit *typed = field(kind);
-    return typed ? typed->text() : QString();
+    const QString text = typed ? typed->text() : QString();
+    return kind == SecretKind::Token ? cleanToken(text) : text;
+}
+
+Login SecretDialog::login() const
+{
+    if (usesToken())
+        return {.user = {}, .password = {}, .token = secret(SecretKind::Token)};
+    return {.user = user(), .password = secret(SecretKind::Password)};
+}
+
+bool SecretDialog::usesToken() const
+{
+    return m_method ? m_method->currentIndex() == 1 : m_tokenNote != nullptr;
 }
 
 void SecretDialog::setUser(const QString &user)
@@ -236,7 +277,15 @@ void SecretDialog::setSecret(SecretKind kind, const QString &secret)
 
 void SecretDialog::explain()
 {
-    m_proceed->setEnabled(!m_user || !user().isEmpty());
+    for (const auto &[row, isOfToken] : std::as_const(m_rowsOfMethod))
+        row->setVisible(isOfToken == usesToken());
+    const QString token = usesToken() ? secret(SecretKind::Token) : QString();
+    if (!token.isEmpty() && token == cleanToken(m_question.offeredToken) && isToken(token))
+        m_tokenNote->explain(
+            tr("The token comes from ETCDCTL_AUTH_JWT_TOKEN. It is only sent to the cluster above."));
+    else if (m_tokenNote)
+        describeToken(*m_tokenNote, token);
+    m_proceed->setEnabled(usesToken() ? isToken(token) : !m_user || !user().isEmpty());
     const QString &problem = m_question.keychainProblem;
     if (m_question.purpose == Purpose::TestOfForm)
         m_note->explain(tr("Saved together with the connection."));

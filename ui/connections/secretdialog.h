@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/net/login.h"
 #include "core/profiles/secretstore.h"
 #include "ui/connections/formgroup.h"
 
@@ -35,10 +36,11 @@ public:
     {
         Purpose purpose = Purpose::Open;
         QList<SecretKind> kinds;
-        bool asksUser = false;        ///< also ask for the user name
+        bool asksUser = false;        ///< also ask for the user name; the user chooses password or token
         bool isKept = true;           ///< the connection is saved, so its secrets can be stored
         QString keychainProblem = {}; ///< why there is no keychain, if known
         QString remark = {};          ///< a further message for the user
+        QString offeredToken = {};    ///< from the environment; fills the field of the token
     };
 
     SecretDialog(const Profile &profile, const Question &question, QWidget *parent = nullptr);
@@ -46,6 +48,8 @@ public:
     [[nodiscard]] Profile::SecretKeeping keeping() const;
     [[nodiscard]] QString user() const; ///< if not asked for, the user of the profile
     [[nodiscard]] QString secret(SecretKind kind) const;
+    /// User and password, or else the token.
+    [[nodiscard]] Login login() const;
 
     void setUser(const QString &user);
     void setSecret(SecretKind kind, const QString &secret);
@@ -59,12 +63,16 @@ private:
     void addKeeping(const Profile &profile);
     void addButtons();
     void explain();
+    [[nodiscard]] bool usesToken() const;
     [[nodiscard]] QLineEdit *field(SecretKind kind) const;
 
     const Question m_question;
     const QString m_keyFile;
     const QString m_knownUser;
     QVBoxLayout *m_layout;
+    QComboBox *m_method = nullptr;
+    QList<std::pair<QWidget *, bool>> m_rowsOfMethod; // true = shown for a token, false = for a password
+    FieldNote *m_tokenNote = nullptr;
     QLineEdit *m_user = nullptr;
     QList<std::pair<SecretKind, QLineEdit *>> m_fields;
     FieldNote *m_keyNote = nullptr;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/secretinquiry.h"
 
+#include "core/net/token.h"
 #include "ui/connections/tlstext.h"
 
 #include <utility>
@@ -16,7 +17,9 @@ SecretInquiry::SecretInquiry(SecretKeeper &keeper, const Profile &profile, const
     , m_secrets(typed)
     , m_window(window)
 {
-    if (!profile.user.isEmpty() && !typed.password)
+    if (profile.usesToken && !typed.token)
+        (mayUseSaved ? m_open : m_unknown) += SecretKind::Token;
+    if (!profile.usesToken && !profile.user.isEmpty() && !typed.password)
         (mayUseSaved ? m_open : m_unknown) += SecretKind::Password;
     const QString given = typed.passphrase.value_or(QString());
     if (!fits(SecretKind::KeyPassphrase, given))
@@ -52,15 +55,21 @@ void SecretInquiry::findNext()
         } else {
             m_unknown += kind;
             if (isFound)
-                m_remark = tr("The saved passphrase is wrong.");
+                m_remark = kind == SecretKind::Token ? tr("The saved token has expired.")
+                                                     : tr("The saved passphrase is wrong.");
         }
         findNext();
     });
 }
 
-/// Of a passphrase it can be told here; what the others are worth the cluster and the proxy say.
+/// Of a passphrase and of a token's expiry it can be told here; what the others are worth the cluster and the
+/// proxy say.
 bool SecretInquiry::fits(SecretKind kind, const QString &secret) const
 {
+    if (kind == SecretKind::Token) {
+        const QDateTime expiry = TokenClaims::of(secret).expiry;
+        return !expiry.isValid() || expiry > QDateTime::currentDateTimeUtc();
+    }
     return kind != SecretKind::KeyPassphrase || opensKey(m_profile.tls.keyFile, secret);
 }
 
@@ -77,7 +86,8 @@ void SecretInquiry::ask()
                           .kinds = m_unknown,
                           .isKept = m_purpose != SecretDialog::Purpose::TestOfForm && !m_profile.id.isNull(),
                           .keychainProblem = m_keychainProblem,
-                          .remark = m_remark},
+                          .remark = m_remark,
+                          .offeredToken = m_profile.isFromOthers ? QString() : m_keeper.environmentToken()},
                          m_window);
     connect(sheet, &QDialog::accepted, this, [this, sheet] {
         ProfileSecrets typed;

@@ -3,6 +3,7 @@
 
 #include "core/net/tlscause.h"
 #include "core/net/tlsidentity.h"
+#include "core/net/unixendpoint.h"
 #include "ui/connections/testtext.h"
 #include "ui/connections/tlstext.h"
 #include "ui/widgets/messagebar.h"
@@ -54,8 +55,8 @@ StatusDot::State dotOf(State state)
 QString nameOf(const ConnectionTest::EndpointResult &result)
 {
     return result.isOlder ? TestDialog::tr("%1 (port of etcd 0.4, for the v2 API)", "an endpoint")
-                                .arg(result.endpoint.toString())
-                          : result.endpoint.toString();
+                                .arg(endpointText(result.endpoint))
+                          : endpointText(result.endpoint);
 }
 
 QString timeText(qint64 microseconds)
@@ -269,7 +270,7 @@ void TestDialog::showVerdict()
         QString text = tr("All is well: %n endpoint(s) working.", nullptr, working);
         if (!deciding.empty() && deciding.front()->isOlder)
             text += QLatin1Char(' ') + tr("The v2 API uses the old port of etcd 0.4: %1.")
-                                           .arg(deciding.front()->endpoint.toString());
+                                           .arg(endpointText(deciding.front()->endpoint));
         m_message->showMessage(Severity::Information, text);
         return;
     }
@@ -282,7 +283,7 @@ void TestDialog::showVerdict()
     const ConnectionTest::StageResult &result = failing.stage(stage);
     QString why =
         tr("%1, %2: %3 %4", "an endpoint, a stage, what is wrong, what helps")
-            .arg(failing.endpoint.toString(), stageName(stage), causeText(result), remedyText(result));
+            .arg(endpointText(failing.endpoint), stageName(stage), causeText(result), remedyText(result));
     if (result.cause == ConnectionTest::Cause::WrongName && !failing.chain.isEmpty())
         why += QLatin1Char(' ') +
                tr("The certificate is valid for: %1.", "names").arg(validNames(failing.chain.first()));
@@ -338,7 +339,7 @@ void TestDialog::askToAccept()
         return;
     const QByteArray fingerprint = fingerprintOf(result->chain.first());
     auto *box = new QMessageBox(QMessageBox::Warning, tr("Accept Certificate"),
-                                tr("Accept this certificate for %1?").arg(result->endpoint.toString()),
+                                tr("Accept this certificate for %1?").arg(endpointText(result->endpoint)),
                                 QMessageBox::NoButton, this);
     box->setObjectName(QStringLiteral("test.question"));
     box->setAttribute(Qt::WA_DeleteOnClose);

@@ -61,6 +61,8 @@ QString TestText::cause(Cause cause)
         return tr("This host name was not found.");
     case Cause::ConnectionRefused:
         return tr("Nothing is listening on this port.");
+    case Cause::NoSocket:
+        return tr("The socket cannot be opened.");
     case Cause::Unreachable:
         return tr("This address cannot be reached.");
     case Cause::NoAnswer:
@@ -94,6 +96,8 @@ QString TestText::cause(Cause cause)
         return tr("Keys can be read, but live changes do not arrive.");
     case Cause::WrongPassword:
         return tr("The user name or password is wrong.");
+    case Cause::TokenRefused:
+        return tr("The cluster rejects the token. It is wrong or has expired.");
     case Cause::AuthenticationDisabled:
         return tr("This cluster does not use authentication. The user is ignored.");
     case Cause::LoginRequired:
@@ -128,6 +132,8 @@ QString TestText::remedy(Cause cause)
         return tr("Check the spelling, and check that your network or VPN is connected.");
     case Cause::ConnectionRefused:
         return tr("Check the port, and check that the member is running.");
+    case Cause::NoSocket:
+        return tr("Check the path and your permissions, and check that the member is running.");
     case Cause::Unreachable:
         return tr("Check the network or VPN.");
     case Cause::NoAnswer:
@@ -160,6 +166,8 @@ QString TestText::remedy(Cause cause)
                   "reloaded every few seconds.");
     case Cause::WrongPassword:
         return tr("Enter both again. etcd does not say which one is wrong.");
+    case Cause::TokenRefused:
+        return tr("Get a new token, and enter it in the connection.");
     case Cause::AuthenticationDisabled:
         return tr("Remove the user, or turn on authentication in the cluster.");
     case Cause::LoginRequired:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/endpointlearning.h"
 
+#include "core/net/unixendpoint.h"
 #include "core/session/session.h"
 #include "ui/window/messagestack.h"
 #include "ui/workspace/actionregistry.h"
@@ -47,7 +48,7 @@ void EndpointLearning::take(const Result<QList<QUrl>> &added)
     }
     QStringList names;
     for (const QUrl &url : *added)
-        names += url.toString();
+        names += endpointText(url);
     m_messages.show(endpointsTopic,
                     {.severity = MessageBar::Severity::Information,
                      .text = names.isEmpty()

@@ -5,6 +5,7 @@
 #include "core/session/session.h"
 #include "core/tunnel/tunnel.h"
 #include "ui/connections/tlstext.h"
+#include "ui/connections/tokentext.h"
 #include "ui/widgets/format.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
@@ -44,8 +45,13 @@ void SessionView::showProblem(const QString &text, const QString &details)
 void SessionView::showRefusedLogin(const Error &error)
 {
     const QString user = m_session->settings().login.user;
+    const QString &token = m_session->settings().login.token;
     QString text;
-    if (user.isEmpty())
+    if (!token.isEmpty() && error.v2Code != 0)
+        text = tr("The v2 API takes no token. Sign in with a user name and password.");
+    else if (!token.isEmpty())
+        text = tr("%1 Sign in with a new one.", "why a token is refused").arg(refusedTokenText(token));
+    else if (user.isEmpty())
         text = tr("The cluster requires a user name and password.");
     else if (error.v2Code != 0) // this API has one answer to a wrong password and to a missing right
         text = tr("The cluster rejects the user “%1”. Either the user name or password is wrong, or the user "
@@ -54,13 +60,14 @@ void SessionView::showRefusedLogin(const Error &error)
                    .arg(user);
     else
         text = tr("The user name or password is wrong. The cluster rejects the user “%1”.").arg(user);
-    m_messages->show(topic::login, {.severity = user.isEmpty() ? MessageBar::Severity::Warning
-                                                               : MessageBar::Severity::Error,
-                                    .text = text,
-                                    .details = error.toString(),
-                                    .buttons = {{.text = tr("Sign In…"),
-                                                 .objectName = QStringLiteral("session.enterPassword"),
-                                                 .clicked = [this] { emit loginRequested(); }}}});
+    m_messages->show(topic::login,
+                     {.severity = user.isEmpty() && token.isEmpty() ? MessageBar::Severity::Warning
+                                                                    : MessageBar::Severity::Error,
+                      .text = text,
+                      .details = error.toString(),
+                      .buttons = {{.text = tr("Sign In…"),
+                                   .objectName = QStringLiteral("session.enterPassword"),
+                                   .clicked = [this] { emit loginRequested(); }}}});
 }
 
 void SessionView::setLogin(const Login &login)
@@ -130,7 +137,7 @@ void SessionView::showRefusingMember(const QUrl &endpoint, const Error &error)
                      {.severity = MessageBar::Severity::Warning,
                       .text = tr("The member at %1 rejects every sign-in, so this session uses the other "
                                  "members. Compare its clock and --auth-token with theirs.")
-                                  .arg(QString::fromLatin1(EndpointSet::hostAndPort(endpoint))),
+                                  .arg(QString::fromUtf8(EndpointSet::hostAndPort(endpoint))),
                       .details = error.toString()});
 }
 

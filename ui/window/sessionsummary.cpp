@@ -325,7 +325,9 @@ SessionSummary SessionSummary::of(const Session &session)
     summary.endpoint = endpointWithRole(session);
     summary.transport = transportText(session);
     summary.user = session.settings().login.user;
-    if (session.firstLink() && session.firstLink()->rights().rights()) // also the name in a certificate
+    const bool hasToken = !session.settings().login.token.isEmpty();
+    if (session.firstLink() &&
+        (hasToken || session.firstLink()->rights().rights())) // also the name in a certificate
         summary.user = QString::fromUtf8(session.user());
     if (Link *const link = session.firstLink()) {
         const std::optional<Error> &error = link->keys().feed().lastError();

@@ -227,6 +227,11 @@ void SessionView::setSecret(SecretKind kind, const QString &secret)
     case SecretKind::ProxyPassword:
         m_session->setProxyPassword(secret);
         break;
+    case SecretKind::Token:
+        setLogin({.user = {}, .password = {}, .token = secret});
+        break;
+    case SecretKind::SshAnswers: // they go to ssh, never to the session
+        break;
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/tunneltext.h"
 
+#include "core/net/unixendpoint.h"
 #include "core/session/session.h"
 #include "core/tunnel/tunnel.h"
 #include "ui/workspace/errortext.h"
@@ -95,7 +96,7 @@ QString addressVia(const QString &address, const TunnelSettings &tunnel)
 
 QString endpointVia(const Session &session)
 {
-    return addressVia(session.endpointInUse().toString(), session.settings().tunnel);
+    return addressVia(endpointText(session.endpointInUse()), session.settings().tunnel);
 }
 
 QString tunnelSentence(const TunnelFailure &failure)

@@ -37,7 +37,9 @@ QString WriteTarget::text() const
 QString WriteTarget::address() const
 {
     const QUrl endpoint = m_session.endpointInUse();
-    return endpoint.isEmpty() || m_name.contains(endpoint.authority()) ? QString() : endpointVia(m_session);
+    return endpoint.isEmpty() || m_name.contains(QString::fromUtf8(EndpointSet::hostAndPort(endpoint)))
+               ? QString()
+               : endpointVia(m_session);
 }
 
 QString WriteTarget::fullText() const

@@ -86,7 +86,8 @@ void TestEndpointSet::refusedTexts_data()
     row("http://h:2379/?a=b", "query");
     row("http://h#x", "query or fragment");
     row("ftp://h", "scheme");
-    row("unix://socket", "scheme");
+    row("tcp://socket", "scheme");
+    row("unix://", "path");
     row("http://user:secret@h:2379", "separately");
     row("user@h", "separately");
     row("h:", "port");

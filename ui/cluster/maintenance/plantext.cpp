@@ -2,6 +2,7 @@
 #include "ui/cluster/maintenance/plantext.h"
 
 #include "core/base/steadytime.h"
+#include "core/net/unixendpoint.h"
 #include "ui/cluster/membertext.h"
 #include "ui/widgets/format.h"
 
@@ -110,9 +111,9 @@ QString PlanText::commands(const MaintenancePlan &plan, const ClusterState &stat
             lines += etcdctlCommand(QByteArray(verb + QByteArray::number(plan.position.value)).constData(),
                                     access);
         } else if (const MemberState *one = state.find(step.memberId)) {
-            lines += etcdctlCommand("defrag --command-timeout=1h",
-                                    {one->endpoint.toString(), access.user, access.tls, access.isTunnelled,
-                                     access.needsApiVariable});
+            EtcdctlAccess toMember = access;
+            toMember.endpoint = endpointText(one->endpoint);
+            lines += etcdctlCommand("defrag --command-timeout=1h", toMember);
         } else if (step.kind == Disarm &&
                    std::ranges::count(state.alarms, QByteArray("CORRUPT"), &Alarm::kind) == 0) {
             // etcdctl can only disarm all alarms.

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/session/socketgate.h"
+
+#include "core/net/unixendpoint.h"
+
+#include <QList>
+#include <QString>
+#include <QUrl>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+bool mayOpenSocket(const QUrl &address, const QList<QUrl> &endpoints)
+{
+    return std::ranges::all_of(endpoints, isSocket) ||
+           std::ranges::any_of(endpoints,
+                               [&address](const QUrl &one) { return one.host() == address.host(); });
+}
+
+SocketGate::SocketGate(const QList<QUrl> &endpoints)
+{
+    m_gate.open({.socketOf = [endpoints](const QString &host) {
+        QUrl address;
+        address.setHost(host);
+        return mayOpenSocket(address, endpoints) ? socketPathOf(host) : QString();
+    }});
+}
+
+} // namespace etcdscope
