@@ -132,7 +132,7 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
     , m_plan(new FolderPlanView(this))
     , m_previewParts(new QWidget(this))
     , m_cancel(addButton(tr("Cancel"), "Cancel"))
-    , m_proceed(addButton(tr("Export"), "Proceed"))
+    , m_proceed(addButton(tr("Change Files"), "Proceed"))
     , m_export(addButton(tr("Export…"), "Start"))
 {
     m_format->setObjectName(QStringLiteral("exportFormat"));
