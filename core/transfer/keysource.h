@@ -65,8 +65,6 @@ struct TransferFailure
         Destination,  ///< see `error`
         Closed,       ///< the session of one side was closed
         File,         ///< it cannot be read or written; see `error.detail`
-        NoExport,     ///< the file does not begin with the head of an export
-        BadLine,      ///< see `line`
         Import,       ///< see `import`
         RepeatedKey,  ///< `key` stands in `firstLine` and again, with another value or expiry, in `line`
         Changed,      ///< the source has other keys than in the preview

@@ -9,6 +9,7 @@
 #include <QComboBox>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QLineEdit>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -39,8 +40,6 @@ void measureExport(WorkspaceBench &bench, QWidget &page, const QString &path, QJ
 /// The time is that of the preview and of the copy together.
 void measureCopy(WorkspaceBench &bench, QWidget &page, qint64 keys, QJsonObject &figures)
 {
-    partOf(page, "transferCopy").click();
-    partOf<QComboBox>(page, "fromPlace").setCurrentIndex(2);
     bench.live(200);
     bench.begin();
     partOf(page, "copyPreview").click();
@@ -50,12 +49,16 @@ void measureCopy(WorkspaceBench &bench, QWidget &page, qint64 keys, QJsonObject 
     partOf(page, "copyingConfirm").click();
     const MessageBar &message = partOf<MessageBar>(page, "copyMessage");
     figures[u"ms"] = bench.waitFor([&] { return message.isVisible(); });
-    bench.waitFor([&] { return bench.link().keys().index().keyCount() == keys; });
+    if (!message.text().startsWith(u"Copied"))
+        figures[u"error"] = message.text();
+    else
+        bench.waitFor([&] { return bench.link().keys().index().keyCount() == keys; });
 }
 
 } // namespace
 
-/// Takes `export ENDPOINT FILE`, or `copy ENDPOINT ENDPOINT` with an empty destination.
+/// Takes `export ENDPOINT FILE`; or `copy ENDPOINT ENDPOINT` or `import ENDPOINT FILE KEYS` with an empty
+/// destination.
 int main(int argc, char **argv)
 {
     const QApplication application(argc, argv);
@@ -68,11 +71,22 @@ int main(int argc, char **argv)
         sourcePage.show();
         measureExport(source, sourcePage, arguments.value(3), figures);
         figures[u"longest_gap_ms"] = source.longestGap();
+    } else if (arguments.value(1) == u"import") {
+        sourcePage.resize(1'100, 700);
+        sourcePage.show();
+        partOf(sourcePage, "transferCopy").click();
+        partOf<QComboBox>(sourcePage, "fromPlace").setCurrentIndex(0);
+        partOf<QLineEdit>(sourcePage, "fromFile").setText(arguments.value(3));
+        figures[u"file"] = QFileInfo(arguments.value(3)).fileName();
+        measureCopy(source, sourcePage, arguments.value(4).toLongLong(), figures);
+        figures[u"longest_gap_ms"] = source.longestGap();
     } else {
         WorkspaceBench destination({arguments.value(3)});
         TransferWorkspace page(destination.session, places);
         page.resize(1'100, 700);
         page.show();
+        partOf(page, "transferCopy").click();
+        partOf<QComboBox>(page, "fromPlace").setCurrentIndex(2);
         measureCopy(destination, page, source.link().keys().index().keyCount(), figures);
         figures[u"longest_gap_ms"] = destination.longestGap();
     }

@@ -32,15 +32,8 @@ QString TransferText::failure(const TransferFailure &failure)
         return tr("The tab of the other connection was closed.");
     case File:
         return tr("The file cannot be used: %1.").arg(failure.error.detail);
-    case NoExport:
-        return tr("This file is not an export in JSON Lines. YAML, CSV and scripts cannot be imported. For a "
-                  "snapshot, use File > Open Snapshot.");
     case Import:
         return importFaultText(failure.import);
-    case BadLine:
-        return tr("Line %1 of the file is not a key with a value and a valid time to live. The file may be "
-                  "cut short or mistyped.")
-            .arg(formatNumber(failure.line));
     case RepeatedKey:
         if (failure.firstLine == failure.line)
             return tr("The key %1 stands twice in the file, with different values or TTLs. Remove one of "

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/copyrun.h"
+#include "core/transfer/survey.h"
 #include "tests/ui/window/transferfixture.h"
 
 #include <QApplication>
@@ -19,6 +21,12 @@ class TestCopySources : public QObject, TransferFixture
             file.write(name.isEmpty() ? "\n"
                                       : QByteArray("{\"key\":\"" + name + "\",\"value\":\"" +
                                                    QByteArray::number(file.pos()) + "\"}\n"));
+    }
+
+    void writeFile(const QByteArray &bytes) const
+    {
+        QFile file(path("keys"));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size());
     }
 
 private slots:
@@ -46,6 +54,45 @@ private slots:
         writeExport({"/b", "/a", "/c"});
         QVERIFY(previewImport("keys") && copy());
         QCOMPARE(contentsOf(*server).size(), 3U);
+    }
+
+    void aDumpOfEtcdctlComesBackExactly()
+    {
+        beginBoth();
+        openTransfer();
+        putOddOnes();
+        writeFile(server->etcdctl({"get", "--prefix", "", "-w", "json"}));
+        openOther();
+        QVERIFY(previewImport("keys") && copy());
+        QVERIFY(contentsOf(*other) == contentsOf(*server));
+    }
+
+    void aDumpWithoutValuesEmptiesNoKeyUnasked()
+    {
+        begin();
+        files.emplace();
+        openTransfer();
+        put({{"/a", "1"}, {"/b", "2"}});
+        writeFile(server->etcdctl({"get", "--prefix", "/", "--keys-only", "-w", "json"}));
+        server->etcdctl({"del", "/b"});
+        for (const bool empties : {false, true}) {
+            const Survey survey({.file = path("keys"), .import = {.emptiesKeys = empties}}, nullptr, keys(),
+                                {}, Survey::Extent::Source);
+            ETCDSCOPE_SOON(survey.state() == Job::State::Finished);
+            QCOMPARE(survey.counts().keptValues(), empties ? 0 : 1);
+            const StagedChanges staged = changesOfComparison(survey.rows(), false);
+            QVERIFY(staged.size() == 1 && staged.first()->write.key == (empties ? "/a" : "/b"));
+
+            CopyRun run({.source = survey.choice(),
+                         .mapping = survey.mapping(),
+                         .choices = {CopyChoices::Existing::Overwrite},
+                         .previewedAt = survey.startedAt(),
+                         .total = survey.progress()},
+                        keys());
+            run.resume();
+            ETCDSCOPE_SOON(run.state() == Job::State::Finished);
+            QVERIFY(contentsOf(*server) == (Contents{{"/a", empties ? "" : "1"}, {"/b", ""}}));
+        }
     }
 
     void aCopyFromV2WarnsOfHiddenKeys()

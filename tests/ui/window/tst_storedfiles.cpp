@@ -189,6 +189,7 @@ private slots:
                 job->choices.expiring == CopyChoices::Expiring::Forever && job->choices.keepsDirectories);
         QVERIFY(job->total == 100 && job->run == 4 && job->passed == 50 && job->written == 47 &&
                 job->leftAlone == 2 && job->refused == 1);
+        QVERIFY(job->source.import == ImportChoice());
     }
 
     void exportedKeys()

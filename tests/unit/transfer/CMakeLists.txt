@@ -1,2 +1,2 @@
-etcdscope_tests(transfer USES base text store transfer)
-etcdscope_test_classes(transfer CLASSES folders LABELS unit)
+etcdscope_tests(transfer USES base text values store transfer)
+etcdscope_test_classes(transfer CLASSES folders jsonimport LABELS unit)
