@@ -90,6 +90,13 @@ bool areEncodedPairs(const std::vector<JsonShape> &shapes)
            !shapes.front().text("key").isEmpty();
 }
 
+bool isRangeAnswer(const JsonShape &shape)
+{
+    return shape.hasOnly({"header", "kvs", "count", "more"}) &&
+           (shape.has("header > cluster_id") || shape.has("header > raft_term") ||
+            shape.has("kvs > mod_revision"));
+}
+
 bool isV2Shape(const JsonShape &shape)
 {
     if (shape.is("node", JsonStream::Kind::Object) && shape.hasOnly({"action", "node", "prevnode"})) {
@@ -115,9 +122,7 @@ ImportFormat formatOfShapes(const std::vector<JsonShape> &shapes, bool isList)
     if (format == "tablecraft-keyspace" ||
         (first.has("records > key > data") && first.has("records > key > encoding")))
         return TableCraft;
-    if (first.hasOnly({"header", "kvs", "count", "more"}) &&
-        (first.has("header > cluster_id") || first.has("header > raft_term") ||
-         first.has("kvs > mod_revision")))
+    if (std::ranges::any_of(shapes, isRangeAnswer)) // etcdctl's warnings before it are JSON too
         return EtcdctlJson;
     if (isV2Shape(first))
         return V2Dump;

@@ -276,6 +276,7 @@ private slots:
         second("Base64", "{'key':'a','valueBase64':'x y'}", BadBase64, "2 valueBase64");
         second("Latin-1", "{'key':'a','value':'Z\xfcrich'}", Text, "2 ");
         row("decoded by jq", answer("{'key':'YQ==','value':'green'}"), BadBase64, "1 value");
+        row("a warning of etcdctl", "{'level':'warn'}\n" + answer(""), UnknownMember, "1 level");
         row("version", "{'format':'etcdscope-export','version':2}", UnknownVersion, "1 2");
         row("encoding", "{'entries':[{'key':{'encoding':'rot13','data':'n'}}]}", UnknownEncoding, "1 rot13");
         row("deep", "{'a':" + QByteArray(JsonStream::maxDepth, '['), JsonTooDeep, "1 ");
