@@ -208,6 +208,8 @@ void CopyPage::refresh()
         status().setText(found   ? TransferText::counts(*found)
                          : m_run ? TransferText::mapping(m_run->job().mapping)
                                  : problem());
+    // In a low window the card scrolls, rather than leaving no room for the keys.
+    m_list->setMinimumHeight(found && !found->rows().isEmpty() ? 7 * fontMetrics().height() : 0);
     if (m_run || isWorking()) // the card or the message says what is going on
         return m_list->showNothing({}, {});
     if (!found)

@@ -80,12 +80,14 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
         m_file = addPath(tr("F&ile"), name + QLatin1String("File"), false);
         m_options = new ImportOptions(name, this);
         m_options->hide();
-        connect(m_options, &ImportOptions::changed, this, &PlaceForm::readHead);
+        connect(m_options, &ImportOptions::changed, this, &PlaceForm::takeFile);
         connect(m_file, &FileField::changed, this, [this] {
             m_options->reset();
             m_options->hide();
             m_entersAfterHead = false;
-            readHead();
+            if (isFile())
+                propose({});
+            takeFile();
         });
     }
     if (offer.hasFolder) {
@@ -188,7 +190,7 @@ void PlaceForm::takePlace()
         m_options->hide();
     if (isFile()) {
         m_prefix->setText({});
-        readHead();
+        takeFile();
     }
     arrange();
 }
@@ -248,18 +250,21 @@ void PlaceForm::propose(const QByteArray &prefix)
         m_prefix->setText(printable(prefix));
 }
 
+void PlaceForm::takeFile()
+{
+    emit changed();
+    m_awaitsPrefix = true;
+    readHead();
+}
+
 /// The start of a file tells its format, and perhaps the prefix of its keys. A folder is not read, because
 /// the path passes "/" while it is typed.
 void PlaceForm::readHead()
 {
     m_head.cancel();
     m_headSource.reset();
-    if (isFile())
-        propose({});
-    emit changed();
     if (!isFile() || !problem().isEmpty())
         return;
-    m_awaitsPrefix = true;
     m_headSource = KeySource::open(choice(), nullptr);
     m_head = m_headSource->next();
     m_head.then(this, [this](const Result<SharedPart> &head) {
@@ -267,8 +272,8 @@ void PlaceForm::readHead()
         if (!head && m_headSource->failure().cause == TransferFailure::Cause::Import)
             m_options->showFault(m_headSource->failure().import);
         m_options->setVisible(QFileInfo(m_file->path()).isFile());
-        if (head && m_awaitsPrefix)
-            propose(m_headSource->facts().prefix);
+        if (std::exchange(m_awaitsPrefix, false))
+            propose(head ? m_headSource->facts().prefix : QByteArray());
         emit readingChanged();
         if (std::exchange(m_entersAfterHead, false))
             emit entered();
@@ -288,6 +293,8 @@ void PlaceForm::takeSurvey(const Survey &survey)
     else if (failure->cause == TransferFailure::Cause::Import)
         m_options->showFault(failure->import);
     m_options->setVisible(QFileInfo(m_file->path()).isFile());
+    if (failure && failure->import.cause == ImportFault::Cause::UnclearColumns && !isReading())
+        readHead(); // the file may have been edited, and have other columns than those on offer
 }
 
 void PlaceForm::arrange()

@@ -61,7 +61,7 @@ public:
     void propose(const QByteArray &prefix);
 
     /// The prefix that the file may still propose is not taken, because it would end a preview.
-    void keepPrefix() { m_awaitsPrefix = false; }
+    void keepPrefix() { m_awaitsPrefix = m_entersAfterHead = false; }
     /// Whether the format and the prefix of the file are still being found out.
     [[nodiscard]] bool isReading() const { return m_head.isActive(); }
     /// Shows what a survey of this source has found out about the file or folder. changed() is not emitted.
@@ -91,6 +91,7 @@ private:
     void fillPlaces();
     FileField *addPath(const QString &label, const QString &name, bool isForFolder);
     void takePlace();
+    void takeFile();
     void readHead();
     void arrange();
 

@@ -19,6 +19,7 @@
 #include <QListWidget>
 #include <QMenu>
 #include <QPushButton>
+#include <QTemporaryFile>
 
 #include <optional>
 
@@ -195,9 +196,24 @@ protected:
         goTo("/app/users/");
         QVERIFY(trigger("keys.delete") && click("bulkDeleteConfirm"));
         look("many keys deleted");
+        walkImport();
         QVERIFY(trigger("view.cluster") && trigger("maintenance.defragment") && click("planConfirm") &&
                 waitFor("runTitle"));
         look("maintenance");
+    }
+
+    /// A table that needs every option at once.
+    void walkImport()
+    {
+        QTemporaryFile table;
+        QVERIFY(table.open() && table.write("Prices;\nkey;value\n/a;'=1\n/b;Z\xfcrich\n") > 0 &&
+                table.flush());
+        QVERIFY(trigger("view.keys") && trigger("keys.import") && waitFor("fromFile"));
+        part("fromFile")->setProperty("text", table.fileName());
+        QVERIFY(click("copyPreview") && waitFor("copyProposedCharset"));
+        look("a file that is not UTF-8");
+        QVERIFY(click("copyProposedCharset") && waitFor("copyStart"));
+        look("the preview of a table");
     }
 
     void walkConnections()
