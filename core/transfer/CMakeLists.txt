@@ -20,6 +20,11 @@ etcdscope_room(
   folderwriter.cpp
   folderwriter.h
   import/bundlereader.cpp
+  import/csvlayout.cpp
+  import/csvlayout.h
+  import/csvreader.cpp
+  import/csvrows.cpp
+  import/csvrows.h
   import/diskfolder.cpp
   import/diskfolder.h
   import/etcdctlreader.cpp
@@ -40,19 +45,30 @@ etcdscope_room(
   import/jsonstream.cpp
   import/jsonstream.h
   import/keyreader.h
+  import/linereaders.cpp
   import/plainjsonreader.cpp
   import/recognition.cpp
   import/recognition.h
   import/repeatcheck.cpp
   import/repeatcheck.h
+  import/settingstext.cpp
+  import/settingstext.h
+  import/textformat.cpp
   import/textreaders.h
   import/v2dumpreader.cpp
+  import/yamlevents.cpp
+  import/yamlevents.h
+  import/yamlreader.cpp
+  import/yamltext.cpp
+  import/yamltext.h
   keypair.cpp
   keypair.h
   keysource.cpp
   keysource.h
   pairing.cpp
   pairing.h
+  readableexport.cpp
+  readableexport.h
   storesource.cpp
   storesource.h
   survey.cpp
@@ -64,4 +80,6 @@ etcdscope_room(
   preferences
   store
   keys
-  edit)
+  edit
+  LIBRARIES
+  PkgConfig::Formats)

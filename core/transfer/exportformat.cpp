@@ -2,11 +2,13 @@
 #include "core/transfer/exportformat.h"
 
 #include "core/base/printable.h"
+#include "core/transfer/readableexport.h"
 #include "core/values/formats/yaml.h"
 #include "core/values/notation.h"
 #include "core/values/valuedecoder.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -39,6 +41,18 @@ protected:
                            {.bytes = 16 * 1024 * 1024});
     }
 
+    [[nodiscard]] static bool isDirectory(const SourcePart &part, qsizetype i)
+    {
+        return part.keys.at(i).kind == Entry::Kind::Directory;
+    }
+
+    /// Empty for a key that does not expire.
+    [[nodiscard]] static QByteArray ttlOf(const SourcePart &part, qsizetype i)
+    {
+        const qint64 seconds = part.seconds[size_t(i)];
+        return seconds == 0 ? QByteArray() : QByteArray::number(std::max<qint64>(seconds, 0));
+    }
+
 private:
     const FormatRules m_rules;
 };
@@ -51,12 +65,15 @@ public:
 private:
     QByteArray head(const SourceFacts &facts, const ExportCounts &counts) const override
     {
-        return headComment(facts, counts);
+        return headComment(facts, counts) + yamlNotesLine;
     }
 
     void append(QByteArray &text, const SourcePart &part, qsizetype i) override
     {
-        text += yamlMember(printable(part.keys.key(i)).toUtf8(), decoded(part, i));
+        DecodedValue value = decoded(part, i);
+        YamlNote note = isDirectory(part, i) ? YamlNote{directoryFormatName} : YamlNote::of(value);
+        note.ttl = ttlOf(part, i);
+        text += note.toLine() + yamlMember(printable(part.keys.key(i)).toUtf8(), std::move(value));
     }
 };
 
@@ -75,15 +92,15 @@ private:
     {
         const DecodedValue value = decoded(part, i);
         const bool isText = !value.error && decoderOf(value.encoding.format).isText;
-        const qint64 seconds = part.seconds[size_t(i)];
+        const QByteArray format = encodingName(value.error ? Encoding{"binary"} : value.encoding).toUtf8();
         for (const QByteArray &cell :
              {printable(part.keys.key(i)).toUtf8(),
               isText ? value.layers.last()
                      : notationLine(value.error ? Datum::ofBytes(value.layers.first()) : value.datum),
-              encodingName(value.error ? Encoding{"binary"} : value.encoding).toUtf8(),
+              isDirectory(part, i) ? QByteArray(directoryFormatName) : format,
               QByteArray::number(part.keys.at(i).modRevision)})
-            text += csvCell(cell) + ',';
-        text += (seconds == 0 ? QByteArray() : QByteArray::number(std::max<qint64>(seconds, 0))) + "\r\n";
+            text += csvCell(isGuardedCell(cell) ? '\'' + cell : cell) + ',';
+        text += ttlOf(part, i) + "\r\n";
     }
 };
 

@@ -19,9 +19,10 @@ public:
     virtual void append(QByteArray &text, const SourcePart &part, qsizetype i) = 0;
 };
 
-/// The exact bytes. Only this format can be imported.
+/// The exact bytes.
 [[nodiscard]] std::unique_ptr<ExportFormat> jsonLinesFormat();
-/// One mapping from the printable keys to their decoded values. The head is a comment.
+/// One mapping from the printable keys to their decoded values. The head is a comment, and so is each
+/// YamlNote.
 [[nodiscard]] std::unique_ptr<ExportFormat> yamlFormat(const FormatRules &rules);
 /// RFC 4180: printable key, decoded value, the name of its format, revision, and time to live.
 [[nodiscard]] std::unique_ptr<ExportFormat> csvFormat(const FormatRules &rules);

@@ -124,6 +124,10 @@ QString ImportFaultText::of(const ImportFault &fault)
         return tr("Line %1 refers to the anchor “%2”, which is not complete before it. If it is text, put it "
                   "in quotes.")
             .arg(line, name);
+    case AliasOutside:
+        return tr("Line %1 refers to the anchor “%2” outside of its value, which is kept as text. Write out "
+                  "what it stands for.")
+            .arg(line, name);
     case UnknownTag:
         return tr("Line %1 has the tag “%2”, which only its own program understands. Write the value "
                   "instead.")

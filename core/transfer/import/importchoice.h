@@ -40,7 +40,7 @@ struct ImportChoice
 
     // Csv.
     char separator = 0;         ///< 0 = recognise it
-    qint64 headerRow = -1;      ///< the row with the columns' names, from 1; 0 = none; -1 = recognise it
+    qint64 headerRow = -1;      ///< the line with the columns' names, from 1; 0 = none; -1 = recognise it
     int keyColumn = -1;         ///< from 0; -1 = recognise it
     int valueColumn = -1;       ///< likewise
     bool removesGuards = false; ///< the apostrophe before a cell that a spreadsheet would take for a formula
@@ -133,6 +133,7 @@ struct ImportFault
         ComplexName,   ///< a list or a mapping stands in place of a name
         NameTwice,     ///< the name `detail` stands twice in one mapping; first in line `size`
         UnknownAlias,  ///< no anchor `detail` is complete before its alias
+        AliasOutside,  ///< a value keeps its text, but has an alias of the anchor `detail` outside of it
         UnknownTag,    ///< only its own program knows what the tag `detail` stands for, such as "!include"
         BadBinary,     ///< a `!!binary` value is not Base64
         YamlTooDeep,   ///< more than `limit` levels
@@ -148,7 +149,7 @@ struct ImportFault
         TooFewCells,      ///< the row ends after `size` cells, and needs `limit`
         RowWithoutKey,    ///< the row has text, but none in the key column; in .properties, an empty name
         BadTtl,           ///< the cell of the column `detail` is no whole number of seconds
-        LongRow,          ///< the row, or the value in .env or .properties, has more than `limit` bytes
+        LongRow,          ///< the row has more than `limit` bytes
         DecodedValue,     ///< our CSV or YAML export shows this value decoded from the format `detail`
         OldYamlExport,    ///< an earlier release's YAML export, which does not tell text from decoded values
 

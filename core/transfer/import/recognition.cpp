@@ -29,14 +29,6 @@ public:
     std::optional<ImportedKey> next() override { return std::nullopt; }
 };
 
-QString unpackedName(const QString &path)
-{
-    const QFileInfo file(path);
-    const QString ending = file.suffix().toLower();
-    const bool isPacked = ending == u"gz" || ending == u"gzip" || ending == u"zst" || ending == u"zstd";
-    return isPacked ? file.completeBaseName() : file.fileName();
-}
-
 std::unique_ptr<KeyReader> readerOfFile(const QString &path, ImportChoice choice,
                                         const std::shared_ptr<std::atomic<bool>> &isCancelled)
 {

@@ -17,8 +17,8 @@ namespace etcdscope {
 /// With any separator. Memory does not grow with the file.
 [[nodiscard]] std::unique_ptr<KeyReader> csvReader(const QString &path, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> yamlReader(const QString &path, const ImportChoice &choice);
-/// Where ImportChoice::format is not set and the file's name says nothing, these two fail at a line that the
-/// other would read differently. So pass the user's choice, not the recognised format.
+/// Where ImportChoice::format is not set and there is no certainSettingsFormat(), these two fail at a line
+/// that the other would read differently. So pass the user's choice, not the recognised format.
 [[nodiscard]] std::unique_ptr<KeyReader> envReader(const QString &path, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> propertiesReader(const QString &path, const ImportChoice &choice);
 /// etcd-workbench's `.ewkv`.
@@ -28,5 +28,10 @@ namespace etcdscope {
 /// and `table` outputs. `start` is its first 64 KiB or so, in UTF-8, with any line ends. `fileName` has no
 /// ending of a packing; it decides only between formats that the content fits.
 [[nodiscard]] std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QString &fileName);
+/// Env or Properties, where the name or the content leaves no doubt between these two.
+[[nodiscard]] std::optional<ImportFormat> certainSettingsFormat(QByteArrayView start,
+                                                                const QString &fileName);
+/// The name of the file without its folder, and without `.gz` or `.zst`.
+[[nodiscard]] QString unpackedName(const QString &path);
 
 } // namespace etcdscope

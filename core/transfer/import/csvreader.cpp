@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/base/printable.h"
+#include "core/text/textinput.h"
+#include "core/transfer/import/csvlayout.h"
+#include "core/transfer/import/csvrows.h"
+#include "core/transfer/import/textreaders.h"
+#include "core/transfer/readableexport.h"
+
+#include <QStringList>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+class CsvReader final : public KeyReader
+{
+public:
+    CsvReader(QString path, const ImportChoice &choice)
+        : KeyReader(choice)
+        , m_path(std::move(path))
+    {
+        m_facts.used.format = ImportFormat::Csv;
+    }
+
+    std::optional<ImportedKey> next() override
+    {
+        if (m_fault || (!m_input && !begin()))
+            return std::nullopt;
+        while (std::exchange(m_isRowUnread, false) || readRow()) {
+            if (!isRepeatedHeader() && !isMarkdownRule())
+                return keyOfRow();
+        }
+        return std::nullopt;
+    }
+
+private:
+    using Cause = ImportFault::Cause;
+
+    bool refuse(ImportFault fault)
+    {
+        m_fault = std::move(fault);
+        return false;
+    }
+
+    /// Reads up to the header, or up to the first row of data.
+    bool begin()
+    {
+        ImportChoice &used = m_facts.used;
+        m_input.emplace(
+            m_path,
+            TextOptions{.charset = used.charset, .keepsLineEnds = true, .isCancelled = m_isCancelled});
+        const CsvLayout layout = csvLayoutOf(m_input->peek(64 * 1024), used.separator, unpackedName(m_path));
+        m_facts.text = m_input->facts();
+        m_facts.bytes = m_input->size();
+        used.charset = m_facts.text.charset;
+        if (!layout.rivals.isEmpty())
+            return refuse({.cause = Cause::UnclearSeparator, .detail = QString::fromLatin1(layout.rivals)});
+        used.separator = layout.separator;
+        m_rows.emplace([this] { return m_input->read(); }, used.separator);
+        if (layout.hasSeparatorLine && !readRow())
+            return false;
+
+        // Who says that there is no header means all rows.
+        const qint64 firstLine = used.headerRow < 0 ? layout.firstLine : used.headerRow;
+        for (; readRow() && m_row.line < firstLine; ++m_facts.titleRows) {
+            if (m_row.flaw == CsvRow::Flaw::OpenQuote)
+                return isSoundRow();
+        }
+        if (m_fault || m_row.count == 0 || !isSoundRow())
+            return false;
+        m_facts.columns = columnNames(m_row);
+        if (used.headerRow < 0 && !layout.hasNames && !layout.hasPaths && layout.firstLine > 0)
+            return refuse({.cause = Cause::UnclearHeader, .line = m_row.line});
+        const bool hasHeader = used.headerRow < 0 ? layout.hasNames : used.headerRow > 0;
+        used.headerRow = hasHeader ? m_row.line : 0;
+        m_isRowUnread = !hasHeader;
+        m_isPadded = hasHeader ? isPaddedRow(m_row) : layout.isPadded;
+        m_count = m_row.count;
+        if (hasHeader)
+            m_header = m_facts.columns;
+        while (m_facts.columns.size() < 2 && m_facts.columns.size() < m_count)
+            m_facts.columns += QString(); // the first value is empty
+        return chooseColumns();
+    }
+
+    bool chooseColumns()
+    {
+        int &key = m_facts.used.keyColumn;
+        int &value = m_facts.used.valueColumn;
+        const int namedKey = keyColumnOf(m_header);
+        const int namedValue = valueColumnOf(m_header);
+        // A column that is called otherwise, such as "description", is not taken for the values.
+        const bool isBarePair = m_facts.columns.size() == 2 && namedKey < 0 && namedValue < 0;
+        if (key < 0)
+            key = !isBarePair ? namedKey : value == 0 ? 1 : 0;
+        if (value < 0)
+            value = !isBarePair ? namedValue : key == 1 ? 0 : 1;
+        if (key < 0 || value < 0 || key == value)
+            return refuse({.cause = Cause::UnclearColumns, .line = m_row.line});
+        m_needed = std::max(key, value) + 1;
+        m_width = std::max(m_facts.columns.size(), m_needed);
+
+        const auto named = [this](const char *name) {
+            const auto found = std::ranges::find_if(m_header, [name](const QString &one) {
+                return one.compare(QLatin1String(name), Qt::CaseInsensitive) == 0;
+            });
+            return found == m_header.end() ? -1 : found - m_header.begin();
+        };
+        m_isExport = key == named("key") && named("format") >= 0 && named("revision") >= 0;
+        m_formatColumn = value == named("value") ? named("format") : -1;
+        m_ttlColumn = m_isExport ? named("ttl") : -1; // in other tables, it may be that of a DNS record
+        if (m_isExport)
+            m_needed = std::max(m_needed, m_formatColumn + 1);
+        return true;
+    }
+
+    /// Skips rows without text.
+    bool readRow()
+    {
+        bool isRead = m_rows->next(m_row);
+        while (isRead && m_row.flaw == CsvRow::Flaw::None && m_row.width() == 0)
+            isRead = m_rows->next(m_row);
+        m_facts.bytesRead = m_input->bytesRead();
+        if (m_row.flaw == CsvRow::Flaw::TooLong)
+            return refuse({.cause = Cause::LongRow, .line = m_row.line, .limit = CsvRows::maxRowBytes});
+        if (m_rows->atEnd() && m_input->fault())
+            return refuse({.cause = Cause::Text, .line = m_input->fault()->line, .text = *m_input->fault()});
+        return isRead;
+    }
+
+    bool isSoundRow()
+    {
+        if (m_row.flaw != CsvRow::Flaw::None)
+            return refuse({m_row.flaw == CsvRow::Flaw::OpenQuote ? Cause::OpenQuote : Cause::TextAfterQuote,
+                           m_row.flawLine});
+        return m_row.count <= CsvRow::maxCells || refuse({.cause = Cause::TooManyCells,
+                                                          .line = m_row.line,
+                                                          .size = m_row.count,
+                                                          .limit = CsvRow::maxCells});
+    }
+
+    /// As in files that were joined.
+    [[nodiscard]] bool isRepeatedHeader() const
+    {
+        return !m_header.isEmpty() && !m_row.cell(m_facts.used.keyColumn).startsWith('/') &&
+               m_row.width() == m_header.size() && columnNames(m_row) == m_header;
+    }
+
+    [[nodiscard]] bool isMarkdownRule() const
+    {
+        return m_facts.used.separator == '|' && m_row.line == m_facts.used.headerRow + 1 &&
+               m_row.bytes.find_first_not_of("-: ") == std::string::npos;
+    }
+
+    QByteArray textOf(qsizetype column)
+    {
+        QByteArrayView text = m_row.cell(column);
+        if (!m_row.cells[size_t(column)].isQuoted && m_isPadded)
+            text = text.trimmed();
+        if (isGuardedCell(text)) {
+            ++m_facts.guardedCells;
+            text = text.sliced(m_facts.used.removesGuards ? 1 : 0);
+        }
+        return text.toByteArray();
+    }
+
+    std::optional<ImportedKey> keyOfRow()
+    {
+        const qint64 line = m_row.line;
+        if (!isSoundRow())
+            return std::nullopt;
+        // A spreadsheet gives each row the same number of cells, and there a column needs no name.
+        if (m_row.count > m_count && m_row.width() > m_width)
+            return fail(
+                {.cause = Cause::TooManyCells, .line = line, .size = m_row.width(), .limit = m_width});
+        if (m_row.count < m_needed)
+            return fail({.cause = Cause::TooFewCells, .line = line, .size = m_row.count, .limit = m_needed});
+        ImportedKey key{
+            .key = textOf(m_facts.used.keyColumn), .value = textOf(m_facts.used.valueColumn), .line = line};
+        if (key.key.isEmpty())
+            return fail({Cause::RowWithoutKey, line});
+        if (m_isExport && key.key.contains('\\'))
+            key.key = fromPrintable(QString::fromUtf8(key.key));
+        if (m_formatColumn >= 0) {
+            const QByteArrayView format = m_row.cell(m_formatColumn).trimmed();
+            if (!restoreExported(key, format) && (m_isExport || isDecodedFormat(format)))
+                return fail({Cause::DecodedValue, line, QString::fromUtf8(format).left(80)});
+        }
+        if (const QByteArrayView ttl = m_ttlColumn < 0 ? QByteArrayView() : m_row.cell(m_ttlColumn).trimmed();
+            !ttl.isEmpty() && !restoreTtl(key, ttl))
+            return fail({Cause::BadTtl, line, m_header[m_ttlColumn]});
+        return key;
+    }
+
+    const QString m_path;
+    std::optional<TextInput> m_input;
+    std::optional<CsvRows> m_rows;
+    CsvRow m_row;
+    bool m_isRowUnread = false;
+    QStringList m_header;
+    bool m_isPadded = false;
+    qsizetype m_count = 0;  // cells of the first row
+    qsizetype m_width = 0;  // columns in use
+    qsizetype m_needed = 0; // cells that a row must have
+    bool m_isExport = false;
+    qsizetype m_formatColumn = -1;
+    qsizetype m_ttlColumn = -1;
+};
+
+} // namespace
+
+std::unique_ptr<KeyReader> csvReader(const QString &path, const ImportChoice &choice)
+{
+    return std::make_unique<CsvReader>(path, choice);
+}
+
+} // namespace etcdscope

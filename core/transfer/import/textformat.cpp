@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/base/printable.h"
+#include "core/transfer/import/csvlayout.h"
+#include "core/transfer/import/textreaders.h"
+#include "core/transfer/readableexport.h"
+
+#include <QFileInfo>
+#include <QHash>
+#include <QRegularExpression>
+#include <QStringList>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+using namespace Qt::StringLiterals;
+
+/// The first lines of a text, and what they look like.
+class FirstLines
+{
+public:
+    explicit FirstLines(QByteArrayView start)
+    {
+        constexpr qsizetype maxLines = 200;
+        constexpr qsizetype maxColumns = 1'000; // enough to see the kind of a line
+        const QByteArray text = start.toByteArray().replace("\r\n", "\n").replace('\r', '\n').trimmed();
+        for (const QByteArray &bytes : text.split('\n')) {
+            const QString line = QString::fromUtf8(bytes.left(maxColumns));
+            if (all.size() < maxLines)
+                all += line;
+            if (content.size() < maxLines && !m_noContent.match(line).hasMatch())
+                content += line;
+        }
+    }
+
+    /// Whether the first line that is no comment matches.
+    [[nodiscard]] bool begins(const QRegularExpression &pattern) const
+    {
+        return !content.isEmpty() && pattern.match(content.first()).hasMatch();
+    }
+    [[nodiscard]] qsizetype count(const QRegularExpression &pattern) const
+    {
+        return content.filter(pattern).size();
+    }
+
+    QStringList all;
+    QStringList content; ///< without empty lines, comments and the markers of YAML
+
+private:
+    static inline const QRegularExpression m_noContent{uR"(^(\s*([#!]|$)|---\s*(#|$)|%(YAML|TAG) ))"_s};
+};
+
+struct LinePatterns
+{
+    const QRegularExpression yamlEntry{
+        uR"(^\s*(\? |("[^"]*"|'[^']*'|[^"'=,;|\t{\[][^=,;|\t]*?) *:([ \t\x{a0}]|$)))"_s};
+    const QRegularExpression indented{uR"(^(\s+\S|- ))"_s};
+    const QRegularExpression assignment{uR"(^\s*(export\s+|declare -x )?([^\s=,;|:"'<{\[]|\\.)+\s*=)"_s};
+    const QRegularExpression unindentedAssignment{uR"(^[^\s=,;|:"'?]+\s*=)"_s};
+    const QRegularExpression exported{uR"(^\s*(export\s+|declare -x )[^\s=]+=)"_s};
+    const QRegularExpression upperCaseName{uR"(^\s*[A-Z_][A-Z\d_]*\s*=)"_s};
+    const QRegularExpression otherName{uR"(^\s*[\w.-]*[a-z.-][\w.-]*\s*=(?!=*["']?\s*$))"_s};
+    const QRegularExpression dottedName{uR"(^\s*[\w-]+\.[\w.-]+\s*[=:])"_s};
+    const QRegularExpression hex{uR"(^([\da-fA-F]{2})*[\da-fA-F]?\s*$)"_s};
+    const QRegularExpression word{uR"(^[\w.:@-]+$)"_s};
+    const QRegularExpression path{uR"(^[\w.-]*/[^,;|\t]*$)"_s};
+    const QRegularExpression fields{uR"(^("ClusterID"|"Key") : )"_s};
+    const QRegularExpression tableBorder{uR"(^(\+-|┌─))"_s};
+};
+
+const LinePatterns &linePatterns()
+{
+    static const LinePatterns patterns;
+    return patterns;
+}
+
+std::optional<ImportFormat> formatNamedBy(const QString &fileName)
+{
+    using enum ImportFormat;
+    static const QHash<QString, ImportFormat> endings{
+        {u"csv"_s, Csv},  {u"tsv"_s, Csv}, {u"tab"_s, Csv},        {u"yaml"_s, Yaml},
+        {u"yml"_s, Yaml}, {u"env"_s, Env}, {u"ewkv"_s, Workbench}, {u"properties"_s, Properties}};
+    const QString name = fileName.section(u'/', -1).toLower();
+    if (const auto found = endings.constFind(name.section(u'.', -1)); found != endings.constEnd())
+        return *found;
+    return name.startsWith(".env."_L1) ? std::optional(Env) : std::nullopt;
+}
+
+/// `-w fields` and `-w table`. Neither gives the bytes of every value.
+bool isDecoratedOutput(const FirstLines &lines)
+{
+    return lines.begins(linePatterns().fields) ||
+           (lines.begins(linePatterns().tableBorder) && lines.content.value(1).contains(" KEY "_L1));
+}
+
+/// Short words such as "cafe" are hex by chance.
+bool isWorkbenchText(const FirstLines &lines)
+{
+    const QByteArray key = QByteArray::fromHex(lines.all.first().toLatin1());
+    return lines.all.filter(linePatterns().hex).size() == lines.all.size() && key.size() >= 3 &&
+           !printable(key.left(16)).left(3).contains(u'\\');
+}
+
+/// Keys without a slash, each with a value of one line.
+bool hasWordsInTurn(const FirstLines &lines)
+{
+    for (qsizetype i = 0; i < lines.all.size(); i += 2) {
+        if (!linePatterns().word.match(lines.all[i]).hasMatch())
+            return false;
+    }
+    return lines.all.size() > 1;
+}
+
+std::optional<ImportFormat> certainSettings(const FirstLines &lines, std::optional<ImportFormat> named)
+{
+    if (named == ImportFormat::Env || named == ImportFormat::Properties)
+        return named;
+    const LinePatterns &is = linePatterns();
+    const bool isEnv =
+        lines.count(is.exported) > 0 || (lines.begins(is.upperCaseName) && lines.count(is.otherName) == 0);
+    return isEnv ? std::optional(ImportFormat::Env) : std::nullopt;
+}
+
+/// YAML or settings, by the first line with content.
+std::optional<ImportFormat> formatOfNames(const FirstLines &lines, std::optional<ImportFormat> named)
+{
+    using enum ImportFormat;
+    const LinePatterns &is = linePatterns();
+    if (lines.begins(is.assignment))
+        return certainSettings(lines, named).value_or(lines.count(is.dottedName) > 0 ? Properties : Env);
+    if (!lines.begins(is.yamlEntry))
+        return std::nullopt;
+    // `name: value` is also a property.
+    if (named == Properties) {
+        const bool isNested = lines.content.first().trimmed().endsWith(u':') &&
+                              is.indented.match(lines.content.value(1)).hasMatch();
+        return isNested ? Yaml : Properties;
+    }
+    return named != Yaml && lines.count(is.unindentedAssignment) > 0 ? Properties : Yaml;
+}
+
+} // namespace
+
+std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QString &fileName)
+{
+    using enum ImportFormat;
+    if (start.trimmed().startsWith(yamlHeadStart))
+        return Yaml;
+    const FirstLines lines(start);
+    const std::optional<ImportFormat> named = formatNamedBy(fileName);
+    if (isDecoratedOutput(lines))
+        return EtcdctlPlain;
+    if (isWorkbenchText(lines))
+        return Workbench;
+    // Our export as a script, unlike a .env file, has commands.
+    if (start.startsWith("#!") && start.contains(yamlHeadStart))
+        return std::nullopt;
+
+    const CsvLayout table = csvLayoutOf(start.toByteArray(), 0, fileName);
+    const bool hasHeader = table.hasSeparatorLine || (table.hasNames && table.isRegular);
+    if (hasHeader && (table.hasSeparatorLine || !table.hasTitle || named == Csv))
+        return Csv;
+    const std::optional<ImportFormat> byNames = formatOfNames(lines, named);
+    if (byNames && byNames == named)
+        return byNames;
+    // A title such as "Exported: today" looks like YAML.
+    if (hasHeader && lines.count(linePatterns().indented) == 0)
+        return Csv;
+    if (byNames && !(named == Csv && table.isRegular))
+        return byNames;
+    if (named == Properties)
+        return named; // nearly every text is one
+    const bool isTable = table.isRegular && (table.hasPaths || named == Csv);
+    if (!isTable && (lines.begins(linePatterns().path) || (!named && hasWordsInTurn(lines))))
+        return EtcdctlPlain;
+    // With the name alone, its reader says which line is wrong.
+    return isTable || (table.isRegular && !table.hasTitle && !named) ? Csv : named;
+}
+
+std::optional<ImportFormat> certainSettingsFormat(QByteArrayView start, const QString &fileName)
+{
+    return certainSettings(FirstLines(start), formatNamedBy(fileName));
+}
+
+QString unpackedName(const QString &path)
+{
+    static const QRegularExpression packing(uR"(\.(gz|gzip|zstd?)$)"_s,
+                                            QRegularExpression::CaseInsensitiveOption);
+    return QFileInfo(path).fileName().remove(packing);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/support/shareddata.h"
+#include "tests/support/testclass.h"
+#include "tests/unit/transfer/textimport.h"
+
+#include <QTest>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Tables, YAML and settings as people save them, from the recognition to the keys.
+class TestTextFormats : public QObject
+{
+    Q_OBJECT
+
+    using Cause = ImportFault::Cause;
+
+    static void addColumns()
+    {
+        QTest::addColumn<QByteArray>("name");
+        QTest::addColumn<QByteArray>("bytes");
+        QTest::addColumn<QByteArray>("result");
+    }
+
+    static void row(const char *title, const QByteArray &bytes, const QByteArray &result,
+                    const QByteArray &name = "keys")
+    {
+        QTest::newRow(title) << name << bytes << result;
+    }
+
+    static void refused(const char *title, const QByteArray &bytes, Cause cause, qint64 line,
+                        const QByteArray &name = "keys")
+    {
+        row(title, bytes, TextImport::refusal(cause, line), name);
+    }
+
+    static void compareRow()
+    {
+        QFETCH(const QByteArray, name);
+        QFETCH(const QByteArray, bytes);
+        QFETCH(const QByteArray, result);
+        QCOMPARE(TextImport(bytes, name.constData()).text(), result);
+    }
+
+private slots:
+    void tables_data()
+    {
+        addColumns();
+        const QByteArray two = "/a=1|/b=2";
+        row("commas", "key,value\r\n/a,1\r\n/b,2\r\n", two);
+        row("semicolons", "\xef\xbb\xbfkey;value\n/a;1,5\n/b;2", "/a=1,5|/b=2");
+        row("tabs", "key\tvalue\r/a\t{\"x\":1,\"y\":2}\r", "/a={\"x\":1,\"y\":2}");
+        row("bars", "key|value\n/a|1\n/b|2\n", two);
+        row("Markdown", "| key | value |\n|---|:--|\n| /a  | 1     |\n| /b  | 2     |\n", two);
+        row("sep line", "sep=;\n/a;1,5\n", "/a=1,5");
+        row("titles", "Shop report,\n,\n# from: lab, today\nDetails,Values\nKey,Value\n/a,1\n/b,2\n", two);
+        row("a title like YAML", "Exported: today\nkey,value\n/a,1\n/b,2\n", two);
+        row("empty rows and columns", "\nkey,value,,\n/a,1,,\n\n  \n/b,2\n,,,\n", two);
+        row("joined", "\xef\xbb\xbf\"key\",value\n/a,1\n\xef\xbb\xbf\"key\",value\n/b,2\n", two);
+        row("spaces after names", "KEY ,VALUE \n/a, 1 \n", "/a= 1 ");
+        row("spaces after separators", "key, value\n/a, 1\n/b, \" 2,\"\n", "/a=1|/b= 2,");
+        row("other columns", "note,Value,name,Key\nx,1,y,/a\n,2,,/b\n", two);
+        row("notes without a name", "key,value,\n/a,1,\n/b,2,new\n", two);
+        row("German", "Schlüssel;Wert\n/a;1\n/b;2\n", two);
+        row("Chinese", "键,值\n/a,1\n/b,2\n", two);
+        row("no header", "/a,\n/b,2\n", "/a=|/b=2");
+        row("quoted line ends", "key,value\n/a,\"x\r\n\"\"y\"\"\rz\n\"\n", "/a=x\r\n\"y\"\rz\n");
+        row("backslashes of others", "key,value,ttl\n/a\\x41,1,soon\n", "/a\\x41=1");
+        row("only a header", "key,value\n", "");
+        row("misnamed", "key,value\n/a,1\n/b,2\n", two, "keys.yaml");
+        row("the name decides", "/a\t1,5\n/b\t2,5\n", "/a=1,5|/b=2,5", "keys.tsv");
+        refused("two separators", "/a;1,5\n/b;2,5\n", Cause::UnclearSeparator, 0);
+        refused("header or key", "colour,green\nport,80\n", Cause::UnclearHeader, 1);
+        refused("a key like a header", "colour,green\nname,data\n", Cause::UnclearHeader, 1);
+        refused("two values", "key,test,live\n/a,1,2\n", Cause::UnclearColumns, 1);
+        refused("no values", "key,description\n/a,x\n", Cause::UnclearColumns, 1);
+        refused("comma in a value", "key,value\n/a,\"1\n\"\n/b,2,5\n", Cause::TooManyCells, 4);
+        refused("comma before an empty column", "key,value,\n/a,1,5,\n", Cause::TooManyCells, 2);
+        refused("short row", "key,value\n/a,1\n/b\n", Cause::TooFewCells, 3);
+        refused("open quote", "key,value\n/a,1\n/b,\"2\n/c,3\n", Cause::OpenQuote, 3);
+        refused("open quote before another", "key,value\n/a,\"1\n/b,\"2\"\n", Cause::OpenQuote, 2);
+        refused("quote in quotes", "key,value\n/b,2\n/a,\"say \"hi\"\"\n", Cause::TextAfterQuote, 3);
+        refused("no key", "key,value\n,1\n", Cause::RowWithoutKey, 2);
+        refused("bad TTL", "key,value,format,revision,ttl\n/a,1,Text,2,soon\n", Cause::BadTtl, 2);
+        refused("decoded, without revisions", "key,value,format\n/a,[1],CBOR\n", Cause::DecodedValue, 2);
+        refused("late bad bytes", "key,value\n" + QByteArray("/a,1\n").repeated(50'000) + "/b,Z\xfcrich\n",
+                Cause::Text, 50'002);
+    }
+
+    void tables() { compareRow(); }
+
+    void aTableIsReadAsChosen()
+    {
+        const QByteArray table = "Shop\nid;test;live\na;1;2\n";
+        const TextImport unclear(table, "t.csv", {.headerRow = 2});
+        QCOMPARE(unclear.text(), TextImport::refusal(Cause::UnclearColumns, 2));
+        QCOMPARE(unclear.facts.columns, (QStringList{u"id"_s, u"test"_s, u"live"_s}));
+        const TextImport chosen(table, "t.csv", {.headerRow = 2, .keyColumn = 0, .valueColumn = 2});
+        QCOMPARE(chosen.text(), "a=2");
+        QCOMPARE(chosen.facts.titleRows, 1);
+        QCOMPARE(chosen.facts.used.separator, ';');
+        QCOMPARE(TextImport("a,1\nb,2\n", "t", {.headerRow = 0}).text(), "a=1|b=2");
+        QCOMPARE(TextImport("a,1\nb,2\n", "t", {.headerRow = 1}).text(), "b=2");
+        QCOMPARE(TextImport("/a;1,5\n", "t", {.separator = ';'}).text(), "/a=1,5");
+    }
+
+    void guardsAreRemovedOnlyWhenAsked()
+    {
+        const QByteArray table = "key,value\n'@a,'=1+1\n/b,'tis\n/c,'-5\n";
+        const TextImport kept(table, "t");
+        QCOMPARE(kept.text(), "'@a='=1+1|/b='tis|/c='-5");
+        QCOMPARE(kept.facts.guardedCells, 2);
+        QCOMPARE(TextImport(table, "t", {.removesGuards = true}).text(), "@a==1+1|/b='tis|/c='-5");
+    }
+
+    void yaml_data()
+    {
+        addColumns();
+        row("flat", "---\n# c\n/a: yes\n/b: \"8\" # c\n/c: 010\n/d:\n/e: null\n/f: 1.50\n",
+            "/a=yes|/b=8|/c=010|/d=|/e=null|/f=1.50");
+        row("nested", "a:\n  b: 1\n  c/: {d: 2, /e: 3}\n  f: { }\n", "a/b=1|a/c/d=2|a/c//e=3|a/f={ }");
+        row("lists", "a: [1, ü]\nb:\n- x # c\n- y: 1\n  z: 2\n\n# c\nc:\n  d:\n    - 1",
+            "a=[1, ü]|b=- x # c\n- y: 1\n  z: 2\n|c/d=- 1\n");
+        row("blocks", "a: |\r\n  x=1\r\n  y\r\nb: >-\r\n  x\r\n  y\r\n", "a=x=1\ny\n|b=x y");
+        row("documents", "a: 1\n---\n---\nb: 2\n...\n", "a=1|b=2");
+        row("aliases", "a: &x {n: &v 1, l: [2]}\nb: *x\nc: *v\n", "a/n=1|a/l=[2]|b/n=1|b/l=[2]|c=1");
+        row("merges", "a: &a {x: 1, y: {z: 1}}\nb: &b {x: 2, w: 2}\nc:\n  <<: [*a, *b]\n  y: 3\n",
+            "a/x=1|a/y/z=1|b/x=2|b/w=2|c/y=3|c/x=1|c/w=2");
+        row("tags", "a: !!str 1\nb: !!binary |\n  /w\n  ==\n", "a=1|b=\xff");
+        row("commas", "a: 1,2\nb: 3,4\n", "a=1,2|b=3,4");
+        row("a table in a value", "a: |\n  key,value\n  x,1\n  y,2\n", "a=key,value\nx,1\ny,2\n");
+        refused("tab", "a:\n\tb: 1\n", Cause::YamlSyntax, 2);
+        refused("open quote", "a: ü\nb: \"x\nc: 1\n", Cause::YamlSyntax, 2);
+        refused("list", "# c\n- a\n", Cause::NoMapping, 2, "keys.yml");
+        refused("complex name", "a: 1\n[b]: 2\n", Cause::ComplexName, 2);
+        refused("name twice", "a:\n  b: 1\na:\n  c: 2\n", Cause::NameTwice, 3);
+        refused("alias of itself", "a: &x\n  b: *x\n", Cause::UnknownAlias, 2);
+        refused("alias in a list", "a: &x 1\nb:\n- *x\n", Cause::AliasOutside, 3);
+        refused("unknown tag", "a: 1\nb: !include c.yaml\n", Cause::UnknownTag, 2);
+        refused("bad binary", "a: !!binary '*'\n", Cause::BadBinary, 1);
+        refused("deep", "a: " + QByteArray(100'000, '['), Cause::YamlTooDeep, 1);
+    }
+
+    void yaml() { compareRow(); }
+
+    void unsplitYamlKeepsItsText()
+    {
+        const QByteArray text =
+            "shop: &s\n  # first\n  open: yes\n  sign: |\n    hi\n\n# next\nn: 1\nalso: *s\n";
+        const TextImport whole(text, "y", {.splitsNested = false});
+        const QByteArray shop = "# first\nopen: yes\nsign: |\n  hi\n";
+        QCOMPARE(whole.text(), "shop=" + shop + "|n=1|also=" + shop);
+        QVERIFY(whole.facts.hasNested && !TextImport("a: [1]\nb: {}\n", "y").facts.hasNested);
+        QCOMPARE(TextImport("a:\n  b: 1\n", "y", {.joiner = '.'}).text(), "a.b=1");
+    }
+
+    void aliasesCannotGrowWithoutEnd()
+    {
+        QByteArray text = "a0: &a0 {x: 1, y: 2}\n";
+        for (int i = 1; i < 40; ++i)
+            text += u"a%1: &a%1 {x: *a%2, y: *a%2}\n"_s.arg(i).arg(i - 1).toUtf8();
+        const TextImport read(text, "y");
+        QVERIFY(read.fault && read.fault->cause == Cause::YamlExpansion);
+        QVERIFY(read.fault->size > read.fault->limit && read.keys.size() < 200'000);
+    }
+
+    void aPasswordWithoutQuotesIsNotShown()
+    {
+        for (const char *text : {"password: *hunter2\n", "password: !hunter2\n"}) {
+            const TextImport read(text, "y");
+            QVERIFY(read.fault && !read.fault->detail.contains(u"hunt"));
+        }
+    }
+
+    void settings_data()
+    {
+        addColumns();
+        row("env", "# c\r\nexport A=1\r\n\r\n B = two words  # c\r\nC=#fff\r\nD=\r\nE=$A,x=y",
+            "A=1|B=two words|C=#fff|D=|E=$A,x=y");
+        row("env quotes", "A=\"x\\n\\\"\\q $B\" # c\nB='\\n # x'\nC=\"1\n2\"\nD='it'\\''s'\nE=C:\\new\\\n",
+            "A=x\n\"\\q $B|B=\\n # x|C=1\n2|D=it's|E=C:\\new\\");
+        row("env, joined",
+            "A=1\n\xef\xbb\xbf"
+            "B=2\n",
+            "A=1|B=2");
+        row("env by its name", "a.b=\"1\"\n", "a.b=1", ".env.local");
+        refused("env without a sign", "A=1\nB\n", Cause::NoAssignment, 2);
+        refused("env with an open quote", "A=1\nB=\"2\nC=\"3\"\n", Cause::OpenQuote, 2);
+        refused("env with doubled quotes", "A=\"say \"\"hi\"\"\"\n", Cause::TextAfterQuote, 1);
+        row("properties", "! c\na.b = 1 # x \nc:2\nd 3\ne\n# c \\\nf=x,\\\n    y\ng=\\\\\nh=\"q\"\n",
+            "a.b=1 # x |c=2|d=3|e=|f=x,y|g=\\|h=\"q\"", "app.properties");
+        row("escapes", "a\\ \\=b=\\u00fc\\ud83d\\ude00\\t\\q\n", "a =b=ü😀\tq", "app.properties");
+        row("colons", "a: \"1\"\n", "a=\"1\"", "app.properties");
+        row("the same in both", "a.b = 1\nc=x y\n", "a.b=1|c=x y");
+        refused("different in both", "a.b=1\nc.d=\"2\"\n", Cause::EnvOrProperties, 2);
+        refused("a section", "a.b=1\n[more]\nc=2\n", Cause::EnvOrProperties, 2);
+        refused("a path", "a=1\nb=C:\\users\n", Cause::BadUnicodeEscape, 2, "app.properties");
+        refused("half a character", "a=\\ud83d\n", Cause::BadUnicodeEscape, 1, "app.properties");
+    }
+
+    void settings() { compareRow(); }
+
+    void theChoiceSettlesSettings()
+    {
+        QCOMPARE(TextImport("a.b=\"1\"\n", "s", {ImportFormat::Env}).text(), "a.b=1");
+        QCOMPARE(TextImport("a.b=\"1\"\n", "s", {ImportFormat::Properties}).text(), "a.b=\"1\"");
+    }
+
+    void otherPrograms_data()
+    {
+        addColumns();
+        row("workbench", "2F612F62\r\nff31\r\n2F612F63\r\n\r\n\r\n",
+            "/a/b=\xff"
+            "1|/a/c=");
+        refused("cut short", "2F612F62\n31\n2F612F63\n", Cause::KeyWithoutValue, 3);
+        refused("not hex", "2F61\n3x\n", Cause::NotHex, 2, "k.ewkv");
+        refused("plain", "/a\n{\"x\":1,\"y\":2}\n/b\nx: 1\ny=2\n", Cause::PlainOutput, 0, "dump.txt");
+        refused("plain, misnamed", "/a\n1\n", Cause::PlainOutput, 0, "dump.csv");
+        refused("plain words", "cafe\n1234\nfoo\nbar\n", Cause::PlainOutput, 0);
+        refused("only keys", "/a\n\n/b\n\n", Cause::PlainOutput, 0);
+        refused("fields", "\"ClusterID\" : 1\n\"MemberID\" : 2\n\"Key\" : \"/a\"\n", Cause::PlainOutput, 0);
+        refused("table", "+-----+-------+\n| KEY | VALUE |\n+-----+-------+\n| /a  | 1     |\n",
+                Cause::PlainOutput, 0);
+        refused("prose", "Dear all\nhere are the keys\n", Cause::UnknownFormat, 0);
+        refused("INI", "[shop]\ncolour=green\n", Cause::UnknownFormat, 0, "shop.ini");
+        refused("our script", "#!/bin/sh\n# {\"format\":\"etcdscope-export\"}\nlease=\n",
+                Cause::UnknownFormat, 0);
+    }
+
+    void otherPrograms() { compareRow(); }
+
+    void sharedExamples()
+    {
+        const QString folder = sharedPath(u"inputs/keys"_s);
+        if (folder.isEmpty())
+            QSKIP(noSharedData);
+        const std::vector<std::pair<const char *, QByteArray>> examples{
+            {"etcdctl.txt", TextImport::refusal(Cause::PlainOutput)},
+            {"flat.yaml", "/shop/colour=green|/shop/port=8080"},
+            {"nested.yaml", "shop/colour=green|shop/port=8080"},
+            {"sheet.csv", "/shop/colour=green"},
+            {"sheet-semicolon.csv", "/shop/colour=green|/shop/city=Zürich"},
+            {"shop.env", "COLOUR=green|PORT=8080"},
+            {"shop.properties", "shop.colour=green"},
+            {"workbench.ewkv", "/shop/colour=green"}};
+        for (const auto &[name, result] : examples) {
+            QFile file(folder + u'/' + QString::fromUtf8(name));
+            QVERIFY2(file.open(QIODevice::ReadOnly), name);
+            const QByteArray bytes = file.readAll();
+            QCOMPARE(TextImport(bytes, name).text(), result);
+            QCOMPARE(TextImport(bytes, "unnamed").text(), result);
+        }
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestTextFormats, QCoreApplication)
+#include "tst_textformats.moc"

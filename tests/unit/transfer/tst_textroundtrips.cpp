@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/exportformat.h"
+#include "core/values/valuedecoder.h"
+#include "tests/support/testclass.h"
+#include "tests/unit/transfer/textimport.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRandomGenerator>
+#include <QTest>
+
+#include <algorithm>
+#include <functional>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Seeded keys and values are written in each text format, and have to come back with the same bytes.
+class TestTextRoundTrips : public QObject
+{
+    Q_OBJECT
+
+    using Cause = ImportFault::Cause;
+    using Keys = std::vector<ImportedKey>;
+
+    /// Of pieces that mean something in one of the formats.
+    static QByteArray randomText(QRandomGenerator &random)
+    {
+        static const QByteArrayList pieces =
+            QByteArray(
+                "a§b c§ §  §\n§\n\n§\r\n§\r§\t§,§;§|§\"§'§''§=§+§-§@§#§: §:§- §\\§\\x41§\\n§$X§!§*§&§yes§010§"
+                "1e3§null§~§<<§---§...§{§}§[§]§ü§订§😀§\u2028§\xc2\x85§h'00'§key§```")
+                .replace("§", "\x01")
+                .split('\x01');
+        QByteArray text;
+        for (int left = random.bounded(7); left > 0; --left)
+            text += pieces[random.bounded(pieces.size())];
+        return text;
+    }
+
+    static QByteArray randomBytes(QRandomGenerator &random)
+    {
+        QByteArray bytes;
+        for (int left = random.bounded(12); left > 0; --left)
+            bytes += char(random.bounded(256));
+        return bytes;
+    }
+
+    static QByteArray randomJson(QRandomGenerator &random)
+    {
+        const QString text = QString::fromUtf8(randomText(random));
+        const QJsonObject object{{text, QJsonArray{text, 1.5, -7, true, QJsonValue(), QJsonObject()}},
+                                 {u"n"_s, QJsonObject{{u"1"_s, text}}}};
+        const QByteArray compact = QJsonDocument(object).toJson(QJsonDocument::Compact);
+        const QByteArrayList forms{compact,
+                                   compact + '\n',
+                                   QJsonDocument(object).toJson(),
+                                   ' ' + compact,
+                                   "{\"a\": [1.0, 1E5, -0], \"a\": 12345678901234567890123}",
+                                   "[\n  \"\\u00fc\\/\",\n  []\n]"};
+        return forms[random.bounded(forms.size())];
+    }
+
+    /// The files are larger than a piece of TextInput, so that its cuts fall everywhere.
+    static Keys randomKeys(quint32 seed, QByteArray (*name)(QRandomGenerator &),
+                           QByteArray (*value)(QRandomGenerator &))
+    {
+        QRandomGenerator random(seed);
+        Keys keys(5'000);
+        for (size_t i = 0; i < keys.size(); ++i) {
+            keys[i].key = name(random) + '_' + QByteArray::number(qint64(i)) + '_';
+            keys[i].key += name(random);
+            keys[i].value = value(random);
+        }
+        return keys;
+    }
+
+    static QByteArray exported(ExportFormat &format, const Keys &keys)
+    {
+        SourcePart part;
+        QByteArray text = format.head({}, {.keys = qint64(keys.size())});
+        for (const ImportedKey &key : keys) {
+            part.keys.append(key.key, key.value,
+                             {.kind = key.isDirectory ? Entry::Kind::Directory : Entry::Kind::Value});
+            part.seconds.push_back(key.seconds);
+            format.append(text, part, part.keys.size() - 1);
+        }
+        return text;
+    }
+
+    static void compare(const TextImport &read, const Keys &keys)
+    {
+        for (size_t i = 0; i < std::min(keys.size(), read.keys.size()); ++i) {
+            QCOMPARE(read.keys[i].key, keys[i].key);
+            QCOMPARE(read.keys[i].value, keys[i].value);
+            QCOMPARE(read.keys[i].seconds, keys[i].seconds);
+            QCOMPARE(read.keys[i].isDirectory, keys[i].isDirectory);
+        }
+        QVERIFY2(!read.fault, read.text().constData());
+        QCOMPARE(read.keys.size(), keys.size());
+    }
+
+    static void compareWritten(const Keys &keys, const char *name, QByteArray text,
+                               const std::function<QByteArray(const ImportedKey &)> &write)
+    {
+        for (const ImportedKey &key : keys)
+            text += write(key);
+        compare(TextImport(text, name), keys);
+    }
+
+    static void addExports()
+    {
+        QTest::addColumn<bool>("isYaml");
+        QTest::newRow("CSV") << false;
+        QTest::newRow("YAML") << true;
+    }
+
+private slots:
+    void ourExports_data() { addExports(); }
+
+    void ourExports()
+    {
+        QFETCH(const bool, isYaml);
+        const auto name = [](QRandomGenerator &random) {
+            return random.bounded(4) == 0 ? randomBytes(random)
+                                          : randomText(random).repeated(random.bounded(9));
+        };
+        Keys keys = randomKeys(1, name, [](QRandomGenerator &random) {
+            const int kind = random.bounded(8);
+            // No format begins with this byte.
+            return kind == 0  ? '\xff' + ('\xff' + randomBytes(random))
+                   : kind < 3 ? randomJson(random)
+                              : randomText(random);
+        });
+        keys[1].seconds = 60;
+        keys[2].seconds = SourcePart::ended;
+        keys.push_back({.key = "/empty/", .isDirectory = true, .seconds = 5});
+        keys.push_back({.key = "/settings", .value = "a: 1 # one\nb: [x]\n"});
+        // A few texts are protobuf by chance, and would be shown decoded.
+        std::erase_if(keys, [](const ImportedKey &key) {
+            const Encoding found = decodeValue(key.value).encoding;
+            return !found.wrappers.isEmpty() || (!decoderOf(found.format).isText && found.format != "binary");
+        });
+        QVERIFY(keys.size() > 4'900);
+        const QByteArray text = exported(*(isYaml ? yamlFormat : csvFormat)({}), keys);
+        compare(TextImport(text, "export", {.removesGuards = true}), keys);
+    }
+
+    void decodedValuesAreRefused_data() { addExports(); }
+
+    void decodedValuesAreRefused()
+    {
+        QFETCH(const bool, isYaml);
+        const Keys keys{{"/a", "1"}, {"/b", wrapValue({{"text", {"gzip"}}}, "hello")}};
+        const TextImport read(exported(*(isYaml ? yamlFormat : csvFormat)({}), keys), "export");
+        QCOMPARE(read.text(), TextImport::refusal(Cause::DecodedValue, isYaml ? 5 : 3));
+        QCOMPARE(read.fault->detail, u"gzip > Text");
+    }
+
+    void editedJsonOfAYamlExportCounts()
+    {
+        const Keys keys{{"/a", "{\n  \"max\": 7\n}\n"}, {"/b", "{\"max\" : 7}"}};
+        QByteArray text = exported(*yamlFormat({}), keys);
+        QCOMPARE(TextImport(text.replace("max: 7", "max: 8"), "export").text(),
+                 "/a={\n  \"max\": 8\n}\n|/b={\"max\":8}");
+    }
+
+    void exportsOfEarlierReleases()
+    {
+        const TextImport table("key,value,format,revision,ttl\r\n/a\\x00,'=1,Text,2,60\r\n"
+                               "/b,\"{\"\"max\"\": 7}\",JSON,3,\r\n/c,h'ff',Binary,4,\r\n",
+                               "old", {.removesGuards = true});
+        compare(table, {{.key = QByteArray("/a\0", 3), .value = "=1", .seconds = 60},
+                        {"/b", "{\"max\": 7}"},
+                        {"/c", "\xff"}});
+
+        const auto yaml = [](const QByteArray &bytes) {
+            return "# {\"format\":\"etcdscope-export\",\"version\":1,\"prefix\":\"/\",\"keys\":2,\"bytes\":" +
+                   bytes + "}   \n/a: green\n/b:\n  max: 7\n";
+        };
+        QCOMPARE(TextImport(yaml("14"), "old").text(), "/a=green|/b={\"max\":7}");
+        QCOMPARE(TextImport(yaml("11"), "old").text(), TextImport::refusal(Cause::OldYamlExport));
+    }
+
+    void tables()
+    {
+        const Keys keys = randomKeys(2, randomText, randomText);
+        for (const char separator : {',', ';', '\t', '|'}) {
+            const auto cell = [separator](QByteArray text) -> QByteArray {
+                const bool isPlain = !text.contains(separator) && !text.contains('"') &&
+                                     !text.contains('\n') && !text.contains('\r');
+                return isPlain ? text : '"' + text.replace('"', "\"\"") + '"';
+            };
+            compareWritten(
+                keys, "t", QByteArray("key") + separator + "value\r\n",
+                [&](const ImportedKey &key) { return cell(key.key) + separator + cell(key.value) + "\r\n"; });
+        }
+    }
+
+    void env()
+    {
+        const Keys keys = randomKeys(
+            3, [](QRandomGenerator &) { return QByteArray("A"); }, randomText);
+        compareWritten(keys, "e", {}, [](ImportedKey key) {
+            return key.key + "=\"" +
+                   key.value.replace('\\', "\\\\").replace('"', "\\\"").replace('\r', "\\r") + "\"\n";
+        });
+    }
+
+    void properties()
+    {
+        const auto escaped = [](const QByteArray &text) {
+            QByteArray written;
+            for (const QChar c : QString::fromUtf8(text)) {
+                if (c.unicode() < ' ' || c.unicode() > '~')
+                    written += "\\u" + QByteArray::number(c.unicode(), 16).rightJustified(4, '0');
+                else
+                    written += QByteArray(u" \\=:#!"_s.contains(c) ? "\\" : "") + c.toLatin1();
+            }
+            return written;
+        };
+        compareWritten(
+            randomKeys(4, randomText, randomText), "p.properties", "# settings\n",
+            [&](const ImportedKey &key) { return escaped(key.key) + '=' + escaped(key.value) + '\n'; });
+    }
+
+    void workbench()
+    {
+        compareWritten(randomKeys(5, randomBytes, randomBytes), "w.ewkv", {}, [](const ImportedKey &key) {
+            return key.key.toHex().toUpper() + '\n' + key.value.toHex().toUpper() + '\n';
+        });
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestTextRoundTrips, QCoreApplication)
+#include "tst_textroundtrips.moc"
