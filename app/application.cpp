@@ -457,6 +457,8 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
     const bool isKept = !m_stateFolder.isEmpty() && !session->snapshot() && !session->settings().isTemporary;
     // The cache reads its file while the view is made.
     const IndexCache *const cache = isKept ? m_caches->provide(*session) : nullptr;
+    if (session->tunnel() && !m_commandLine.runsAnErrand())
+        session->setSshAnswerer(m_profiles->connections.sshAnswerer(session->settings(), m_window.get()));
     RestoredPage *const page = m_restore ? m_restore->pageFor(session->settings()) : nullptr;
     SessionView *view = replaced ? m_window->replaceSession(replaced, std::move(session))
                                  : m_window->addSession(std::move(session), page);

@@ -5,6 +5,7 @@
 #include "app/commandline.h"
 #include "app/language.h"
 #include "app/measure/measurement.h"
+#include "core/tunnel/askpass.h"
 #include "ui/settings/programsettings.h"
 
 #include <QApplication>
@@ -100,6 +101,8 @@ int run(QApplication &application, const CommandLine &commandLine)
 
 int runProgram(int argc, char **argv)
 {
+    if (const std::optional<int> status = runAsAskpass(argc, argv))
+        return *status;
     QCoreApplication::setApplicationName(QStringLiteral("etcdscope"));
     const auto parse = [arguments = argumentsOf(argc, argv)] {
         return parseCommandLine(arguments, QStringLiteral(ETCDSCOPE_VERSION));

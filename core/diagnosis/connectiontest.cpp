@@ -101,6 +101,7 @@ void ConnectionTest::startTunnel()
     connect(m_tunnel.get(), &Tunnel::stateChanged, this, &ConnectionTest::followTunnel);
     connect(m_tunnel.get(), &Tunnel::failureChanged, this, &ConnectionTest::followTunnel);
     m_tunnelClock.start();
+    m_tunnel->setAnswerer(m_answerer);
     m_tunnel->start();
 }
 

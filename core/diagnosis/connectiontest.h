@@ -168,6 +168,8 @@ public:
     /// Cancels the test.
     ~ConnectionTest() override;
 
+    /// Lets the ssh of the tunnel ask questions. Call this before start().
+    void setSshAnswerer(std::shared_ptr<SshAnswerer> answerer) { m_answerer = std::move(answerer); }
     void start();
     /// Stops the test at once. Running stages become Skipped. finished() is emitted from the event loop.
     void cancel();
@@ -204,6 +206,7 @@ private:
     std::vector<EndpointResult> m_results;
     std::unique_ptr<TlsIdentity> m_identity;
     std::unique_ptr<Tunnel> m_tunnel; // only while running
+    std::shared_ptr<SshAnswerer> m_answerer;
     QElapsedTimer m_tunnelClock;
     std::optional<TunnelFailure> m_tunnelFailure;
     std::vector<std::unique_ptr<EndpointTest>> m_tests; // only while running; they borrow settings and

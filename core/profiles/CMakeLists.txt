@@ -30,6 +30,8 @@ etcdscope_room(
   secretstore.h
   shellwords.cpp
   shellwords.h
+  sshanswerstore.cpp
+  sshanswerstore.h
   USES
   base
   text

@@ -86,6 +86,12 @@ IndexCache &Session::cacheKeysIn(const QString &path)
     return *m_cache;
 }
 
+void Session::setSshAnswerer(std::shared_ptr<SshAnswerer> answerer)
+{
+    if (m_tunnel)
+        m_tunnel->setAnswerer(std::move(answerer));
+}
+
 void Session::open()
 {
     if (m_state != State::Closed)

@@ -19,6 +19,7 @@
 
 namespace etcdscope {
 
+class SshAnswerer;
 class Tunnel;
 class V2Finder;
 class V3Finder;
@@ -57,6 +58,9 @@ public:
     /// Keeps the names of the v3 keys in this file from one session to the next, and starts to read it. Call
     /// this at most once, before the session has found its cluster.
     IndexCache &cacheKeysIn(const QString &path);
+
+    /// Lets the ssh of the tunnel ask questions, see Tunnel::setAnswerer(). Call this before open().
+    void setSshAnswerer(std::shared_ptr<SshAnswerer> answerer);
 
     void open();
     /// While the session is open, reads all keys again, also those that were refused. Otherwise connects now.

@@ -1,8 +1,15 @@
 etcdscope_room(
   tunnel
   SOURCES
+  askpass.cpp
+  askpass.h
   kubectlquery.cpp
   kubectlquery.h
+  sshanswerer.h
+  sshconversation.cpp
+  sshconversation.h
+  sshquestion.cpp
+  sshquestion.h
   tunnel.cpp
   tunnel.h
   tunnelfailure.cpp

@@ -31,7 +31,7 @@ Tunnel::Tunnel(TunnelSettings settings, QUrl endpoint, int timeout, QObject *par
     connect(&m_look, &QTimer::timeout, this, &Tunnel::lookForSsh);
     m_restart.setSingleShot(true);
     connect(&m_restart, &QTimer::timeout, this, [this] {
-        start();
+        launch(m_restartMayAsk);
         emit stateChanged();
     });
     connect(&m_gate, &TunnelGate::passed, this, [this] {
@@ -42,9 +42,15 @@ Tunnel::Tunnel(TunnelSettings settings, QUrl endpoint, int timeout, QObject *par
 
 void Tunnel::start()
 {
-    using Cause = TunnelFailure::Cause;
     if (m_state == State::Starting || m_state == State::Up)
         return;
+    m_restartMayAsk = true;
+    launch(true);
+}
+
+void Tunnel::launch(bool mayAskUser)
+{
+    using Cause = TunnelFailure::Cause;
     m_restart.stop();
     m_state = State::Starting;
     const bool isSsh = m_settings.kind == TunnelSettings::Kind::Ssh;
@@ -57,13 +63,33 @@ void Tunnel::start()
     m_causeAtLimit = Cause::NoAnswer;
     // One more for the login, which may wait for an agent or a security key.
     m_limit.start(m_timeout * int(2 + std::min<qsizetype>(m_settings.jumpHosts.size(), 8)));
-    m_process = TunnelProcess::run(m_settings.kind, isSsh ? sshArguments() : kubectlArguments());
+    if (m_answerer && m_folder)
+        m_conversation = SshConversation::open(m_folder->path(), m_answerer, mayAskUser);
+    m_process = TunnelProcess::run(m_settings.kind, isSsh ? sshArguments() : kubectlArguments(),
+                                   m_conversation ? m_conversation->socketPath() : QString());
+    if (m_conversation)
+        followQuestions();
     connect(m_process.get(), &TunnelProcess::ended, this, [this] { goDown(m_process->failure()); });
     connect(m_process.get(), &TunnelProcess::complained, this, &Tunnel::takeComplaint);
     if (isSsh)
         m_look.start();
     else
         connect(m_process.get(), &QProcess::readyReadStandardOutput, this, &Tunnel::readKubectl);
+}
+
+void Tunnel::followQuestions()
+{
+    m_conversation->serve(*m_process);
+    connect(m_conversation.get(), &SshConversation::paused, this, [this] {
+        m_restartMayAsk = false;
+        m_limit.stop();
+    });
+    connect(m_conversation.get(), &SshConversation::resumed, this, [this] {
+        if (m_state == State::Starting)
+            m_limit.start();
+    });
+    connect(m_conversation.get(), &SshConversation::failed, this,
+            [this](TunnelFailure::Cause cause) { goDown({.kind = m_settings.kind, .cause = cause}); });
 }
 
 void Tunnel::stop()
@@ -104,16 +130,21 @@ QStringList Tunnel::sshArguments() const
 {
     const bool isPort = m_exit.socketPath.isEmpty();
     QStringList arguments{QStringLiteral("-N"), QStringLiteral("-D"),
-                          isPort ? QStringLiteral("127.0.0.1:%1").arg(m_exit.port) : m_exit.socketPath,
-                          QStringLiteral("-oConnectTimeout=%1").arg((m_timeout + 999) / 1000)};
+                          isPort ? QStringLiteral("127.0.0.1:%1").arg(m_exit.port) : m_exit.socketPath};
+    // The ConnectTimeout of ssh would run on while a jump host asks. m_limit waits for the answer.
+    if (m_conversation)
+        arguments << QStringLiteral("-oConnectTimeout=86400");
+    else
+        arguments << QStringLiteral("-oConnectTimeout=%1").arg((m_timeout + 999) / 1000)
+                  << QStringLiteral("-oBatchMode=yes");
     // Nothing here concerns host keys. A shared or forked connection would outlive the session.
-    for (const char *option : {"BatchMode=yes", "ControlPath=none", "LogLevel=INFO", "ServerAliveInterval=5",
-                               "ServerAliveCountMax=3",
+    for (const char *option :
+         {"ControlPath=none", "LogLevel=INFO", "ServerAliveInterval=5", "ServerAliveCountMax=3",
 #ifdef Q_OS_UNIX
-                               "ForkAfterAuthentication=no",
+          "ForkAfterAuthentication=no",
 #endif
-                               // Other forwards in the user's configuration may be taken already.
-                               isPort ? "ExitOnForwardFailure=yes" : "ExitOnForwardFailure=no"})
+          // Other forwards in the user's configuration may be taken already.
+          isPort ? "ExitOnForwardFailure=yes" : "ExitOnForwardFailure=no"})
         arguments << QLatin1String("-o") + QLatin1String(option);
     if (!m_settings.identityFile.isEmpty())
         arguments << QStringLiteral("-i") << m_settings.identityFile;
@@ -197,6 +228,9 @@ void Tunnel::goUp()
     m_limit.stop();
     m_look.stop();
     m_process->forgetComplaints();
+    m_restartMayAsk = false;
+    if (m_conversation)
+        m_conversation->finishLogin();
     m_gate.open(m_exit);
     m_upFor.start();
     m_failure.reset();
@@ -222,6 +256,7 @@ void Tunnel::endProgram()
     m_look.stop();
     m_gate.shut();
     m_process.reset();
+    m_conversation.reset();
     m_folder.reset();
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/backoff.h"
+#include "core/tunnel/sshconversation.h"
 #include "core/tunnel/tunnelgate.h"
 #include "core/tunnel/tunnelprocess.h"
 
@@ -33,6 +34,9 @@ public:
     /// milliseconds, for each host on the way.
     Tunnel(TunnelSettings settings, QUrl endpoint, int timeout, QObject *parent = nullptr);
 
+    /// Lets ssh ask questions from its next start on. Without an answerer, a question is a failure. When the
+    /// tunnel starts again by itself after it was up or has asked, the user is not asked.
+    void setAnswerer(std::shared_ptr<SshAnswerer> answerer) { m_answerer = std::move(answerer); }
     /// Starts the program now, unless it is running. Emits nothing before it returns.
     void start();
     /// Ends the program and all connections. Emits nothing.
@@ -56,6 +60,8 @@ signals:
     void failureChanged();
 
 private:
+    void launch(bool mayAskUser);
+    void followQuestions();
     [[nodiscard]] bool chooseExitOfSsh();
     [[nodiscard]] QStringList sshArguments() const;
     [[nodiscard]] QStringList kubectlArguments() const;
@@ -72,6 +78,9 @@ private:
     TunnelGate m_gate;
     TunnelGate::Exit m_exit;
     std::optional<QTemporaryDir> m_folder; // of the socket of ssh
+    std::shared_ptr<SshAnswerer> m_answerer;
+    SshConversation::Pointer m_conversation;
+    bool m_restartMayAsk = false;
     TunnelProcess::Pointer m_process;
     State m_state = State::Stopped;
     std::optional<TunnelFailure> m_failure;

@@ -19,6 +19,8 @@ struct TunnelFailure
         UnknownHostKey,
         ChangedHostKey,
         LoginRefused,
+        Cancelled,       ///< the user has cancelled a question of ssh
+        NeedsAnswer,     ///< ssh has a question for the user, who is not asked at an automatic restart
         ForwardRefused,  ///< the user is known, but may not forward
         FarHostNotFound, ///< the SSH server does not know the host of an endpoint
         NoContext,

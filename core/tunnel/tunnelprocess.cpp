@@ -2,9 +2,12 @@
 #include "core/tunnel/tunnelprocess.h"
 
 #include "core/base/childprocess.h"
+#include "core/tunnel/askpass.h"
 
 #include <QCoreApplication>
 #include <QStandardPaths>
+
+#include <utility>
 
 #ifdef Q_OS_UNIX
 #include <csignal>
@@ -13,13 +16,19 @@
 
 namespace etcdscope {
 
-TunnelProcess::TunnelProcess(TunnelSettings::Kind kind)
+TunnelProcess::TunnelProcess(TunnelSettings::Kind kind, const QString &askpass)
     : m_kind(kind)
 {
     // BatchMode does not reach the ssh that ssh starts for a jump host. That one would ask on the terminal,
     // or in a window at every restart.
     QProcessEnvironment variables = QProcessEnvironment::systemEnvironment();
-    variables.insert(QStringLiteral("SSH_ASKPASS_REQUIRE"), QStringLiteral("never"));
+    variables.insert(QStringLiteral("SSH_ASKPASS_REQUIRE"),
+                     QLatin1String(askpass.isEmpty() ? "never" : "force"));
+    if (!askpass.isEmpty()) {
+        variables.insert(QStringLiteral("SSH_ASKPASS"), QCoreApplication::applicationFilePath());
+        variables.insert(QLatin1String(askpassVariable), askpass);
+        variables.remove(QStringLiteral("SSH_ASKPASS_PROMPT"));
+    }
     setProcessEnvironment(variables);
     setStandardInputFile(nullDevice());
 #ifdef Q_OS_UNIX
@@ -50,9 +59,10 @@ TunnelProcess::~TunnelProcess()
         waitForFinished(100);
 }
 
-TunnelProcess::Pointer TunnelProcess::run(TunnelSettings::Kind kind, const QStringList &arguments)
+TunnelProcess::Pointer TunnelProcess::run(TunnelSettings::Kind kind, const QStringList &arguments,
+                                          const QString &askpass)
 {
-    Pointer process(new TunnelProcess(kind));
+    Pointer process(new TunnelProcess(kind, askpass));
     // Not by its bare name: some systems look for that in the current folder first.
     const QString program = QStandardPaths::findExecutable(
         kind == TunnelSettings::Kind::Ssh ? QStringLiteral("ssh") : QStringLiteral("kubectl"));
@@ -67,6 +77,11 @@ TunnelFailure TunnelProcess::failure() const
 {
     return m_isMissing ? TunnelFailure{.kind = m_kind, .cause = TunnelFailure::Cause::ProgramMissing}
                        : TunnelFailure::of(m_kind, m_complaints);
+}
+
+QString TunnelProcess::takeComplaints()
+{
+    return QString::fromUtf8(std::exchange(m_complaints, {}));
 }
 
 void TunnelProcess::End::operator()(TunnelProcess *process) const

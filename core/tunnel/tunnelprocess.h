@@ -24,12 +24,16 @@ public:
     };
     using Pointer = std::unique_ptr<TunnelProcess, End>;
 
-    [[nodiscard]] static Pointer run(TunnelSettings::Kind kind, const QStringList &arguments);
+    /// With `askpass`, the socket of an SshConversation, ssh asks its questions there.
+    [[nodiscard]] static Pointer run(TunnelSettings::Kind kind, const QStringList &arguments,
+                                     const QString &askpass = {});
     ~TunnelProcess() override;
 
     /// What the standard error has told so far.
     [[nodiscard]] TunnelFailure failure() const;
     void forgetComplaints() { m_complaints.clear(); }
+    /// Returns the standard error so far, and forgets it.
+    [[nodiscard]] QString takeComplaints();
 
 signals:
     void complained();
@@ -37,7 +41,7 @@ signals:
     void ended(bool succeeded);
 
 private:
-    explicit TunnelProcess(TunnelSettings::Kind kind);
+    TunnelProcess(TunnelSettings::Kind kind, const QString &askpass);
 
     const TunnelSettings::Kind m_kind;
     QByteArray m_complaints;

@@ -42,6 +42,10 @@ etcdscope_room(
   secretinquiry.h
   secretdialog.cpp
   secretdialog.h
+  sshdialog.cpp
+  sshdialog.h
+  sshinquiry.cpp
+  sshinquiry.h
   testdialog.cpp
   testdialog.h
   testtext.cpp

@@ -300,7 +300,8 @@ void Connections::showTest(const SessionSettings &settings, const Profile &profi
                            ProfileForm *form)
 {
     const bool canKeep = form || m_store.profile(profile.id);
-    auto *sheet = new TestDialog(settings, profileTitle(profile), window, canKeep);
+    auto *sheet = new TestDialog(settings, profileTitle(profile), window, canKeep,
+                                 [this, settings](QWidget *dialog) { return sshAnswerer(settings, dialog); });
     connect(sheet, &TestDialog::acceptRequested, form ? static_cast<QObject *>(form) : this,
             [this, form, id = profile.id](const QByteArrayList &fingerprints) {
                 if (form) { // kept with the rest of the form, or not at all

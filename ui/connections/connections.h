@@ -64,6 +64,9 @@ public:
     /// The same for another secret that the session needs to reach the cluster.
     void askSecret(SecretKind kind, const SessionSettings &settings, QWidget *window,
                    const std::function<void(const QString &)> &entered);
+    /// Makes what answers the questions of ssh for one session or test, over `window`. Answers can be saved
+    /// if the connection is saved, and has its passwords in the keychain.
+    [[nodiscard]] std::shared_ptr<SshAnswerer> sshAnswerer(const SessionSettings &settings, QWidget *window);
     /// Lets the user import connections from addresses, flags, variables or a file.
     ImportDialog *import(QWidget *window);
 
@@ -133,7 +136,7 @@ private:
     QList<ProfileStore::Removed> m_removed;
     QList<QStringList> m_removedFolders;
     std::vector<Call<SecretKeeper::Kept>> m_keeping;
-    std::vector<Call<std::monostate>> m_forgetting;
+    std::vector<Call<std::monostate>> m_keychainCalls;
     SecretRemoval m_removal;
     DnsSrvResolver m_systemResolver;
     SrvResolver &m_resolver;

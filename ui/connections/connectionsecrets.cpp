@@ -7,6 +7,7 @@
 #include "ui/connections/profileform.h"
 #include "ui/connections/profiletext.h"
 #include "ui/connections/secretinquiry.h"
+#include "ui/connections/sshinquiry.h"
 
 #include <memory>
 #include <utility>
@@ -21,7 +22,7 @@ void Connections::forgetForOthers(const Profile &changed, const ProfileSecrets &
         proceed();
         return;
     }
-    std::erase_if(m_forgetting, [](const auto &call) { return !call.isActive(); });
+    std::erase_if(m_keychainCalls, [](const auto &call) { return !call.isActive(); });
     // Also the one that is not in use: the user may switch to it later.
     const auto left = std::make_shared<int>(0);
     ProfileSecrets typed = secrets;
@@ -34,7 +35,7 @@ void Connections::forgetForOthers(const Profile &changed, const ProfileSecrets &
             if (--*left == 0)
                 proceed();
         });
-        m_forgetting.push_back(std::move(call));
+        m_keychainCalls.push_back(std::move(call));
     }
     if (*left == 0)
         proceed();
@@ -179,6 +180,35 @@ void Connections::askSecret(SecretKind kind, const SessionSettings &settings, QW
             keepAnswer(id, typed, sheet.keeping());
             entered(secret);
         });
+}
+
+std::shared_ptr<SshAnswerer> Connections::sshAnswerer(const SessionSettings &settings, QWidget *window)
+{
+    const QUuid id = settings.profile;
+    const auto savesInKeychain = [this, id] {
+        const auto saved = m_store.profile(id);
+        return saved && saved->secretKeeping == Profile::SecretKeeping::Keychain;
+    };
+    auto inquiry = std::make_shared<SshInquiry>(
+        profileTitle(profileOf(settings)),
+        savesInKeychain() ? std::make_unique<SshAnswerStore>(m_secrets.keychain(), id) : nullptr, window);
+    // The keychain may take longer than a connection test lives.
+    connect(inquiry.get(), &SshInquiry::changesWanted, this,
+            [this, id, savesInKeychain](const SshAnswerStore::Changes &changes) {
+                if (!savesInKeychain())
+                    return;
+                std::erase_if(m_keychainCalls, [](const auto &call) { return !call.isActive(); });
+                auto *const store = new SshAnswerStore(m_secrets.keychain(), id, this);
+                auto call = store->change(changes);
+                call.then(this, [this, store](const Result<std::monostate> &changed) {
+                    store->deleteLater();
+                    if (!changed)
+                        emit problemFound(tr("The answer for ssh could not be saved in the keychain."),
+                                          changed.error().toString());
+                });
+                m_keychainCalls.push_back(std::move(call));
+            });
+    return inquiry;
 }
 
 void Connections::ask(const Profile &profile, const SecretDialog::Question &question, QWidget *window,

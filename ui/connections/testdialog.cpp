@@ -69,11 +69,13 @@ QString timeText(qint64 microseconds)
 
 } // namespace
 
-TestDialog::TestDialog(const SessionSettings &settings, const QString &title, QWidget *parent, bool canKeep)
+TestDialog::TestDialog(const SessionSettings &settings, const QString &title, QWidget *parent, bool canKeep,
+                       const MakeAnswerer &makeAnswerer)
     : QDialog(parent)
     , m_settings(settings)
     , m_title(title)
     , m_canKeep(canKeep)
+    , m_answerer(makeAnswerer ? makeAnswerer(this) : nullptr)
     , m_message(new MessageBar(this))
     , m_tree(new QTreeWidget(this))
     , m_explanation(new QLabel(this))
@@ -150,6 +152,7 @@ QString TestDialog::verdict() const
 void TestDialog::begin()
 {
     m_test = std::make_unique<ConnectionTest>(m_settings);
+    m_test->setSshAnswerer(m_answerer);
     connect(m_test.get(), &ConnectionTest::changed, this, &TestDialog::refresh);
     connect(m_test.get(), &ConnectionTest::finished, this, &TestDialog::finished);
     m_tree->clear();

@@ -5,6 +5,7 @@
 
 #include <QDialog>
 
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -26,9 +27,12 @@ class TestDialog final : public QDialog
     Q_DISABLE_COPY_MOVE(TestDialog)
 
 public:
+    using MakeAnswerer = std::function<std::shared_ptr<SshAnswerer>(QWidget *dialog)>;
+
+    /// Without `makeAnswerer`, ssh cannot ask.
     /// `canKeep` says whether there is a saved connection in which an accepted certificate can be stored.
     TestDialog(const SessionSettings &settings, const QString &title, QWidget *parent = nullptr,
-               bool canKeep = true);
+               bool canKeep = true, const MakeAnswerer &makeAnswerer = {});
     ~TestDialog() override;
 
     /// Returns the result in one sentence.
@@ -56,6 +60,7 @@ private:
     SessionSettings m_settings;
     const QString m_title;
     const bool m_canKeep;
+    std::shared_ptr<SshAnswerer> m_answerer;
     std::unique_ptr<ConnectionTest> m_test;
     MessageBar *m_message;
     QTreeWidget *m_tree;

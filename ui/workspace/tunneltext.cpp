@@ -55,11 +55,12 @@ std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
             tr("Ask the server's administrator before you remove the old key from known_hosts.")};
     case LoginRefused:
         if (isSsh)
-            return {
-                tr("The SSH server refused the login."),
-                tr("Check the user, and add your key to the agent with ssh-add. The tunnel cannot ask for "
-                   "passwords.")};
+            return {tr("The SSH server refused the login."), tr("Check the user, and the password or key.")};
         return {tr("Kubernetes refused the login."), tr("Sign in again with kubectl in a terminal.")};
+    case Cancelled:
+        return {tr("The SSH login was cancelled."), {}};
+    case NeedsAnswer:
+        return {tr("ssh needs an answer from you."), tr("Try again to see its question.")};
     case ForwardRefused:
         if (isSsh)
             return {tr("The SSH server does not allow forwarding to this address."),

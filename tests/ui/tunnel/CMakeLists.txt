@@ -1,7 +1,9 @@
-# Tunnels from the program to the form, with a real sshd and a kubectl of the tests. Also what other programs export.
+# Tunnels from the program to the form, with a real sshd and a kubectl of the tests. Also tokens, Unix
+# sockets, and what other programs export.
 etcdscope_tests(
   tunnel
   SOURCES
+  connectionsfixture.h
   tunnelfixture.h
   USES
   base
@@ -22,9 +24,9 @@ etcdscope_tests(
   LIBRARIES
   Qt6::Network
   Qt6::Widgets)
-etcdscope_test_classes(tunnel CLASSES kubectltunnel sshtunnel LABELS integration)
+etcdscope_test_classes(tunnel CLASSES kubectltunnel sshquestions sshtunnel tokenlogin unixsockets LABELS integration)
 etcdscope_test_classes(tunnel CLASSES foreignconnections tunnelform LABELS ui)
-foreach(class kubectltunnel sshtunnel tunnelform)
+foreach(class kubectltunnel sshquestions sshtunnel tunnelform)
   set_source_files_properties(tst_${class}.cpp PROPERTIES COMPILE_DEFINITIONS
                                                           ETCDSCOPE_KUBECTL_FOLDER="${CMAKE_CURRENT_SOURCE_DIR}")
 endforeach()

@@ -72,7 +72,7 @@ public:
         const QString settings = QStringLiteral("%1/sshd-%2").arg(folder).arg(m_port);
         writeFile(settings, QStringLiteral("ListenAddress 127.0.0.1:%2\nHostKey %1/host\nPidFile none\n"
                                            "AuthorizedKeysFile %1/user.pub\nStrictModes no\n"
-                                           "PasswordAuthentication no\nKbdInteractiveAuthentication no\n%3\n")
+                                           "%3\nPasswordAuthentication no\nKbdInteractiveAuthentication no\n")
                                 .arg(folder, QString::number(m_port), QLatin1String(more)));
         dieWithThisProgram(m_process);
         m_process.start(program(),

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/profiles/sshanswerstore.h"
+
+#include "core/base/call.h"
+#include "core/base/chained.h"
+#include "core/base/result.h"
+#include "core/profiles/secretstore.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QJsonValue>
+#include <QObject>
+#include <QString>
+#include <QUuid>
+
+#include <optional>
+#include <variant>
+
+namespace etcdscope {
+
+namespace {
+
+using SavedAnswers = Result<std::optional<QString>>;
+
+QJsonObject sshAnswersIn(const std::optional<QString> &secret)
+{
+    return QJsonDocument::fromJson(secret.value_or(QString()).toUtf8()).object();
+}
+
+} // namespace
+
+SshAnswerStore::SshAnswerStore(SecretStore &keychain, const QUuid &profile, QObject *parent)
+    : QObject(parent)
+    , m_keychain(keychain)
+    , m_id{.profile = profile, .kind = SecretKind::SshAnswers}
+{
+}
+
+Call<std::optional<QString>> SshAnswerStore::find(const QString &id)
+{
+    return m_keychain.read(m_id).transform([id](const SavedAnswers &saved) -> SavedAnswers {
+        if (!saved)
+            return saved;
+        const QJsonValue answer = sshAnswersIn(*saved).value(id);
+        return answer.isString() ? std::optional(answer.toString()) : std::optional<QString>();
+    });
+}
+
+Call<std::monostate> SshAnswerStore::change(const Changes &changes)
+{
+    return chained<std::monostate>(m_keychain.read(m_id), this, [this, changes](const SavedAnswers &saved) {
+        if (!saved)
+            return answered(Result<std::monostate>(saved.error()));
+        QJsonObject answers = sshAnswersIn(*saved);
+        for (const auto &[id, answer] : changes.asKeyValueRange()) {
+            if (answer)
+                answers.insert(id, *answer);
+            else
+                answers.remove(id);
+        }
+        if (answers.isEmpty())
+            return m_keychain.remove(m_id);
+        return m_keychain.write(m_id,
+                                QString::fromUtf8(QJsonDocument(answers).toJson(QJsonDocument::Compact)));
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/commands/shellcommand.h"
+#include "core/net/token.h"
+#include "core/profiles/profilejson.h"
+#include "tests/integration/sessionfixture.h"
+#include "tests/ui/tunnel/connectionsfixture.h"
+#include "ui/connections/profileform.h"
+#include "ui/connections/tokentext.h"
+
+#include <QApplication>
+#include <QComboBox>
+#include <QFile>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLabel>
+#include <QLineEdit>
+#include <QNetworkReply>
+#include <QPushButton>
+
+#include <optional>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Signing in with a token that the user was given, at a real etcd and in the dialogs.
+class TestTokenLogin : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void pastedTokensAreCleaned();
+    void aTokenSignsInUntilItIsRefused_data();
+    void aTokenSignsInUntilItIsRefused();
+    void theFormSavesTheTokenForItsAddressAlone();
+    void anExpiredTokenIsAskedForAgain();
+    void signingInOffersTheTokenOfTheEnvironment();
+
+private:
+    static QString tokenOf(const EtcdServer &etcd)
+    {
+        QNetworkAccessManager network;
+        const QJsonObject login{{u"name"_s, u"ada"_s}, {u"password"_s, u"pw"_s}};
+        QNetworkRequest request(etcd.url().resolved(QUrl(u"/v3/auth/authenticate"_s)));
+        request.setHeader(QNetworkRequest::ContentTypeHeader, u"application/json"_s);
+        QNetworkReply *const reply = network.post(request, QJsonDocument(login).toJson());
+        if (!QTest::qWaitFor([reply] { return reply->isFinished(); }, 20'000))
+            return {};
+        return QJsonDocument::fromJson(reply->readAll()).object().value(u"token").toString();
+    }
+    static QString expiredToken()
+    {
+        const QJsonObject claims{{u"username"_s, u"ada"_s}, {u"exp"_s, 1'000'000'000}};
+        return u"e30.%1.c2ln"_s.arg(QLatin1String(QJsonDocument(claims).toJson().toBase64(
+            QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals)));
+    }
+    static Profile withToken()
+    {
+        Profile profile;
+        profile.id = QUuid::createUuid();
+        profile.endpoints = {u"127.0.0.1:1"_s};
+        profile.usesToken = true;
+        return profile;
+    }
+};
+
+void TestTokenLogin::pastedTokensAreCleaned()
+{
+    for (const QString &pasted : {u" ab.12\r\n"_s, u"Bearer ab.12"_s, u"\"ab.12\""_s, u"ab\n.12"_s})
+        QCOMPARE(cleanToken(pasted), u"ab.12"_s);
+    QVERIFY(!isToken(u"ab…12"_s));
+    QVERIFY(tokenProblem(QString(maxTokenLength + 1, u'a')).contains(u"limit"));
+    QCOMPARE(TokenClaims::of(expiredToken()).user, u"ada"_s);
+    QVERIFY(refusedTokenText(expiredToken()).startsWith(u"The token expired on"));
+    QVERIFY(!profileFromJson({}).usesToken);
+    QVERIFY(profileFromJson(profileToJson(withToken())).usesToken);
+}
+
+void TestTokenLogin::aTokenSignsInUntilItIsRefused_data()
+{
+    QTest::addColumn<bool>("isJwt");
+    QTest::addColumn<bool>("usesGateway");
+    QTest::newRow("simple, gRPC") << false << false;
+    QTest::newRow("simple, gateway") << false << true;
+    QTest::newRow("JWT, gRPC") << true << false;
+    QTest::newRow("JWT, gateway") << true << true;
+}
+
+void TestTokenLogin::aTokenSignsInUntilItIsRefused()
+{
+    QFETCH(const bool, isJwt);
+    QFETCH(const bool, usesGateway);
+    const QTemporaryDir folder;
+    QFile key(folder.filePath(u"key"_s));
+    QVERIFY(key.open(QIODevice::WriteOnly) && key.write("a key of this test") > 0 && key.flush());
+    EtcdServer etcd(
+        {.arguments = {u"--bcrypt-cost=4"_s,
+                       isJwt ? u"--auth-token=jwt,sign-method=HS256,priv-key=%1,ttl=10m"_s.arg(key.fileName())
+                             : u"--auth-token=simple"_s}});
+    QVERIFY(etcd.start());
+    EtcdAccounts accounts(etcd);
+    QVERIFY(accounts.run({"put", "/k", "v"}) && accounts.addRole("all", "") &&
+            accounts.add("ada", "pw", "all") && accounts.enable());
+
+    SessionSettings settings = settingsFor({etcd.url()});
+    settings.transport = usesGateway ? Transport::Gateway : Transport::Grpc;
+    settings.login.token = u"wrong.1"_s;
+    QCOMPARE(outcome(settings), u"Authentication TokenRefused"_s);
+    Session session(settings);
+    QSignalSpy refused(&session, &Session::loginRefused);
+    session.open();
+    QTRY_COMPARE_WITH_TIMEOUT(refused.size(), 1, 20'000);
+
+    settings.login.token = tokenOf(etcd);
+    QCOMPARE(outcome(settings), u"works"_s);
+    session.setLogin(settings.login);
+    QTRY_VERIFY_WITH_TIMEOUT(isLive(session), 20'000);
+    QCOMPARE(session.firstLink()->keys().index().keyCount(), 1);
+    QCOMPARE(session.user(), QByteArray(isJwt ? "ada" : ""));
+    const QString command = etcdctlCommand("member list", etcdctlAccess(session));
+    QVERIFY(command.startsWith(u"ETCDCTL_AUTH_JWT_TOKEN=\"${ETCD_TOKEN:?}\" env "));
+    QVERIFY(!command.contains(settings.login.token));
+    QCOMPARE(refused.size(), 1);
+
+    // A new password voids both kinds of token.
+    QVERIFY(!etcd.etcdctl({"--user=root:rootpw", "user", "passwd", "ada", "--interactive=false"}, "pw\n")
+                 .isEmpty());
+    session.refresh();
+    QTRY_COMPARE_WITH_TIMEOUT(refused.size(), 2, 20'000);
+    session.setLogin({.user = {}, .password = {}, .token = tokenOf(etcd)});
+    QVERIFY(accounts.run({"put", "/l", "v"}, true));
+    QTRY_COMPARE_WITH_TIMEOUT(session.firstLink()->keys().index().keyCount(), 2, 20'000);
+    QCOMPARE(refused.size(), 2);
+}
+
+void TestTokenLogin::theFormSavesTheTokenForItsAddressAlone()
+{
+    ConnectionsFixture saved;
+    Profile filled = withToken();
+    filled.usesToken = false;
+    filled.user = u"ada"_s;
+    ProfileForm *const form = saved.connections.create(filled, &saved.window);
+    const QUuid id = form->profile().id;
+    QVERIFY(!controlOf<QLineEdit>(form, "form.token")->isVisible());
+    controlOf<QComboBox>(form, "form.method")->setCurrentIndex(1);
+    QVERIFY(!controlOf<QLineEdit>(form, "form.user")->isVisible());
+    controlOf<QLineEdit>(form, "form.token")->setText(u"Bearer secret.7"_s);
+    controlOf<QPushButton>(form, "form.save")->click();
+    QTRY_COMPARE(saved.saved(id, SecretKind::Token).value_or(QString()), u"secret.7"_s);
+    Login login;
+    saved.connections.prepare(id, {}, &saved.window,
+                              [&login](const SessionSettings &settings) { login = settings.login; });
+    QTRY_COMPARE(login.token, u"secret.7"_s);
+    QCOMPARE(login.user, QString());
+
+    saved.connections.edit(id, &saved.window);
+    auto *const edit = qobject_cast<ProfileForm *>(saved.shown("form"));
+    Profile moved;
+    moved.endpoints = {u"127.0.0.1:2"_s};
+    edit->take(moved, std::nullopt);
+    controlOf<QPushButton>(edit, "form.save")->click();
+    QTRY_VERIFY(!saved.saved(id, SecretKind::Token));
+}
+
+void TestTokenLogin::anExpiredTokenIsAskedForAgain()
+{
+    ConnectionsFixture saved;
+    const Profile profile = withToken();
+    saved.store.add(profile);
+    (void)saved.keychain.write({.profile = profile.id, .kind = SecretKind::Token}, expiredToken());
+    QString token;
+    saved.connections.prepare(profile.id, {}, &saved.window,
+                              [&token](const SessionSettings &settings) { token = settings.login.token; });
+    QTRY_VERIFY(saved.shown("secrets"));
+    const QDialog *const dialog = saved.shown("secrets");
+    QCOMPARE(controlOf<QLabel>(dialog, "secrets.remark")->text(), u"The saved token has expired."_s);
+    QVERIFY(!controlOf<QPushButton>(dialog, "secrets.open")->isEnabled());
+    controlOf<QLineEdit>(dialog, "secrets.token")->setText(u"new.8"_s);
+    controlOf<QPushButton>(dialog, "secrets.open")->click();
+    QTRY_COMPARE(token, u"new.8"_s);
+    QCOMPARE(saved.saved(profile.id, SecretKind::Token).value_or(QString()), token);
+}
+
+void TestTokenLogin::signingInOffersTheTokenOfTheEnvironment()
+{
+    QProcessEnvironment environment;
+    environment.insert(u"ETCDCTL_AUTH_JWT_TOKEN"_s, u"shell.9"_s);
+    ConnectionsFixture saved(environment);
+    SessionSettings settings = settingsFor({QUrl(u"http://127.0.0.1:1"_s)});
+    Login login;
+    saved.connections.askPassword(settings, &saved.window,
+                                  [&login](const Login &entered) { login = entered; });
+    QTRY_VERIFY(saved.shown("secrets"));
+    controlOf<QPushButton>(saved.shown("secrets"), "secrets.open")->click();
+    QCOMPARE(login.token, u"shell.9"_s);
+
+    settings.isFromOthers = true;
+    saved.connections.askPassword(settings, &saved.window, [](const Login &) {});
+    QTRY_VERIFY(saved.shown("secrets"));
+    QCOMPARE(controlOf<QLineEdit>(saved.shown("secrets"), "secrets.token")->text(), QString());
+}
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestTokenLogin, QApplication)
+#include "tst_tokenlogin.moc"

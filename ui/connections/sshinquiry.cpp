@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/connections/sshinquiry.h"
+
+#include "core/base/call.h"
+#include "core/base/chained.h"
+#include "core/base/error.h"
+#include "core/base/result.h"
+#include "core/profiles/sshanswerstore.h"
+#include "core/tunnel/sshquestion.h"
+#include "ui/connections/sshdialog.h"
+
+#include <QDialog>
+#include <QPointer>
+#include <QString>
+#include <QWidget>
+
+#include <memory>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+SshInquiry::SshInquiry(QString connection, std::unique_ptr<SshAnswerStore> saved, QWidget *window)
+    : m_connection(std::move(connection))
+    , m_saved(std::move(saved))
+    , m_window(window)
+{
+}
+
+Call<QString> SshInquiry::answer(const SshQuestion &question, bool mayAskUser)
+{
+    if (!m_saved || question.id.isEmpty())
+        return ask(question, mayAskUser, false);
+    if (m_sent.contains(question.id))
+        m_refused.insert(question.id);
+    return chained<QString>(m_saved->find(question.id), this,
+                            [this, question, mayAskUser](const Result<std::optional<QString>> &saved) {
+                                if (!saved || !*saved || question.isRepeated ||
+                                    m_refused.contains(question.id))
+                                    return ask(question, mayAskUser, bool(saved));
+                                m_sent.insert(question.id);
+                                return answered(Result<QString>(**saved));
+                            });
+}
+
+Call<QString> SshInquiry::ask(const SshQuestion &question, bool mayAskUser, bool canSave)
+{
+    if (!mayAskUser || !m_window)
+        return answered(Result<QString>(Error{.kind = ErrorKind::Unauthenticated}));
+    const QString id = question.id;
+    const bool isSavedWrong = m_refused.contains(id);
+    SshDialog::Options options{.connection = m_connection,
+                               .canSave = canSave,
+                               .wantsSaving =
+                                   m_changes.contains(id) ? m_changes.value(id).has_value() : isSavedWrong};
+    if (isSavedWrong && !m_changes.contains(id))
+        options.refusal = tr("The saved answer was refused.");
+    else if (question.isRepeated)
+        options.refusal = tr("That answer was refused. Try again.");
+    auto *const dialog = new SshDialog(question, options, m_window);
+    const Promise<QString> promise;
+    connect(dialog, &QDialog::accepted, this, [this, dialog, promise, id, isSavedWrong] {
+        if (dialog->wantsSaving())
+            m_changes.insert(id, dialog->answer());
+        else if (isSavedWrong)
+            m_changes.insert(id, std::nullopt);
+        else
+            m_changes.remove(id);
+        promise.finish(dialog->answer());
+    });
+    connect(dialog, &QDialog::rejected, this,
+            [promise] { promise.finish(Error::local(QStringLiteral("cancelled"))); });
+    promise.onCancel([shown = QPointer(dialog)] {
+        if (shown)
+            shown->reject();
+    });
+    dialog->open();
+    return promise.call();
+}
+
+void SshInquiry::finish(bool isLoggedIn)
+{
+    m_sent.clear();
+    const SshAnswerStore::Changes changes = std::exchange(m_changes, {});
+    if (!isLoggedIn || changes.isEmpty())
+        return;
+    for (const auto &[id, answer] : changes.asKeyValueRange())
+        m_refused.remove(id);
+    emit changesWanted(changes);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/profiles/sshanswerstore.h"
+#include "core/tunnel/sshanswerer.h"
+#include "ui/connections/sshdialog.h"
+
+#include <QObject>
+#include <QPointer>
+#include <QSet>
+
+#include <memory>
+
+namespace etcdscope {
+
+/// Answers the questions of ssh from the keychain, or asks the user. A saved answer that ssh has refused is
+/// not sent again. A typed answer is saved only on request, and only after ssh has logged in.
+class SshInquiry final : public QObject, public SshAnswerer
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(SshInquiry)
+
+public:
+    /// `connection` is the name to show. Without `saved`, nothing is looked up or saved.
+    SshInquiry(QString connection, std::unique_ptr<SshAnswerStore> saved, QWidget *window);
+
+    [[nodiscard]] Call<QString> answer(const SshQuestion &question, bool mayAskUser) override;
+    void finish(bool isLoggedIn) override;
+
+signals:
+    /// The keychain should be changed like this.
+    void changesWanted(const etcdscope::SshAnswerStore::Changes &changes);
+
+private:
+    [[nodiscard]] Call<QString> ask(const SshQuestion &question, bool mayAskUser, bool canSave);
+
+    const QString m_connection;
+    const std::unique_ptr<SshAnswerStore> m_saved;
+    const QPointer<QWidget> m_window;
+    QSet<QString> m_sent;              // ids whose saved answer this ssh has got last
+    QSet<QString> m_refused;           // ids whose saved answer is wrong
+    SshAnswerStore::Changes m_changes; // wait for the login
+};
+
+} // namespace etcdscope
