@@ -194,7 +194,7 @@ void Application::openEndpoints(const EndpointSet &endpoints, const QList<QUrl> 
 void Application::openUnsaved(const Profile &way, const std::optional<QString> &password)
 {
     ProfileSecrets known;
-    known.password = password;
+    (way.usesToken ? known.token : known.password) = password;
     m_profiles->connections.prepareUnsaved(way, known, m_window.get(), [this](SessionSettings settings) {
         settings.separator = m_dialogs->settings().separator;
         m_startList->rememberAddress(openByAddress(std::move(settings))->session());

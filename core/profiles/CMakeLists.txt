@@ -1,6 +1,10 @@
 etcdscope_room(
   profiles
   SOURCES
+  addresslist.cpp
+  addresslist.h
+  commandreader.cpp
+  commandreader.h
   environment.h
   etcdctloptions.cpp
   etcdctloptions.h
@@ -8,10 +12,14 @@ etcdscope_room(
   etcdkeeperimport.h
   foreignconnections.cpp
   foreignconnections.h
+  givenoptions.cpp
+  givenoptions.h
   knowncertificates.cpp
   knowncertificates.h
   memorysecretstore.cpp
   memorysecretstore.h
+  pastedscript.cpp
+  pastedscript.h
   profile.h
   profiledocument.cpp
   profiledocument.h
@@ -32,6 +40,8 @@ etcdscope_room(
   shellwords.h
   sshanswerstore.cpp
   sshanswerstore.h
+  unusedwords.cpp
+  unusedwords.h
   USES
   base
   text

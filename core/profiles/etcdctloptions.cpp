@@ -35,6 +35,7 @@ constexpr Flag Flags[] = {
     {"username", {Option::User, true, true}},
     {"u", {Option::User, true, true}},
     {"password", {Option::Password, true, false}},
+    {"auth-jwt-token", {Option::Token, true, false}},
     {"discovery-srv", {Option::DiscoverySrv, true, false}},
     {"d", {Option::DiscoverySrv, true, false}},
     {"D", {Option::DiscoverySrv, true, true}},
@@ -50,11 +51,25 @@ constexpr Flag Flags[] = {
     {"insecure-discovery", {Option::Output, false, false}},
     {"keepalive-time", {Option::Output, true, false}},
     {"keepalive-timeout", {Option::Output, true, false}},
+    {"max-recv-bytes", {Option::Output, true, false}},
+    {"max-request-bytes", {Option::Output, true, false}},
     {"write-out", {Option::Output, true, false}},
     {"w", {Option::Output, true, false}},
     {"no-sync", {Option::Output, false, true}},
     {"output", {Option::Output, true, true}},
     {"o", {Option::Output, true, true}},
+};
+
+constexpr Flag ServerFlags[] = {
+    {"advertise-client-urls", {Option::Endpoints, true, false}},
+    {"listen-client-urls", {Option::ListenEndpoints, true, false}},
+    {"trusted-ca-file", {Option::CaFile, true, false}},
+    {"client-cert-auth", {Option::ClientCertificates, false, false}},
+    {"etcd-servers", {Option::Endpoints, true, false}},
+    {"etcd-endpoints", {Option::Endpoints, true, false}},
+    {"etcd-cafile", {Option::CaFile, true, false}},
+    {"etcd-certfile", {Option::CertificateFile, true, false}},
+    {"etcd-keyfile", {Option::KeyFile, true, false}},
 };
 
 } // namespace
@@ -78,6 +93,29 @@ std::optional<EtcdctlOptionInfo> etcdctlVariable(QStringView name)
     if (flag == QLatin1String("api"))
         return EtcdctlOptionInfo{Option::Api, true, false};
     return flag.size() > 1 ? etcdctlFlag(flag) : std::nullopt;
+}
+
+std::optional<EtcdctlOptionInfo> serverSetting(QStringView name)
+{
+    const bool isVariable = name.startsWith(u"ETCD_");
+    const QString wanted =
+        isVariable ? name.mid(5).toString().toLower().replace(u'_', u'-') : name.toString();
+    for (const Flag &flag : ServerFlags) {
+        if (wanted == QLatin1String(flag.name))
+            return flag.info;
+    }
+    return std::nullopt;
+}
+
+bool isEtcdctlCommand(QStringView word)
+{
+    static const QStringList commands =
+        QStringLiteral(
+            "alarm auth backup check cluster-health compact compaction defrag del downgrade elect "
+            "endpoint exec-watch get help lease lock ls make-mirror member mk mkdir move-leader put "
+            "rm rmdir role set setdir snapshot txn update updatedir user version watch")
+            .split(u' ');
+    return commands.contains(word);
 }
 
 std::optional<int> goDuration(QStringView text)

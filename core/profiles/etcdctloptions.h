@@ -18,12 +18,15 @@ enum class EtcdctlOption {
     InsecureTransport,
     User,
     Password,
+    Token,
     DiscoverySrv,
     DiscoverySrvName,
     ConnectTimeout,
     CallTimeout,
-    Api,    ///< exists only as a variable
-    Output, ///< any option that does not concern the connection
+    ListenEndpoints,    ///< only of a server
+    ClientCertificates, ///< only of a server: whether it asks for them
+    Api,                ///< exists only as a variable
+    Output,             ///< any option that does not concern the connection
 };
 
 struct EtcdctlOptionInfo
@@ -37,6 +40,12 @@ struct EtcdctlOptionInfo
 [[nodiscard]] std::optional<EtcdctlOptionInfo> etcdctlFlag(QStringView name);
 /// Finds a variable by its name, such as "ETCDCTL_ENDPOINTS".
 [[nodiscard]] std::optional<EtcdctlOptionInfo> etcdctlVariable(QStringView name);
+/// Finds a setting of etcd, or of a server that uses etcd, which tells a client how to connect. `name` is a
+/// flag without dashes, or a variable such as "ETCD_TRUSTED_CA_FILE". etcd's own certificate and key are
+/// none.
+[[nodiscard]] std::optional<EtcdctlOptionInfo> serverSetting(QStringView name);
+/// Whether etcdctl has this command, such as "get" or "member".
+[[nodiscard]] bool isEtcdctlCommand(QStringView word);
 
 /// Parses a duration in Go's format ("1m30s", "500ms"). Returns milliseconds, rounded up. std::nullopt when
 /// the text is no duration, or the duration is not above 0 or does not fit into an int.

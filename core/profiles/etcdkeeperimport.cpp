@@ -4,6 +4,7 @@
 #include "core/net/endpointset.h"
 #include "core/profiles/etcdctloptions.h"
 #include "core/profiles/shellwords.h"
+#include "core/profiles/unusedwords.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -24,7 +25,8 @@ std::optional<QHash<QString, ShellWord>> keeperFlags(const QString &text)
     static const QStringList switches{QStringLiteral("usetls"), QStringLiteral("skiptls"),
                                       QStringLiteral("auth")};
     ShellText commands(text);
-    for (auto words = commands.next(); !words.isEmpty(); words = commands.next()) {
+    ShellVariables none;
+    for (auto words = commands.next(none); !words.isEmpty(); words = commands.next(none)) {
         std::optional<QHash<QString, ShellWord>> flags;
         for (qsizetype i = 0; i < words.size(); ++i) {
             const auto match = flag.match(words[i].text);
@@ -58,14 +60,16 @@ QString keeperCookie(const QString &text, const char *name)
 
 std::optional<ProfileImport> importFromEtcdkeeper(const QString &text)
 {
-    const auto flags = keeperFlags(text);
+    if (!text.contains(u"etcdkeeper") && !text.contains(u"etcd-endpoint="))
+        return std::nullopt;
+    auto flags = keeperFlags(text);
     const QString address = keeperCookie(text, "etcd-endpoint");
     if (!flags && address.isEmpty())
         return std::nullopt;
     ProfileImport read;
     Profile &profile = read.profile;
     const auto value = [&](const char *name) {
-        const ShellWord word = flags ? flags->value(QLatin1String(name)) : ShellWord();
+        const ShellWord word = flags ? flags->take(QLatin1String(name)) : ShellWord();
         if (!word.complete)
             read.notes << KeeperNote{KeeperNote::Kind::UnresolvedValue, u'-' + QLatin1String(name)};
         return word.complete ? word.text : QString();
@@ -90,6 +94,10 @@ std::optional<ProfileImport> importFromEtcdkeeper(const QString &text)
         profile.endpoints << QLatin1String(isSecure && !address.contains(u"://") ? "https://" : "") + address;
     else if (!address.isEmpty())
         read.notes << KeeperNote{KeeperNote::Kind::BadEndpoint};
+    const QStringList left = flags ? flags->keys() : QStringList();
+    for (const QString &name : left)
+        read.unused << shownFlag(u'-' + QString(name.size() > 1 ? 1 : 0, u'-') + name);
+    read.unused.sort();
     if (profile == Profile())
         read.notes << KeeperNote{KeeperNote::Kind::NothingFound};
     return read;

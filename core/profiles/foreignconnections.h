@@ -5,6 +5,9 @@
 
 namespace etcdscope {
 
+/// Of a file of connections, ours or another program's, in bytes.
+constexpr qint64 maxConnectionsFileSize = 16 << 20;
+
 /// The etcd connections in the export of another program: dbx, etcd-workbench, TableCraft or TablePro.
 /// Passwords, keys and commands in the export are not read.
 struct ForeignConnections

@@ -10,44 +10,64 @@
 
 namespace etcdscope {
 
-/// A profile made from a text or from variables: addresses, an etcdctl command line (for either API), or
-/// ETCDCTL_* variables. Fields that are not mentioned have their defaults. The profile has no id.
+/// A profile made from a text or from variables: addresses, an etcdctl command line (for either API),
+/// ETCDCTL_* variables, or a server's settings. Fields that are not mentioned have their defaults. The
+/// profile has no id.
 struct ProfileImport
 {
+    static constexpr qsizetype maxTextSize = 64 * 1024; ///< bytes
+
     struct Note
     {
         enum class Kind {
-            UnknownFlag,        ///< `about` is the flag's name; its value is ignored
-            UnknownVariable,    ///< a variable of etcdctl that this program does not know
             MissingValue,       ///< the flag needs a value and has none
             BadValue,           ///< the value of the flag or variable is invalid
             UnresolvedValue,    ///< the value has a shell variable or command that is unknown here
+            UnresolvedWord,     ///< `about` is such a variable, which may stand for flags
             BadEndpoint,        ///< `about` is the address, or empty if that may contain a password
+            ListenAddress,      ///< `about` is an address such as 0.0.0.0, and no other was given
             MixedSchemes,       ///< the endpoints mix http and https, but a cluster can have only one
-            VerificationWanted, ///< the text turns verification off; here the certificate must be accepted
             RelativeFile,       ///< `about` is the file; its path is relative to an unknown folder
             OpenQuote,          ///< a quote is not closed; it was taken to end with the text
+            TooLarge,           ///< `about` is the size in bytes; nothing was read
             NothingFound,       ///< nothing in the text says how to connect
+            VerificationWanted, ///< the text turns verification off; here the certificate must be accepted
+            SeveralClusters,    ///< the commands have different endpoints; the last were taken
+            ServerSettings,     ///< the profile is made from the settings of a server
+            CertificateWanted,  ///< that server asks for a client certificate, and the text has none
+            Elsewhere,          ///< paths or loopback addresses are those of a container or another host
         };
 
         Kind kind;
-        QString about = {}; ///< a name or address; never a value that may be secret
+        QString about = {};    ///< a name or address; never a value that may be secret
+        QString variable = {}; ///< of UnresolvedValue: the one that the text does not set, if it may be shown
 
+        /// Whether the text says something about the connection that the profile lacks.
+        [[nodiscard]] bool isGap() const { return kind < Kind::NothingFound; }
         bool operator==(const Note &) const = default;
     };
 
     Profile profile;
-    std::optional<QString> password; ///< never part of the profile; "" = an empty password was given
-    QList<Note> notes;               ///< what was ignored, or differs from etcdctl
+    /// Never part of the profile; "" = an empty password was given. With `profile.usesToken` it is the token.
+    std::optional<QString> password;
+    QList<Note> notes; ///< what could not be read, or differs from etcdctl
+    /// The words that say nothing about the connection, a phrase for each command: "put /app/port …". The
+    /// ellipsis stands for values, which may be secret.
+    QStringList unused;
+    QList<int> unusedLines;         ///< from 1: output, and single words that may be passwords
+    QString secret;                 ///< one of the passwords and tokens that stand in the text, used or not
+    bool meansThisComputer = false; ///< the text is for etcdctl here, which has a default endpoint
 
-    /// Parses a text. It may contain addresses with any separators, shell commands with variables (`export`
-    /// or not) and etcdctl, or only flags. Variables that the text sets are used in what follows. Flags
-    /// override variables, and later values override earlier ones.
+    /// Parses a text: a list of addresses, or commands of sh, PowerShell or cmd, or the settings of a server.
+    /// Variables that the text sets are used in what follows. Flags override variables, later values override
+    /// earlier ones, and a client's settings override a server's.
     [[nodiscard]] static ProfileImport fromText(const QString &text);
 
     /// Reads the ETCDCTL_* variables.
     [[nodiscard]] static ProfileImport
     fromEnvironment(const QProcessEnvironment &environment = QProcessEnvironment::systemEnvironment());
+
+    [[nodiscard]] bool has(Note::Kind kind) const;
 };
 
 } // namespace etcdscope

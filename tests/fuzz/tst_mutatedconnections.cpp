@@ -28,6 +28,23 @@ private slots:
         });
     }
 
+    void pastedSessionsAndSettings()
+    {
+        for (const char *seed : {
+                 "[root@n ~]# kubectl exec p -- sh -c \"e() { etcdctl –cacert=‘/c’ \\ --endpoints=[a:1, b] "
+                 "$@; }\"\nOK",
+                 "PS C:\\e> $env:A = 'C:\\p'\nPS C:\\e> .\\etcdctl.exe `\n>> --key \"$env:A\\k\" put k v",
+                 "set A=b\netcdctl ^\n --auth-jwt-token=%ABC% --endpoints unix:///s",
+                 "spec:\n- command:\n  - etcd\n  - --listen-client-urls=http://[::]:1\n  args: "
+                 "[\"--etcd-servers=a\"]\n"
+                 "- name: ETCDCTL_USER\n  value: 'a:b'\nExecStart=/etcd --trusted-ca-file /c",
+             }) {
+            parseMutations(QByteArray(seed), [](const QByteArray &text) {
+                return ProfileImport::fromText(QString::fromUtf8(text)).profile != Profile();
+            });
+        }
+    }
+
     void ourOwnFile()
     {
         QFile file(QStringLiteral(ETCDSCOPE_SOURCE_FOLDER "/tests/stored/1e44c42/profiles.json"));

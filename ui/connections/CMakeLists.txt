@@ -21,6 +21,8 @@ etcdscope_room(
   generalgroup.h
   importdialog.cpp
   importdialog.h
+  importtext.cpp
+  importtext.h
   keysgroup.cpp
   keysgroup.h
   networkgroup.cpp
@@ -60,6 +62,7 @@ etcdscope_room(
   tunnelgroup.h
   USES
   base
+  text
   net
   tunnel
   profiles

@@ -3,13 +3,17 @@
 
 #include "core/net/endpointset.h"
 #include "core/net/pathprefix.h"
+#include "core/profiles/addresslist.h"
 #include "core/profiles/profileimport.h"
+#include "core/text/textinput.h"
+#include "ui/connections/importtext.h"
 #include "ui/widgets/palette.h"
 
 #include <QComboBox>
 #include <QLineEdit>
 #include <QMimeData>
 #include <QPlainTextEdit>
+#include <QRegularExpression>
 
 #include <functional>
 #include <utility>
@@ -18,7 +22,19 @@ namespace etcdscope {
 
 namespace {
 
-/// Hands out pasted text that is no plain list of endpoints.
+/// A line that is no list stays in one piece between its commas, so that it is named as wrong.
+QStringList addressesInLine(const QString &line)
+{
+    if (QStringList listed = listedAddresses(line); !listed.isEmpty())
+        return listed;
+    QStringList parts = line.split(QLatin1Char(','));
+    for (QString &part : parts)
+        part = part.trimmed();
+    parts.removeAll(QString());
+    return parts;
+}
+
+/// Hands out a pasted command, and a first list of addresses that says more than the field can hold.
 class AddressField final : public QPlainTextEdit
 {
 public:
@@ -31,14 +47,20 @@ public:
 protected:
     void insertFromMimeData(const QMimeData *source) override
     {
-        const QString text = source->text().trimmed();
-        const bool isPlain = !text.contains(QLatin1String("://")) || EndpointSet::parse({text}).ok();
+        static const QRegularExpression blankOrEquals(QStringLiteral("[\\s=]"));
+        const QString text = pastedText(source->text());
+        const ProfileImport read = ProfileImport::fromText(text);
+        const QStringList listed =
+            read.has(ProfileImport::Note::Kind::TooLarge) ? QStringList() : listedAddresses(text);
         const bool isFirst = toPlainText().trimmed().isEmpty();
-        const ProfileImport read = isPlain || !isFirst ? ProfileImport() : ProfileImport::fromText(text);
-        if (read.profile.endpoints.isEmpty())
-            QPlainTextEdit::insertFromMimeData(source);
-        else
+        const bool saysMore = isFirst && !read.profile.endpoints.isEmpty() && text.contains(u"://") &&
+                              !EndpointSet::parse(listed);
+        const bool isCommand =
+            text.trimmed().contains(blankOrEquals) || text.size() > ProfileImport::maxTextSize;
+        if (listed.isEmpty() ? isCommand : saysMore)
             m_handOut(read);
+        else
+            insertPlainText(isFirst && !listed.isEmpty() ? listed.join(u'\n') : text);
     }
 
 private:
@@ -50,9 +72,8 @@ private:
 EndpointsGroup::EndpointsGroup(QWidget *parent)
     : FormGroup(parent)
     , m_layout(new FormLayout(this))
-    , m_endpoints(
-          named(new AddressField([this](const ProfileImport &read) { emit addressesPasted(read); }, this),
-                "form.endpoints", tr("Address")))
+    , m_endpoints(named(new AddressField([this](const ProfileImport &read) { takePasted(read); }, this),
+                        "form.endpoints", tr("Address")))
     , m_endpointsNote(new FieldNote(m_endpoints))
     , m_domain(named(new QLineEdit(this), "form.domain", tr("SRV domain")))
     , m_service(named(new QLineEdit(this), "form.service", tr("Service name")))
@@ -169,13 +190,8 @@ QStringList EndpointsGroup::addresses() const
 {
     QStringList found;
     const QStringList lines = m_endpoints->toPlainText().split(QLatin1Char('\n'));
-    for (const QString &line : lines) {
-        const QStringList parts = line.split(QLatin1Char(','));
-        for (const QString &part : parts) {
-            if (const QString address = part.trimmed(); !address.isEmpty())
-                found += address;
-        }
-    }
+    for (const QString &line : lines)
+        found += addressesInLine(line);
     return found;
 }
 
@@ -183,10 +199,7 @@ QString EndpointsGroup::addressProblem() const
 {
     const QStringList lines = m_endpoints->toPlainText().split(QLatin1Char('\n'));
     for (qsizetype i = 0; i < lines.size(); ++i) {
-        const QStringList parts = lines[i].split(QLatin1Char(','), Qt::SkipEmptyParts);
-        for (const QString &part : parts) {
-            if (part.trimmed().isEmpty())
-                continue;
+        for (const QString &part : addressesInLine(lines[i])) {
             if (const auto url = EndpointSet::parseOne(part); !url)
                 return tr("Line %1: %2", "what is wrong there").arg(i + 1).arg(url.error().detail);
         }
@@ -210,6 +223,7 @@ QString EndpointsGroup::pathProblem(const QLineEdit &field) const
 
 void EndpointsGroup::check()
 {
+    m_endpointsNote->setToolTip({});
     if (const QString wrong = addressProblem(); !wrong.isEmpty())
         m_endpointsNote->complain(wrong);
     else
@@ -233,6 +247,21 @@ void EndpointsGroup::check()
     m_versionPrefixNote->setVisible(speaksV2);
     m_redirects->setVisible(speaksV2);
     m_layout->labelForField(m_redirects)->setVisible(speaksV2);
+}
+
+/// The note stays until the next edit.
+void EndpointsGroup::takePasted(const ProfileImport &read)
+{
+    constexpr qsizetype maxUnused = 200;
+    emit addressesPasted(read);
+    if (read.notes.isEmpty() && read.unused.isEmpty() && read.unusedLines.isEmpty())
+        return;
+    const QString text = importLines(read, maxUnused).join(u'\n');
+    if (read.notes.isEmpty())
+        m_endpointsNote->explain(text);
+    else
+        m_endpointsNote->warn(text);
+    m_endpointsNote->setToolTip(importToolTip(read, maxUnused));
 }
 
 void EndpointsGroup::edited()

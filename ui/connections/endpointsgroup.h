@@ -32,13 +32,14 @@ public:
     void addAddressesTo(FormLayout &layout);
 
 signals:
-    /// The user has pasted addresses that say more than the field can hold, such as a user.
+    /// The user has pasted a command, or addresses that say more than the field can hold, such as a user.
     void addressesPasted(const etcdscope::ProfileImport &read);
 
 private:
     [[nodiscard]] QString addressProblem() const;
     [[nodiscard]] QStringList addresses() const;
     [[nodiscard]] QString pathProblem(const QLineEdit &field) const;
+    void takePasted(const ProfileImport &read);
     void check();
     void edited();
 

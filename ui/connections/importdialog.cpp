@@ -3,18 +3,21 @@
 
 #include "core/base/onworker.h"
 #include "core/profiles/foreignconnections.h"
-#include "ui/connections/profiletext.h"
+#include "core/text/textinput.h"
+#include "ui/connections/importtext.h"
+#include "ui/widgets/charsetbox.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/textfaultsentence.h"
 #include "ui/workspace/formkeys.h"
 
 #include <QBoxLayout>
-#include <QFile>
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <initializer_list>
@@ -24,12 +27,16 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qint64 largestFile = 16 << 20; // of a file of connections
+constexpr qsizetype maxUnusedShown = 400; // characters
 
-bool isEmpty(const ProfileImport &read)
+/// JSON, or the Base64 of it that etcd-workbench writes. A list of addresses has brackets too.
+bool looksLikeExport(const QString &text)
 {
-    return std::ranges::any_of(
-        read.notes, [](const auto &note) { return note.kind == ProfileImport::Note::Kind::NothingFound; });
+    static const QRegularExpression start(QStringLiteral(R"(^\s*(\{|\[\s*\{|W[3w][a-zA-Z\d+/]{40}))"));
+    static const QRegularExpression commands(
+        QStringLiteral(R"(^\s*\{\s+[^\s"]|"--(endpoints|[a-z]+-client-urls|etcd-servers)=)"));
+    const QString head = text.left(ProfileImport::maxTextSize);
+    return head.contains(start) && !head.contains(commands);
 }
 
 QString remarkText(const ProfileStore::Imported::Note &note)
@@ -75,54 +82,6 @@ QString firstLines(QStringList lines)
 
 } // namespace
 
-QString ImportDialog::noteText(const ProfileImport::Note &note)
-{
-    using Kind = ProfileImport::Note::Kind;
-    switch (note.kind) {
-    case Kind::UnknownFlag:
-        return tr("Unknown flag: %1").arg(note.about);
-    case Kind::UnknownVariable:
-        return tr("Unknown variable: %1").arg(note.about);
-    case Kind::MissingValue:
-        return tr("%1 has no value.").arg(note.about);
-    case Kind::BadValue:
-        return tr("The value of %1 is not valid.").arg(note.about);
-    case Kind::UnresolvedValue:
-        return tr("The value of %1 depends on your shell. Enter the result instead.").arg(note.about);
-    case Kind::BadEndpoint:
-        return note.about.isEmpty() ? tr("An address is not valid.")
-                                    : tr("%1 is not a valid address.").arg(note.about);
-    case Kind::MixedSchemes:
-        return tr("Use either http or https for all addresses of a cluster.");
-    case Kind::VerificationWanted:
-        return tr("Verification cannot be turned off. Test the connection and accept the "
-                  "server's certificate instead.");
-    case Kind::RelativeFile:
-        return tr("Enter the full path of the file %1.").arg(note.about);
-    case Kind::OpenQuote:
-        return tr("A closing quote is missing.");
-    case Kind::NothingFound:
-        return tr("No connection settings found.");
-    }
-    return {};
-}
-
-QString ImportDialog::understoodText(const ProfileImport &read)
-{
-    QStringList parts;
-    if (!read.profile.endpoints.isEmpty() || !read.profile.srv.domain.isEmpty())
-        parts += profilePlace(read.profile);
-    if (!read.profile.user.isEmpty())
-        parts += tr("the user %1").arg(read.profile.user);
-    if (read.password)
-        parts += tr("a password");
-    if (!read.profile.tls.certificateFile.isEmpty())
-        parts += tr("a client certificate");
-    if (!read.profile.tls.authorityFile.isEmpty())
-        parts += tr("a certificate authority");
-    return parts.isEmpty() ? QString() : tr("Found: %1").arg(parts.join(tr(", ")));
-}
-
 ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
     : QDialog(parent)
     , m_message(new MessageBar(this))
@@ -131,8 +90,11 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
     , m_continue(named(new QPushButton(purpose == Purpose::FillForm ? tr("&Fill In") : tr("&Continue"), this),
                        "import.continue", purpose == Purpose::FillForm ? tr("&Fill In") : tr("&Continue")))
     , m_cancel(named(new QPushButton(tr("Cancel"), this), "import.cancel", tr("Cancel")))
+    , m_purpose(purpose)
     , m_unlocking(new QWidget(this))
     , m_passphrase(named(new QLineEdit(m_unlocking), "import.passphrase", tr("Passphrase of the file")))
+    , m_charsetRow(new QWidget(this))
+    , m_charset(new CharsetBox(m_charsetRow))
 {
     setObjectName(QStringLiteral("import"));
     setAttribute(Qt::WA_DeleteOnClose);
@@ -144,7 +106,8 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
                                               "etcdctl --endpoints=10.0.0.4:2379 --user root get /app\n\n"
                                               "export ETCDCTL_ENDPOINTS=https://10.0.0.4:2379\n"
                                               "export ETCDCTL_CACERT=/etc/etcd/ca.pem"));
-    auto *label = new QLabel(tr("&Paste addresses, an etcdctl command or ETCDCTL_ variables:"), this);
+    auto *label =
+        new QLabel(tr("&Paste addresses, an etcdctl command, variables or a server's settings:"), this);
     label->setBuddy(m_text);
     const auto button = [this](const QString &text, const char *name) {
         auto *made = named(new QPushButton(text, this), name, text);
@@ -166,6 +129,11 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
     unlocking->setContentsMargins({});
     unlocking->addRow(tr("P&assphrase of the file:"), m_passphrase);
     m_unlocking->hide();
+    m_charset->setObjectName(QStringLiteral("import.charset"));
+    auto *charsetRow = new FormLayout(m_charsetRow);
+    charsetRow->setContentsMargins({});
+    charsetRow->addRow(tr("Character &set of the file:"), m_charset);
+    m_charsetRow->hide();
     m_cancel->setAutoDefault(false);
     m_continue->setDefault(true);
     setButtonRole(*m_continue, ButtonRole::Main);
@@ -184,6 +152,7 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
     layout->setSpacing(8);
     layout->addWidget(m_message);
     layout->addWidget(m_unlocking);
+    layout->addWidget(m_charsetRow);
     layout->addWidget(label);
     layout->addWidget(m_text, 1);
     layout->addWidget(m_note);
@@ -192,20 +161,21 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
     layout->addLayout(buttons);
     resize(fontMetrics().averageCharWidth() * 96, fontMetrics().height() * 24);
 
-    connect(m_text, &QPlainTextEdit::textChanged, this, [this, purpose] {
-        if (purpose == Purpose::Connections && m_text->toPlainText().trimmed().startsWith(u'{'))
-            offerExport();
-        else
-            show(ProfileImport::fromText(m_text->toPlainText()));
+    connect(m_text, &QPlainTextEdit::textChanged, this, &ImportDialog::readText);
+    connect(environment, &QPushButton::clicked, this, [this] {
+        show(ProfileImport::fromEnvironment());
+        if (m_read.has(ProfileImport::Note::Kind::NothingFound) && m_read.notes.size() == 1 &&
+            m_read.unused.isEmpty())
+            m_note->warn(tr("No ETCDCTL_ variables are set."));
     });
-    connect(environment, &QPushButton::clicked, this, [this] { show(ProfileImport::fromEnvironment()); });
     connect(file, &QPushButton::clicked, this, &ImportDialog::chooseFile);
+    connect(m_charset, &QComboBox::activated, this, [this] { readFile(m_charset->charset()); });
     connect(m_cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_continue, &QPushButton::clicked, this, &ImportDialog::proceed);
     new FormKeys(*this, [this] { m_continue->click(); });
     m_continue->setEnabled(false);
-    const std::initializer_list<QWidget *> order{m_passphrase, m_text,   environment,
-                                                 file,         m_cancel, m_continue};
+    const std::initializer_list<QWidget *> order{m_passphrase, m_charset, m_text,    environment,
+                                                 file,         m_cancel,  m_continue};
     for (auto next = order.begin() + 1; next != order.end(); ++next)
         setTabOrder(*(next - 1), *next);
     m_text->setFocus();
@@ -234,11 +204,23 @@ void ImportDialog::showImported(const ProfileStore::Imported &imported)
     m_message->showMessage(severity, firstLines(lines));
 }
 
+void ImportDialog::readText()
+{
+    m_reading.cancel();
+    m_charsetRow->hide();
+    const QString text = pastedText(m_text->toPlainText());
+    if (m_purpose == Purpose::Connections && looksLikeExport(text))
+        return offerExport(text.toUtf8());
+    show(ProfileImport::fromText(text));
+    if (text.trimmed().isEmpty())
+        m_note->explain({});
+}
+
 /// TableCraft copies its export to the clipboard, and others are pasted from a file.
-void ImportDialog::offerExport()
+void ImportDialog::offerExport(const QByteArray &bytes)
 {
     show({});
-    m_isExportPasted = true;
+    m_export = bytes;
     m_note->explain(tr("This looks like exported connections. Continue imports them."));
     m_continue->setEnabled(true);
 }
@@ -246,23 +228,15 @@ void ImportDialog::offerExport()
 void ImportDialog::show(const ProfileImport &read)
 {
     m_read = read;
-    m_isExportPasted = false;
+    m_export.clear();
     m_unlocking->hide();
-    const bool blank = m_text->toPlainText().trimmed().isEmpty() && isEmpty(read);
-    QStringList lines;
-    if (const QString found = understoodText(read); !found.isEmpty())
-        lines += found;
-    for (const ProfileImport::Note &note : read.notes)
-        lines += noteText(note);
-    m_continue->setEnabled(!isEmpty(read));
-    if (blank && read.notes.size() == 1 && !m_text->hasFocus())
-        m_note->warn(tr("No ETCDCTL_ variables are set."));
-    else if (blank)
-        m_note->explain({});
-    else if (read.notes.isEmpty())
-        m_note->explain(lines.join(QLatin1Char('\n')));
+    m_continue->setEnabled(read.profile != Profile() || read.password);
+    const QString text = firstLines(importLines(read, maxUnusedShown));
+    if (read.notes.isEmpty())
+        m_note->explain(text);
     else
-        m_note->warn(firstLines(lines));
+        m_note->warn(text);
+    m_note->setToolTip(importToolTip(read, maxUnusedShown));
 }
 
 void ImportDialog::chooseFile()
@@ -273,22 +247,63 @@ void ImportDialog::chooseFile()
     dialog->setFileMode(QFileDialog::ExistingFile);
     dialog->setNameFilters({tr("All files (*)"), tr("Connections (*.json)")});
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
-        QFile file(path);
-        if (!file.open(QIODevice::ReadOnly))
-            showProblem(tr("%1 cannot be read: %2").arg(path, file.errorString()));
-        else
-            takeFile(file.read(largestFile));
+        m_path = path;
+        readFile({});
     });
     dialog->open();
 }
 
+void ImportDialog::readFile(std::optional<Charset> charset)
+{
+    const TextOptions options{.charset = charset, .limit = maxConnectionsFileSize};
+    m_reading = onWorker(
+        this, [path = m_path, options] { return readWholeText(path, options); },
+        [this, charset](const WholeText &text) {
+            const bool isOther = text.fault && text.fault->cause == TextFault::Cause::NotInCharset;
+            m_charsetRow->setVisible(charset || isOther);
+            if (charset || !isOther || !text.fault->proposed)
+                return takeText(text);
+            m_charset->setCharset(*text.fault->proposed);
+            m_charsetHint = textFaultSentence(*text.fault);
+            QMetaObject::invokeMethod(
+                this, [this] { readFile(m_charset->charset()); }, Qt::QueuedConnection);
+        });
+}
+
 void ImportDialog::takeFile(const QByteArray &bytes)
+{
+    takeText(wholeTextOf(bytes, {.limit = maxConnectionsFileSize}));
+}
+
+void ImportDialog::takeText(const WholeText &text)
+{
+    m_decrypting.cancel();
+    m_message->dismiss();
+    if (text.fault) {
+        show({});
+        return showProblem(textFaultSentence(*text.fault));
+    }
+    if (const QString hint = std::exchange(m_charsetHint, {}); !hint.isEmpty())
+        m_message->showMessage(MessageBar::Severity::Warning, hint);
+    const QString commands = QString::fromUtf8(text.utf8);
+    const bool isExport = looksLikeExport(commands);
+    if (isExport && m_charsetRow->isHidden())
+        return takeExport(text.utf8);
+    const QSignalBlocker quiet(m_text);
+    m_text->clear(); // the text of the file stays out of sight: it may have passwords
+    if (isExport)    // not before the user has seen the character set
+        offerExport(text.utf8);
+    else
+        show(ProfileImport::fromText(commands));
+}
+
+void ImportDialog::takeExport(const QByteArray &bytes)
 {
     m_decrypting.cancel();
     const bool isEncrypted = isEncryptedExport(bytes);
     m_passphrase->clear();
     m_unlocking->setVisible(isEncrypted);
-    m_continue->setEnabled(isEncrypted || m_isExportPasted || m_read.profile != Profile());
+    m_continue->setEnabled(isEncrypted || !m_export.isEmpty() || m_read.profile != Profile());
     if (!isEncrypted) {
         emit fileRead(bytes);
         return;
@@ -306,7 +321,7 @@ void ImportDialog::decrypt()
     });
     m_decrypting.then(this, [this](const Result<QByteArray> &plain) {
         if (plain)
-            takeFile(*plain);
+            takeExport(*plain);
         else if (plain.error().kind == ErrorKind::Unauthenticated)
             showProblem(tr("The passphrase is wrong, or the file is damaged."));
         else
@@ -318,10 +333,10 @@ void ImportDialog::proceed()
 {
     if (!m_unlocking->isHidden())
         return decrypt();
-    if (m_isExportPasted) {
-        const QByteArray pasted = m_text->toPlainText().toUtf8();
+    if (const QByteArray offered = m_export; !offered.isEmpty()) {
         m_text->clear(); // an export may have passwords
-        return takeFile(pasted);
+        readText();
+        return takeExport(offered);
     }
     emit profileRead(m_read.profile, m_read.password);
     accept();

@@ -4,6 +4,7 @@
 #include "core/base/call.h"
 #include "core/profiles/profileimport.h"
 #include "core/profiles/profilestore.h"
+#include "core/text/charset.h"
 #include "ui/connections/formgroup.h"
 
 #include <QDialog>
@@ -14,7 +15,9 @@ class QPushButton;
 
 namespace etcdscope {
 
+class CharsetBox;
 class MessageBar;
+struct WholeText;
 
 /// Lets the user import a text with addresses, etcdctl flags or variables, the variables of this program's
 /// environment, or an exported file. Says which parts were not understood.
@@ -31,11 +34,8 @@ public:
 
     explicit ImportDialog(Purpose purpose, QWidget *parent = nullptr);
 
-    /// Says in one line which settings were found, without the password. Empty if there are none.
-    [[nodiscard]] static QString understoodText(const ProfileImport &read);
-    [[nodiscard]] static QString noteText(const ProfileImport::Note &note);
-
-    /// Takes the contents of a chosen file. Emits fileRead(), after asking for a passphrase if one is needed.
+    /// Takes the contents of a chosen file. For exported connections it emits fileRead(), after asking for
+    /// a passphrase if one is needed. Any other file is read like a pasted text.
     void takeFile(const QByteArray &bytes);
     void showProblem(const QString &text);
     /// Shows the result of importing a file.
@@ -48,8 +48,12 @@ signals:
 
 private:
     void show(const ProfileImport &read);
-    void offerExport();
+    void readText();
+    void takeText(const WholeText &text);
+    void takeExport(const QByteArray &bytes);
+    void offerExport(const QByteArray &bytes);
     void chooseFile();
+    void readFile(std::optional<Charset> charset);
     void decrypt();
     void proceed();
 
@@ -58,11 +62,17 @@ private:
     FieldNote *m_note;
     QPushButton *m_continue;
     QPushButton *m_cancel;
+    const Purpose m_purpose;
     ProfileImport m_read;
-    bool m_isExportPasted = false;
+    QByteArray m_export;  // that Continue imports
     QWidget *m_unlocking; // the row that asks for the passphrase of m_encrypted
     QLineEdit *m_passphrase;
+    QWidget *m_charsetRow; // shown while the file at m_path is not UTF-8
+    CharsetBox *m_charset;
+    QString m_charsetHint;
+    QString m_path;
     QByteArray m_encrypted;
+    Call<void> m_reading;
     Call<QByteArray> m_decrypting;
 };
 

@@ -62,6 +62,7 @@ etcdscope_room(
   workspacerail.h
   USES
   base
+  text
   net
   store
   edit

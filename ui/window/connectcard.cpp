@@ -4,7 +4,10 @@
 #include "core/base/printable.h"
 #include "core/net/endpointcandidates.h"
 #include "core/net/etcdlink.h"
-#include "ui/connections/importdialog.h"
+#include "core/net/unixendpoint.h"
+#include "core/profiles/addresslist.h"
+#include "core/text/textinput.h"
+#include "ui/connections/importtext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
@@ -16,19 +19,27 @@
 #include <QRegularExpression>
 #include <QStringList>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype longestShownKey = 60; // bytes
+constexpr qsizetype longestShownKey = 60;  // bytes
+constexpr qsizetype maxUnusedOnCard = 120; // characters
 
-/// The program, one of its variables, a flag, or an address with a user.
-bool isMoreThanAddresses(const QString &text)
+/// One word is an address, also while it is half typed.
+QStringList addressesOf(const QString &text)
 {
-    static const QRegularExpression signs(QStringLiteral(R"(\betcdctl(\.exe)?(\s|$)|ETCDCTL_|(^|\s)-|@)"));
-    return text.contains(signs);
+    static const QRegularExpression command(QStringLiteral(R"([\s=]|etcdctl)"));
+    const QStringList listed = listedAddresses(text);
+    return listed.isEmpty() && !text.contains(command) ? QStringList{text} : listed;
+}
+
+bool hasUser(const QString &address)
+{
+    return address.contains(u'@') && !isSocketAddress(address);
 }
 
 /// Also where the parser drops it: in a link, or in an address beside --user.
@@ -49,6 +60,7 @@ ConnectCard::ConnectCard(QWidget *parent)
     m_field->setAccessibleName(tr("Address"));
     m_field->setPlaceholderText(QStringLiteral("127.0.0.1:2379"));
     m_field->setFont(monospaceFont());
+    m_field->setMaxLength(ProfileImport::maxTextSize + 1); // a text that the field has cut is refused
     m_field->setClearButtonEnabled(true);
     m_field->setAcceptDrops(false); // the window opens a dropped file
     m_connect->setObjectName(QStringLiteral("start.open"));
@@ -69,17 +81,21 @@ ConnectCard::ConnectCard(QWidget *parent)
 
 void ConnectCard::understand()
 {
-    const QString typed = m_field->text().trimmed();
+    const QString typed = pastedText(m_field->text()).trimmed();
     const bool isLink = EtcdLink::isLink(typed);
-    const bool isCommand = !isLink && isMoreThanAddresses(typed);
+    const QStringList listed = addressesOf(typed.isEmpty() ? m_field->placeholderText() : typed);
+    const bool isCommand = !isLink && (listed.isEmpty() || std::ranges::any_of(listed, hasUser));
     const ProfileImport read = isCommand ? ProfileImport::fromText(typed) : ProfileImport();
-    cover(typed, read.password.value_or(passwordInAddress(typed)));
-    if (isLink)
+    cover(typed, read.secret.isEmpty() ? passwordInAddress(typed) : read.secret);
+    setToolTip(importToolTip(read, maxUnusedOnCard));
+    if (m_field->text().size() == m_field->maxLength())
+        refuse(importNoteText({ProfileImport::Note::Kind::TooLarge, QStringLiteral("-1")}));
+    else if (isLink)
         readLink(typed);
     else if (isCommand)
         readCommand(read);
     else
-        readAddress(typed.isEmpty() ? m_field->placeholderText() : typed);
+        readAddresses(listed);
     m_connect->setEnabled(bool(m_submit));
     setButtonRole(*m_connect, typed.isEmpty() ? ButtonRole::Ordinary : ButtonRole::Main);
 }
@@ -94,16 +110,15 @@ void ConnectCard::cover(const QString &text, const QString &password)
     m_field->setEchoMode(m_password.isEmpty() ? QLineEdit::Normal : QLineEdit::Password);
 }
 
-void ConnectCard::readAddress(const QString &text)
+void ConnectCard::readAddresses(const QStringList &texts)
 {
-    const auto endpoints = EndpointSet::parse({text});
+    const auto endpoints = EndpointSet::parse(texts);
     if (!endpoints) {
-        return refuse(m_password.isEmpty()
-                          ? tr("This address is not valid: %1").arg(endpoints.error().detail)
-                          : ImportDialog::noteText({ProfileImport::Note::Kind::BadEndpoint}));
+        return refuse(m_password.isEmpty() ? tr("This address is not valid: %1").arg(endpoints.error().detail)
+                                           : importNoteText({ProfileImport::Note::Kind::BadEndpoint}));
     }
     offer(tr("Type an address, or paste a link or an etcdctl line with its certificates and user."),
-          [this, endpoints = *endpoints, text] { emit addressEntered(endpoints, olderEndpoints({text})); });
+          [this, endpoints = *endpoints, texts] { emit addressEntered(endpoints, olderEndpoints(texts)); });
 }
 
 void ConnectCard::readLink(const QString &text)
@@ -121,24 +136,28 @@ void ConnectCard::readLink(const QString &text)
           [this, text] { emit linkEntered(text); });
 }
 
-/// Flags of the command itself, such as --prefix, are of no interest. With any other gap, the line could lead
-/// to another cluster than it does in a shell.
+/// With a gap, the line could lead to another cluster than it does in a shell.
 void ConnectCard::readCommand(ProfileImport read)
 {
-    using Kind = ProfileImport::Note::Kind;
-    QStringList remarks;
-    for (const ProfileImport::Note &note : std::as_const(read.notes)) {
-        if (note.kind == Kind::VerificationWanted)
-            remarks += ImportDialog::noteText(note);
-        else if (note.kind != Kind::UnknownFlag && note.kind != Kind::UnknownVariable &&
-                 note.kind != Kind::NothingFound)
-            return refuse(ImportDialog::noteText(m_password.isEmpty() || note.kind != Kind::BadEndpoint
-                                                     ? note
-                                                     : ProfileImport::Note{note.kind}));
+    using Note = ProfileImport::Note;
+    const auto gap = std::ranges::find_if(std::as_const(read.notes), &Note::isGap);
+    if (gap != read.notes.cend()) {
+        const bool mayShow = m_password.isEmpty() || gap->kind != Note::Kind::BadEndpoint;
+        return refuse(importNoteText(mayShow ? *gap : Note{gap->kind}));
     }
-    if (read.profile.endpoints.isEmpty() && read.profile.srv.domain.isEmpty())
-        read.profile.endpoints = QStringList{m_field->placeholderText()}; // as etcdctl does
-    remarks.prepend(ImportDialog::understoodText(read));
+    if (read.profile.endpoints.isEmpty() && read.profile.srv.domain.isEmpty()) {
+        read.notes.removeAll(Note{Note::Kind::NothingFound});
+        if (!read.meansThisComputer) {
+            read.profile = {};
+            read.password.reset();
+            return refuse(tr("The text has no endpoint.") + u'\n' +
+                          importLines(read, maxUnusedOnCard).join(u'\n'));
+        }
+        // As etcdctl does.
+        const bool isSecure = read.profile.tls != TlsSettings() && read.profile.api != Profile::ApiChoice::V2;
+        read.profile.endpoints << QLatin1String(isSecure ? "https://" : "") + m_field->placeholderText();
+    }
+    QStringList remarks = importLines(read, maxUnusedOnCard);
     if (!m_password.isEmpty())
         remarks += tr("The text is covered because it has a password.");
     offer(remarks.join(u'\n'), [this, read] { emit commandEntered(read); });

@@ -7,6 +7,7 @@
 
 #include <QList>
 #include <QString>
+#include <QStringList>
 #include <QUrl>
 
 #include <functional>
@@ -36,7 +37,7 @@ signals:
 
 private:
     void understand();
-    void readAddress(const QString &text);
+    void readAddresses(const QStringList &texts);
     void readLink(const QString &text);
     void readCommand(ProfileImport read);
     void cover(const QString &text, const QString &password);

@@ -2,6 +2,7 @@ etcdscope_tests(
   ui_connections
   USES
   base
+  text
   net
   rpc
   store
@@ -18,5 +19,5 @@ etcdscope_tests(
   LIBRARIES
   Qt6::Network
   Qt6::Widgets)
-etcdscope_test_classes(ui_connections CLASSES connectionsecrets connectionspage profileform LABELS ui)
+etcdscope_test_classes(ui_connections CLASSES connectionsecrets connectionspage pasting profileform LABELS ui)
 etcdscope_test_classes(ui_connections CLASSES openprofile LABELS ui integration)

@@ -89,6 +89,10 @@ void TestStartPage::severalMembersAreOneCluster()
     QTest::keyClick(m_field, Qt::Key_Return);
     QCOMPARE(m_opened->size(), 1);
     QCOMPARE(m_opened->at(0).at(0).value<EndpointSet>().size(), 2);
+    m_field->setText(u"127.0.0.1:1 127.0.0.1:2"_s);
+    QTest::keyClick(m_field, Qt::Key_Return);
+    QCOMPARE(m_opened->size(), 2);
+    QCOMPARE(m_opened->at(1).at(0).value<EndpointSet>().size(), 2);
 }
 
 void TestStartPage::theOlderPortIsTriedWhereNoneWasTyped()
@@ -118,7 +122,7 @@ void TestStartPage::anEtcdctlLineIsUnderstood()
     m_field->setText(
         u"export ETCDCTL_CERT=/c.pem\netcdctl --endpoints a:1,b:2 --key /k.pem \\\n --user root del --prefix /"_s);
     QCOMPARE(part<QLabel>("start.hint")->text(),
-             u"Found: a:1 and 1 more, the user root, a client certificate"_s);
+             u"Found: a:1 and 1 more, the user root, a client certificate\nNot used: del --prefix /"_s);
     QCOMPARE(m_field->echoMode(), QLineEdit::Normal);
     QTest::keyClick(m_field, Qt::Key_Return);
     QCOMPARE(read.profile.endpoints, QStringList({u"https://a:1"_s, u"https://b:2"_s}));
@@ -135,6 +139,9 @@ void TestStartPage::aPasswordIsNeverShown_data()
     QTest::newRow("user") << u"etcdctl --user root:hunter2 get a"_s;
     QTest::newRow("flag") << u"etcdctl --user root --password='hunter2'"_s;
     QTest::newRow("variable") << u"ETCDCTL_PASSWORD=hunter2 etcdctl"_s;
+    QTest::newRow("token") << u"etcdctl --auth-jwt-token hunter2"_s;
+    QTest::newRow("unknown flag") << u"etcdctl user add ann --new-user-password=hunter2"_s;
+    QTest::newRow("quoted") << u"ssh node1 'etcdctl --user root:hunter2 get a'"_s;
     QTest::newRow("address") << u"http://root:hunter2@a:2379"_s;
     QTest::newRow("address beside a user") << u"etcdctl --user me --endpoints http://root:hunter2@a"_s;
     QTest::newRow("link") << u"etcd://root:hunter2@a/key"_s;
@@ -158,6 +165,12 @@ void TestStartPage::aLineWithAGapDoesNotFallBackToThisComputer()
     m_field->setText(u"etcdctl --endpoints $PRODUCTION get a"_s);
     QVERIFY(part<QLabel>("start.hint")->text().contains(u"depends on your shell"));
     QVERIFY(!part<QPushButton>("start.open")->isEnabled());
+    for (const QString &text : {u"etcdctl $OPTS get a"_s, u"kubectl exec etcd-0 -- etcdctl get a"_s,
+                                u"source env.sh; etcdctl get a"_s, u"cd /pki"_s,
+                                u"etcd --listen-client-urls=http://0.0.0.0:2379"_s}) {
+        m_field->setText(text);
+        QVERIFY2(!part<QPushButton>("start.open")->isEnabled(), qPrintable(text));
+    }
 }
 
 void TestStartPage::wrongAddressIsExplainedInPlace_data()

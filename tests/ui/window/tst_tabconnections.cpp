@@ -474,7 +474,7 @@ void TestTabConnections::connectionsAreImportedFromAFile()
     dialog->disconnect(dialog); // its own reaction would look for the file
     emit dialog->fileSelected(path);
     delete dialog;
-    QCOMPARE(m_run->connections()->model()->rowCount(), 1);
+    QTRY_COMPARE(m_run->connections()->model()->rowCount(), 1);
     QCOMPARE(m_run->connections()->model()->index(0, 0).data().toString(), QStringLiteral("payments"));
     const auto bars = m_run->window->findChildren<MessageBar *>();
     const bool isSaid = std::ranges::any_of(bars, [](const MessageBar *bar) {

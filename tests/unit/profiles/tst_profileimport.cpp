@@ -119,6 +119,10 @@ void TestProfileImport::textIsUnderstood_data()
     row("secure transport wanted", "etcdctl --insecure-transport=false --endpoints a:1",
         endpoints("https://a:1"));
     row("insecure transport", "etcdctl --insecure-transport --endpoints a:1", endpoints("a:1"));
+    row("verification stays on", "etcdctl --insecure-skip-tls-verify=false --endpoints https://a:1",
+        endpoints("https://a:1"));
+    row("unknown flags", "ETCDCTL_COLOUR=red etcdctl -zfoo --endpoints a:1 --colour=red get x --prefix",
+        endpoints("a:1"));
     row("SRV", "etcdctl -d example.org --discovery-srv-name=blue member list", [](Profile &profile) {
         profile.srv = {QStringLiteral("example.org"), QStringLiteral("blue")};
     });
@@ -242,12 +246,6 @@ void TestProfileImport::notes_data()
         QTest::newRow(name) << QString::fromUtf8(text) << int(kind) << QString::fromUtf8(about)
                             << list(endpoints);
     };
-    note("unknown flag", "etcdctl --endpoints=a:1 get x --prefix", Kind::UnknownFlag, "--prefix", "a:1");
-    note("unknown flag's value", "etcdctl --endpoints=a:1 --colour=red get x", Kind::UnknownFlag, "--colour",
-         "a:1");
-    note("unknown letter", "etcdctl -zfoo --endpoints a:1", Kind::UnknownFlag, "-z", "a:1");
-    note("unknown variable", "ETCDCTL_COLOUR=red ETCDCTL_ENDPOINTS=a:1", Kind::UnknownVariable,
-         "ETCDCTL_COLOUR", "a:1");
     note("no value", "etcdctl --endpoints a:1 --cacert", Kind::MissingValue, "--cacert", "a:1");
     note("bad time", "etcdctl --endpoints a:1 --dial-timeout 5", Kind::BadValue, "--dial-timeout", "a:1");
     note("bad truth", "etcdctl --endpoints a:1 --insecure-skip-tls-verify=maybe", Kind::BadValue,
@@ -257,15 +255,13 @@ void TestProfileImport::notes_data()
          "--endpoints", "");
     note("command's output", "ETCDCTL_USER=$(cat user)", Kind::UnresolvedValue, "ETCDCTL_USER", "");
     note("path", "http://a:1/v2/keys", Kind::BadEndpoint, "http://a:1/v2/keys", "");
-    note("unix socket", "etcdctl --endpoints=unix://x,a:1", Kind::BadEndpoint, "unix://x", "a:1");
+    note("scheme", "etcdctl --endpoints=ftp://x,a:1", Kind::BadEndpoint, "ftp://x", "a:1");
     note("port", "a:99999 b:1", Kind::BadEndpoint, "a:99999", "b:1");
     note("mixed", "http://a:1 https://b:1", Kind::MixedSchemes, "", "http://a:1 https://b:1");
     note("mixed by TLS", "etcdctl --endpoints a:1,http://b:2 --cacert /ca", Kind::MixedSchemes, "",
          "https://a:1 http://b:2");
     note("no verification", "etcdctl --insecure-skip-tls-verify --endpoints https://a:1",
          Kind::VerificationWanted, "", "https://a:1");
-    note("verification", "etcdctl --insecure-skip-tls-verify=false --bad --endpoints https://a:1",
-         Kind::UnknownFlag, "--bad", "https://a:1");
     note("relative file", "etcdctl --cacert pki/ca.crt --endpoints https://a:1", Kind::RelativeFile,
          "pki/ca.crt", "https://a:1");
     note("open quote", "etcdctl --endpoints 'a:1", Kind::OpenQuote, "", "a:1");
@@ -327,7 +323,8 @@ void TestProfileImport::environmentIsRead()
     QCOMPARE(import.profile.tls.certificateFile, QStringLiteral("/c $x 'y"));
     QCOMPARE(import.profile.user, QStringLiteral("root"));
     QCOMPARE(import.password.value_or(QString()), QStringLiteral("a $b \"c"));
-    QCOMPARE(import.notes, Notes({{Kind::UnknownVariable, QStringLiteral("ETCDCTL_WATCH_KEY")}}));
+    QCOMPARE(import.notes, Notes());
+    QCOMPARE(import.unused, list("ETCDCTL_WATCH_KEY"));
     QCOMPARE(ProfileImport::fromEnvironment({}).notes, Notes({{Kind::NothingFound}}));
 }
 
@@ -349,10 +346,10 @@ void TestProfileImport::wordsAreThoseOfAShell_data()
     words("a;b&&c||d|e&f\n\n",
           {s("a"), end, s("b"), end, s("c"), end, s("d"), end, s("e"), end, s("f"), end});
     words("$V ${V}x '$V' \"$V\" \\$V $", {s("1 2"), s("1 2x"), s("$V"), s("1 2"), s("$V"), s("$"), end});
-    words("$W x`y` $(z", {s("?"), s("x`y`?"), s("$(z?"), end});
-    words("${V:-x}", {s(":-x}?"), end});
+    words("$W x`y` $(z", {s("$W?"), s("x`y`?"), s("$(z?"), end});
+    words("${V:-x} ${W:-x}", {s("1 2"), s("${W:-x}?"), end});
     words("'a b", {s("a b"), end});
-    words("\\", {s("\\"), end});
+    words("a \\", {s("a"), end});
     words("", {});
 }
 
@@ -361,7 +358,8 @@ void TestProfileImport::wordsAreThoseOfAShell()
     QFETCH(QString, text);
     QFETCH(QStringList, words);
     ShellText shell(text);
-    const QHash<QString, QString> variables{{QStringLiteral("V"), QStringLiteral("1 2")}};
+    ShellVariables variables;
+    variables.values.insert(QStringLiteral("V"), {QStringLiteral("1 2")});
     QStringList found;
     for (auto command = shell.next(variables); !command.isEmpty(); command = shell.next(variables)) {
         for (const ShellWord &word : std::as_const(command))

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/profiles/addresslist.h"
+
+#include "core/profiles/pastedscript.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+QStringList splitAddresses(const QString &text)
+{
+    static const QRegularExpression separators(uR"([,;，；、\s]+)"_s);
+    static const QRegularExpression opening(uR"(^(["'`‘“„]|\[(?![\da-fA-F.]*:[\da-fA-F.]*:|[\d.]+\]))+)"_s);
+    static const QRegularExpression version4(uR"(\[(\d+\.\d+\.\d+\.\d+)\])"_s);
+    QStringList addresses;
+    for (QString part : text.split(separators, Qt::SkipEmptyParts)) {
+        part.remove(opening).replace(version4, uR"(\1)"_s);
+        qsizetype unopened = part.count(u']') - part.count(u'[');
+        while (!part.isEmpty() &&
+               (QStringView(u"\"'`’”“").contains(part.back()) || (part.back() == u']' && unopened-- > 0)))
+            part.chop(1);
+        if (!part.isEmpty())
+            addresses << part;
+    }
+    return addresses;
+}
+
+QStringList listedAddresses(const QString &text)
+{
+    static const QRegularExpression decoration(uR"(^[-*•] +|(^|\s)#.*)"_s);
+    static const QRegularExpression commas(uR"([,;，；、])"_s);
+    static const QRegularExpression address(
+        uR"(^(\w+://.*|unixs?:.+|[^\s=@]+@[^=]+|[\p{L}\d\[][^=$\\(){}<>|&"']*(?<!:))$)"_s);
+    static const QRegularExpression marked(uR"([.:]|^localhost$)"_s);
+    static const QRegularExpression program(uR"(^etcdctl(\.exe)?$)"_s);
+    QStringList addresses;
+    for (const QString &line : withPlainSpaces(text).split(u'\n')) {
+        for (const QString &part : line.trimmed().remove(decoration).split(commas)) {
+            const QStringList words = splitAddresses(part);
+            const bool areNumbered =
+                std::ranges::all_of(words, [](const QString &word) { return word.back().isDigit(); });
+            const auto fits = [&](const QString &word) {
+                return word.contains(address) && !word.contains(program) &&
+                       (words.size() == 1 || areNumbered || word.contains(marked));
+            };
+            if (!std::ranges::all_of(words, fits))
+                return {};
+            addresses += words;
+        }
+    }
+    return addresses;
+}
+
+} // namespace etcdscope

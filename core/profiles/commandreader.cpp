@@ -1,0 +1,342 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/profiles/commandreader.h"
+
+#include "core/profiles/givenoptions.h"
+#include "core/profiles/pastedscript.h"
+#include "core/profiles/unusedwords.h"
+
+#include <QDir>
+#include <QRegularExpression>
+#include <QSet>
+#include <QStringList>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using OptionSource = GivenOptions::Source;
+using CommandWords = QList<ShellWord>;
+
+constexpr int maxScriptDepth = 6;
+
+struct WrittenFlag
+{
+    QString dashes;
+    QString name;
+    std::optional<ShellWord> value; ///< after "="
+};
+
+std::optional<WrittenFlag> writtenFlag(const ShellWord &word)
+{
+    if (word.text.size() < 2 || !word.text.startsWith(u'-'))
+        return std::nullopt;
+    const qsizetype start = word.text.startsWith(u"--") ? 2 : 1;
+    const qsizetype equals = word.text.indexOf(u'=');
+    WrittenFlag flag{word.text.left(start), word.text.mid(start, equals < 0 ? -1 : equals - start), {}};
+    if (equals >= 0)
+        flag.value = ShellWord{word.text.mid(equals + 1), word.complete, word.missing};
+    return flag;
+}
+
+bool hasFlag(const CommandWords &words, bool (*isWanted)(const QString &name))
+{
+    return std::ranges::any_of(words, [isWanted](const ShellWord &word) {
+        const auto flag = writtenFlag(word);
+        return flag && isWanted(flag->name);
+    });
+}
+
+bool holdsScript(const QString &text)
+{
+    static const QRegularExpression signs(
+        uR"(etcdctl[\w.]{0,9}["']?\s+\S|\sETCDCTL_\w+=|\d\s+etcdctl$|(^|\s)--(endpoints|cacert|[a-z]+-client-urls|etcd-servers)[=\s])"_s);
+    return (text.contains(u' ') || text.contains(u'\n')) && text.contains(signs);
+}
+
+bool runsElsewhere(const CommandWords &words)
+{
+    static const QRegularExpression remote(uR"(^(ssh|rsh|ansible)(\.exe)?$)"_s);
+    static const QRegularExpression containers(
+        uR"(^(kubectl|k|oc|docker|docker-compose|podman|nerdctl|crictl|lxc)(\.exe)?$)"_s);
+    bool hasTool = false;
+    for (const ShellWord &word : words) {
+        if (word.text.contains(remote) || (hasTool && (word.text == u"exec" || word.text == u"run")))
+            return true;
+        hasTool = hasTool || word.text.contains(containers);
+    }
+    return false;
+}
+
+/// Adds the words that a blank has split off a list of addresses: "a:1, b:2" and "[a:1 b:2]".
+void joinAddresses(ShellWord &list, const CommandWords &words, qsizetype &at)
+{
+    qsizetype open = list.text.count(u'[') - list.text.count(u']');
+    for (; at + 1 < words.size(); ++at) {
+        const ShellWord &next = words[at + 1];
+        const bool goesOn =
+            open > 0 || list.text.endsWith(u',') || list.text.endsWith(u'，') || next.text.startsWith(u',');
+        if (!goesOn || next.text.startsWith(u'-') || next.text.contains(u'=') ||
+            isEtcdctlCommand(next.text) || next.text.endsWith(u"etcdctl"))
+            return;
+        open += next.text.count(u'[') - next.text.count(u']');
+        list.text += u' ' + next.text;
+        if (!next.complete && std::exchange(list.complete, false))
+            list.missing = next.missing;
+    }
+}
+
+class CommandReader final
+{
+public:
+    CommandReader(const PastedScript &script, GivenOptions &given)
+        : m_given(given)
+        , m_dialect(script.dialect)
+        , m_isOfServer(script.text.contains(u"-client-urls") || script.text.contains(u"--etcd-"))
+    {
+        m_variables.values.insert(u"HOME"_s, {QDir::homePath()});
+        readScript(script.text);
+        for (const QString &name : std::as_const(m_otherVariables)) {
+            if (!m_variables.used.contains(keyOf(name)))
+                m_given.addUnused(name);
+        }
+    }
+
+private:
+    [[nodiscard]] QString keyOf(const QString &name) const
+    {
+        return m_dialect == ShellDialect::Posix ? name : name.toUpper();
+    }
+
+    void readScript(const QString &text)
+    {
+        ShellText commands(text, m_dialect);
+        for (auto words = commands.next(m_variables); !words.isEmpty(); words = commands.next(m_variables)) {
+            if (m_depth == 0)
+                m_line = commands.line();
+            readCommand(words);
+        }
+        if (commands.isCut())
+            m_given.note({ProfileImport::Note::Kind::OpenQuote});
+    }
+
+    [[nodiscard]] bool readInnerScript(QString text)
+    {
+        // A variable can put the same script in again and again.
+        if (m_depth == maxScriptDepth || text.size() > m_variables.room || !holdsScript(text))
+            return false;
+        m_variables.room -= text.size();
+        if (text.startsWith(u"$(") || text.startsWith(u'`'))
+            text = text.mid(1, text.endsWith(u'`') ? text.size() - 2 : -1);
+        ++m_depth;
+        readScript(text);
+        --m_depth;
+        return true;
+    }
+
+    /// Where etcdctl stands; -1 if nowhere. A container may have that name too, so it is the last before the
+    /// first command or long flag of etcdctl.
+    [[nodiscard]] qsizetype findEtcdctl(const CommandWords &words) const
+    {
+        static const QRegularExpression program(uR"(^([^=]*[/\\.])?etcdctl(\.exe|\.sh|[-_]?v?[\d.]+)?$)"_s);
+        qsizetype found = -1;
+        for (qsizetype at = 0; at < words.size(); ++at) {
+            const QString &text = words[at].text;
+            const auto flag = writtenFlag(words[at]);
+            if (found >= 0 &&
+                (isEtcdctlCommand(text) || (flag && flag->name.size() > 1 && etcdctlFlag(flag->name))))
+                break;
+            if ((text.contains(program) && !holdsScript(text)) || (at == 0 && m_aliases.contains(text)))
+                found = at;
+        }
+        return found;
+    }
+
+    void readCommand(const CommandWords &words)
+    {
+        static const QRegularExpression server(uR"((^|/)(etcd|kube-apiserver)$)"_s);
+        const bool readsFile = words.first().text == u"source" || words.first().text == u".";
+        if (readsFile)
+            m_given.setPartial();
+        const qsizetype program = readsFile ? -1 : findEtcdctl(words);
+        const bool hasEndpoints = hasFlag(words, [](const QString &name) { return name == u"endpoints"; });
+        const bool isFlags = writtenFlag(words.first()).has_value();
+        const bool isServer =
+            program < 0 && !hasEndpoints &&
+            (hasFlag(words, [](const QString &name) { return serverSetting(name).has_value(); }) ||
+             (isFlags && m_isOfServer) || words.first().text.contains(server));
+        // Without "etcdctl" these are flags alone, or those of an alias that the text does not define.
+        const bool isClient = program >= 0 || hasEndpoints || (isFlags && !isServer);
+        qsizetype flags = program < 0 ? words.size() : program;
+        for (qsizetype at = words.size() - 1; program < 0 && isClient && at >= 0; --at) {
+            const auto flag = writtenFlag(words[at]);
+            if (flag && (at == 0 || (flag->name.size() > 1 && etcdctlFlag(flag->name))))
+                flags = at;
+        }
+        if (runsElsewhere(words.first(flags)))
+            m_given.setElsewhere();
+        readOtherWords(words.first(flags), isClient, isServer);
+        if (isClient)
+            readArguments(words.sliced(program < 0 ? flags : flags + 1));
+    }
+
+    void readOtherWords(const CommandWords &words, bool isBeforeEtcdctl, bool isServer)
+    {
+        static const QStringList syntax =
+            u"alias declare do else export function local readonly then"_s.split(u' ');
+        UnusedWords unused;
+        const qsizetype place = m_given.unusedCount(); // before the words of inner scripts
+        for (qsizetype at = 0; at < words.size(); ++at) {
+            const ShellWord &word = words[at];
+            const auto flag = isServer ? writtenFlag(word) : std::nullopt;
+            const auto setting = flag ? serverSetting(flag->name) : std::nullopt;
+            const bool setsVariable = word.text == u"set" && at == 0 && words.value(1).text.contains(u'=');
+            if (setting) {
+                readFlag(OptionSource::Server, *setting, *flag, words, at);
+            } else if (word.text.endsWith(u"()") || (at == 1 && words[0].text == u"function")) {
+                m_function = word.text.endsWith(u"()") ? word.text.chopped(2) : word.text;
+            } else if (word.isQuoted && readInnerScript(word.text)) {
+                continue;
+            } else if (!readAssignment(words, at, isBeforeEtcdctl) && !readInnerScript(word.text) &&
+                       !setsVariable && !(at == 0 && syntax.contains(word.text))) {
+                unused.add(word);
+                if (const auto info = etcdctlVariable(word.text); info && words[0].text == u"unset")
+                    m_given.unset(info->option);
+            }
+        }
+        if (unused.isLoneWord() && !isBeforeEtcdctl)
+            m_given.addUnusedLine(m_line);
+        else
+            report(unused, place);
+    }
+
+    [[nodiscard]] bool readAssignment(const CommandWords &words, qsizetype &at, bool isBeforeEtcdctl)
+    {
+        static const QRegularExpression assignment(uR"(^(?:--env=|-e=?(?=ETCD))?([A-Za-z_][\w.-]{0,79})=)"_s);
+        const QRegularExpressionMatch match = assignment.match(words[at].text);
+        // Base64 ends like an empty assignment, and the value of another program may hold anything.
+        static const QRegularExpression base64(
+            uR"(^(?=.*[a-z])(?=.*[A-Z\d].*[A-Z\d].*[A-Z\d])[A-Za-z\d]+=+$)"_s);
+        if (!match.hasMatch() ||
+            (!words[at].isQuoted && words[at].text.size() < 84 && words[at].text.contains(base64)))
+            return false;
+        const QString name = match.captured(1);
+        ShellWord value{words[at].text.mid(match.capturedLength()), words[at].complete, words[at].missing};
+        const auto option = etcdctlVariable(keyOf(name));
+        const auto setting = serverSetting(name);
+        if (name.contains(u"ENDPOINT") || name.endsWith(u"_URLS"))
+            joinAddresses(value, words, at);
+        m_variables.values.insert(keyOf(name), value);
+        if (option) {
+            m_given.set(isBeforeEtcdctl ? OptionSource::Command : OptionSource::Variable, *option, name,
+                        value);
+        } else if (setting) {
+            m_given.set(OptionSource::Server, *setting, name, value);
+        } else if (soundsSecret(name)) {
+            m_given.addSecret(goBool(value.text) ? QString() : value.text);
+            m_otherVariables << name;
+        } else if (words[0].text == u"alias" &&
+                   (readInnerScript(value.text) || value.text.endsWith(u"etcdctl"))) {
+            m_aliases += name;
+        } else if (!readInnerScript(value.text)) {
+            m_otherVariables << name;
+        }
+        return true;
+    }
+
+    void readFlag(OptionSource source, const EtcdctlOptionInfo &info, const WrittenFlag &flag,
+                  const CommandWords &words, qsizetype &at)
+    {
+        const QString written = flag.dashes + flag.name;
+        ShellWord value = flag.value.value_or(ShellWord{u"true"_s});
+        if (!flag.value && info.takesValue) {
+            const bool mayLookLikeFlag = info.option == EtcdctlOption::Password;
+            if (at + 1 == words.size() || (words[at + 1].text.startsWith(u"--") && !mayLookLikeFlag))
+                return m_given.note({ProfileImport::Note::Kind::MissingValue, written});
+            value = words[++at];
+        }
+        if (info.option == EtcdctlOption::Endpoints || info.option == EtcdctlOption::ListenEndpoints)
+            joinAddresses(value, words, at);
+        m_given.set(source, info, written, value);
+    }
+
+    void readArguments(const CommandWords &words)
+    {
+        static const QRegularExpression flagsVariable(u"opt|flag|arg|endpoint|tls|cert|auth|conn"_s,
+                                                      QRegularExpression::CaseInsensitiveOption);
+        UnusedWords unused;
+        bool hasFlags = true;
+        bool isAfterSecret = false;
+        for (qsizetype at = 0; at < words.size(); ++at) {
+            const ShellWord &word = words[at];
+            hasFlags = hasFlags && word.text != u"--";
+            auto flag = hasFlags ? writtenFlag(word) : std::nullopt;
+            auto info = flag ? etcdctlFlag(flag->name) : std::nullopt;
+            if (flag && !info && flag->dashes.size() == 1 && !unused.hasCommand()) { // "-dexample.org"
+                info = etcdctlFlag(word.text.mid(1, 1));
+                flag = {flag->dashes, word.text.mid(1, 1), ShellWord{word.text.mid(2), word.complete}};
+                if (info && !info->takesValue)
+                    info.reset();
+            }
+            if (info && info->option == EtcdctlOption::Output) {
+                const ShellWord value =
+                    flag->value.value_or(info->takesValue ? words.value(at + 1) : ShellWord());
+                at += int(info->takesValue && !flag->value);
+                unused.addOutputFlag(flag->dashes + flag->name, value.text);
+                continue;
+            }
+            if (info) {
+                readFlag(OptionSource::Command, *info, *flag, words, at);
+                isAfterSecret = info->option == EtcdctlOption::User ||
+                                info->option == EtcdctlOption::Password ||
+                                info->option == EtcdctlOption::Token;
+                unused.skipFlag(isAfterSecret);
+                continue;
+            }
+            const bool isUnknown = !word.complete && QStringView(u"$%`").contains(word.text.front());
+            if (isUnknown && hasFlags && (!unused.hasCommand() || word.missing.contains(flagsVariable)))
+                m_given.note({ProfileImport::Note::Kind::UnresolvedWord,
+                              isAfterSecret || word.missing.isEmpty() ? u"$…"_s : word.missing});
+            else if (!word.text.isEmpty())
+                unused.addArgument(word);
+            isAfterSecret = false;
+        }
+        report(unused, m_given.unusedCount());
+        m_given.endCommand();
+        if (!m_function.isEmpty())
+            m_aliases += std::exchange(m_function, {});
+    }
+
+    void report(const UnusedWords &unused, qsizetype place)
+    {
+        m_given.addUnused(unused.phrase(), place);
+        m_given.addSecret(unused.secret());
+    }
+
+    GivenOptions &m_given;
+    const ShellDialect m_dialect;
+    const bool m_isOfServer; // then flags alone are a server's too
+    ShellVariables m_variables;
+    QStringList m_otherVariables;
+    QSet<QString> m_aliases; // and functions, of etcdctl
+    QString m_function;      // whose body is being read
+    int m_depth = 0;
+    int m_line = 1;
+};
+
+} // namespace
+
+void readCommands(const QString &text, GivenOptions &given)
+{
+    const PastedScript script = PastedScript::from(text);
+    for (const int line : script.outputLines)
+        given.addUnusedLine(line);
+    const CommandReader reader(script, given);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,364 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/profiles/givenoptions.h"
+
+#include "core/net/endpointset.h"
+#include "core/net/token.h"
+#include "core/net/unixendpoint.h"
+#include "core/profiles/addresslist.h"
+
+#include <QDir>
+#include <QRegularExpression>
+#include <QUrl>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using NoteKind = ProfileImport::Note::Kind;
+
+bool isSecretOption(EtcdctlOption option)
+{
+    return option == EtcdctlOption::Password || option == EtcdctlOption::Token;
+}
+
+bool isWindowsPath(const QString &path)
+{
+    static const QRegularExpression start(uR"(^([A-Za-z]:[\\/]|\\\\))"_s);
+    return path.contains(start);
+}
+
+bool isEncryptedAddress(const QString &address)
+{
+    return address.startsWith(u"https://", Qt::CaseInsensitive) ||
+           address.startsWith(u"unixs:", Qt::CaseInsensitive);
+}
+
+} // namespace
+
+void GivenOptions::set(Source source, const EtcdctlOptionInfo &info, const QString &name,
+                       const ShellWord &value)
+{
+    const qsizetype colon = value.text.indexOf(u':');
+    if (isSecretOption(info.option))
+        addSecret(value.text);
+    else if (info.option == EtcdctlOption::User && colon >= 0)
+        addSecret(value.text.mid(colon + 1));
+    if (info.option == EtcdctlOption::Output)
+        return addUnused(name);
+    Options &options = from(source);
+    const bool isFlag = name.startsWith(u'-');
+    if (value.text.isEmpty() && !isSecretOption(info.option)) {
+        if (isFlag)
+            note({NoteKind::MissingValue, name});
+        options.remove(info.option);
+        return;
+    }
+    const auto former = options.find(info.option);
+    if (info.option == EtcdctlOption::Endpoints && source == Source::Command && isFlag &&
+        former != options.end() && former->name.startsWith(u'-')) { // etcdctl adds them up
+        former->value.text += u',' + value.text;
+        if (!value.complete && std::exchange(former->value.complete, false))
+            former->value.missing = value.missing;
+        return;
+    }
+    put(options, info.option, {name, value, info.v2Only});
+}
+
+void GivenOptions::unset(EtcdctlOption option)
+{
+    if (const Given given = from(Source::Variable).take(option); !given.name.isEmpty())
+        addUnused(given.name);
+}
+
+void GivenOptions::put(Options &options, EtcdctlOption option, const Given &given)
+{
+    const auto former = options.constFind(option);
+    if (former != options.cend() && former->value.text != given.value.text)
+        addUnused(former->name + u"=…"_s);
+    options.insert(option, given);
+}
+
+void GivenOptions::drop(Options &options)
+{
+    for (const Given &given : std::as_const(options))
+        addUnused(given.name + u"=…"_s);
+    options.clear();
+}
+
+void GivenOptions::endCommand()
+{
+    m_hasCommand = true;
+    const Options command = std::exchange(from(Source::Command), {});
+    Options &earlier = from(Source::EarlierCommands);
+    const auto placeOf = [](const Options &options) -> QString {
+        return options.value(EtcdctlOption::Endpoints).value.text +
+               options.value(EtcdctlOption::DiscoverySrv).value.text;
+    };
+    if (!placeOf(command).isEmpty() && !placeOf(earlier).isEmpty() && placeOf(command) != placeOf(earlier)) {
+        note({NoteKind::SeveralClusters});
+        drop(earlier);
+    }
+    for (auto given = command.cbegin(); given != command.cend(); ++given)
+        put(earlier, given.key(), *given);
+}
+
+void GivenOptions::note(const ProfileImport::Note &note)
+{
+    if (!m_result.notes.contains(note))
+        m_result.notes << note;
+}
+
+void GivenOptions::addUnused(const QString &phrase, qsizetype place)
+{
+    if (!phrase.isEmpty())
+        m_result.unused.insert(place < 0 ? unusedCount() : place, phrase);
+}
+
+void GivenOptions::addSecret(const QString &secret)
+{
+    static const QRegularExpression variable(uR"(^(\$[A-Z_]+|\$\{\w+\}|\$\(cat [^)]*\))$)"_s);
+    if (secret.isEmpty() || secret.contains(variable))
+        return;
+    m_secrets += secret;
+    m_result.secret = secret;
+}
+
+void GivenOptions::merge()
+{
+    Options &server = from(Source::Server);
+    for (const Source source : {Source::Variable, Source::EarlierCommands}) {
+        const Options &options = from(source);
+        for (auto given = options.cbegin(); given != options.cend(); ++given)
+            put(m_merged, given.key(), *given);
+    }
+    if (m_merged.contains(EtcdctlOption::Endpoints) || m_merged.contains(EtcdctlOption::DiscoverySrv))
+        drop(server);
+    if (const Given listen = server.take(EtcdctlOption::ListenEndpoints); !listen.name.isEmpty()) {
+        const auto advertised = server.constFind(EtcdctlOption::Endpoints);
+        if (advertised == server.cend())
+            server.insert(EtcdctlOption::Endpoints, listen);
+        else
+            addUnused(listen.name);
+    }
+    for (auto given = server.cbegin(); given != server.cend(); ++given) {
+        m_isOfServer = true;
+        if (m_merged.contains(given.key()))
+            addUnused(given->name);
+        else
+            m_merged.insert(given.key(), *given);
+    }
+    for (auto given = m_merged.cbegin(); given != m_merged.cend(); ++given) {
+        // What follows a dollar in a password is a part of that password.
+        const bool isPrivate = isSecretOption(given.key()) || given.key() == EtcdctlOption::User ||
+                               given->value.text.contains(u'@');
+        if (!given->value.complete)
+            note({NoteKind::UnresolvedValue, given->name, isPrivate ? QString() : given->value.missing});
+    }
+}
+
+const GivenOptions::Given *GivenOptions::find(EtcdctlOption option) const
+{
+    const auto found = m_merged.constFind(option);
+    return found == m_merged.cend() || !found->value.complete ? nullptr : &*found;
+}
+
+bool GivenOptions::isSet(EtcdctlOption option)
+{
+    const Given *given = find(option);
+    if (!given)
+        return false;
+    const auto value = goBool(given->value.text);
+    if (!value)
+        note({NoteKind::BadValue, given->name});
+    return value.value_or(false);
+}
+
+void GivenOptions::takeApi()
+{
+    if (std::ranges::any_of(std::as_const(m_merged), &Given::isOfV2))
+        m_result.profile.api = Profile::ApiChoice::V2;
+    const Given *given = find(EtcdctlOption::Api);
+    if (!given)
+        return;
+    if (given->value.text == u"3")
+        m_result.profile.api = Profile::ApiChoice::V3;
+    else if (given->value.text == u"2")
+        m_result.profile.api = Profile::ApiChoice::V2;
+    else
+        note({NoteKind::BadValue, given->name});
+}
+
+void GivenOptions::takeFile(EtcdctlOption option, QString &file)
+{
+    const Given *given = find(option);
+    if (!given)
+        return;
+    if (given->value.text.contains(u'\n') || given->value.text.contains(u"-----BEGIN")) // the key itself
+        return note({NoteKind::BadValue, given->name});
+    file = given->value.text;
+    if (file.startsWith(u"~/"))
+        file.replace(0, 1, QDir::homePath());
+    if (QDir::isRelativePath(file) && isWindowsPath(file))
+        m_isElsewhere = true;
+    else if (QDir::isRelativePath(file))
+        note({NoteKind::RelativeFile, file});
+}
+
+void GivenOptions::takeTime(EtcdctlOption option, int &time)
+{
+    const Given *given = find(option);
+    if (!given)
+        return;
+    if (const auto duration = goDuration(given->value.text))
+        time = *duration;
+    else
+        note({NoteKind::BadValue, given->name});
+}
+
+void GivenOptions::takeUser()
+{
+    if (const Given *token = find(EtcdctlOption::Token); token && !token->value.text.isEmpty()) {
+        m_result.profile.usesToken = true;
+        m_result.password = cleanToken(token->value.text);
+        for (const EtcdctlOption option : {EtcdctlOption::User, EtcdctlOption::Password})
+            addUnused(m_merged.value(option).name);
+        return;
+    }
+    if (const Given *password = find(EtcdctlOption::Password))
+        m_result.password = password->value.text;
+    const ShellWord user = m_merged.value(EtcdctlOption::User).value;
+    // etcdctl: with --password the whole of --user is the name.
+    const qsizetype colon = m_merged.contains(EtcdctlOption::Password) ? -1 : user.text.indexOf(u':');
+    const QString name = colon < 0 ? user.text : user.text.left(colon);
+    static const QRegularExpression unknown(u"[$%`]"_s);
+    if (user.complete || !name.contains(unknown))
+        m_result.profile.user = name;
+    if (user.complete && colon >= 0)
+        m_result.password = user.text.mid(colon + 1);
+}
+
+void GivenOptions::takeEndpoint(const QString &typed, bool isSecure)
+{
+    static const QRegularExpression harmless(uR"(^(\w+://)?(\[[^\]]*\]|[^:?#]*)(:\d*)?(/[^?#]*)?$)"_s);
+    QString endpoint = typed;
+    const bool isSocket = isSocketAddress(typed);
+    const qsizetype scheme = endpoint.indexOf(u"://");
+    const qsizetype start = scheme < 0 ? 0 : scheme + 3;
+    if (const qsizetype at = endpoint.lastIndexOf(u'@'); at >= start && !isSocket) {
+        const QString userInfo = endpoint.mid(start, at - start);
+        endpoint.remove(start, at - start + 1);
+        const qsizetype colon = userInfo.indexOf(u':');
+        if (colon >= 0)
+            addSecret(userInfo.mid(colon + 1));
+        if (!find(EtcdctlOption::User) && !m_result.profile.usesToken) {
+            m_result.profile.user = QUrl::fromPercentEncoding(userInfo.left(colon).toUtf8());
+            if (colon >= 0)
+                m_result.password = QUrl::fromPercentEncoding(userInfo.mid(colon + 1).toUtf8());
+        }
+    }
+    const Result<QUrl> url = EndpointSet::parseOne(endpoint);
+    if (!url)
+        return note(
+            {NoteKind::BadEndpoint, endpoint == typed && typed.contains(harmless) ? typed : QString()});
+    if (m_isOfServer && (url->host() == u"0.0.0.0" || url->host() == u"::")) {
+        m_listenAddress = endpoint;
+        return addUnused(endpoint);
+    }
+    if (scheme < 0 && isSecure && !isSocket)
+        endpoint.prepend(u"https://"_s);
+    if (!m_result.profile.endpoints.contains(endpoint))
+        m_result.profile.endpoints << endpoint;
+}
+
+void GivenOptions::takeEndpoints()
+{
+    const TlsSettings &tls = m_result.profile.tls;
+    // What etcdctl does with an address that has no scheme: API 3 asks whether anything of TLS was given.
+    const bool hasFiles =
+        !tls.authorityFile.isEmpty() || !tls.certificateFile.isEmpty() || !tls.keyFile.isEmpty();
+    const bool refused = find(EtcdctlOption::InsecureTransport) && !isSet(EtcdctlOption::InsecureTransport);
+    // The list "https://a,b" means one cluster, and a cluster has one scheme.
+    const bool isSecure = (m_result.profile.api != Profile::ApiChoice::V2 && (hasFiles || refused)) ||
+                          isEncryptedAddress(m_addresses.value(0));
+    const Given *given = find(EtcdctlOption::Endpoints);
+    const QStringList typed = given ? splitAddresses(given->value.text) : m_addresses;
+    if (given && typed.isEmpty())
+        note({NoteKind::MissingValue, given->name});
+    // A comma in a password would make a host of the user, and show the password as its port.
+    static const QRegularExpression cutPassword(
+        uR"(://[^/@,\s\[:]*:[^@,\s]*[^\d/@,\s][^@,\s]*[,;][^\s]*@)"_s);
+    if ((given ? given->value.text : typed.join(u',')).left(2000).contains(cutPassword))
+        return note({NoteKind::BadEndpoint});
+    for (const QString &address : typed)
+        takeEndpoint(address, isSecure);
+    const QStringList &endpoints = m_result.profile.endpoints;
+    const qsizetype encrypted = std::ranges::count_if(endpoints, isEncryptedAddress);
+    if (encrypted > 0 && encrypted < endpoints.size())
+        note({NoteKind::MixedSchemes});
+    if (endpoints.isEmpty() && !m_listenAddress.isEmpty())
+        note({NoteKind::ListenAddress, m_listenAddress});
+}
+
+void GivenOptions::noteThePlace()
+{
+    static const QRegularExpression local(uR"(^(\w+://)?(127\.|localhost\b|\[::1\]|0\.0\.0\.0)|^unixs?:)"_s);
+    const Profile &profile = m_result.profile;
+    const bool isLocal = !profile.endpoints.filter(local).isEmpty();
+    if (m_isOfServer)
+        note({NoteKind::ServerSettings});
+    else if (m_isElsewhere &&
+             (isLocal || profile.tls != TlsSettings() || (m_hasCommand && profile.endpoints.isEmpty())))
+        note({NoteKind::Elsewhere});
+    if (isSet(EtcdctlOption::ClientCertificates) && profile.tls.certificateFile.isEmpty())
+        note({NoteKind::CertificateWanted});
+    m_result.meansThisComputer =
+        !m_isOfServer && !m_isElsewhere && !m_isPartial && (m_hasCommand || !m_merged.isEmpty());
+}
+
+void GivenOptions::hideSecrets()
+{
+    for (QString &phrase : m_result.unused) {
+        QStringList words = phrase.split(u' ');
+        for (QString &word : words) {
+            if (m_secrets.contains(word))
+                word = u"…"_s;
+        }
+        phrase = words.join(u' ');
+    }
+    m_result.unused.removeDuplicates();
+    QList<int> &lines = m_result.unusedLines;
+    std::ranges::sort(lines);
+    lines.erase(std::unique(lines.begin(), lines.end()), lines.end());
+}
+
+ProfileImport GivenOptions::finish()
+{
+    merge();
+    Profile &profile = m_result.profile;
+    takeApi();
+    takeFile(EtcdctlOption::CaFile, profile.tls.authorityFile);
+    takeFile(EtcdctlOption::CertificateFile, profile.tls.certificateFile);
+    takeFile(EtcdctlOption::KeyFile, profile.tls.keyFile);
+    takeTime(EtcdctlOption::ConnectTimeout, profile.connectTimeout);
+    takeTime(EtcdctlOption::CallTimeout, profile.callTimeout);
+    takeUser();
+    if (const Given *domain = find(EtcdctlOption::DiscoverySrv))
+        profile.srv.domain = domain->value.text;
+    if (const Given *service = find(EtcdctlOption::DiscoverySrvName))
+        profile.srv.serviceName = service->value.text;
+    takeEndpoints();
+    if (isSet(EtcdctlOption::InsecureSkipVerify))
+        note({NoteKind::VerificationWanted});
+    noteThePlace();
+    if (profile == Profile() && !m_result.password)
+        note({NoteKind::NothingFound});
+    hideSecrets();
+    return std::move(m_result);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/profiles/etcdctloptions.h"
+#include "core/profiles/profileimport.h"
+#include "core/profiles/shellwords.h"
+
+#include <QMap>
+#include <QSet>
+#include <QString>
+#include <QStringList>
+
+#include <array>
+
+namespace etcdscope {
+
+/// Collects what a text or the environment says about a connection, and makes a ProfileImport of it.
+class GivenOptions final
+{
+public:
+    /// The first counts most.
+    enum class Source { Command, EarlierCommands, Variable, Server };
+
+    /// `name` is the flag or variable as it was written.
+    void set(Source source, const EtcdctlOptionInfo &info, const QString &name, const ShellWord &value);
+    void unset(EtcdctlOption option);
+    /// The options of one command of etcdctl are complete. They join those of earlier commands, unless these
+    /// have other endpoints: a password must not go to another cluster.
+    void endCommand();
+    /// The whole text is a list of addresses.
+    void setAddresses(const QStringList &addresses) { m_addresses = addresses; }
+    /// The text runs in a container or on another host.
+    void setElsewhere() { m_isElsewhere = true; }
+    /// The text reads a file, which may set more.
+    void setPartial() { m_isPartial = true; }
+
+    void note(const ProfileImport::Note &note);
+    /// `place` -1 = at the end.
+    void addUnused(const QString &phrase, qsizetype place = -1);
+    [[nodiscard]] qsizetype unusedCount() const { return m_result.unused.size(); }
+    void addUnusedLine(int line) { m_result.unusedLines << line; }
+    /// No word of `unused` will be this one. A variable or a command that gives it is no secret.
+    void addSecret(const QString &secret);
+
+    /// Call it once.
+    [[nodiscard]] ProfileImport finish();
+
+private:
+    struct Given
+    {
+        QString name;
+        ShellWord value;
+        bool isOfV2 = false;
+    };
+    using Options = QMap<EtcdctlOption, Given>;
+
+    [[nodiscard]] Options &from(Source source) { return m_sources.at(size_t(source)); }
+    void put(Options &options, EtcdctlOption option, const Given &given);
+    void drop(Options &options);
+    void merge();
+    [[nodiscard]] const Given *find(EtcdctlOption option) const;
+    [[nodiscard]] bool isSet(EtcdctlOption option);
+    void takeApi();
+    void takeFile(EtcdctlOption option, QString &file);
+    void takeTime(EtcdctlOption option, int &time);
+    void takeUser();
+    void takeEndpoints();
+    void takeEndpoint(const QString &typed, bool isSecure);
+    void noteThePlace();
+    void hideSecrets();
+
+    ProfileImport m_result;
+    std::array<Options, 4> m_sources;
+    Options m_merged;
+    QStringList m_addresses;
+    QSet<QString> m_secrets;
+    QString m_listenAddress;
+    bool m_hasCommand = false;
+    bool m_isElsewhere = false;
+    bool m_isPartial = false;
+    bool m_isOfServer = false;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/profiles/pastedscript.h"
+
+#include <QRegularExpression>
+#include <QStringList>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+ShellDialect dialectOf(const QString &text)
+{
+    constexpr auto options = QRegularExpression::MultilineOption | QRegularExpression::CaseInsensitiveOption;
+    static const QRegularExpression powerShell(
+        uR"(\$\{?env:|^PS [^>\n]{0,200}>|^ {0,40}\$\w+ *=| ` *$|::SetEnvironmentVariable)"_s, options);
+    static const QRegularExpression cmd(
+        uR"(^[A-Z]:\\[^>\n]{0,200}>| \^ *$|^ {0,40}@?setx? +"?\w+=|^setx |[=\s"]%[A-Z_]\w{2,}%)"_s, options);
+    if (text.contains(powerShell))
+        return ShellDialect::PowerShell;
+    return text.contains(cmd) ? ShellDialect::Cmd : ShellDialect::Posix;
+}
+
+bool mentionsSettings(const QString &line)
+{
+    static const QRegularExpression signs(
+        uR"(etcdctl|ETCD(CTL)?_\w+[=:]|--endpoints|-client-urls|--etcd-|trusted-ca-file)"_s);
+    return line.contains(signs);
+}
+
+/// 0 if the line has no prompt.
+qsizetype promptLength(const QString &line, bool hashIsPrompt)
+{
+    static const QRegularExpression prompt(
+        uR"(^\s{0,40}(\([\w.-]+\) )?()"
+        uR"(\[[^\]]{1,200}\] ?[$#%](\s+|$|(?=\w)))"                                     // [root@node ~]#
+        uR"(|(I have no name!|[\w.-]+)@[\w.-]+(:[^\s$#@]*| [^\s$#%]+)? ?[$#%>](\s+|$))" // ann@node:~$
+        uR"(|[\w.-]+:(?!\d|//)[^\s$#@]+( \w+)? ?[$#](\s+|$))"                           // node:~ ann$
+        uR"(|([\w.-]+|[~/][^\s$#]* ?|└─)[$#%](\s+|$))"                                  // bash-5.1#
+        uR"(|PS( [^>]{0,200})?>\s*|[A-Za-z]:\\[^>]{0,200}>\s*)"
+        uR"(|➜\s+\S+\s+(git:\(\S+\)\s+(✗\s+)?)?|[$%❯λ](\s+|$)))"_s);
+    static const QRegularExpression hash(
+        uR"(^\s{0,40}#\s+(?=(export|sudo|env|alias|kubectl|oc|docker|ssh|cat|cd)\s|(\w+=\S*\s+)*(\S*/)?etcdctl\s))"_s);
+    const QString start = line.left(1000);
+    if (const auto match = prompt.match(start); match.hasMatch())
+        return match.capturedLength();
+    return hashIsPrompt ? hash.match(start).capturedLength() : 0;
+}
+
+/// Removes the prompts, and empties the lines of output. The output of `cat` or `ps` may be what the user
+/// means, but that of etcdctl never is.
+QList<int> removePromptsAndOutput(QStringList &lines)
+{
+    static const QRegularExpression secondPrompt(uR"(^\s{0,40}(>>?|More\?|d?quote>)\s+)"_s);
+    static const QRegularExpression goesOn(uR"([\\^`|]$)"_s);
+    static const QRegularExpression flagLine(uR"(^\s*--\w)"_s);
+    static const QRegularExpression runsEtcdctl(uR"((?<!grep )\betcdctl(\.exe)?\s)"_s);
+    // Beside lines that count, "# export …" is a setting that was turned off.
+    const bool hashIsPrompt = std::ranges::none_of(lines, [](const QString &line) {
+        return !line.trimmed().startsWith(u'#') && !line.contains(flagLine) && !line.startsWith(u'>') &&
+               mentionsSettings(line) && !line.front().isSpace();
+    });
+    QList<int> output;
+    for (qsizetype i = 0; i < lines.size();) {
+        const qsizetype length = promptLength(lines[i], hashIsPrompt);
+        lines[i].remove(0, length).remove(secondPrompt);
+        bool isEtcdctl = lines[i].contains(runsEtcdctl);
+        qsizetype quotes = lines[i].count(u'"');
+        ++i;
+        if (length == 0)
+            continue;
+        for (; i < lines.size() && promptLength(lines[i], hashIsPrompt) == 0; ++i) {
+            if (!lines[i - 1].trimmed().contains(goesOn) && quotes % 2 == 0 && !lines[i].contains(flagLine) &&
+                !lines[i].contains(secondPrompt))
+                break;
+            lines[i].remove(secondPrompt);
+            isEtcdctl = isEtcdctl || lines[i].contains(runsEtcdctl);
+            quotes += lines[i].count(u'"');
+        }
+        const qsizetype first = i;
+        bool isWanted = false;
+        for (; i < lines.size() && promptLength(lines[i], hashIsPrompt) == 0; ++i)
+            isWanted = isWanted || mentionsSettings(lines[i]);
+        for (qsizetype at = first; at < i && (isEtcdctl || !isWanted); ++at) {
+            if (!lines[at].trimmed().isEmpty())
+                output << int(at + 1);
+            lines[at].clear();
+        }
+    }
+    return output;
+}
+
+/// One word, in which variables still count.
+QString asOneWord(QString value)
+{
+    const bool isQuoted = value.size() > 1 && value.front() == value.back() &&
+                          (value.front() == u'"' || value.front() == u'\'');
+    return isQuoted ? value : QString(u'"' + value.replace(u'"', uR"("'"'")"_s) + u'"');
+}
+
+void rewriteAssignments(QString &line, ShellDialect dialect)
+{
+    constexpr auto anyCase = QRegularExpression::CaseInsensitiveOption;
+    static const QRegularExpression unit(uR"(^\s*(ExecStart\w*|Environment)=[-@+]?)"_s);
+    static const QRegularExpression spaced(uR"(^\s*(?:setx|setenv|set(?: -[gxU]+)+) +(\w+) +)"_s, anyCase);
+    static const QRegularExpression powerShell(uR"((^|;) {0,40}\$(?:env:)?(\w+) *= *)"_s, anyCase);
+    static const QRegularExpression dotNet(
+        uR"(^\s*\[[\w.]+\]::SetEnvironmentVariable\(["'](\w+)["'], *("[^"]*"|'[^']*').*)"_s, anyCase);
+    static const QRegularExpression cmd(uR"(^\s*@?set +(\w+)=([^&]*)(.*))"_s, anyCase);
+    line.remove(unit).replace(spaced, uR"(\1=)"_s);
+    if (dialect == ShellDialect::PowerShell)
+        line.replace(powerShell, uR"(\1\2=)"_s).replace(dotNet, uR"(\1=\2)"_s);
+    if (const auto set = cmd.match(line); set.hasMatch() && dialect == ShellDialect::Cmd)
+        line = set.captured(1) + u'=' + asOneWord(set.captured(2).trimmed()) + set.captured(3);
+}
+
+/// Line by line, because people paste parts of a file, with any indentation and with templates in them.
+void rewriteYaml(QStringList &lines)
+{
+    static const QRegularExpression entry(uR"re(^(\s*+)(?:-\s+)?"?([A-Za-z_][\w./-]*)"?:(?:\s+(.*))?$)re"_s);
+    static const QRegularExpression item(uR"(^\s*+-\s+(.*)$)"_s);
+    static const QRegularExpression jsonItem(uR"(^\s*+("[^"]*"),?\s*$)"_s);
+    static const QRegularExpression comment(uR"((^|\s)#[^"']*$|^[|>][-+]?$)"_s);
+    static const QRegularExpression nextItem(uR"(,\s+|,(?=["'])|(?<=["']),)"_s);
+    qsizetype peerIndent = -1; // of the section whose files are for the other members
+    bool isInList = false;
+    for (qsizetype i = 0; i < lines.size(); ++i) {
+        const auto pair = entry.match(lines[i]);
+        if (!pair.hasMatch()) {
+            const auto listed = item.match(lines[i]);
+            const QString word =
+                (listed.hasMatch() ? listed : jsonItem.match(lines[i])).captured(1).trimmed();
+            if (!word.isEmpty() && isInList)
+                lines[i - 1] += u" \\"_s;
+            if (!word.isEmpty())
+                lines[i] = word;
+            isInList = !word.isEmpty() && !word.contains(u' ');
+            continue;
+        }
+        isInList = false;
+        QString name = pair.captured(2).replace(u'/', u'.');
+        QString value = pair.captured(3).trimmed().remove(comment).trimmed();
+        if (pair.capturedLength(1) <= peerIndent)
+            peerIndent = -1;
+        if (name == u"peer-transport-security")
+            peerIndent = pair.capturedLength(1);
+        else if (peerIndent >= 0)
+            name.prepend(u"peer-"_s);
+        if (value.endsWith(u','))
+            value.chop(1);
+        if (name == u"name" && value.startsWith(u"ETCD")) { // a variable of a container
+            const auto next = entry.match(lines.value(i + 1));
+            const bool hasValue = next.captured(2) == u"value";
+            lines[i] = value + u'=' + (hasValue ? asOneWord(next.captured(3).trimmed()) : u"$()"_s);
+            if (hasValue)
+                lines[++i].clear();
+        } else if (value.startsWith(u'[') && value.endsWith(u']') && mentionsSettings(value)) {
+            lines[i] = name + u"=; "_s + value.mid(1, value.size() - 2).replace(nextItem, u" "_s);
+        } else if (value.endsWith(u'\\')) {
+            lines[i] = name + u"=; "_s + value;
+        } else {
+            lines[i] = name + u'=' + asOneWord(value);
+        }
+    }
+}
+
+} // namespace
+
+QString withPlainSpaces(QString text)
+{
+    text.removeIf([](QChar c) { return QStringView(u"\u00ad\u200b\u200e\u200f\u2060\ufeff").contains(c); });
+    for (QChar &c : text) {
+        if (c.category() == QChar::Separator_Space)
+            c = u' ';
+        else if (c == QChar::LineSeparator || c == QChar::ParagraphSeparator)
+            c = u'\n';
+    }
+    return text;
+}
+
+PastedScript PastedScript::from(const QString &text)
+{
+    const QString plain = withPlainSpaces(text);
+    const ShellDialect dialect = dialectOf(plain);
+    QStringList lines = plain.split(u'\n');
+    const QList<int> output = removePromptsAndOutput(lines);
+    for (QString &line : lines)
+        rewriteAssignments(line, dialect);
+    rewriteYaml(lines);
+    return {lines.join(u'\n'), dialect, output};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/profiles/profileimport.h"
+
+#include <QString>
+#include <QStringList>
+
+namespace etcdscope {
+
+// What a pasted text has given, in words. None of them is a password or a token.
+
+[[nodiscard]] QString importNoteText(const ProfileImport::Note &note);
+
+/// The settings that were found, the notes, and what was not used. The list of unused words is cut after
+/// about `maxUnused` characters.
+[[nodiscard]] QStringList importLines(const ProfileImport &read, qsizetype maxUnused);
+/// A tooltip with all unused words; empty if importLines() has them all.
+[[nodiscard]] QString importToolTip(const ProfileImport &read, qsizetype maxUnused);
+
+} // namespace etcdscope
