@@ -67,12 +67,13 @@ QByteArrayView firstText(const CsvRow &row)
     return row.cell(column).trimmed();
 }
 
-/// Not "Report 1/2", and not a date.
+/// Not "Report 1/2", a date or a URL.
 bool beginsWithPath(const CsvRow &row)
 {
     const QByteArrayView text = firstText(row);
     const qsizetype slash = text.indexOf('/');
-    return slash == 0 || (slash > 0 && !text.first(slash).contains(' ') && (text[0] < '0' || text[0] > '9'));
+    return slash == 0 || (slash > 0 && !text.first(slash).contains(' ') && text[slash - 1] != ':' &&
+                          (text[0] < '0' || text[0] > '9'));
 }
 
 /// The first rows with text.
@@ -88,13 +89,14 @@ std::vector<CsvRow> sampleRows(QByteArray start, char separator)
     return sample;
 }
 
-/// A row with both names is the header. Without one, the first row of several cells may be.
+/// A row with both names is the header. Without one, the first row of several cells may be. A
+/// row that begins with a path is no title.
 size_t firstTableRow(const std::vector<CsvRow> &rows, bool &hasNames)
 {
     const size_t firstWide =
         size_t(std::ranges::find_if(rows,
                                     [](const CsvRow &row) {
-                                        return row.count > 1 && (row.width() > 1 || beginsWithPath(row)) &&
+                                        return (row.width() > 1 || beginsWithPath(row)) &&
                                                !row.cell(0).startsWith("# ");
                                     }) -
                rows.begin());
@@ -129,6 +131,8 @@ RatedLayout layoutWith(const QByteArray &start, char separator, bool hasSeparato
     rows.erase(rows.begin(), rows.begin() + qsizetype(first));
     const qsizetype wide = std::ranges::count_if(
         rows, [](const CsvRow &row) { return row.count > 1 && row.flaw != CsvRow::Flaw::TextAfterQuote; });
+    if (wide == 0)
+        return {layout, {}};
     const qsizetype alike =
         std::ranges::count_if(rows, [&rows](const CsvRow &row) { return row.count == rows[0].count; });
     layout.firstLine = rows[0].line;

@@ -76,6 +76,8 @@ private:
             return refuse({.cause = Cause::UnclearHeader, .line = m_row.line});
         const bool hasHeader = used.headerRow < 0 ? layout.hasNames : used.headerRow > 0;
         used.headerRow = hasHeader ? m_row.line : 0;
+        if (m_row.count < 2 && layout.firstLine > 0)
+            return refuse({.cause = Cause::TooFewCells, .line = m_row.line, .size = 1, .limit = 2});
         m_isRowUnread = !hasHeader;
         m_isPadded = hasHeader ? isPaddedRow(m_row) : layout.isPadded;
         m_count = m_row.count;

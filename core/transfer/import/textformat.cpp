@@ -166,11 +166,11 @@ std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QStr
     if (byNames && byNames == named)
         return byNames;
     // A title such as "Exported: today" looks like YAML.
-    if (hasHeader && lines.count(linePatterns().indented) == 0)
+    if (hasHeader && (!byNames || (byNames == Yaml && lines.count(linePatterns().indented) == 0)))
         return Csv;
     if (byNames && !(named == Csv && table.isRegular))
         return byNames;
-    if (named == Properties)
+    if (named == Properties && !lines.content.value(0).startsWith(u'/'))
         return named; // nearly every text is one
     const bool isTable = table.isRegular && (table.hasPaths || named == Csv);
     if (!isTable && (lines.begins(linePatterns().path) || (!named && hasWordsInTurn(lines))))

@@ -203,6 +203,9 @@ private:
                                           : joined(level.path, name.text),
                         .line = name.line};
         const std::optional<YamlNote> note = isExported ? noteAbove(name, *value) : std::nullopt;
+        // Programs that split keys at the slash write "" for the root.
+        if (key.key.isEmpty() && value->type == Type::Mapping && m_facts.used.splitsNested)
+            key.key += m_facts.used.joiner;
         if (key.key.isEmpty())
             fail({Cause::RowWithoutKey, name.line});
         else if (note)

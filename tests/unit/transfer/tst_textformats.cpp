@@ -122,6 +122,7 @@ private slots:
         row("lists", "a: [1, ü]\nb:\n- x # c\n- y: 1\n  z: 2\n\n# c\nc:\n  d:\n    - 1",
             "a=[1, ü]|b=- x # c\n- y: 1\n  z: 2\n|c/d=- 1\n");
         row("blocks", "a: |\r\n  x=1\r\n  y\r\nb: >-\r\n  x\r\n  y\r\n", "a=x=1\ny\n|b=x y");
+        row("root", "'':\n  a: 1\n", "/a=1");
         row("documents", "a: 1\n---\n---\nb: 2\n...\n", "a=1|b=2");
         row("aliases", "a: &x {n: &v 1, l: [2]}\nb: *x\nc: *v\n", "a/n=1|a/l=[2]|b/n=1|b/l=[2]|c=1");
         row("merges", "a: &a {x: 1, y: {z: 1}}\nb: &b {x: 2, w: 2}\nc:\n  <<: [*a, *b]\n  y: 3\n",
@@ -216,6 +217,8 @@ private slots:
         refused("not hex", "2F61\n3x\n", Cause::NotHex, 2, "k.ewkv");
         refused("plain", "/a\n{\"x\":1,\"y\":2}\n/b\nx: 1\ny=2\n", Cause::PlainOutput, 0, "dump.txt");
         refused("plain, misnamed", "/a\n1\n", Cause::PlainOutput, 0, "dump.csv");
+        refused("plain, with commas", "/peers\na/1,b/2\n", Cause::PlainOutput, 0);
+        refused("plain, with URLs", "peers\nhttp://a,http://b\n", Cause::PlainOutput, 0);
         refused("plain words", "cafe\n1234\nfoo\nbar\n", Cause::PlainOutput, 0);
         refused("only keys", "/a\n\n/b\n\n", Cause::PlainOutput, 0);
         refused("fields", "\"ClusterID\" : 1\n\"MemberID\" : 2\n\"Key\" : \"/a\"\n", Cause::PlainOutput, 0);
