@@ -17,7 +17,7 @@ SecretInquiry::SecretInquiry(SecretKeeper &keeper, const Profile &profile, const
     , m_secrets(typed)
     , m_window(window)
 {
-    if (profile.usesToken && !typed.token)
+    if (profile.usesToken && !isToken(typed.token.value_or(QString())))
         (mayUseSaved ? m_open : m_unknown) += SecretKind::Token;
     if (!profile.usesToken && !profile.user.isEmpty() && !typed.password)
         (mayUseSaved ? m_open : m_unknown) += SecretKind::Password;

@@ -104,7 +104,7 @@ void TestProfileForm::itBeginsWithNameAddressAndUser()
 {
     const ProfileForm *form = create();
     QVERIFY(QTest::qWaitForWindowActive(form->windowHandle()));
-    for (const char *field : {"form.name", "form.endpoints", "form.user"}) {
+    for (const char *field : {"form.name", "form.endpoints", "form.method", "form.user"}) {
         QCOMPARE(form->focusWidget()->objectName(), QLatin1String(field));
         QTest::keyClick(form->focusWidget(), Qt::Key_Tab);
     }
