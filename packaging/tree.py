@@ -149,6 +149,8 @@ def bundle(prefix):
             sys.exit(f"package: Qt has no plugin {pattern}")
         copies |= {prefix / "plugins" / file.relative_to(plugins): file for file in found}
     copies[prefix / "lib/libssl.so.3"] = Path(qt["QT_INSTALL_LIBS"], "libssl.so.3")  # Qt loads it by name
+    # The ciphers of old PKCS#12 files; see core/net/tlspkcs12.cpp.
+    copies[prefix / "lib/etcdscope-ossl/legacy.so"] = Path(qt["QT_INSTALL_LIBS"], "ossl-modules/legacy.so")
     program = prefix / "bin/etcdscope"
     unread = [program, *copies.values()]
     while unread:

@@ -26,13 +26,31 @@ QString tunnelVariable(const QString &endpoint)
         .arg(QUrl(endpoint).authority().toUpper().replace(others, QStringLiteral("_")));
 }
 
-/// The options for user and TLS, which have the same names for etcdctl and curl. An empty one is not set.
-std::array<std::pair<QLatin1String, QString>, 4> loginOptions(const EtcdctlAccess &access)
+QString optionWord(const QString &value)
 {
-    return {{{QLatin1String("--user"), access.user},
-             {QLatin1String("--cacert"), access.tls.authorityFile},
-             {QLatin1String("--cert"), access.tls.certificateFile},
-             {QLatin1String("--key"), access.tls.keyFile}}};
+    return value.isEmpty() ? QString() : shellWord(value);
+}
+
+/// The options for user and TLS, which have the same names for etcdctl and curl, with their values as words
+/// of the shell. An empty one is not set. A variable stands for a file that the program cannot read.
+std::array<std::pair<QLatin1String, QString>, 4> loginOptions(const EtcdctlAccess &access, bool decryptsKeys)
+{
+    const auto file = [](const QString &path, bool isReadable, const char *variable, const char *what) {
+        return path.isEmpty() || isReadable ? optionWord(path)
+                                            : QStringLiteral("\"${%1:?set it to a PEM file of %2}\"")
+                                                  .arg(QLatin1String(variable), QLatin1String(what));
+    };
+    const TlsSettings &tls = access.tls;
+    const TlsFileForms &forms = access.tlsForms;
+    const QString &certificate = tls.certificateFile.isEmpty() ? tls.keyFile : tls.certificateFile;
+    const QString &key = tls.keyFile.isEmpty() ? tls.certificateFile : tls.keyFile;
+    return {{{QLatin1String("--user"), optionWord(access.user)},
+             {QLatin1String("--cacert"),
+              file(tls.authorityFile, forms.isAuthorityPem, "CA_PEM", "the authority alone")},
+             {QLatin1String("--cert"),
+              file(certificate, forms.isCertificatePem, "CLIENT_CERT_PEM", "the client certificate")},
+             {QLatin1String("--key"), file(key, forms.isKeyPem && (decryptsKeys || !forms.isKeyEncrypted),
+                                           "CLIENT_KEY_PEM", "the unencrypted key")}}};
 }
 
 /// etcdctl ends if a flag and its variable are both set, even to nothing. The variables without a flag here
@@ -77,8 +95,10 @@ public:
                          .arg(QUrl(access.endpoint).scheme(), tunnelVariable(access.endpoint)));
         else
             add(QLatin1String("--endpoints"), access.endpoint);
-        for (const auto &[option, value] : loginOptions(access))
-            add(option, value);
+        for (const auto &[option, value] : loginOptions(access, false)) {
+            if (!value.isEmpty())
+                addPlain(option + u'=' + value);
+        }
         addPlain(verb);
     }
 
@@ -139,7 +159,8 @@ EtcdctlAccess etcdctlAccess(const Session &session)
             .tls = settings.tls,
             .isTunnelled = settings.tunnel.isSet(),
             .needsApiVariable = !version.isNull() && version < QVersionNumber(3, 4),
-            .usesToken = !settings.login.token.isEmpty()};
+            .usesToken = !settings.login.token.isEmpty(),
+            .tlsForms = session.tlsFileForms()};
 }
 
 std::optional<QString> etcdctlGet(QByteArrayView key, const EtcdctlAccess &access)
@@ -225,9 +246,9 @@ QString curlStart(const char *method, const EtcdctlAccess &access)
     if (isSocketAddress(access.endpoint))
         line +=
             QLatin1String(" --unix-socket ") + shellWord(access.endpoint.section(QLatin1String("://"), 1));
-    for (const auto &[option, value] : loginOptions(access)) {
+    for (const auto &[option, value] : loginOptions(access, true)) {
         if (!value.isEmpty())
-            line += QStringLiteral(" %1 %2").arg(option, shellWord(value));
+            line += QStringLiteral(" %1 %2").arg(option, value);
     }
     return line;
 }

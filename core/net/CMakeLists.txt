@@ -45,10 +45,19 @@ etcdscope_room(
   srvlookup.h
   tlscause.cpp
   tlscause.h
+  tlsder.h
+  tlsfile.cpp
+  tlsfile.h
+  tlsfiles.cpp
+  tlsfiles.h
   tlsidentity.cpp
   tlsidentity.h
   tlskey.cpp
   tlskey.h
+  tlspem.cpp
+  tlspem.h
+  tlspkcs12.cpp
+  tlspkcs12.h
   tlssettings.h
   token.cpp
   token.h
@@ -62,5 +71,6 @@ etcdscope_room(
   base
   text
   LIBRARIES
+  OpenSSL::Crypto
   Qt6::Network
   PkgConfig::Nghttp2)

@@ -27,14 +27,15 @@ struct TlsIdentity
     /// verification says.
     QByteArrayList acceptedFingerprints;
     std::vector<Warning> warnings;
+    TlsFileForms forms;
 
     /// Whether to trust a server that shows `certificate`. `isFaultless`: verification found no error.
     [[nodiscard]] bool accepts(const QSslCertificate &certificate, bool isFaultless) const;
 };
 
-/// Reads the files named in `settings`. The contents decide whether a file is PEM or DER, not its name. Keys
-/// may be PKCS#1, SEC1 or PKCS#8, encrypted or not. An error is of kind Local: its tlsCause says what is
-/// wrong, and its detail names the file. It never contains the passphrase.
+/// Reads the files named in `settings`. See TlsFile and TlsFiles for the forms that they may have. An error
+/// is of kind Local: its tlsCause says what is wrong, and its detail names the file. It never contains the
+/// passphrase.
 [[nodiscard]] Result<TlsIdentity> loadTlsIdentity(const TlsSettings &settings, const QString &passphrase);
 
 /// Returns the SHA-256 of a certificate, in the form of TlsSettings::acceptedFingerprints.

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/net/tlskey.h"
 
-#include <QRegularExpression>
+#include "core/net/tlsder.h"
+
 #include <QSslCertificate>
+
+#include <openssl/err.h>
+#include <openssl/x509.h>
 
 #include <array>
 #include <optional>
@@ -13,10 +17,8 @@ namespace {
 
 enum Tag : uchar {
     Integer = 0x02,
-    BitString = 0x03,
     OctetString = 0x04,
     Sequence = 0x30,
-    SecondOption = 0xa1,
 };
 
 /// One element of DER (X.690): enough to see what a key is, never to use one.
@@ -92,15 +94,6 @@ Shape shapeOf(QByteArrayView der)
     return {.isKey = second->tag == Integer || second->tag == OctetString};
 }
 
-/// The block of a PEM file that holds the key; others (EC PARAMETERS, certificates) may stand beside it.
-QByteArray keyBlock(const QByteArray &pem)
-{
-    static const QRegularExpression block(
-        QStringLiteral("-----BEGIN ([A-Z0-9 ]*PRIVATE KEY)-----.*?-----END \\1-----"),
-        QRegularExpression::DotMatchesEverythingOption);
-    return block.match(QString::fromLatin1(pem)).captured(0).toLatin1();
-}
-
 Shape shapeOfBlock(const QByteArray &block)
 {
     if (block.contains("Proc-Type: 4,ENCRYPTED"))
@@ -117,42 +110,11 @@ Error keyError(TlsCause cause, const QString &what)
     return {.detail = what, .tlsCause = cause};
 }
 
-QByteArrayView withoutSign(QByteArrayView number)
-{
-    while (!number.isEmpty() && number[0] == 0)
-        number = number.sliced(1);
-    return number;
-}
-
-/// What the public key must contain: the modulus of RSA, the point of EC. Empty where it is not written.
-QByteArrayView publicPart(QByteArrayView der)
-{
-    const auto whole = takeElement(der);
-    if (!whole || whole->tag != Sequence)
-        return {};
-    QByteArrayView rest = whole->content;
-    (void)takeElement(rest); // version
-    const auto second = takeElement(rest);
-    if (second && second->tag == Integer)
-        return withoutSign(second->content);
-    while (const auto option = takeElement(rest)) {
-        if (option->tag != SecondOption)
-            continue;
-        QByteArrayView inner = option->content;
-        const auto point = takeElement(inner);
-        return point && point->tag == BitString ? withoutSign(point->content) : QByteArrayView();
-    }
-    return {};
-}
-
 } // namespace
 
-Result<QSslKey> readTlsKey(const QByteArray &contents, const QByteArray &passphrase)
+Result<QSslKey> readTlsKey(const QByteArray &key, const QByteArray &passphrase)
 {
-    const bool isPem = contents.contains("-----BEGIN");
-    const QByteArray key = isPem ? keyBlock(contents) : contents;
-    if (isPem && key.isEmpty())
-        return keyError(TlsCause::NoKey, QStringLiteral("there is no private key in this PEM file"));
+    const bool isPem = key.startsWith("-----BEGIN");
     const Shape shape = isPem ? shapeOfBlock(key) : shapeOf(key);
     if (!shape.isKey)
         return keyError(TlsCause::NoKey, QStringLiteral("this is neither PEM nor DER of a private key"));
@@ -176,13 +138,19 @@ Result<QSslKey> readTlsKey(const QByteArray &contents, const QByteArray &passphr
     return keyError(TlsCause::UnsupportedKey, QStringLiteral("TLS here cannot use this key"));
 }
 
-bool isKeyOf(const QSslKey &key, const QSslCertificate &certificate)
+QList<QSslCertificate> certificatesOfKey(const QSslKey &key, const QList<QSslCertificate> &certificates)
 {
-    QByteArray own = key.toDer();
-    const QByteArrayView part = publicPart(own);
-    const bool fits = part.isEmpty() || certificate.publicKey().toDer().contains(part);
-    own.fill('\0');
-    return fits;
+    QByteArray der = key.toDer();
+    const auto own = fromDer<d2i_AutoPrivateKey, EVP_PKEY_free>(der);
+    der.fill('\0');
+    QList<QSslCertificate> found;
+    for (const QSslCertificate &certificate : certificates) {
+        const auto read = fromDer<d2i_X509, X509_free>(certificate.toDer());
+        if (own && read && X509_check_private_key(read.get(), own.get()) == 1)
+            found += certificate;
+    }
+    ERR_clear_error();
+    return found;
 }
 
 } // namespace etcdscope

@@ -4,18 +4,20 @@
 #include "core/base/result.h"
 
 #include <QByteArray>
+#include <QList>
 #include <QSslKey>
 
 class QSslCertificate;
 
 namespace etcdscope {
 
-/// Reads a private key from the contents of a PEM or DER file: RSA, EC or DSA in PKCS#1, SEC1 or PKCS#8,
+/// Reads a private key from DER, or from one block of strict PEM: RSA, EC or DSA in PKCS#1, SEC1 or PKCS#8,
 /// encrypted or not. Errors are of kind Local and have a tlsCause. For a kind of key that Qt cannot use (Qt
 /// 6.4 knows no Ed25519), the error names that kind.
-[[nodiscard]] Result<QSslKey> readTlsKey(const QByteArray &contents, const QByteArray &passphrase);
+[[nodiscard]] Result<QSslKey> readTlsKey(const QByteArray &key, const QByteArray &passphrase);
 
-/// Whether the private key belongs to the public key in `certificate`. Also true when this cannot be checked.
-[[nodiscard]] bool isKeyOf(const QSslKey &key, const QSslCertificate &certificate);
+/// Those of `certificates` that have the public half of this private key.
+[[nodiscard]] QList<QSslCertificate> certificatesOfKey(const QSslKey &key,
+                                                       const QList<QSslCertificate> &certificates);
 
 } // namespace etcdscope

@@ -10,9 +10,9 @@ namespace etcdscope {
 /// secrets. The files are read anew for each session, so that a replaced certificate is used.
 struct TlsSettings
 {
-    QString authorityFile;   ///< PEM or DER, one or more certificates; empty = the system's
-    QString certificateFile; ///< client certificate, PEM (with its chain) or DER; empty = none
-    QString keyFile;         ///< client key, PEM or DER, in PKCS#1, SEC1 or PKCS#8; empty = none
+    QString authorityFile;   ///< one or more certificates; empty = the system's
+    QString certificateFile; ///< client certificate with its chain; empty = none, or in keyFile
+    QString keyFile;         ///< client key; empty = none, or in certificateFile
     QString serverName;      ///< the name expected in the server's certificate; empty = the endpoint's host
     /// SHA-256 of certificates, one for each member, that are accepted whatever is wrong with them. If the
     /// list is not empty, no other certificate is accepted.
@@ -22,6 +22,15 @@ struct TlsSettings
 
     /// Whether any field is set. If so, endpoints use TLS unless the user typed "http://".
     [[nodiscard]] bool isSet() const { return *this != TlsSettings(); }
+};
+
+/// Whether other programs, such as etcdctl and curl, can read the files of TlsSettings as they are.
+struct TlsFileForms
+{
+    bool isAuthorityPem = true;   ///< with nothing but certificates
+    bool isCertificatePem = true; ///< with the client's own certificate first
+    bool isKeyPem = true;
+    bool isKeyEncrypted = false; ///< curl asks for the passphrase; etcdctl cannot
 };
 
 } // namespace etcdscope

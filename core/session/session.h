@@ -117,6 +117,7 @@ public:
     /// The network of all calls but the long polls of v2. Each long poll occupies a connection, so they have
     /// a network of their own, pollNetwork().
     [[nodiscard]] NetworkAccess &network() { return m_network.calls(); }
+    [[nodiscard]] TlsFileForms tlsFileForms() const { return m_network.fileForms(); }
     [[nodiscard]] NetworkAccess &pollNetwork() { return m_network.polls(); }
     [[nodiscard]] JobList &jobs() { return m_jobs; }
 

@@ -75,6 +75,7 @@ std::optional<Error> SessionNetwork::loadCertificates(const SessionSettings &set
         return identity.error();
     for (NetworkAccess *network : {&m_calls, &m_polls})
         network->setTlsIdentity(*identity);
+    m_fileForms = identity->forms;
     m_certificateName =
         identity->configuration.localCertificate().subjectInfo(QSslCertificate::CommonName).value(0).toUtf8();
     return std::nullopt;

@@ -40,6 +40,7 @@ public:
     [[nodiscard]] std::optional<Error> prepare(const SessionSettings &settings);
     /// The common name of the client certificate, which may be a user of the cluster.
     [[nodiscard]] const QByteArray &certificateName() const { return m_certificateName; }
+    [[nodiscard]] TlsFileForms fileForms() const { return m_fileForms; }
 
     /// Closes all connections. Calls under way end with an error, and the next calls make new connections.
     void dropConnections();
@@ -54,6 +55,7 @@ private:
     NetworkAccess m_calls;
     NetworkAccess m_polls;
     QByteArray m_certificateName;
+    TlsFileForms m_fileForms;
     bool m_isConfined = false;
 };
 

@@ -22,6 +22,7 @@ etcdscope_room(
   leaselessrelay.h
   nginxfront.cpp
   nginxfront.h
+  opensslfolder.h
   otherclient.h
   samplecredentials.h
   scriptedhttp2server.cpp

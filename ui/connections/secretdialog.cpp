@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/secretdialog.h"
 
+#include "core/net/tlsfiles.h"
 #include "core/net/token.h"
 #include "ui/connections/environmentchip.h"
 #include "ui/connections/profiletext.h"
-#include "ui/connections/tlstext.h"
 #include "ui/connections/tokentext.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/formkeys.h"
@@ -44,8 +44,8 @@ QString labelOf(SecretKind kind, const Profile &profile)
     case SecretKind::Password:
         return SecretDialog::tr("Password for %1").arg(profile.user);
     case SecretKind::KeyPassphrase:
-        return SecretDialog::tr("Passphrase for the key %1", "a file")
-            .arg(QFileInfo(profile.tls.keyFile).fileName());
+        return SecretDialog::tr("Passphrase for %1", "a file")
+            .arg(QFileInfo(TlsFiles(profile.tls, {}).lockedFile()).fileName());
     case SecretKind::ProxyPassword:
         return SecretDialog::tr("Proxy password for %1", "a user").arg(profile.proxy.user);
     case SecretKind::Token:
@@ -75,7 +75,7 @@ QString titleOf(SecretDialog::Purpose purpose, const Profile &profile)
 SecretDialog::SecretDialog(const Profile &profile, const Question &question, QWidget *parent)
     : QDialog(parent)
     , m_question(question)
-    , m_keyFile(profile.tls.keyFile)
+    , m_tls(profile.tls)
     , m_knownUser(profile.user)
     , m_layout(new QVBoxLayout(this))
     , m_keeping(named(new QComboBox(this), "secrets.keeping", tr("Save")))
@@ -213,7 +213,7 @@ void SecretDialog::addButtons()
 void SecretDialog::accept()
 {
     const QLineEdit *passphrase = field(SecretKind::KeyPassphrase);
-    if (passphrase && !opensKey(m_keyFile, passphrase->text())) {
+    if (passphrase && !TlsFiles(m_tls, passphrase->text()).lockedFile().isEmpty()) {
         m_keyNote->complain(tr("This passphrase is wrong. Try again."));
         field(SecretKind::KeyPassphrase)->selectAll();
         field(SecretKind::KeyPassphrase)->setFocus();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/net/login.h"
+#include "core/net/tlssettings.h"
 #include "core/profiles/secretstore.h"
 #include "ui/connections/formgroup.h"
 
@@ -67,7 +68,7 @@ private:
     [[nodiscard]] QLineEdit *field(SecretKind kind) const;
 
     const Question m_question;
-    const QString m_keyFile;
+    const TlsSettings m_tls;
     const QString m_knownUser;
     QVBoxLayout *m_layout;
     QComboBox *m_method = nullptr;

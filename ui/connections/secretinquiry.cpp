@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/secretinquiry.h"
 
+#include "core/net/tlsfiles.h"
 #include "core/net/token.h"
-#include "ui/connections/tlstext.h"
 
 #include <utility>
 
@@ -70,7 +70,7 @@ bool SecretInquiry::fits(SecretKind kind, const QString &secret) const
         const QDateTime expiry = TokenClaims::of(secret).expiry;
         return !expiry.isValid() || expiry > QDateTime::currentDateTimeUtc();
     }
-    return kind != SecretKind::KeyPassphrase || opensKey(m_profile.tls.keyFile, secret);
+    return kind != SecretKind::KeyPassphrase || TlsFiles(m_profile.tls, secret).lockedFile().isEmpty();
 }
 
 void SecretInquiry::ask()

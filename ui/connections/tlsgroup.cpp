@@ -193,16 +193,19 @@ void TlsGroup::showFacts()
 {
     m_rest.stop();
     offerKnownFiles();
-    m_passphrase->setEnabled(!m_key->path().isEmpty());
+    Profile typed;
+    apply(typed);
+    const TlsFacts all = tlsFacts(typed.tls, m_passphrase->text());
+    m_passphrase->setEnabled(all.mayNeedPassphrase);
     const auto show = [](FieldNote *note, const FileFacts &facts) {
         if (facts.isProblem)
             note->complain(facts.text);
         else
             note->explain(facts.text);
     };
-    show(m_authorityNote, authorityFacts(m_authority->path()));
-    show(m_certificateNote, certificateFacts(m_certificate->path()));
-    show(m_keyNote, keyFacts(m_key->path(), m_passphrase->text(), m_certificate->path()));
+    show(m_authorityNote, all.authority);
+    show(m_certificateNote, all.certificate);
+    show(m_keyNote, all.key);
 }
 
 } // namespace etcdscope

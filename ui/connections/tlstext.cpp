@@ -2,39 +2,98 @@
 #include "ui/connections/tlstext.h"
 
 #include "core/base/printable.h"
-#include "core/net/tlskey.h"
+#include "core/net/tlsfiles.h"
+#include "ui/widgets/textfaultsentence.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
-#include <QFile>
-#include <QFileInfo>
+
+#include <algorithm>
 
 namespace etcdscope {
 
 namespace {
 
 constexpr qsizetype longestName = 64; // characters of a name that are shown
-constexpr qint64 mostBytes = 1 << 20; // no certificate is larger; a device has no end
 
 struct TlsText
 {
     Q_DECLARE_TR_FUNCTIONS(TlsText)
 
 public:
-    static QString keyProblem(const Error &error)
+    /// Empty if nothing is known of the file.
+    static QString kindSentence(const TlsFile &file)
     {
-        switch (error.tlsCause) {
-        case TlsCause::KeyNeedsPassphrase:
-            return tr("This key needs a passphrase.");
-        case TlsCause::WrongPassphrase:
-            return tr("The passphrase is wrong.");
-        case TlsCause::NoKey:
-            return tr("This file contains no private key.");
-        case TlsCause::UnsupportedKey:
-            return tr("This kind of key is not supported: %1", "technical words").arg(error.detail);
-        default:
-            return tr("This key cannot be used: %1", "technical words").arg(error.detail);
+        switch (file.kind) {
+        case TlsFile::Kind::Unknown:
+            break;
+        case TlsFile::Kind::Missing:
+        case TlsFile::Kind::Unreadable:
+            return tr("This file cannot be read: %1", "why").arg(file.detail);
+        case TlsFile::Kind::NotAFile:
+            return tr("This is not a regular file.");
+        case TlsFile::Kind::TooLarge:
+            return tr("This file is too large for a certificate or a key.") + u' ' +
+                   beyondLimitSentence(file.size, TlsFile::maxSize);
+        case TlsFile::Kind::Empty:
+            return tr("This file is empty.");
+        case TlsFile::Kind::Damaged:
+            return file.damagedLine == 0
+                       ? tr("This file is damaged or cut off.")
+                       : tr("The block in line %1 is damaged or cut off.").arg(file.damagedLine);
+        case TlsFile::Kind::Archive:
+            return tr("This is an archive. Unpack it, and choose a file from it.");
+        case TlsFile::Kind::SigningRequest:
+            return tr("This is a signing request. An authority makes a certificate from it.");
+        case TlsFile::Kind::PublicKey:
+            return tr("This is a public key, which is neither a certificate nor a private key.");
+        case TlsFile::Kind::SshKey:
+            return tr("This is a key for ssh, not for TLS.");
+        case TlsFile::Kind::JavaKeyStore:
+            return tr("This is a Java key store. Convert it to PKCS#12 with “keytool -importkeystore”.");
+        case TlsFile::Kind::Kubeconfig:
+            return tr("This is a kubeconfig. Its certificates are for the API server, not for etcd.");
+        case TlsFile::Kind::RevocationList:
+            return tr("This is a list of revoked certificates.");
         }
+        return {};
+    }
+
+    /// A passphrase that is kept is not known here: that one is needed is no fault.
+    static FileFacts keyProblem(const TlsFile &file)
+    {
+        switch (file.keyError->tlsCause) {
+        case TlsCause::KeyNeedsPassphrase:
+            return {file.isPkcs12 ? tr("This PKCS#12 file needs a passphrase.")
+                                  : tr("This key needs a passphrase.")};
+        case TlsCause::WrongPassphrase:
+            return {tr("The passphrase is wrong."), true};
+        default:
+            return {tr("This kind of key is not supported: %1", "technical words").arg(file.keyError->detail),
+                    true};
+        }
+    }
+
+    static FileFacts noCertificate(const TlsFile &file)
+    {
+        if (file.isPkcs12 && file.keyError)
+            return keyProblem(file);
+        if (const QString kind = kindSentence(file); !kind.isEmpty())
+            return {kind, true};
+        return {file.keys.isEmpty() && !file.keyError ? tr("This file contains no certificate.")
+                                                      : tr("This is a key, not a certificate."),
+                true};
+    }
+
+    static FileFacts noKey(const TlsFile &file)
+    {
+        if (file.keyError)
+            return keyProblem(file);
+        if (const QString kind = kindSentence(file); !kind.isEmpty())
+            return {kind, true};
+        return {file.certificates.isEmpty() ? tr("This file contains no private key.")
+                                            : tr("This is a certificate, not a key."),
+                true};
     }
 
     static QString keyKind(const QSslKey &key)
@@ -53,35 +112,6 @@ public:
 QString dateText(const QDateTime &time)
 {
     return time.toLocalTime().date().toString(Qt::ISODate);
-}
-
-QByteArray contentsOf(const QString &path, QString *problem)
-{
-    if (const QFileInfo place(path); place.exists() && !place.isFile()) { // to open a pipe may take for ever
-        *problem = TlsText::tr("This is not a regular file.");
-        return {};
-    }
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly)) {
-        *problem = TlsText::tr("This file cannot be read: %1", "why").arg(file.errorString());
-        return {};
-    }
-    return file.read(mostBytes);
-}
-
-/// The certificates in a file, or why there are none.
-QList<QSslCertificate> certificatesIn(const QString &path, QString *problem)
-{
-    const QByteArray bytes = contentsOf(path, problem);
-    if (!problem->isEmpty())
-        return {};
-    QList<QSslCertificate> found = QSslCertificate::fromData(bytes, QSsl::Pem);
-    if (found.isEmpty())
-        found = QSslCertificate::fromData(bytes, QSsl::Der);
-    if (found.isEmpty())
-        *problem = bytes.contains("PRIVATE KEY-----") ? TlsText::tr("This is a key, not a certificate.")
-                                                      : TlsText::tr("This file contains no certificate.");
-    return found;
 }
 
 /// What time makes of a certificate; empty when nothing.
@@ -108,76 +138,82 @@ QString nameIn(const QSslCertificate &certificate, bool issuer)
     return {};
 }
 
+/// `text` describes a certificate that is valid now.
+FileFacts factsOf(const TlsFile &file, const QSslCertificate &shown, const QString &text)
+{
+    if (const QString wrong = timeProblem(shown); !wrong.isEmpty())
+        return {TlsText::tr("%1: %2.", "a certificate, what is wrong").arg(subjectText(shown), wrong), true};
+    const auto more = int(file.certificates.size() - 1);
+    const QString all = more == 0 ? text : TlsText::tr("%1, and %n more", "certificates", more).arg(text);
+    if (file.damagedLine == 0)
+        return {all};
+    return {TlsText::tr("%1. The damaged block in line %2 is left out.", "certificates")
+                .arg(all, QString::number(file.damagedLine)),
+            true};
+}
+
+FileFacts authorityFacts(const TlsFile &file)
+{
+    if (file.certificates.isEmpty())
+        return TlsText::noCertificate(file);
+    const auto root = std::ranges::find_if(file.certificates, &QSslCertificate::isSelfSigned);
+    const QSslCertificate &shown = root != file.certificates.end() ? *root : file.certificates.first();
+    return factsOf(file, shown,
+                   TlsText::tr("%1, valid until %2").arg(subjectText(shown), dateText(shown.expiryDate())));
+}
+
+FileFacts certificateFacts(const TlsFile &file, const Result<TlsFiles::Client> &client)
+{
+    if (file.certificates.isEmpty())
+        return TlsText::noCertificate(file);
+    const QSslCertificate &own = client ? client->chain.first() : file.certificates.first();
+    return factsOf(file, own, certificateText(own));
+}
+
+FileFacts keyFacts(const TlsFile &file, const Result<TlsFiles::Client> &client, bool isOwnField)
+{
+    if (file.keys.isEmpty())
+        return TlsText::noKey(file);
+    const QString kind = TlsText::keyKind(client ? client->key : file.keys.first());
+    if (client)
+        return {isOwnField ? TlsText::tr("%1, matches the certificate", "a key").arg(kind)
+                           : TlsText::tr("%1, from the certificate's file", "a key").arg(kind)};
+    if (client.error().tlsCause == TlsCause::WrongKey)
+        return {TlsText::tr("%1. It does not match the certificate.", "a key").arg(kind), true};
+    if (client.error().tlsCause == TlsCause::Other)
+        return {
+            TlsText::tr("There are several certificates with their keys. Choose a file with only one key."),
+            true};
+    return {kind};
+}
+
 } // namespace
 
-FileFacts authorityFacts(const QString &path)
+TlsFacts tlsFacts(const TlsSettings &settings, const QString &passphrase)
 {
-    if (path.isEmpty())
-        return {};
-    QString problem;
-    const auto certificates = certificatesIn(path, &problem);
-    if (!problem.isEmpty())
-        return {.text = problem, .isProblem = true};
-    const QSslCertificate &first = certificates.first();
-    if (const QString wrong = timeProblem(first); !wrong.isEmpty())
-        return {.text = TlsText::tr("%1: %2.", "an authority, what is wrong").arg(subjectText(first), wrong),
-                .isProblem = true};
-    const auto more = int(certificates.size() - 1);
-    const QString text =
-        TlsText::tr("%1, valid until %2").arg(subjectText(first), dateText(first.expiryDate()));
-    return {.text = more == 0 ? text : TlsText::tr("%1, and %n more", "certificates", more).arg(text)};
-}
+    const TlsFiles files(settings, passphrase);
+    TlsFacts facts{.mayNeedPassphrase = !files.key.path.isEmpty() || files.authority.isPkcs12};
+    if (!settings.authorityFile.isEmpty())
+        facts.authority = authorityFacts(files.authority);
+    if (files.key.path.isEmpty())
+        return facts;
+    const Result<TlsFiles::Client> client = files.client();
+    const bool hasCertificate = !files.certificate.certificates.isEmpty();
+    if (!settings.certificateFile.isEmpty() || hasCertificate)
+        facts.certificate = certificateFacts(files.certificate, client);
+    if (!settings.keyFile.isEmpty())
+        facts.key = keyFacts(files.key, client, true);
+    else if (hasCertificate && files.key.keys.isEmpty() && !files.key.keyError)
+        facts.key = {TlsText::tr("The certificate's file has no key, so choose one here.")};
+    else if (hasCertificate)
+        facts.key = keyFacts(files.key, client, false);
 
-FileFacts certificateFacts(const QString &path)
-{
-    if (path.isEmpty())
-        return {};
-    QString problem;
-    const auto certificates = certificatesIn(path, &problem);
-    if (!problem.isEmpty())
-        return {.text = problem, .isProblem = true};
-    const QSslCertificate &first = certificates.first();
-    if (const QString wrong = timeProblem(first); !wrong.isEmpty())
-        return {.text = TlsText::tr("%1: %2.", "a certificate, what is wrong").arg(subjectText(first), wrong),
-                .isProblem = true};
-    return {.text = certificateText(first)};
-}
-
-FileFacts keyFacts(const QString &path, const QString &passphrase, const QString &certificatePath)
-{
-    if (path.isEmpty())
-        return {};
-    QString problem;
-    const QByteArray bytes = contentsOf(path, &problem);
-    if (!problem.isEmpty())
-        return {.text = problem, .isProblem = true};
-    const auto key = readTlsKey(bytes, passphrase.toUtf8());
-    if (!key) {
-        // A passphrase that is kept is not known here: that one is needed is no fault.
-        const bool needs = key.error().tlsCause == TlsCause::KeyNeedsPassphrase;
-        return {.text = TlsText::keyProblem(key.error()), .isProblem = !needs};
-    }
-    const QString kind = TlsText::keyKind(*key);
-    QString ignored;
-    const auto certificates =
-        certificatePath.isEmpty() ? QList<QSslCertificate>() : certificatesIn(certificatePath, &ignored);
-    if (certificates.isEmpty())
-        return {.text = kind};
-    if (!isKeyOf(*key, certificates.first()))
-        return {.text = TlsText::tr("%1. It does not match the certificate.", "a key").arg(kind),
-                .isProblem = true};
-    return {.text = TlsText::tr("%1, matches the certificate", "a key").arg(kind)};
-}
-
-bool opensKey(const QString &keyFile, const QString &passphrase)
-{
-    QString problem;
-    const QByteArray bytes = keyFile.isEmpty() ? QByteArray() : contentsOf(keyFile, &problem);
-    if (bytes.isEmpty())
-        return true;
-    const auto key = readTlsKey(bytes, passphrase.toUtf8());
-    return key || (key.error().tlsCause != TlsCause::KeyNeedsPassphrase &&
-                   key.error().tlsCause != TlsCause::WrongPassphrase);
+    // One file in several fields has its fault told once.
+    if (files.key.path == files.certificate.path && facts.key.text == facts.certificate.text)
+        facts.key = {};
+    if (files.authority.path == files.certificate.path && facts.authority.text == facts.certificate.text)
+        facts.authority = {};
+    return facts;
 }
 
 QString certificateName(const QString &name)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/net/tlssettings.h"
+
 #include <QSslCertificate>
 #include <QString>
 
@@ -9,18 +11,20 @@ namespace etcdscope {
 /// Describes a TLS file in one sentence; empty when there is no file.
 struct FileFacts
 {
-    QString text;
+    QString text = {};
     bool isProblem = false;
 };
 
-[[nodiscard]] FileFacts authorityFacts(const QString &path);
-[[nodiscard]] FileFacts certificateFacts(const QString &path);
-/// Also says whether the key belongs to the certificate, if that can be read.
-[[nodiscard]] FileFacts keyFacts(const QString &path, const QString &passphrase,
-                                 const QString &certificatePath);
+/// A note for each of the three fields. That of the key also says whether it belongs to the certificate.
+struct TlsFacts
+{
+    FileFacts authority = {};
+    FileFacts certificate = {};
+    FileFacts key = {};
+    bool mayNeedPassphrase = false;
+};
 
-/// Returns false if the key cannot be read because the passphrase is wrong or missing.
-[[nodiscard]] bool opensKey(const QString &keyFile, const QString &passphrase);
+[[nodiscard]] TlsFacts tlsFacts(const TlsSettings &settings, const QString &passphrase);
 
 /// "4F:0A:…".
 [[nodiscard]] QString fingerprintText(const QByteArray &fingerprint);

@@ -91,7 +91,8 @@ void FileField::browse()
     dialog->setOption(QFileDialog::ShowDirsOnly, m_kind == Kind::Folder);
     if (m_kind == Kind::Certificate)
         dialog->setNameFilters(
-            {tr("Certificates and keys (*.pem *.crt *.cer *.der *.key *.p8)"), tr("All files (*)")});
+            {tr("Certificates and keys (*.pem *.crt *.cer *.der *.key *.p8 *.p12 *.pfx *.p7b)"),
+             tr("All files (*)")});
     if (const QString now = path(); !now.isEmpty())
         dialog->setDirectory(QFileInfo(now).absolutePath());
     connect(dialog, &QFileDialog::fileSelected, this, &FileField::setPath);

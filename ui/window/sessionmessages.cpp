@@ -93,8 +93,9 @@ void SessionView::sayTlsTrouble()
         m_messages->dismiss(topic::tls);
         return;
     }
-    const QString file = m_session->settings().tls.certificateFile;
-    const FileFacts own = certificateFacts(file);
+    const TlsSettings &tls = m_session->settings().tls;
+    const QString file = tls.certificateFile.isEmpty() ? tls.keyFile : tls.certificateFile;
+    const FileFacts own = tlsFacts(tls, m_session->settings().keyPassphrase).certificate;
     const QString text = own.isProblem
                              ? tr("The client certificate %1 can no longer be used. %2 Replace the file. "
                                   "Etcdscope then reconnects.",

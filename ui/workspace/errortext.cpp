@@ -62,7 +62,8 @@ public:
         case ErrorKind::ReadOnly:
             return tr("This session is read-only. Nothing was sent.");
         case ErrorKind::Local:
-            return tr("The request could not be sent.");
+            return error.tlsCause == TlsCause::None ? tr("The request could not be sent.")
+                                                    : tr("A certificate or a key cannot be used.");
         case ErrorKind::Unreadable:
             return tr("The snapshot cannot be read any more.");
         }

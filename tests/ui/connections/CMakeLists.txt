@@ -10,6 +10,7 @@ etcdscope_tests(
   edit
   profiles
   session
+  commands
   widgets
   ui_workspace
   ui_keys
@@ -20,4 +21,4 @@ etcdscope_tests(
   Qt6::Network
   Qt6::Widgets)
 etcdscope_test_classes(ui_connections CLASSES connectionsecrets connectionspage pasting profileform LABELS ui)
-etcdscope_test_classes(ui_connections CLASSES openprofile LABELS ui integration)
+etcdscope_test_classes(ui_connections CLASSES certificatefiles openprofile LABELS ui integration)

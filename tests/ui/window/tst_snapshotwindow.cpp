@@ -17,6 +17,7 @@
 #include <QFileDialog>
 #include <QLabel>
 #include <QPlainTextEdit>
+#include <QProcess>
 #include <QSemaphore>
 #include <QTcpServer>
 #include <QThreadPool>
@@ -219,6 +220,35 @@ private slots:
         QVERIFY(QFile::resize(changed, 0));
         selectKey(*view(), "/app/colour");
         ETCDSCOPE_SOON(shows(u"The snapshot cannot be read any more."_s));
+    }
+
+    void aPackedFileOpensLikeAPlainOne()
+    {
+        const auto pack = [this](const QString &name, const QStringList &files) {
+            const QString path = m_files.filePath(name);
+            return QProcess::execute(u"tar"_s,
+                                     QStringList{u"-czf"_s, path, u"-C"_s, m_files.path()} + files) == 0
+                       ? path
+                       : QString();
+        };
+        QVERIFY(!copyWith(u"notes"_s, [](const QByteArray &) { return "text"_ba; }).isEmpty());
+        QVERIFY(!copyWith(u"tuesday.db"_s, std::identity()).isEmpty());
+        const QString backup = pack(u"backup.tgz"_s, {u"notes"_s, u"monday.db"_s});
+        start({u"--snapshot"_s, backup, u"--key"_s, u"/app/colour"_s});
+        ETCDSCOPE_SOON(isOpen() && shows(u"green"_s) && view()->workspace("cluster"));
+        view()->showWorkspace("cluster");
+        ETCDSCOPE_SOON(shows(u"The SHA-256 matches."_s) && shows(u"tar.gz, "_s) && shows(u"|monday.db"_s));
+        QVERIFY(m_run->window->close());
+        m_run.reset();
+
+        start({});
+        ETCDSCOPE_SOON(shows(u"backup.tgz"_s)); // among the recent files
+        openFromMenu(pack(u"week.tgz"_s, {u"monday.db"_s, u"tuesday.db"_s}));
+        QTRY_VERIFY(m_run->said().startsWith(u"week.tgz contains several databases: monday.db, tuesday.db."));
+        openFromMenu(pack(u"other.tgz"_s, {u"notes"_s}));
+        QTRY_COMPARE(m_run->said(), u"other.tgz contains no snapshot of etcd 3, only notes."_s);
+        openFromMenu(backup);
+        ETCDSCOPE_SOON(isOpen());
     }
 
     void aSlowFileShowsItsProgressAndCanBeCancelled()

@@ -1,0 +1,359 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/net/tlsfile.h"
+
+#include "core/net/tlsder.h"
+#include "core/net/tlskey.h"
+#include "core/net/tlspem.h"
+#include "core/net/tlspkcs12.h"
+#include "core/text/textinput.h"
+
+#include <QFile>
+#include <QFileInfo>
+#include <QRegularExpression>
+#include <QSet>
+
+#include <openssl/err.h>
+#include <openssl/pkcs7.h>
+#include <openssl/x509.h>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+using TlsKind = TlsFile::Kind;
+
+constexpr int maxBase64Depth = 2; // people encode what is encoded already
+constexpr int maxKeysInFile = 16; // each may take a while to decrypt
+
+bool textMatches(const QByteArray &text, const char *pattern)
+{
+    return QString::fromLatin1(text).contains(
+        QRegularExpression(QLatin1String(pattern), QRegularExpression::MultilineOption));
+}
+
+/// Takes apart the layers of a file, and collects what it finds.
+class TlsFileParser final
+{
+public:
+    TlsFileParser(TlsFile &file, const QString &passphrase)
+        : m_file(file)
+        , m_passphrase(passphrase.toUtf8())
+    {
+    }
+
+    /// `line` is where the Base64 begins from which the bytes come; 0 = they are the file itself.
+    void take(const QByteArray &bytes, int depth, qint64 line)
+    {
+        if (takeBinary(bytes))
+            return;
+        if (bytes.startsWith("\x30\x82"))
+            return noteDamage(line);
+        WholeText text = wholeTextOf(bytes, {.limit = TlsFile::maxSize});
+        if (text.fault &&
+            text.fault->cause == TextFault::Cause::NotInCharset) // only the text around PEM can be
+            text = wholeTextOf(bytes, {.charset = Charset::Latin1, .limit = TlsFile::maxSize});
+        if (text.fault) {
+            if (depth == 0)
+                noteTextFault(*text.fault);
+        } else if (text.utf8.trimmed().isEmpty()) {
+            if (depth == 0)
+                m_file.kind = TlsKind::Empty;
+        } else if (!nameText(text.utf8)) {
+            const QList<PemBlock> blocks = pemBlocks(text.utf8);
+            for (const PemBlock &block : blocks)
+                takeBlock(block, depth == 0 ? block.line : line);
+            if (depth == 0 && !blocks.isEmpty())
+                m_file.isPlainPem =
+                    m_hasUsualLabels && m_file.damagedLine == 0 && strictPemCount(bytes) == blocks.size();
+            const QList<PemBlock> runs =
+                blocks.isEmpty() && depth < maxBase64Depth ? base64Runs(text.utf8) : QList<PemBlock>();
+            for (const PemBlock &run : runs)
+                take(run.bytes, depth + 1, depth == 0 ? run.line : line);
+        }
+    }
+
+private:
+    void name(TlsKind kind)
+    {
+        if (m_file.kind == TlsKind::Unknown)
+            m_file.kind = kind;
+    }
+
+    void noteDamage(qint64 line)
+    {
+        m_file.kind = TlsKind::Damaged;
+        if (m_file.damagedLine == 0)
+            m_file.damagedLine = line;
+    }
+
+    void noteTextFault(const TextFault &fault)
+    {
+        if (fault.cause == TextFault::Cause::TooLarge) {
+            m_file.kind = TlsKind::TooLarge;
+            m_file.size = fault.size;
+        } else {
+            m_file.kind = fault.cause == TextFault::Cause::Archive ? TlsKind::Archive : TlsKind::Damaged;
+        }
+    }
+
+    /// A kubeconfig has certificates too, but those of the API server.
+    bool nameText(const QByteArray &text)
+    {
+        if (textMatches(
+                text,
+                R"(\bkind"?: *"?Config\b|(certificate-authority|client-certificate|client-key)-data"?:)"))
+            name(TlsKind::Kubeconfig);
+        else if (textMatches(text, R"(^(PuTTY-User-Key-File|---- BEGIN SSH2|(sk-)?(ssh|ecdsa)-\S+ AAAA))") &&
+                 !text.contains("-----BEGIN "))
+            name(TlsKind::SshKey);
+        else
+            return false;
+        return true;
+    }
+
+    void takeBlock(const PemBlock &block, qint64 line)
+    {
+        const QByteArray &label = block.label;
+        m_file.hasOnlyCertificates = m_file.hasOnlyCertificates && label == "CERTIFICATE";
+        if (label.startsWith("OPENSSH"))
+            return name(TlsKind::SshKey);
+        if (label.endsWith("PUBLIC KEY"))
+            return name(TlsKind::PublicKey);
+        if (label.endsWith("PARAMETERS") || label.startsWith("PGP"))
+            return;
+        bool isSound = false;
+        if (label.endsWith("PRIVATE KEY")) {
+            isSound = !block.bytes.isEmpty() && takeKey(block.toPem());
+        } else if (label == "TRUSTED CERTIFICATE") {
+            m_hasUsualLabels = false;
+            isSound = takeTrusted(block.bytes);
+        } else if (label == "CERTIFICATE" && takeCertificates(block.bytes)) {
+            isSound = true;
+        } else { // Windows calls anything a certificate
+            m_hasUsualLabels = m_hasUsualLabels && (label.endsWith("REQUEST") || label.endsWith("CRL"));
+            isSound = takeBinary(block.bytes);
+        }
+        if (!isSound)
+            noteDamage(line);
+    }
+
+    bool takeBinary(const QByteArray &bytes)
+    {
+        if (bytes.startsWith("\xfe\xed\xfe\xed") || bytes.startsWith("\xce\xce\xce\xce")) {
+            name(TlsKind::JavaKeyStore);
+            return true;
+        }
+        if (!bytes.startsWith('\x30')) // all of these are a SEQUENCE
+            return false;
+        if (takeCertificates(bytes) || takePkcs12(bytes) || takePkcs7(bytes) || takeKey(bytes))
+            return true;
+        if (fromDer<d2i_X509_REQ, X509_REQ_free>(bytes))
+            name(TlsKind::SigningRequest);
+        else if (fromDer<d2i_X509_CRL, X509_CRL_free>(bytes))
+            name(TlsKind::RevocationList);
+        else if (fromDer<d2i_X509_PUBKEY, X509_PUBKEY_free>(bytes))
+            name(TlsKind::PublicKey);
+        else
+            return false;
+        return true;
+    }
+
+    bool takeCertificates(const QByteArray &der)
+    {
+        const QList<QSslCertificate> certificates = QSslCertificate::fromData(der, QSsl::Der);
+        for (const QSslCertificate &certificate : certificates) {
+            if (isNew(certificate.toDer()))
+                m_file.certificates += certificate;
+        }
+        return !certificates.isEmpty();
+    }
+
+    /// OpenSSL's own form can also say that a certificate is not to be trusted.
+    bool takeTrusted(const QByteArray &der)
+    {
+        const auto certificate = fromDer<d2i_X509_AUX, X509_free>(der);
+        return certificate &&
+               (X509_check_trust(certificate.get(), X509_TRUST_SSL_SERVER, 0) == X509_TRUST_REJECTED ||
+                takeCertificates(toDer<i2d_X509>(certificate.get())));
+    }
+
+    bool takePkcs7(const QByteArray &der)
+    {
+        const auto list = fromDer<d2i_PKCS7, PKCS7_free>(der);
+        if (!list || !PKCS7_type_is_signed(list.get()) || !list->d.sign)
+            return false;
+        for (int i = 0; i < sk_X509_num(list->d.sign->cert); ++i)
+            takeCertificates(toDer<i2d_X509>(sk_X509_value(list->d.sign->cert, i)));
+        return true;
+    }
+
+    bool takePkcs12(const QByteArray &der)
+    {
+        const std::optional<Pkcs12Contents> contents = readPkcs12(der, m_passphrase);
+        if (!contents)
+            return false;
+        m_file.isPkcs12 = true;
+        if (contents->error)
+            m_file.keyError = contents->error;
+        for (const QByteArray &certificate : contents->certificates)
+            takeCertificates(certificate);
+        for (const QByteArray &key : contents->keys)
+            takeKey(PemBlock{.label = "PRIVATE KEY", .bytes = key}.toPem());
+        return true;
+    }
+
+    /// False if this is no key at all.
+    bool takeKey(const QByteArray &pemOrDer)
+    {
+        if (m_keysTried == maxKeysInFile)
+            return false;
+        ++m_keysTried;
+        const Result<QSslKey> key = readTlsKey(pemOrDer, m_passphrase);
+        if (!key && key.error().tlsCause == TlsCause::NoKey)
+            return false;
+        m_file.hasEncryptedKey = m_file.hasEncryptedKey || pemOrDer.contains("ENCRYPTED");
+        if (!key)
+            m_file.keyError = key.error();
+        else if (!m_file.keys.contains(*key))
+            m_file.keys += *key;
+        return true;
+    }
+
+    bool isNew(const QByteArray &der)
+    {
+        const qsizetype before = m_known.size();
+        m_known += der;
+        return m_known.size() > before;
+    }
+
+    TlsFile &m_file;
+    const QByteArray m_passphrase;
+    QSet<QByteArray> m_known;
+    int m_keysTried = 0;
+    bool m_hasUsualLabels = true;
+};
+
+/// Empty for Unknown.
+QString kindWords(const TlsFile &file)
+{
+    switch (file.kind) {
+    case TlsKind::Unknown:
+        break;
+    case TlsKind::Missing:
+        return QStringLiteral("there is no such file");
+    case TlsKind::NotAFile:
+        return QStringLiteral("this is not a regular file");
+    case TlsKind::Unreadable:
+        return file.detail;
+    case TlsKind::TooLarge:
+        return QStringLiteral("it has %1 bytes; the limit is %2")
+            .arg(file.size < 0 ? QStringLiteral("too many") : QString::number(file.size))
+            .arg(TlsFile::maxSize);
+    case TlsKind::Empty:
+        return QStringLiteral("this file is empty");
+    case TlsKind::Damaged:
+        return file.damagedLine == 0
+                   ? QStringLiteral("this file is damaged or cut off")
+                   : QStringLiteral("the block in line %1 is damaged or cut off").arg(file.damagedLine);
+    case TlsKind::Archive:
+        return QStringLiteral("this is an archive");
+    case TlsKind::SigningRequest:
+        return QStringLiteral("this is a certificate signing request");
+    case TlsKind::PublicKey:
+        return QStringLiteral("this is a public key");
+    case TlsKind::SshKey:
+        return QStringLiteral("this is a key for ssh");
+    case TlsKind::JavaKeyStore:
+        return QStringLiteral("this is a Java key store");
+    case TlsKind::Kubeconfig:
+        return QStringLiteral("this is a kubeconfig");
+    case TlsKind::RevocationList:
+        return QStringLiteral("this is a certificate revocation list");
+    }
+    return {};
+}
+
+Error lackIn(const TlsFile &file, TlsCause cause, const QString &otherwise)
+{
+    if (file.kind == TlsKind::Missing)
+        cause = TlsCause::FileMissing;
+    else if (file.kind == TlsKind::NotAFile || file.kind == TlsKind::Unreadable ||
+             file.kind == TlsKind::TooLarge)
+        cause = TlsCause::FileUnreadable;
+    const QString words = kindWords(file);
+    return {.detail = QStringLiteral("%1: %2").arg(file.path, words.isEmpty() ? otherwise : words),
+            .tlsCause = cause};
+}
+
+Error namingFile(const TlsFile &file, Error error)
+{
+    error.detail = QStringLiteral("%1: %2").arg(file.path, error.detail);
+    return error;
+}
+
+} // namespace
+
+bool TlsFile::isLocked() const
+{
+    return keyError && (keyError->tlsCause == TlsCause::KeyNeedsPassphrase ||
+                        keyError->tlsCause == TlsCause::WrongPassphrase);
+}
+
+std::optional<Error> TlsFile::lackOfCertificate() const
+{
+    if (!certificates.isEmpty())
+        return std::nullopt;
+    if (isPkcs12 && keyError)
+        return namingFile(*this, *keyError);
+    return lackIn(*this, TlsCause::NoCertificate,
+                  keys.isEmpty() && !keyError ? QStringLiteral("there is no certificate in this file")
+                                              : QStringLiteral("this is a key, not a certificate"));
+}
+
+std::optional<Error> TlsFile::lackOfKey() const
+{
+    if (!keys.isEmpty())
+        return std::nullopt;
+    if (keyError)
+        return namingFile(*this, *keyError);
+    return lackIn(*this, TlsCause::NoKey,
+                  certificates.isEmpty() ? QStringLiteral("there is no private key in this file")
+                                         : QStringLiteral("this is a certificate, not a key"));
+}
+
+TlsFile parseTlsFile(const QByteArray &bytes, const QString &passphrase)
+{
+    TlsFile file{.size = bytes.size()};
+    if (file.size > TlsFile::maxSize)
+        file.kind = TlsKind::TooLarge;
+    else
+        TlsFileParser(file, passphrase).take(bytes, 0, 0);
+    ERR_clear_error(); // Qt would take what is left there for faults of its next connection
+    return file;
+}
+
+TlsFile readTlsFile(const QString &path, const QString &passphrase)
+{
+    if (path.isEmpty())
+        return {};
+    const QFileInfo info(path);
+    if (info.exists() && !info.isFile()) // to open a pipe may take for ever
+        return {.path = path, .kind = TlsKind::NotAFile};
+    QFile device(path);
+    if (!device.open(QIODevice::ReadOnly)) {
+        const QFileInfo folder(info.path());
+        const bool isMissing = !info.exists() && (!folder.isDir() || folder.isExecutable());
+        return {.path = path,
+                .kind = isMissing ? TlsKind::Missing : TlsKind::Unreadable,
+                .detail = device.errorString()};
+    }
+    if (device.size() > TlsFile::maxSize)
+        return {.path = path, .kind = TlsKind::TooLarge, .size = device.size()};
+    TlsFile file = parseTlsFile(device.read(TlsFile::maxSize + 1), passphrase);
+    file.path = path;
+    return file;
+}
+
+} // namespace etcdscope
