@@ -60,10 +60,11 @@ bool isArchiveFile(const QByteArray &head)
     return head.startsWith("PK\x03\x04") || hasBytesAt(head, 257, "ustar");
 }
 
-/// gzip, zstd, xz and bzip2.
+/// gzip, zstd, pzstd, xz and bzip2.
 bool isCompressedFile(const QByteArray &head)
 {
-    const std::initializer_list<QByteArrayView> magics{"\x1f\x8b", "\x28\xb5\x2f\xfd", "\xfd\x37zXZ", "BZh"};
+    const std::initializer_list<QByteArrayView> magics{"\x1f\x8b", "\x28\xb5\x2f\xfd", "\x50\x2a\x4d\x18",
+                                                       "\xfd\x37zXZ", "BZh"};
     return std::ranges::any_of(magics, [&head](QByteArrayView magic) { return head.startsWith(magic); });
 }
 

@@ -172,7 +172,7 @@ void FileOpener::openSnapshot(const QString &path)
 void FileOpener::take(const RecognisedFile &file)
 {
     using Kind = RecognisedFile::Kind;
-    if (file.kind == Kind::Snapshot || file.kind == Kind::DataDirectory)
+    if (file.kind == Kind::Snapshot || file.kind == Kind::DataDirectory || file.kind == Kind::Packed)
         return readSnapshot(file);
     stop();
     if (const QString why = whyNotOpened(file, m_name); !why.isEmpty())
@@ -203,7 +203,12 @@ void FileOpener::finishSnapshot()
 {
     const std::unique_ptr<SnapshotOpening> opening = std::move(m_opening);
     stop();
-    if (const std::optional<SnapshotFault> &fault = opening->fault())
+    const std::optional<SnapshotFault> &fault = opening->fault();
+    // A compressed file in which nothing was recognised is opened only to learn whether it is damaged.
+    if (fault && m_file.kind == RecognisedFile::Kind::Packed &&
+        (fault->kind == SnapshotFault::Kind::NoneInside || fault->kind == SnapshotFault::Kind::NoDatabase))
+        return emit failed(whyNotOpened(m_file, m_name), {});
+    if (fault)
         return emit failed(faultSentence(*fault, m_name), fault->detail);
     auto session =
         std::make_unique<Session>(SessionSettings{.name = m_name, .endpoints = {}}, opening->services());

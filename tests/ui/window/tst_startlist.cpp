@@ -419,7 +419,8 @@ private slots:
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("named");
-        QTest::newRow("gzip") << QByteArray("\x1f\x8b\x08") << u"is compressed"_s;
+        QTest::newRow("gzip") << QByteArray("\x1f\x8b\x08") << u"is incomplete"_s;
+        QTest::newRow("xz") << QByteArray("\xfd\x37zXZ") << u"is compressed"_s;
         QTest::newRow("script") << QByteArray("#!/bin/sh\n"
                                               R"(# {"format":"etcdscope-export","version":1})")
                                 << u"as a script"_s;
