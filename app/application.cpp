@@ -116,6 +116,8 @@ void Application::buildFiles()
 void Application::buildStartList()
 {
     m_startList = std::make_unique<StartList>(m_profiles->connections, m_settings, m_stateFolder);
+    connect(m_tabs.get(), &TabConnections::addressSaved, m_startList.get(),
+            [this](SessionView *view) { m_startList->forgetAddress(view->session()); });
     StartList *const list = m_startList.get();
     connect(m_files.get(), &FileOpener::opened, list, &StartList::rememberFile);
     connect(list, &StartList::fileRequested, m_files.get(), &FileOpener::open);

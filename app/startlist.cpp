@@ -116,6 +116,11 @@ void StartList::rememberAddress(Session &session)
     });
 }
 
+void StartList::forgetAddress(const Session &session)
+{
+    removeRecent(shelfName(session.settings()));
+}
+
 void StartList::rememberFile(const QString &path, const RecognisedFile &file)
 {
     addRecentFile(m_settings, {path, file.kind, file.size, QDateTime::currentDateTimeUtc()});

@@ -43,6 +43,8 @@ public:
     void follow(SessionView &view);
     /// Lists the session's address among the recent ones once it has opened, so that a typing error is not.
     void rememberAddress(Session &session);
+    /// Takes the address off that list. It keeps its row while work is waiting there.
+    void forgetAddress(const Session &session);
     void rememberFile(const QString &path, const RecognisedFile &file);
 
 signals:

@@ -81,15 +81,19 @@ QUuid TabConnections::idOf(SessionView *view) const
 void TabConnections::save(SessionView *view)
 {
     const Profile inUse = profileOf(view->session().settings());
-    connect(m_connections.create(inUse, &m_window), &ProfileForm::saved, view,
-            [this, view, inUse](const Profile &saved) {
-                Profile openedWith = inUse;
-                openedWith.id = saved.id;
-                attach(view, openedWith);
-                view->setKept(true);
-                if (!opensTheSame(openedWith, saved))
-                    view->offerToOpenAgain(profileTitle(saved));
-            });
+    ProfileForm *const form = m_connections.create(inUse, &m_window);
+    form->takeSecrets(knownSecrets(view->session().settings(), inUse, {}));
+    connect(form, &ProfileForm::saved, view, [this, view, inUse](const Profile &saved) {
+        Profile openedWith = inUse;
+        openedWith.id = saved.id;
+        openedWith.name = saved.name;
+        view->setName(saved.name);
+        emit addressSaved(view);
+        attach(view, openedWith);
+        view->setKept(true);
+        if (!opensTheSame(openedWith, saved))
+            view->offerToOpenAgain(profileTitle(saved));
+    });
 }
 
 void TabConnections::attach(SessionView *view, const Profile &openedWith)

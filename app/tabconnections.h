@@ -34,6 +34,8 @@ public:
 signals:
     /// Replace the session of this view by one with these settings.
     void replacementReady(etcdscope::SessionView *view, const etcdscope::SessionSettings &settings);
+    /// The user has saved the connection of a tab that was opened by address.
+    void addressSaved(etcdscope::SessionView *view);
 
 private:
     struct Change

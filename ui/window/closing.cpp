@@ -22,7 +22,7 @@ namespace {
 
 QString tabNameOf(SessionView &view)
 {
-    return tabText(view.session().name(), view.session().settings().environment);
+    return tabText(view.name(), view.session().settings().environment);
 }
 
 struct UnsavedWords

@@ -116,7 +116,7 @@ SessionView *MainWindow::replaceSession(SessionView *former, std::unique_ptr<Ses
 SessionView *MainWindow::insertSession(int place, std::unique_ptr<Session> session)
 {
     auto *view = new SessionView(std::move(session), m_workspaces, m_actions, m_settings, m_tabs);
-    m_tabs->insertTab(place, view, withPlainAmpersands(view->session().name()));
+    m_tabs->insertTab(place, view, withPlainAmpersands(view->name()));
     addMark(view, view->session().settings().environment);
     addCloseButton(view);
     connect(&tabEnd(*m_tabs, m_tabs->indexOf(view)).alertButton(), &AlertButton::clicked, view, [this, view] {
@@ -316,7 +316,7 @@ void MainWindow::updateTab(SessionView *view)
     static_cast<TabMark *>(m_tabs->bar().tabButton(index, QTabBar::LeftSide))
         ->setState(view->summary().level, alert.severity);
     const bool isResized = tabEnd(*m_tabs, index).setAlert(alert);
-    const QString name = view->session().name();
+    const QString name = view->name();
     const QString label = withPlainAmpersands(name);
     if (m_tabs->tabText(index) != label || isResized) { // compared, because a new text lays out all tabs
         m_tabs->setTabText(index, label);
@@ -353,7 +353,7 @@ void MainWindow::updateTitle()
 {
     SessionView *const view = currentSession();
     setWindowTitle(view ? tr("%1 - Etcdscope", "a session")
-                              .arg(tabText(view->session().name(), view->session().settings().environment))
+                              .arg(tabText(view->name(), view->session().settings().environment))
                         : QStringLiteral("Etcdscope"));
 }
 

@@ -235,6 +235,17 @@ void SessionView::setSecret(SecretKind kind, const QString &secret)
     }
 }
 
+QString SessionView::name() const
+{
+    return m_name.isEmpty() ? m_session->name() : m_name;
+}
+
+void SessionView::setName(const QString &name)
+{
+    m_name = name;
+    emit summaryChanged();
+}
+
 void SessionView::setKept(bool kept)
 {
     m_connecting->setEditable(kept);

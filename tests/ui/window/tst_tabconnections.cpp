@@ -66,6 +66,7 @@ private slots:
     void aPasswordDoesNotFollowAChangedAddress();
     void anOpenSessionOffersWhatChanged();
     void aTabSavedAsProductionOffersToOpenAgain();
+    void aPastedLineIsSavedWithItsPassword();
     void whoStoppedIsNotConnectedByAnotherProgram();
     void whatOnlyTheListShowsIsNoChange();
     void aKeyThatWasLockedMeanwhileIsAskedFor();
@@ -264,6 +265,29 @@ void TestTabConnections::aTabSavedAsProductionOffersToOpenAgain()
     QVERIFY(view()->session().settings().environment.isProduction());
     QCOMPARE(m_run->window->tabs().size(), 1);
     QCOMPARE(view()->workspaceStates().value(u"watch"), watches);
+}
+
+void TestTabConnections::aPastedLineIsSavedWithItsPassword()
+{
+    EtcdServer server;
+    QVERIFY(server.start());
+    QVERIFY(enableLogin(server));
+    run();
+    part<QLineEdit>("start.endpoint")
+        ->setText(QStringLiteral("etcdctl --endpoints %1 --user root:%2")
+                      .arg(server.url().toString(), typedPassword));
+    QVERIFY(click("start.open"));
+    QTRY_VERIFY_WITH_TIMEOUT(isLive(view()), 30'000);
+    emit view()->keepRequested();
+    QCOMPARE(part<QLineEdit>("form.password")->text(), typedPassword);
+    part<QLineEdit>("form.name")->setText(QStringLiteral("lab"));
+    QVERIFY(click("form.save"));
+    const auto *const tabs = part<QTabWidget>("window.tabs");
+    QTRY_COMPARE(tabs->tabText(tabs->currentIndex()), QStringLiteral("lab"));
+    QVERIFY(!m_run->said().contains(u"Saved as")); // a name is no reason to open again
+    m_run->window->showStartPage();
+    QTRY_COMPARE(m_run->connections()->model()->rowCount(), 1);
+    QCOMPARE(m_run->settings.value("start/recentAddresses").toStringList(), QStringList());
 }
 
 void TestTabConnections::whoStoppedIsNotConnectedByAnotherProgram()
