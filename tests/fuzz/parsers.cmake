@@ -22,17 +22,22 @@ etcdscope_sanitized_sources(commands quoting txnsource)
 etcdscope_sanitized_sources(edit journal savedwork stage/stagedchange write writeaheadfile)
 etcdscope_sanitized_sources(keys indexfile indexwalk keyblock keychanges keycursor keyindex keytree)
 etcdscope_sanitized_sources(kubernetes)
-etcdscope_sanitized_sources(net endpointset pathprefix)
-etcdscope_sanitized_sources(profiles etcdctloptions etcdkeeperimport foreignconnections profiledocument profileimport
-                            profilejson shellwords)
+etcdscope_sanitized_sources(net endpointset pathprefix tlsfile tlskey tlspem tlspkcs12 token unixendpoint)
+etcdscope_sanitized_sources(
+  profiles addresslist commandreader etcdctloptions etcdkeeperimport foreignconnections givenoptions pastedscript
+  profiledocument profileimport profilejson shellwords unusedwords)
 etcdscope_sanitized_sources(rpc gatewayjson status)
-etcdscope_sanitized_sources(snapshot boltreader keyorder rawfile snapshotcontents snapshotreader storedrecords
-                            versionlog)
+etcdscope_sanitized_sources(snapshot boltreader keyorder packedreader packedsnapshot packedstream rawfile scratchfile
+                            snapshotcontents snapshotreader storedrecords versionlog)
 etcdscope_sanitized_sources(store)
 etcdscope_sanitized_sources(text)
 etcdscope_sanitized_sources(transactions txncommand txnparser)
-etcdscope_sanitized_sources(transfer copyjob exportlines)
-etcdscope_sanitized_sources(tunnel tunnelsettings)
+etcdscope_sanitized_sources(
+  transfer copyjob exportlines readableexport import/bundlereader import/csvlayout import/csvreader import/csvrows
+  import/etcdctlreader import/exportreader import/filenames import/jsonkeyreader import/jsonrecognition import/jsonrecord
+  import/jsonstream import/linereaders import/plainjsonreader import/settingstext import/textformat import/v2dumpreader
+  import/yamlevents import/yamlreader import/yamltext)
+etcdscope_sanitized_sources(tunnel sshquestion tunnelsettings)
 etcdscope_sanitized_sources(v2 errors keysjson v2entries v2listingreader v2nodescanner)
 etcdscope_sanitized_sources(values)
 etcdscope_sanitized_sources(watch watchevent)
@@ -47,8 +52,13 @@ foreach(
   fuzz/tst_mutatedanswers
   fuzz/tst_mutatedconnections
   fuzz/tst_mutatedcontent
+  fuzz/tst_mutatedfilenames
   fuzz/tst_mutatedfiles
+  fuzz/tst_mutatedjsonfiles
+  fuzz/tst_mutatedlogins
+  fuzz/tst_mutatedpackings
   fuzz/tst_mutatedtext
+  fuzz/tst_mutatedtextfiles
   fuzz/tst_sanitizers
   unit/edit/tst_txnparser
   unit/kubernetes/tst_storedobject
@@ -69,7 +79,7 @@ configure_file(../unit/values/places.h.in places.h)
 target_include_directories(test_sanitized PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 target_precompile_headers(test_sanitized PRIVATE ${CORE_HEADERS} <QDataStream> <QFile> <QJsonDocument> <QJsonObject>)
 target_link_libraries(test_sanitized PRIVATE etcdscope_options etcdscope_testmain etcdscope_qttest etcdscope_proto
-                                             OpenSSL::Crypto PkgConfig::Formats Qt6::Core Qt6::Network)
+                                             OpenSSL::Crypto PkgConfig::Archive PkgConfig::Formats Qt6::Core Qt6::Network)
 target_compile_definitions(test_sanitized PRIVATE QT_FORCE_ASSERTS _GLIBCXX_ASSERTIONS)
 # The rooms' own builds report the warnings. With sanitizers, GCC adds false ones.
 target_compile_options(test_sanitized PRIVATE -O0 -w -ffunction-sections -fdata-sections)
