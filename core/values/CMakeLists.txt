@@ -55,6 +55,8 @@ etcdscope_room(
   merge.h
   notation.cpp
   notation.h
+  proposedencoding.cpp
+  proposedencoding.h
   richcontent.cpp
   richcontent.h
   safefilename.cpp

@@ -4,7 +4,6 @@
 #include "core/values/charsetedit.h"
 #include "core/values/formats/floatwidth.h"
 #include "core/values/formats/formats.h"
-#include "core/values/richcontent.h"
 #include "core/values/valuedetector.h"
 
 #include <QStringList>
@@ -267,22 +266,6 @@ EncodedValue valueOfContent(const DecodedValue &former, const QByteArray &conten
     if (!stored.ok())
         return {.error = unstorableAt(content, stored.failedAt, charset)};
     return {wrapValue(former, stored.bytes)};
-}
-
-std::optional<Encoding> proposedEncoding(const DecodedValue &value)
-{
-    const QByteArray &bytes = value.layers.last();
-    if (value.error || value.encoding.format != binaryDecoder.id ||
-        detectValue(bytes).content != KnownContent::None || richContentOf(bytes) != RichContent::None)
-        return std::nullopt;
-    const Charset charset = proposedCharset(bytes).value_or(Charset::Utf8);
-    if (charset == Charset::Utf8)
-        return std::nullopt;
-    DecodedValue text = value;
-    recodeLayer(text, charset, {});
-    if (!holdsText(text))
-        return std::nullopt;
-    return withCharset({.wrappers = value.encoding.wrappers}, charset);
 }
 
 QByteArray wrapValue(const DecodedValue &former, QByteArray content)

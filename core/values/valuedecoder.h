@@ -84,9 +84,6 @@ struct EncodedValue
 /// Returns the value that holds `content` instead of the last layer of `former`. The same content gives the
 /// very same bytes. Fails for a character that the character set does not have, with its place in `content`.
 [[nodiscard]] EncodedValue valueOfContent(const DecodedValue &former, const QByteArray &content);
-/// For a value that was detected as binary: the encoding in which it reads like text. This is a guess, which
-/// only the user may accept. Its format is left to detection.
-[[nodiscard]] std::optional<Encoding> proposedEncoding(const DecodedValue &value);
 /// Puts the compressions and the Base64 of `former` around `content`.
 [[nodiscard]] QByteArray wrapValue(const DecodedValue &former, QByteArray content);
 

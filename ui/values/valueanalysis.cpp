@@ -2,6 +2,7 @@
 #include "ui/values/valueanalysis.h"
 
 #include "core/base/background.h"
+#include "core/values/proposedencoding.h"
 #include "ui/values/valuereader.h"
 
 #include <tuple>

@@ -5,6 +5,7 @@
 #include "core/values/charsetedit.h"
 #include "core/values/decodingerror.h"
 #include "core/values/encoding.h"
+#include "core/values/proposedencoding.h"
 #include "core/values/secret.h"
 #include "core/values/valuedecoder.h"
 #include "core/values/valueline.h"
