@@ -29,7 +29,6 @@ namespace {
 using FileKind = RecognisedFile::Kind;
 
 constexpr qint64 fileHeadSize = qint64(128) * 1024;
-constexpr qint64 largestConnectionsFile = qint64(16) * 1024 * 1024;
 
 bool hasBytesAt(const QByteArray &head, qsizetype offset, QByteArrayView bytes)
 {
@@ -189,8 +188,8 @@ QByteArray textHeadOf(const QString &path, TextOptions &options)
 RecognisedFile recogniseText(const QFileInfo &info, FileKind otherwise)
 {
     const QString path = info.filePath();
-    const auto asKind = [&](FileKind kind, const QByteArray &content = {}) {
-        return RecognisedFile{.kind = kind, .path = path, .size = info.size(), .content = content};
+    const auto asKind = [&](FileKind kind) {
+        return RecognisedFile{.kind = kind, .path = path, .size = info.size()};
     };
     TextOptions options;
     const QByteArray head = textHeadOf(path, options);
@@ -199,10 +198,10 @@ RecognisedFile recogniseText(const QFileInfo &info, FileKind otherwise)
             return asKind(signature.kind);
     }
     const std::optional<ImportFormat> format = recogniseFormat(head, path);
-    options.limit = largestConnectionsFile;
+    options.limit = maxConnectionsFileSize;
     if (const WholeText whole = readWholeText(path, options);
         !whole.fault && (holdsConnections(whole.utf8) || holdsCommands(whole.utf8, format)))
-        return asKind(FileKind::Connections, whole.utf8);
+        return asKind(FileKind::Connections);
     return asKind(!format                                ? otherwise
                   : format == ImportFormat::EtcdctlPlain ? FileKind::PlainOutput
                                                          : FileKind::Keys);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <QByteArray>
 #include <QString>
 
 namespace etcdscope {
@@ -31,10 +30,9 @@ struct RecognisedFile
     };
 
     Kind kind = Kind::Unknown;
-    QString path = {};       ///< of the file to read: for a data directory, its database
-    qint64 size = 0;         ///< bytes, of that file
-    QByteArray content = {}; ///< only of Connections; it may have passwords
-    QString detail = {};     ///< for Unreadable, the words of the operating system
+    QString path = {};   ///< of the file to read: for a data directory, its database
+    qint64 size = 0;     ///< bytes, of that file
+    QString detail = {}; ///< for Unreadable, the words of the operating system
 };
 
 /// Reads the start of the file, and all of it only if it may hold connections. Blocks.

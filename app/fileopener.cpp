@@ -179,7 +179,7 @@ void FileOpener::take(const RecognisedFile &file)
         return emit failed(why, {});
     if (file.kind == Kind::Connections) {
         m_window.showStartPage();
-        m_connections.import(&m_window)->takeFile(file.content);
+        m_connections.import(&m_window)->takePath(file.path);
     } else {
         m_file = file;
         if (SessionView *const view = m_window.currentSession(); !view || view->session().snapshot())

@@ -246,11 +246,14 @@ void ImportDialog::chooseFile()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     dialog->setNameFilters({tr("All files (*)"), tr("Connections (*.json)")});
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
-        m_path = path;
-        readFile({});
-    });
+    connect(dialog, &QFileDialog::fileSelected, this, &ImportDialog::takePath);
     dialog->open();
+}
+
+void ImportDialog::takePath(const QString &path)
+{
+    m_path = path;
+    readFile({});
 }
 
 void ImportDialog::readFile(std::optional<Charset> charset)
