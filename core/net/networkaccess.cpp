@@ -108,8 +108,11 @@ std::shared_ptr<CallPermit> NetworkAccess::permit() const
 
 void NetworkAccess::setTlsConfiguration(const QSslConfiguration &configuration)
 {
-    setTlsIdentity(
-        {.configuration = configuration, .serverName = {}, .acceptedFingerprints = {}, .warnings = {}});
+    setTlsIdentity({.configuration = configuration,
+                    .serverName = {},
+                    .acceptedFingerprints = {},
+                    .warnings = {},
+                    .forms = {}});
 }
 
 void NetworkAccess::setTlsIdentity(const TlsIdentity &identity)
