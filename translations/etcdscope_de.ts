@@ -876,8 +876,12 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Eine Datei kann nicht zusammen mit --%1 verwendet werden.</translation>
     </message>
     <message>
-        <source>A snapshot, a data directory, an export, a recording or a file of connections.</source>
-        <translation>Ein Snapshot, ein Datenverzeichnis, ein Export, eine Aufzeichnung oder eine Datei mit Verbindungen.</translation>
+        <source>To open a cluster by its address, put --endpoint before the address.</source>
+        <translation>Um einen Cluster per Adresse zu öffnen, setzen Sie --endpoint vor die Adresse.</translation>
+    </message>
+    <message>
+        <source>A snapshot, a data directory, a file or folder of keys, a recording or a file of connections.</source>
+        <translation>Ein Snapshot, ein Datenverzeichnis, eine Datei oder ein Ordner mit Schlüsseln, eine Aufzeichnung oder eine Datei mit Verbindungen.</translation>
     </message>
 </context>
 <context>
@@ -1174,6 +1178,22 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>etcd %1</source>
         <translation>etcd %1</translation>
+    </message>
+    <message>
+        <source>The socket cannot be opened.</source>
+        <translation>Der Socket lässt sich nicht öffnen.</translation>
+    </message>
+    <message>
+        <source>The cluster rejects the token. It is wrong or has expired.</source>
+        <translation>Der Cluster lehnt das Token ab. Es ist falsch oder abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Check the path and your permissions, and check that the member is running.</source>
+        <translation>Prüfen Sie den Pfad, Ihre Rechte und ob der Member läuft.</translation>
+    </message>
+    <message>
+        <source>Get a new token, and enter it in the connection.</source>
+        <translation>Besorgen Sie ein neues Token und tragen Sie es in die Verbindung ein.</translation>
     </message>
 </context>
 <context>
@@ -1484,6 +1504,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>%1 does not fit the narrow float that is stored here; type fewer digits, or float64(%1) to change its type</source>
         <translation>%1 passt nicht in die kurze Gleitkommazahl, die hier gespeichert ist; geben Sie weniger Stellen ein, oder float64(%1), um den Typ zu ändern</translation>
+    </message>
+    <message>
+        <source>Not inserted at %1: %2 does not have the character %3.</source>
+        <translation>Nicht eingefügt in %1: %2 kennt das Zeichen %3 nicht.</translation>
     </message>
 </context>
 <context>
@@ -1949,6 +1973,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Nothing was written. %1</source>
         <translation>Nichts wurde geschrieben. %1</translation>
+    </message>
+    <message>
+        <source>A certificate or a key cannot be used.</source>
+        <translation>Ein Zertifikat oder Schlüssel ist nicht verwendbar.</translation>
     </message>
 </context>
 <context>
@@ -2417,6 +2445,10 @@ Hilfe: &apos;%1 --help&apos;
         <source>Wrapped In</source>
         <translation>Verpackt in</translation>
     </message>
+    <message>
+        <source>Character Set</source>
+        <translation>Zeichensatz</translation>
+    </message>
 </context>
 <context>
     <name>FormatName</name>
@@ -2486,6 +2518,330 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>%1: not reached, so its data is not known</source>
         <translation>%1: nicht erreicht, seine Daten sind daher unbekannt</translation>
+    </message>
+</context>
+<context>
+    <name>ImportFaultText</name>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>The file is empty.</source>
+        <translation>Die Datei ist leer.</translation>
+    </message>
+    <message>
+        <source>The format of this file is not recognised. Choose it under Format. For a snapshot, use File &gt; Open a File.</source>
+        <translation>Das Format dieser Datei wurde nicht erkannt. Wählen Sie es unter „Format“. Für einen Snapshot wählen Sie Datei &gt; Datei öffnen.</translation>
+    </message>
+    <message>
+        <source>This looks like the plain output of etcdctl, which is ambiguous: a line can be a key or part of a value. Run etcdctl get again with -w json, and import that.</source>
+        <translation>Das sieht nach der einfachen Ausgabe von etcdctl aus. Sie ist mehrdeutig: Eine Zeile kann ein Schlüssel oder Teil eines Werts sein. Rufen Sie etcdctl get mit -w json auf und importieren Sie das.</translation>
+    </message>
+    <message>
+        <source>Line %1 is not valid JSON: “%2” cannot stand there. Look for a missing comma, quote or bracket.</source>
+        <translation>Zeile %1 ist kein gültiges JSON: „%2“ kann dort nicht stehen. Fehlt ein Komma, ein Anführungszeichen oder eine Klammer?</translation>
+    </message>
+    <message>
+        <source>Line %1 is incomplete: the file ends inside of a text, an object or an array. It may be cut short.</source>
+        <translation>Zeile %1 ist unvollständig: Die Datei endet in einem Text, Objekt oder Array. Sie ist vielleicht abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a comma too many. Remove it.</source>
+        <translation>Zeile %1 hat ein Komma zu viel. Entfernen Sie es.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a comment, which JSON does not allow. Remove it.</source>
+        <translation>Zeile %1 hat einen Kommentar, was JSON nicht erlaubt. Entfernen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a name or text without straight double quotes (&quot;). JSON needs these.</source>
+        <translation>Zeile %1 hat einen Namen oder Text ohne gerade doppelte Anführungszeichen (&quot;). JSON braucht diese.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a line break or tab inside of quotes. Close the quotes, or write \n or \t.</source>
+        <translation>Zeile %1 hat einen Umbruch oder Tabulator in Anführungszeichen. Schließen Sie diese, oder schreiben Sie \n oder \t.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a backslash that JSON does not understand. Write \\ for a backslash.</source>
+        <translation>Zeile %1 hat einen Backslash, den JSON nicht versteht. Schreiben Sie dafür \\.</translation>
+    </message>
+    <message>
+        <source>Line %1 has %2, which is only half a character. Add the other half, or remove it.</source>
+        <translation>Zeile %1 enthält %2, also nur ein halbes Zeichen. Ergänzen Sie die andere Hälfte, oder entfernen Sie es.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a number that JSON does not allow, such as 007. Put it in quotes.</source>
+        <translation>Zeile %1 hat eine Zahl, die JSON nicht erlaubt, wie 007. Setzen Sie sie in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>Line %1 is nested too deeply. The limit is %2 levels.</source>
+        <translation>Zeile %1 ist zu tief verschachtelt. Die Grenze liegt bei %2 Ebenen.</translation>
+    </message>
+    <message>
+        <source>The entry in line %1 is too long.</source>
+        <translation>Der Eintrag in Zeile %1 ist zu lang.</translation>
+    </message>
+    <message>
+        <source>Line %1 has no JSON object where this format needs one. Check the line, or choose another format.</source>
+        <translation>In Zeile %1 fehlt ein JSON-Objekt, das dieses Format braucht. Prüfen Sie die Zeile, oder wählen Sie ein anderes Format.</translation>
+    </message>
+    <message>
+        <source>Line %1 begins an object that lacks “%2”. Add it, or choose another format.</source>
+        <translation>Dem Objekt ab Zeile %1 fehlt „%2“. Ergänzen Sie es, oder wählen Sie ein anderes Format.</translation>
+    </message>
+    <message>
+        <source>Line %1 begins an object that lacks its key or value, and has “%2”. Is that mistyped?</source>
+        <translation>Dem Objekt ab Zeile %1 fehlt der Schlüssel oder der Wert, und es hat „%2“. Ist das ein Tippfehler?</translation>
+    </message>
+    <message>
+        <source>Line %1 gives “%2” twice in one object. Remove one of them.</source>
+        <translation>In Zeile %1 steht „%2“ zweimal in einem Objekt. Entfernen Sie eines davon.</translation>
+    </message>
+    <message>
+        <source>Line %1 gives “%2” a value of the wrong type, or out of range. Correct it.</source>
+        <translation>In Zeile %1 hat „%2“ einen falschen Typ oder einen unzulässigen Wert. Korrigieren Sie das.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a “%2” that is not Base64. Correct it, or choose another format.</source>
+        <translation>In Zeile %1 ist „%2“ kein Base64. Korrigieren Sie das, oder wählen Sie ein anderes Format.</translation>
+    </message>
+    <message>
+        <source>Line %1 names the encoding “%2”. Only utf8 and base64 can be read.</source>
+        <translation>Zeile %1 nennt die Kodierung „%2“. Lesbar sind nur utf8 und base64.</translation>
+    </message>
+    <message>
+        <source>The file has version %1 of its format. This release of Etcdscope reads only version 1.</source>
+        <translation>Die Datei hat Version %1 ihres Formats. Diese Ausgabe von Etcdscope liest nur Version 1.</translation>
+    </message>
+    <message>
+        <source>Line %1 is not valid YAML: %2. Check its indentation and quotes.</source>
+        <translation>Zeile %1 ist kein gültiges YAML: %2. Prüfen Sie Einrückung und Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>Line %1 begins a list or a text, which has no names for keys. Write “name: value”, or choose another format.</source>
+        <translation>In Zeile %1 beginnt eine Liste oder ein Text ohne Namen für Schlüssel. Schreiben Sie „Name: Wert“, oder wählen Sie ein anderes Format.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a list or a mapping in place of a name. If it is text, put it in quotes.</source>
+        <translation>Zeile %1 hat eine Liste oder ein Mapping statt eines Namens. Setzen Sie Text in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>Lines %1 and %2 both have the name “%3”. Remove one of them.</source>
+        <translation>Die Zeilen %1 und %2 haben beide den Namen „%3“. Entfernen Sie eine davon.</translation>
+    </message>
+    <message>
+        <source>Line %1 refers to the anchor “%2”, which is not complete before it. If it is text, put it in quotes.</source>
+        <translation>Zeile %1 verweist auf den Anker „%2“, der davor nicht vollständig steht. Setzen Sie Text in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>Line %1 refers to the anchor “%2” outside of its value, which is kept as text. Write out what it stands for.</source>
+        <translation>Zeile %1 verweist auf den Anker „%2“ außerhalb ihres Werts, der als Text erhalten bleibt. Schreiben Sie aus, wofür er steht.</translation>
+    </message>
+    <message>
+        <source>Line %1 has the tag “%2”, which only its own program understands. Write the value instead.</source>
+        <translation>Zeile %1 hat das Tag „%2“, das nur sein eigenes Programm versteht. Schreiben Sie stattdessen den Wert.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a !!binary value that is not Base64. Correct it.</source>
+        <translation>Der !!binary-Wert in Zeile %1 ist kein Base64. Korrigieren Sie ihn.</translation>
+    </message>
+    <message>
+        <source>With its aliases and nested names written out, the file is too large in line %1.</source>
+        <translation>Mit ausgeschriebenen Aliassen und verschachtelten Namen wird die Datei in Zeile %1 zu groß.</translation>
+    </message>
+    <message>
+        <source>Several separators fit this table (%1). Choose one under Separator.</source>
+        <translation>Mehrere Trennzeichen passen zu dieser Tabelle (%1). Wählen Sie eines unter „Trennzeichen“.</translation>
+    </message>
+    <message>
+        <source>The table does not say which columns have the keys and the values. Choose them under Key column and Value column.</source>
+        <translation>Die Tabelle sagt nicht, welche Spalten die Schlüssel und die Werte enthalten. Wählen Sie sie unter „Schlüssel“ und „Wert“.</translation>
+    </message>
+    <message>
+        <source>Line %1 may have the names of the columns, or already a key. Say which it is.</source>
+        <translation>Zeile %1 kann die Spaltennamen enthalten oder schon einen Schlüssel. Was trifft zu?</translation>
+    </message>
+    <message>
+        <source>Line %1 opens a quote that is never closed. Close it.</source>
+        <translation>Das Anführungszeichen in Zeile %1 wird nie geschlossen. Schließen Sie es.</translation>
+    </message>
+    <message>
+        <source>Line %1 has text after a closing quote. Put the whole value in quotes.</source>
+        <translation>Zeile %1 hat Text nach dem schließenden Anführungszeichen. Setzen Sie den ganzen Wert in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>Line %1 has %2 cells, but the table has %3 columns. Put quotes around values that contain the separator, or choose another one.</source>
+        <translation>Zeile %1 hat %2 Zellen, die Tabelle aber %3 Spalten. Setzen Sie Werte mit dem Trennzeichen in Anführungszeichen, oder wählen Sie ein anderes.</translation>
+    </message>
+    <message>
+        <source>Line %1 has too few cells: %2 of %3. Complete it, or choose another separator.</source>
+        <translation>Zeile %1 hat zu wenige Zellen: %2 von %3. Ergänzen Sie sie, oder wählen Sie ein anderes Trennzeichen.</translation>
+    </message>
+    <message>
+        <source>Line %1 has text but no key. Give it a key, or remove it.</source>
+        <translation>Zeile %1 hat Text, aber keinen Schlüssel. Ergänzen Sie ihn, oder entfernen Sie die Zeile.</translation>
+    </message>
+    <message>
+        <source>Line %1 has no whole number of seconds in the column “%2”. Correct the cell, or empty it.</source>
+        <translation>Zeile %1 hat in der Spalte „%2“ keine ganze Zahl von Sekunden. Korrigieren oder leeren Sie die Zelle.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a value that the export decoded from %2, so its bytes are not in the file. Remove the entry, or export as JSON Lines.</source>
+        <translation>Den Wert in Zeile %1 hat der Export aus %2 dekodiert; seine Bytes stehen nicht in der Datei. Entfernen Sie den Eintrag, oder exportieren Sie als JSON Lines.</translation>
+    </message>
+    <message>
+        <source>This YAML export of an earlier release does not tell text from decoded values. Export the keys again.</source>
+        <translation>Dieser YAML-Export einer früheren Ausgabe unterscheidet Text nicht von dekodierten Werten. Exportieren Sie die Schlüssel neu.</translation>
+    </message>
+    <message>
+        <source>Line %1 is not NAME=value. Correct it, or choose another format.</source>
+        <translation>Zeile %1 hat nicht die Form NAME=Wert. Korrigieren Sie sie, oder wählen Sie ein anderes Format.</translation>
+    </message>
+    <message>
+        <source>Line %1 means one thing in .env and another in .properties. Say which the file is.</source>
+        <translation>Zeile %1 bedeutet in .env etwas anderes als in .properties. Welches Format hat die Datei?</translation>
+    </message>
+    <message>
+        <source>Line %1 has a \u that is no whole character. Write \\ for a backslash.</source>
+        <translation>Das \u in Zeile %1 ergibt kein ganzes Zeichen. Schreiben Sie \\ für einen Backslash.</translation>
+    </message>
+    <message>
+        <source>Line %1 is not pairs of hex digits, as etcd-workbench writes them. Correct it, or choose another format.</source>
+        <translation>Zeile %1 besteht nicht aus Paaren von Hex-Ziffern, wie etcd-workbench sie schreibt. Korrigieren Sie sie, oder wählen Sie ein anderes Format.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a key, but no value follows. The file may be cut short.</source>
+        <translation>Auf den Schlüssel in Zeile %1 folgt kein Wert. Die Datei ist vielleicht abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>The folder cannot be read: %1.</source>
+        <translation>Der Ordner lässt sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2.</source>
+        <translation>%1 ist nicht lesbar: %2.</translation>
+    </message>
+    <message>
+        <source>The file %1 is too large for a value.</source>
+        <translation>Die Datei %1 ist zu groß für einen Wert.</translation>
+    </message>
+    <message>
+        <source>The path %1 is too long for a key.</source>
+        <translation>Der Pfad %1 ist zu lang für einen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The files %1 and %2 stand for the same key. Remove one of them.</source>
+        <translation>Die Dateien %1 und %2 stehen für denselben Schlüssel. Entfernen Sie eine davon.</translation>
+    </message>
+    <message>
+        <source>The folder has more than the limit of %1 files and folders. Choose a folder inside it.</source>
+        <translation>Der Ordner überschreitet die Grenze von %1 Dateien und Ordnern. Wählen Sie einen Ordner darin.</translation>
+    </message>
+    <message>
+        <source>The name of %1 looks encoded, but is not one that an export writes. Rename the file.</source>
+        <translation>Der Name von %1 sieht kodiert aus, aber kein Export schreibt ihn so. Benennen Sie die Datei um.</translation>
+    </message>
+</context>
+<context>
+    <name>ImportText</name>
+    <message>
+        <source>Etcdscope export</source>
+        <translation>Etcdscope-Export</translation>
+    </message>
+    <message>
+        <source>etcdctl JSON</source>
+        <translation>etcdctl-JSON</translation>
+    </message>
+    <message>
+        <source>etcdctl text</source>
+        <translation>etcdctl-Text</translation>
+    </message>
+    <message>
+        <source>v2 dump</source>
+        <translation>v2-Dump</translation>
+    </message>
+    <message>
+        <source>Consul export</source>
+        <translation>Consul-Export</translation>
+    </message>
+    <message>
+        <source>dbx export</source>
+        <translation>dbx-Export</translation>
+    </message>
+    <message>
+        <source>TableCraft export</source>
+        <translation>TableCraft-Export</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>Comma</source>
+        <translation>Komma</translation>
+    </message>
+    <message>
+        <source>Semicolon</source>
+        <translation>Semikolon</translation>
+    </message>
+    <message>
+        <source>Tab</source>
+        <comment>the character</comment>
+        <translation>Tabulator</translation>
+    </message>
+    <message>
+        <source>Vertical bar</source>
+        <translation>Senkrechter Strich</translation>
+    </message>
+    <message>
+        <source>in a code fence</source>
+        <translation>in einem Codeblock</translation>
+    </message>
+    <message>
+        <source>Read as %1.</source>
+        <translation>Gelesen als %1.</translation>
+    </message>
+    <message>
+        <source>Read as %1 (%2).</source>
+        <translation>Gelesen als %1 (%2).</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln title row(s) above the header.</source>
+        <translation>
+            <numerusform>%Ln Titelzeile über der Kopfzeile ausgelassen.</numerusform>
+            <numerusform>%Ln Titelzeilen über der Kopfzeile ausgelassen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln exact repetition(s) of a key.</source>
+        <translation>
+            <numerusform>%Ln genaue Wiederholung eines Schlüssels ausgelassen.</numerusform>
+            <numerusform>%Ln genaue Wiederholungen von Schlüsseln ausgelassen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file has keys without values, as from --keys-only. Missing keys are created empty, and existing keys keep their values.</source>
+        <translation>Die Datei hat Schlüssel ohne Werte, wie von --keys-only. Fehlende werden leer angelegt, vorhandene behalten ihren Wert.</translation>
+    </message>
+    <message>
+        <source>etcd had more keys than the file has, as after --limit.</source>
+        <translation>etcd hatte mehr Schlüssel, als die Datei enthält, wie nach --limit.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cell(s) will keep an apostrophe that guards against formulas.</source>
+        <translation>
+            <numerusform>%Ln Zelle behält ihren Apostroph, der vor Formeln schützt.</numerusform>
+            <numerusform>%Ln Zellen behalten ihren Apostroph, der vor Formeln schützt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not imported from the file: %1.</source>
+        <translation>Aus der Datei nicht importiert: %1.</translation>
     </message>
 </context>
 <context>
@@ -3878,12 +4234,16 @@ Lease %2, dezimal %3</translation>
         <translation>Datenverzeichnis</translation>
     </message>
     <message>
-        <source>Export of keys</source>
-        <translation>Export von Schlüsseln</translation>
-    </message>
-    <message>
         <source>Recording of a watch</source>
         <translation>Aufzeichnung eines Watch</translation>
+    </message>
+    <message>
+        <source>File of keys</source>
+        <translation>Datei mit Schlüsseln</translation>
+    </message>
+    <message>
+        <source>Folder of keys</source>
+        <translation>Ordner mit Schlüsseln</translation>
     </message>
 </context>
 <context>
@@ -4513,27 +4873,6 @@ Lease %2, dezimal %3</translation>
 <context>
     <name>StoreWords</name>
     <message>
-        <source>s sec second seconds</source>
-        <extracomment>Words that may be typed after a number, separated by blanks. The English words are always understood.</extracomment>
-        <translation>Sek Sekunde Sekunden</translation>
-    </message>
-    <message>
-        <source>m min minute minutes</source>
-        <translation>Minute Minuten</translation>
-    </message>
-    <message>
-        <source>h hour hours</source>
-        <translation>Std Stunde Stunden</translation>
-    </message>
-    <message>
-        <source>d day days</source>
-        <translation>Tag Tage Tagen</translation>
-    </message>
-    <message>
-        <source>w week weeks</source>
-        <translation>Woche Wochen</translation>
-    </message>
-    <message>
         <source>revision %1</source>
         <translation>Revision %1</translation>
     </message>
@@ -4641,6 +4980,65 @@ Lease %2, dezimal %3</translation>
     </message>
 </context>
 <context>
+    <name>TextFaultWords</name>
+    <message>
+        <source>The file does not exist.</source>
+        <translation>Die Datei existiert nicht.</translation>
+    </message>
+    <message>
+        <source>This is a folder, a pipe or a device, not a file.</source>
+        <translation>Das ist ein Ordner, eine Pipe oder ein Gerät, keine Datei.</translation>
+    </message>
+    <message>
+        <source>The file cannot be read: %1.</source>
+        <translation>Die Datei kann nicht gelesen werden: %1.</translation>
+    </message>
+    <message>
+        <source>Unpacked, the file is too large. %1</source>
+        <translation>Entpackt ist die Datei zu groß. %1</translation>
+    </message>
+    <message>
+        <source>The file is too large. %1</source>
+        <translation>Die Datei ist zu groß. %1</translation>
+    </message>
+    <message>
+        <source>Line %1 is too long. %2</source>
+        <translation>Zeile %1 ist zu lang. %2</translation>
+    </message>
+    <message>
+        <source>The file is packed with %1, and is damaged or cut off.</source>
+        <translation>Die Datei ist mit %1 gepackt und beschädigt oder abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>This is a zip archive or a workbook, not text. Unpack the archive, or save the workbook as CSV.</source>
+        <translation>Das ist ein Zip-Archiv oder eine Arbeitsmappe, kein Text. Entpacken Sie das Archiv, oder speichern Sie die Mappe als CSV.</translation>
+    </message>
+    <message>
+        <source>The file is packed with %1. Unpack it first.</source>
+        <translation>Die Datei ist mit %1 gepackt. Entpacken Sie sie zuerst.</translation>
+    </message>
+    <message>
+        <source>Line %1 is not %2. It looks like %3.</source>
+        <translation>Zeile %1 ist kein %2. Sie sieht nach %3 aus.</translation>
+    </message>
+    <message>
+        <source>Line %1 is not %2.</source>
+        <translation>Zeile %1 ist kein %2.</translation>
+    </message>
+    <message>
+        <source>The reading was stopped.</source>
+        <translation>Das Lesen wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>It has more than the limit of %1.</source>
+        <translation>Die Grenze von %1 ist überschritten.</translation>
+    </message>
+    <message>
+        <source>It has %1; the limit is %2.</source>
+        <translation>Die Größe ist %1, die Grenze %2.</translation>
+    </message>
+</context>
+<context>
     <name>ThreeWay</name>
     <message>
         <source>Only the first %1 lines are shown.</source>
@@ -4669,11 +5067,6 @@ Lease %2, dezimal %3</translation>
         <source>This kind of key is not supported: %1</source>
         <comment>technical words</comment>
         <translation>Dieser Schlüsseltyp wird nicht unterstützt: %1</translation>
-    </message>
-    <message>
-        <source>This key cannot be used: %1</source>
-        <comment>technical words</comment>
-        <translation>Dieser Schlüssel ist nicht verwendbar: %1</translation>
     </message>
     <message numerus="yes">
         <source>RSA key of %n bits</source>
@@ -4719,11 +5112,6 @@ Lease %2, dezimal %3</translation>
         <translation>nicht gültig vor %1</translation>
     </message>
     <message>
-        <source>%1: %2.</source>
-        <comment>an authority, what is wrong</comment>
-        <translation>%1: %2.</translation>
-    </message>
-    <message>
         <source>%1, valid until %2</source>
         <translation>%1, gültig bis %2</translation>
     </message>
@@ -4766,6 +5154,104 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>%1, issued by %2, valid until %3</source>
         <translation>%1, ausgestellt von %2, gültig bis %3</translation>
+    </message>
+    <message>
+        <source>This file is too large for a certificate or a key.</source>
+        <translation>Diese Datei ist zu groß für ein Zertifikat oder einen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>This file is empty.</source>
+        <translation>Diese Datei ist leer.</translation>
+    </message>
+    <message>
+        <source>This file is damaged or cut off.</source>
+        <translation>Diese Datei ist beschädigt oder abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>The block in line %1 is damaged or cut off.</source>
+        <translation>Der Block in Zeile %1 ist beschädigt oder abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>This is an archive. Unpack it, and choose a file from it.</source>
+        <translation>Das ist ein Archiv. Entpacken Sie es, und wählen Sie eine Datei daraus.</translation>
+    </message>
+    <message>
+        <source>This is a signing request. An authority makes a certificate from it.</source>
+        <translation>Das ist eine Signieranfrage. Eine Zertifizierungsstelle macht daraus ein Zertifikat.</translation>
+    </message>
+    <message>
+        <source>This is a public key, which is neither a certificate nor a private key.</source>
+        <translation>Das ist ein öffentlicher Schlüssel, also weder Zertifikat noch privater Schlüssel.</translation>
+    </message>
+    <message>
+        <source>This is a key for ssh, not for TLS.</source>
+        <translation>Das ist ein Schlüssel für ssh, nicht für TLS.</translation>
+    </message>
+    <message>
+        <source>This is a Java key store. Convert it to PKCS#12 with “keytool -importkeystore”.</source>
+        <translation>Das ist ein Java-Keystore. Wandeln Sie ihn mit „keytool -importkeystore“ in PKCS#12 um.</translation>
+    </message>
+    <message>
+        <source>This is a kubeconfig. Its certificates are for the API server, not for etcd.</source>
+        <translation>Das ist eine kubeconfig. Ihre Zertifikate gelten für den API-Server, nicht für etcd.</translation>
+    </message>
+    <message>
+        <source>This is a list of revoked certificates.</source>
+        <translation>Das ist eine Liste widerrufener Zertifikate.</translation>
+    </message>
+    <message>
+        <source>This PKCS#12 file needs a passphrase.</source>
+        <translation>Diese PKCS#12-Datei braucht eine Passphrase.</translation>
+    </message>
+    <message>
+        <source>This is a certificate, not a key.</source>
+        <translation>Das ist ein Zertifikat, kein Schlüssel.</translation>
+    </message>
+    <message>
+        <source>%1. The damaged block in line %2 is left out.</source>
+        <comment>certificates</comment>
+        <translation>%1. Der beschädigte Block in Zeile %2 wird ausgelassen.</translation>
+    </message>
+    <message>
+        <source>%1, from the certificate&apos;s file</source>
+        <comment>a key</comment>
+        <translation>%1, aus der Datei des Zertifikats</translation>
+    </message>
+    <message>
+        <source>There are several certificates with their keys. Choose a file with only one key.</source>
+        <translation>Es gibt mehrere Zertifikate mit Schlüssel. Wählen Sie eine Datei mit nur einem Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The certificate&apos;s file has no key, so choose one here.</source>
+        <translation>Die Datei des Zertifikats enthält keinen Schlüssel. Wählen Sie ihn hier.</translation>
+    </message>
+</context>
+<context>
+    <name>TokenText</name>
+    <message>
+        <source>The token expired on %1.</source>
+        <comment>date and time</comment>
+        <translation>Das Token ist am %1 abgelaufen.</translation>
+    </message>
+    <message>
+        <source>The token has %L1 characters. The limit is %L2.</source>
+        <translation>Das Token hat %L1 Zeichen. Die Grenze liegt bei %L2.</translation>
+    </message>
+    <message>
+        <source>A token has only ASCII letters, digits and punctuation.</source>
+        <translation>Ein Token enthält nur ASCII-Buchstaben, Ziffern und Satzzeichen.</translation>
+    </message>
+    <message>
+        <source>For the user “%1”, valid until %2.</source>
+        <translation>Für den Benutzer „%1“, gültig bis %2.</translation>
+    </message>
+    <message>
+        <source>The cluster rejects the token. It is wrong, or users or roles have changed since it was issued.</source>
+        <translation>Der Cluster lehnt das Token ab. Es ist falsch, oder Benutzer oder Rollen wurden seit der Ausstellung geändert.</translation>
+    </message>
+    <message>
+        <source>The cluster rejects the token. It is wrong or has expired.</source>
+        <translation>Der Cluster lehnt das Token ab. Es ist falsch oder abgelaufen.</translation>
     </message>
 </context>
 <context>
@@ -4844,12 +5330,6 @@ tun darf. Alle Benutzer haben das Passwort „%1“.</translation>
         <translation>Transfer</translation>
     </message>
     <message>
-        <source>Under Differences, compare /config/features/ with
-/staging/features/.</source>
-        <translation>Vergleichen Sie unter „Unterschiede“ /config/features/
-mit /staging/features/.</translation>
-    </message>
-    <message>
         <source>Log</source>
         <translation>Log</translation>
     </message>
@@ -4898,6 +5378,14 @@ The first rows of the tree are a typed table and its index.
 Oben im Baum stehen eine typisierte Tabelle und ihr Index.
 </translation>
     </message>
+    <message>
+        <source>Under Differences, compare /config/features/ with
+/staging/features/. Under Import and Copy, a table from
+a spreadsheet waits for you to click Preview.</source>
+        <translation>Vergleichen Sie unter „Unterschiede“ /config/features/
+mit /staging/features/. Unter „Import und Kopie“ wartet
+eine CSV-Tabelle auf Ihren Klick auf „Vorschau“.</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>
@@ -4920,14 +5408,6 @@ Oben im Baum stehen eine typisierte Tabelle und ihr Index.
     <message>
         <source>The file cannot be used: %1.</source>
         <translation>Die Datei ist nicht verwendbar: %1.</translation>
-    </message>
-    <message>
-        <source>This file is not an export in JSON Lines. YAML, CSV and scripts cannot be imported. For a snapshot, use File &gt; Open Snapshot.</source>
-        <translation>Diese Datei ist kein Export in JSON Lines. YAML, CSV und Skripte lassen sich nicht importieren. Für einen Snapshot wählen Sie Datei &gt; Snapshot öffnen.</translation>
-    </message>
-    <message>
-        <source>Line %1 of the file is not a key with a value and a valid time to live. The file may be cut short or mistyped.</source>
-        <translation>Zeile %1 der Datei ist kein Schlüssel mit Wert und gültiger TTL. Die Datei ist womöglich abgeschnitten oder enthält Tippfehler.</translation>
     </message>
     <message>
         <source>The source has changed since the preview. Start again with a new preview.</source>
@@ -5076,10 +5556,6 @@ Oben im Baum stehen eine typisierte Tabelle und ihr Index.
             <numerusform>%Ln leere Verzeichnisse werden übersprungen.</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The file was exported with %1, but now has %2. It was cut short or edited.</source>
-        <translation>Die Datei hatte beim Export %1, jetzt aber %2. Sie wurde gekürzt oder bearbeitet.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln permanent key(s) will get a TTL and expire.</source>
         <translation>
@@ -5223,6 +5699,25 @@ Oben im Baum stehen eine typisierte Tabelle und ihr Index.
         <source>The copy can be resumed only until this tab is closed.</source>
         <translation>Das Kopieren lässt sich nur fortsetzen, bis dieser Tab geschlossen wird.</translation>
     </message>
+    <message>
+        <source>The key %1 stands twice in the file, with different values or TTLs. Remove one of them.</source>
+        <translation>Der Schlüssel %1 steht zweimal in der Datei, mit verschiedenen Werten oder TTLs. Entfernen Sie einen davon.</translation>
+    </message>
+    <message>
+        <source>%1 left unchanged</source>
+        <translation>%1 unverändert belassen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be skipped, because the TTL of the lease is not in the file. To import such keys, choose “Copy without a TTL”.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wird ausgelassen, weil die TTL der Lease nicht in der Datei steht. Mit „Ohne TTL kopieren“ werden solche Schlüssel importiert.</numerusform>
+            <numerusform>%Ln Schlüssel werden ausgelassen, weil die TTL der Lease nicht in der Datei steht. Mit „Ohne TTL kopieren“ werden solche Schlüssel importiert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file was exported with %1, but now has %2. It was filtered, edited or cut short.</source>
+        <translation>Die Datei hatte beim Export %1, jetzt aber %2. Sie wurde gefiltert, bearbeitet oder gekürzt.</translation>
+    </message>
 </context>
 <context>
     <name>TunnelText</name>
@@ -5298,10 +5793,6 @@ Oben im Baum stehen eine typisierte Tabelle und ihr Index.
     <message>
         <source>The SSH server refused the login.</source>
         <translation>Der SSH-Server hat die Anmeldung abgelehnt.</translation>
-    </message>
-    <message>
-        <source>Check the user, and add your key to the agent with ssh-add. The tunnel cannot ask for passwords.</source>
-        <translation>Prüfen Sie den Benutzer und laden Sie Ihren Schlüssel mit ssh-add in den Agenten. Der Tunnel kann nicht nach Passwörtern fragen.</translation>
     </message>
     <message>
         <source>Kubernetes refused the login.</source>
@@ -5389,6 +5880,22 @@ Oben im Baum stehen eine typisierte Tabelle und ihr Index.
     <message>
         <source>kubectl forwards only the first endpoint.</source>
         <translation>kubectl leitet nur den ersten Endpunkt weiter.</translation>
+    </message>
+    <message>
+        <source>Check the user, and the password or key.</source>
+        <translation>Prüfen Sie den Benutzer und das Passwort oder den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The SSH login was cancelled.</source>
+        <translation>Die SSH-Anmeldung wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>ssh needs an answer from you.</source>
+        <translation>ssh braucht eine Antwort von Ihnen.</translation>
+    </message>
+    <message>
+        <source>Try again to see its question.</source>
+        <translation>Versuchen Sie es erneut, um die Frage zu sehen.</translation>
     </message>
 </context>
 <context>
@@ -5630,16 +6137,60 @@ Oben im Baum stehen eine typisierte Tabelle und ihr Index.
         <translation>Ein Wort beginnt mit einem typografischen Anführungszeichen oder einem Gedankenstrich. Geben Sie stattdessen &quot; oder -- ein. Gehört das Zeichen zu einem Schlüssel oder Wert, setzen Sie diesen in gerade Anführungszeichen.</translation>
     </message>
     <message>
-        <source>This is a command for a shell. Keep only the lines that etcdctl txn reads.</source>
-        <translation>Das ist ein Befehl für eine Shell. Behalten Sie nur die Zeilen, die etcdctl txn liest.</translation>
-    </message>
-    <message>
         <source>Never, because nothing is compared</source>
         <translation>Nie, weil nichts verglichen wird</translation>
     </message>
     <message>
         <source>%1 of at most %2 operations, %3 of at most %4.</source>
         <translation>%1 von höchstens %2 Operationen, %3 von höchstens %4.</translation>
+    </message>
+    <message>
+        <source>It is not certain what this command gives to etcdctl, or further commands stand beside it. Keep only the lines that etcdctl txn reads.</source>
+        <translation>Es ist nicht sicher, was dieser Befehl an etcdctl übergibt, oder es stehen weitere Befehle daneben. Behalten Sie nur die Zeilen, die etcdctl txn liest.</translation>
+    </message>
+    <message>
+        <source>A shell would replace $ or ` in this command. Put the values in their place.</source>
+        <translation>Eine Shell würde $ oder ` in diesem Befehl ersetzen. Setzen Sie dort die Werte ein.</translation>
+    </message>
+</context>
+<context>
+    <name>TypedWords</name>
+    <message>
+        <source>s sec second seconds</source>
+        <extracomment>Words that may be typed after a number, separated by blanks. The English words are always understood.</extracomment>
+        <translation>Sek Sekunde Sekunden</translation>
+    </message>
+    <message>
+        <source>m min minute minutes</source>
+        <translation>Minute Minuten</translation>
+    </message>
+    <message>
+        <source>h hour hours</source>
+        <translation>Std Stunde Stunden</translation>
+    </message>
+    <message>
+        <source>d day days</source>
+        <translation>Tag Tage Tagen</translation>
+    </message>
+    <message>
+        <source>w week weeks</source>
+        <translation>Woche Wochen</translation>
+    </message>
+    <message>
+        <source>revision %1</source>
+        <translation>Revision %1</translation>
+    </message>
+    <message>
+        <source>index %1</source>
+        <translation>Index %1</translation>
+    </message>
+    <message>
+        <source>lease %1</source>
+        <translation>Lease %1</translation>
+    </message>
+    <message>
+        <source>“%1” is not a lease ID. Enter it in hexadecimal as etcdctl prints it, or the long decimal number.</source>
+        <translation>„%1“ ist keine Lease-ID. Geben Sie sie hexadezimal ein, wie etcdctl sie ausgibt, oder als lange Dezimalzahl.</translation>
     </message>
 </context>
 <context>
@@ -6682,6 +7233,26 @@ Nicht verfügbar: %2</translation>
         <source>Basics</source>
         <translation>Grunddaten</translation>
     </message>
+    <message>
+        <source>Sign in with</source>
+        <translation>Anmelden mit</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>User and password</source>
+        <translation>Benutzer und Passwort</translation>
+    </message>
+    <message>
+        <source>Sign in &amp;with:</source>
+        <translation>Anmelden &amp;mit:</translation>
+    </message>
+    <message>
+        <source>To&amp;ken:</source>
+        <translation>To&amp;ken:</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BreakSheet</name>
@@ -6986,6 +7557,41 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>To undo an earlier write, use “What I changed”.</source>
         <translation>Frühere Schreibvorgänge machen Sie unter „Meine Änderungen“ rückgängig.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::CharsetBox</name>
+    <message>
+        <source>Character set</source>
+        <translation>Zeichensatz</translation>
+    </message>
+    <message>
+        <source>%1 (Western European)</source>
+        <translation>%1 (westeuropäisch)</translation>
+    </message>
+    <message>
+        <source>%1 (Central European)</source>
+        <translation>%1 (mitteleuropäisch)</translation>
+    </message>
+    <message>
+        <source>%1 (Cyrillic)</source>
+        <translation>%1 (kyrillisch)</translation>
+    </message>
+    <message>
+        <source>%1 (Simplified Chinese)</source>
+        <translation>%1 (Chinesisch, vereinfacht)</translation>
+    </message>
+    <message>
+        <source>%1 (Traditional Chinese)</source>
+        <translation>%1 (Chinesisch, traditionell)</translation>
+    </message>
+    <message>
+        <source>%1 (Japanese)</source>
+        <translation>%1 (Japanisch)</translation>
+    </message>
+    <message>
+        <source>%1 (Korean)</source>
+        <translation>%1 (Koreanisch)</translation>
     </message>
 </context>
 <context>
@@ -7694,6 +8300,10 @@ Nicht verfügbar: %2</translation>
         <source>The text is covered because it has a password.</source>
         <translation>Der Text ist verdeckt, weil er ein Passwort enthält.</translation>
     </message>
+    <message>
+        <source>The text has no endpoint.</source>
+        <translation>Der Text enthält keinen Endpunkt.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ConnectingPage</name>
@@ -7840,6 +8450,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>it needs a password</source>
         <translation>braucht ein Passwort</translation>
+    </message>
+    <message>
+        <source>it needs a token</source>
+        <translation>braucht ein Token</translation>
+    </message>
+    <message>
+        <source>The answer for ssh could not be saved in the keychain.</source>
+        <translation>Die Antwort für ssh konnte nicht im Schlüsselbund gespeichert werden.</translation>
     </message>
 </context>
 <context>
@@ -8271,6 +8889,30 @@ Nicht verfügbar: %2</translation>
         <source>Copy</source>
         <translation>Kopieren</translation>
     </message>
+    <message>
+        <source>Reading the file…</source>
+        <translation>Die Datei wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Read as %1</source>
+        <translation>Als %1 lesen</translation>
+    </message>
+    <message>
+        <source>Column Names</source>
+        <translation>Spaltennamen</translation>
+    </message>
+    <message>
+        <source>A Key</source>
+        <translation>Ein Schlüssel</translation>
+    </message>
+    <message>
+        <source>The source is empty.</source>
+        <translation>Die Quelle ist leer.</translation>
+    </message>
+    <message>
+        <source>No new keys</source>
+        <translation>Keine neuen Schlüssel</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CredentialView</name>
@@ -8499,10 +9141,6 @@ Nicht verfügbar: %2</translation>
         <translation>Zwei Ordner oder Cluster vergleichen</translation>
     </message>
     <message>
-        <source>Keys are matched by their names after the prefixes. To compare with another cluster or a snapshot, open it in another tab.</source>
-        <translation>Schlüssel werden nach ihrem Namen hinter dem Präfix zugeordnet. Um mit einem anderen Cluster oder Snapshot zu vergleichen, öffnen Sie ihn in einem weiteren Tab.</translation>
-    </message>
-    <message>
         <source>%1 same</source>
         <translation>%1 gleich</translation>
     </message>
@@ -8553,6 +9191,38 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 different</source>
         <translation>%1 verschieden</translation>
+    </message>
+    <message>
+        <source>Also stage the &amp;deletion of selected keys that have no file</source>
+        <translation>Ausgewählte Schlüssel ohne Datei z&amp;um Löschen vormerken</translation>
+    </message>
+    <message>
+        <source>Only one side can be a folder of files.</source>
+        <translation>Nur eine Seite kann ein Ordner mit Dateien sein.</translation>
+    </message>
+    <message>
+        <source>Keys are matched by their names after the prefixes. To compare with another cluster or a snapshot, open it in another tab. One side can be a folder of files.</source>
+        <translation>Schlüssel werden über ihre Namen nach dem Präfix zugeordnet. Öffnen Sie einen anderen Cluster oder einen Snapshot zum Vergleich in einem anderen Tab. Eine Seite kann ein Ordner mit Dateien sein.</translation>
+    </message>
+    <message>
+        <source>%1 not compared (skipped files)</source>
+        <translation>%1 nicht verglichen (übersprungene Dateien)</translation>
+    </message>
+    <message>
+        <source>No differences found</source>
+        <translation>Keine Unterschiede gefunden</translation>
+    </message>
+    <message>
+        <source>Keys that a skipped file may stand for were not compared.</source>
+        <translation>Schlüssel, für die eine übersprungene Datei stehen kann, wurden nicht verglichen.</translation>
+    </message>
+    <message>
+        <source>Both sides have the same names and values. Files have no TTL to compare.</source>
+        <translation>Beide Seiten haben dieselben Namen und Werte. Dateien haben keine TTL zum Vergleichen.</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. The cluster cannot store these files, or the keys have no file and you have not asked for their deletion.</source>
+        <translation>Nichts wurde vorgemerkt. Der Cluster kann diese Dateien nicht speichern, oder die Schlüssel haben keine Datei und Sie haben ihr Löschen nicht verlangt.</translation>
     </message>
 </context>
 <context>
@@ -9070,16 +9740,8 @@ Nicht verfügbar: %2</translation>
         <translation>YAML mit dekodierten Werten</translation>
     </message>
     <message>
-        <source>For reading. It cannot be imported.</source>
-        <translation>Zum Lesen. Lässt sich nicht importieren.</translation>
-    </message>
-    <message>
         <source>CSV of decoded values</source>
         <translation>CSV mit dekodierten Werten</translation>
-    </message>
-    <message>
-        <source>For a spreadsheet. A text that looks like a formula gets an apostrophe in front. It cannot be imported.</source>
-        <translation>Für Tabellenkalkulationen. Text, der wie eine Formel aussieht, erhält vorn einen Apostroph. Lässt sich nicht importieren.</translation>
     </message>
     <message>
         <source>etcdctl script</source>
@@ -9142,10 +9804,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 bei %2 nach %3 exportiert (%4). %5</translation>
     </message>
     <message>
-        <source>One line per key, with its exact bytes and its TTL. Only this format can be imported.</source>
-        <translation>Eine Zeile pro Schlüssel, mit den genauen Bytes und der TTL. Nur dieses Format lässt sich importieren.</translation>
-    </message>
-    <message>
         <source>Key</source>
         <translation>Schlüssel</translation>
     </message>
@@ -9181,6 +9839,70 @@ Nicht verfügbar: %2</translation>
         <source>slot %1 · %2</source>
         <translation>Slot %1 · %2</translation>
     </message>
+    <message>
+        <source>One line per key, with its exact bytes and its TTL. An import restores both.</source>
+        <translation>Eine Zeile je Schlüssel mit seinen genauen Bytes und seiner TTL. Ein Import stellt beides wieder her.</translation>
+    </message>
+    <message>
+        <source>Folder of files</source>
+        <translation>Ordner mit Dateien</translation>
+    </message>
+    <message>
+        <source>One file per key, with its exact bytes, for example for git. The names are without the prefix. Leases and TTLs are not kept.</source>
+        <translation>Eine Datei je Schlüssel mit seinen genauen Bytes, etwa für git. Die Namen sind ohne Präfix. Leases und TTLs bleiben nicht erhalten.</translation>
+    </message>
+    <message>
+        <source>For reading. Only values that are text can be imported again.</source>
+        <translation>Zum Lesen. Nur Textwerte lassen sich wieder importieren.</translation>
+    </message>
+    <message>
+        <source>For a spreadsheet. A text that looks like a formula gets an apostrophe in front. Only values that are text can be imported again.</source>
+        <translation>Für eine Tabellenkalkulation. Ein Text, der wie eine Formel aussieht, erhält vorn einen Apostroph. Nur Textwerte lassen sich wieder importieren.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Change Files</source>
+        <translation>Dateien ändern</translation>
+    </message>
+    <message>
+        <source>First files</source>
+        <translation>Erste Dateien</translation>
+    </message>
+    <message>
+        <source>Only you can read the files that are written.</source>
+        <translation>Nur Sie können die geschriebenen Dateien lesen.</translation>
+    </message>
+    <message>
+        <source>For plain names, add “/” to the prefix.</source>
+        <translation>Für einfache Namen hängen Sie „/“ an das Präfix an.</translation>
+    </message>
+    <message>
+        <source>Empty directories are left out.</source>
+        <translation>Leere Verzeichnisse werden ausgelassen.</translation>
+    </message>
+    <message>
+        <source>Comparing with the folder: %1</source>
+        <translation>Vergleich mit dem Ordner: %1</translation>
+    </message>
+    <message>
+        <source>The export to %1 was stopped. %2</source>
+        <translation>Der Export nach %1 wurde gestoppt. %2</translation>
+    </message>
+    <message>
+        <source>The folder would have more than the limit of %1 files and folders.</source>
+        <translation>Der Ordner hätte mehr als die erlaubten %1 Dateien und Ordner.</translation>
+    </message>
+    <message>
+        <source>The export to %1 has failed. %2 %3</source>
+        <translation>Der Export nach %1 ist fehlgeschlagen. %2 %3</translation>
+    </message>
+    <message>
+        <source>Exported %1 at %2 to %3. %4 %5</source>
+        <translation>%1 bei %2 nach %3 exportiert. %4 %5</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FieldSheet</name>
@@ -9201,12 +9923,16 @@ Nicht verfügbar: %2</translation>
         <translation>Datei wählen: %1</translation>
     </message>
     <message>
-        <source>Certificates and keys (*.pem *.crt *.cer *.der *.key *.p8)</source>
-        <translation>Zertifikate und Schlüssel (*.pem *.crt *.cer *.der *.key *.p8)</translation>
-    </message>
-    <message>
         <source>All files (*)</source>
         <translation>Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Choose a folder</source>
+        <translation>Ordner wählen</translation>
+    </message>
+    <message>
+        <source>Certificates and keys (*.pem *.crt *.cer *.der *.key *.p8 *.p12 *.pfx *.p7b)</source>
+        <translation>Zertifikate und Schlüssel (*.pem *.crt *.cer *.der *.key *.p8 *.p12 *.pfx *.p7b)</translation>
     </message>
 </context>
 <context>
@@ -9248,14 +9974,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 ist beschädigt und lässt sich nicht öffnen.</translation>
     </message>
     <message>
-        <source>%1 is compressed or an archive. Unpack it, and open what is in it.</source>
-        <translation>%1 ist komprimiert oder ein Archiv. Entpacken Sie die Datei, und öffnen Sie ihren Inhalt.</translation>
-    </message>
-    <message>
-        <source>%1 is an export as YAML or as a script. Only exports as JSON Lines can be imported.</source>
-        <translation>%1 ist ein Export als YAML oder als Skript. Nur Exporte als JSON Lines lassen sich importieren.</translation>
-    </message>
-    <message>
         <source>%1 is a write-ahead log of etcd, which Etcdscope cannot read. To see the keys, open the member&apos;s data directory.</source>
         <translation>%1 ist ein Write-Ahead-Log von etcd. Etcdscope kann es nicht lesen. Die Schlüssel sehen Sie, wenn Sie das Datenverzeichnis des Members öffnen.</translation>
     </message>
@@ -9272,28 +9990,92 @@ Nicht verfügbar: %2</translation>
         <translation>%1 ist kein Datenverzeichnis von etcd 3: Die Datei member/snap/db fehlt.</translation>
     </message>
     <message>
-        <source>%1 is not a snapshot, an export, a recording or a file of connections.</source>
-        <translation>%1 ist kein Snapshot, kein Export, keine Aufzeichnung und keine Datei mit Verbindungen.</translation>
-    </message>
-    <message>
         <source>Drop one file at a time.</source>
         <translation>Legen Sie immer nur eine Datei ab.</translation>
-    </message>
-    <message>
-        <source>Open a Data Directory</source>
-        <translation>Datenverzeichnis öffnen</translation>
     </message>
     <message>
         <source>Open a File</source>
         <translation>Datei öffnen</translation>
     </message>
     <message>
-        <source>%1 is an export of keys. Open the cluster to import it into. You will see a preview first.</source>
-        <translation>%1 ist ein Export von Schlüsseln. Öffnen Sie den Cluster, in den er importiert werden soll. Sie sehen zuerst eine Vorschau.</translation>
-    </message>
-    <message>
         <source>%1 is a recording of a watch. Open any cluster, or the playground, to replay it. That writes nothing.</source>
         <translation>%1 ist die Aufzeichnung eines Watch. Öffnen Sie einen Cluster oder die Spielwiese, um sie abzuspielen. Dabei wird nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>%1 is compressed, and no snapshot or file of keys was found in it. Unpack it, and open what is in it.</source>
+        <translation>%1 ist komprimiert, und darin fand sich kein Snapshot und keine Datei mit Schlüsseln. Entpacken Sie die Datei und öffnen Sie den Inhalt.</translation>
+    </message>
+    <message>
+        <source>%1 is an export as a script, which cannot be imported. Run it in a shell.</source>
+        <translation>%1 ist ein Export als Skript und lässt sich nicht importieren. Führen Sie es in einer Shell aus.</translation>
+    </message>
+    <message>
+        <source>%1 is not a snapshot, a recording, or a file of keys or connections.</source>
+        <translation>%1 ist kein Snapshot, keine Aufzeichnung und keine Datei mit Schlüsseln oder Verbindungen.</translation>
+    </message>
+    <message>
+        <source>%1 is a file of keys. Open the cluster to import it into. You will see a preview first.</source>
+        <translation>%1 ist eine Datei mit Schlüsseln. Öffnen Sie den Cluster, in den sie importiert werden soll. Sie sehen zuerst eine Vorschau.</translation>
+    </message>
+    <message>
+        <source>%1 is not a data directory of etcd. To import its files as keys, open a cluster. You will see a preview first.</source>
+        <translation>%1 ist kein Datenverzeichnis von etcd. Um die Dateien darin als Schlüssel zu importieren, öffnen Sie einen Cluster. Sie sehen zuerst eine Vorschau.</translation>
+    </message>
+    <message>
+        <source>Open a Folder</source>
+        <translation>Ordner öffnen</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, and %n more</source>
+        <comment>files</comment>
+        <translation>
+            <numerusform>%1 und %n weitere</numerusform>
+            <numerusform>%1 und %n weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unpacked, %1 does not fit into the %2 that are free in %3.</source>
+        <comment>a file, a size, a folder</comment>
+        <translation>Entpackt passt %1 nicht in die %2, die in %3 frei sind.</translation>
+    </message>
+    <message>
+        <source>Unpacked, %1 takes %2, but only %3 are free in %4.</source>
+        <comment>a file, two sizes, a folder</comment>
+        <translation>Entpackt braucht %1 %2, aber in %4 sind nur %3 frei.</translation>
+    </message>
+    <message>
+        <source>Etcdscope leaves %1 free. Make room, or set TMPDIR to a folder on a larger disk.</source>
+        <translation>Etcdscope lässt %1 frei. Schaffen Sie Platz, oder setzen Sie TMPDIR auf einen Ordner eines größeren Datenträgers.</translation>
+    </message>
+    <message>
+        <source>%1 contains no snapshot of etcd 3.</source>
+        <translation>%1 enthält keinen Snapshot von etcd 3.</translation>
+    </message>
+    <message>
+        <source>%1 contains no snapshot of etcd 3, only %2.</source>
+        <comment>an archive, files</comment>
+        <translation>%1 enthält keinen Snapshot von etcd 3, nur %2.</translation>
+    </message>
+    <message>
+        <source>%1 contains several databases: %2. Unpack the one that you want, and open it.</source>
+        <translation>%1 enthält mehrere Datenbanken: %2. Entpacken und öffnen Sie die gewünschte.</translation>
+    </message>
+    <message>
+        <source>%1 is encrypted. Unpack it with its password, and open the snapshot.</source>
+        <translation>%1 ist verschlüsselt. Entpacken Sie die Datei mit ihrem Passwort, und öffnen Sie den Snapshot.</translation>
+    </message>
+    <message>
+        <source>%1 is compressed in a way that Etcdscope cannot read. Unpack it first.</source>
+        <translation>%1 ist auf eine Art komprimiert, die Etcdscope nicht lesen kann. Entpacken Sie die Datei zuerst.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be unpacked into %2.</source>
+        <comment>a file; a folder and why</comment>
+        <translation>%1 lässt sich nicht entpacken nach %2.</translation>
     </message>
 </context>
 <context>
@@ -9410,6 +10192,139 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>reading…</source>
         <translation>liest…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::FolderPlanView</name>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>What happens</source>
+        <translation>Was passiert</translation>
+    </message>
+    <message>
+        <source>&amp;Delete the files that have no key</source>
+        <translation>Dateien ohne Schlüssel &amp;löschen</translation>
+    </message>
+    <message>
+        <source>Files in the folder</source>
+        <translation>Dateien im Ordner</translation>
+    </message>
+    <message>
+        <source>%1 has files already.</source>
+        <translation>%1 enthält schon Dateien.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln file(s) will be created.</source>
+        <translation>
+            <numerusform>%Ln Datei wird angelegt.</numerusform>
+            <numerusform>%Ln Dateien werden angelegt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln file(s) with other content will be overwritten.</source>
+        <translation>
+            <numerusform>%Ln Datei mit anderem Inhalt wird überschrieben.</numerusform>
+            <numerusform>%Ln Dateien mit anderem Inhalt werden überschrieben.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No file needs to be written.</source>
+        <translation>Keine Datei muss geschrieben werden.</translation>
+    </message>
+    <message numerus="yes">
+        <source>There is no key for %Ln file(s).</source>
+        <translation>
+            <numerusform>Zu %Ln Datei gibt es keinen Schlüssel.</numerusform>
+            <numerusform>Zu %Ln Dateien gibt es keinen Schlüssel.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Changes to files cannot be undone here.</source>
+        <translation>Änderungen an Dateien lassen sich hier nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+    <message>
+        <source>will be overwritten</source>
+        <translation>wird überschrieben</translation>
+    </message>
+    <message>
+        <source>no key, will be deleted</source>
+        <translation>kein Schlüssel, wird gelöscht</translation>
+    </message>
+    <message>
+        <source>no key, stays</source>
+        <translation>kein Schlüssel, bleibt</translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrote %Ln file(s).</source>
+        <translation>
+            <numerusform>%Ln Datei geschrieben.</numerusform>
+            <numerusform>%Ln Dateien geschrieben.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No file needed to be written.</source>
+        <translation>Keine Datei musste geschrieben werden.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deleted %Ln file(s).</source>
+        <translation>
+            <numerusform>%Ln Datei gelöscht.</numerusform>
+            <numerusform>%Ln Dateien gelöscht.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Kept %Ln file(s) without a key.</source>
+        <translation>
+            <numerusform>%Ln Datei ohne Schlüssel behalten.</numerusform>
+            <numerusform>%Ln Dateien ohne Schlüssel behalten.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) that disappeared during the export.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel ausgelassen, der während des Exports verschwand.</numerusform>
+            <numerusform>%Ln Schlüssel ausgelassen, die während des Exports verschwanden.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left %Ln link(s) or special file(s) alone.</source>
+        <translation>
+            <numerusform>%Ln Link oder Spezialdatei blieb unberührt.</numerusform>
+            <numerusform>%Ln Links oder Spezialdateien blieben unberührt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The files do not have the TTL of %Ln key(s).</source>
+        <translation>
+            <numerusform>Die TTL von %Ln Schlüssel steht nicht in den Dateien.</numerusform>
+            <numerusform>Die TTL von %Ln Schlüsseln steht nicht in den Dateien.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln empty directories.</source>
+        <translation>
+            <numerusform>%Ln leeres Verzeichnis ausgelassen.</numerusform>
+            <numerusform>%Ln leere Verzeichnisse ausgelassen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No file was changed.</source>
+        <translation>Keine Datei wurde geändert.</translation>
+    </message>
+    <message>
+        <source>Files written: %1 of %2.</source>
+        <translation>Geschriebene Dateien: %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Each file is whole, and the others are as before. Export again to complete the folder.</source>
+        <translation>Jede Datei ist vollständig, die übrigen sind unverändert. Exportieren Sie erneut, um den Ordner zu vervollständigen.</translation>
     </message>
 </context>
 <context>
@@ -9828,14 +10743,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::ImportDialog</name>
     <message>
-        <source>Unknown flag: %1</source>
-        <translation>Unbekanntes Flag: %1</translation>
-    </message>
-    <message>
-        <source>Unknown variable: %1</source>
-        <translation>Unbekannte Variable: %1</translation>
-    </message>
-    <message>
         <source>%1 has no value.</source>
         <translation>%1 hat keinen Wert.</translation>
     </message>
@@ -9964,10 +10871,6 @@ Nicht verfügbar: %2</translation>
         <translation>Verbindungen importieren</translation>
     </message>
     <message>
-        <source>&amp;Paste addresses, an etcdctl command or ETCDCTL_ variables:</source>
-        <translation>Adressen, etcdctl-Befehl oder ETCDCTL_-Variablen &amp;einfügen:</translation>
-    </message>
-    <message>
         <source>From &amp;Environment Variables</source>
         <translation>Aus &amp;Umgebungsvariablen</translation>
     </message>
@@ -10015,10 +10918,6 @@ Nicht verfügbar: %2</translation>
         <translation>Verbindungen (*.json)</translation>
     </message>
     <message>
-        <source>%1 cannot be read: %2</source>
-        <translation>%1 ist nicht lesbar: %2</translation>
-    </message>
-    <message>
         <source>This file is encrypted. Enter the passphrase that you chose in dbx.</source>
         <translation>Diese Datei ist verschlüsselt. Geben Sie die Passphrase ein, die Sie in dbx gewählt haben.</translation>
     </message>
@@ -10029,6 +10928,133 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This kind of encryption is not known. Export the connections without it.</source>
         <translation>Diese Verschlüsselung ist unbekannt. Exportieren Sie die Verbindungen unverschlüsselt.</translation>
+    </message>
+    <message>
+        <source>&amp;Paste addresses, an etcdctl command, variables or a server&apos;s settings:</source>
+        <translation>Adressen, etcdctl-Befehl, Variablen oder Servereinstellungen &amp;einfügen:</translation>
+    </message>
+    <message>
+        <source>Character &amp;set of the file:</source>
+        <translation>&amp;Zeichensatz der Datei:</translation>
+    </message>
+    <message>
+        <source>a token</source>
+        <translation>ein Token</translation>
+    </message>
+    <message>
+        <source>Not used: %1</source>
+        <translation>Nicht verwendet: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Not used: %1 and %n more (point here to see all)</source>
+        <comment>words</comment>
+        <translation>
+            <numerusform>Nicht verwendet: %1 und %n weiteres (alle im Tooltip)</numerusform>
+            <numerusform>Nicht verwendet: %1 und %n weitere (alle im Tooltip)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The value of %1 depends on your shell: the text does not set %2. Enter the result instead.</source>
+        <translation>Der Wert von %1 hängt von Ihrer Shell ab: Der Text setzt %2 nicht. Geben Sie stattdessen das Ergebnis ein.</translation>
+    </message>
+    <message>
+        <source>The text does not set %1, which may stand for flags. Enter them instead.</source>
+        <translation>Der Text setzt %1 nicht, das für Flags stehen kann. Geben Sie stattdessen diese ein.</translation>
+    </message>
+    <message>
+        <source>The server listens on %1, which is no endpoint. Enter the address of its host.</source>
+        <translation>Der Server lauscht auf %1; das ist kein Endpunkt. Geben Sie die Adresse seines Hosts ein.</translation>
+    </message>
+    <message>
+        <source>The text is too long for connection settings.</source>
+        <translation>Der Text ist zu lang für Verbindungseinstellungen.</translation>
+    </message>
+    <message>
+        <source>The commands have different endpoints. The last ones were taken.</source>
+        <translation>Die Befehle haben verschiedene Endpunkte. Die letzten wurden übernommen.</translation>
+    </message>
+    <message>
+        <source>These are a server&apos;s settings. Its paths and local addresses may not be this computer&apos;s.</source>
+        <translation>Das sind Einstellungen eines Servers. Seine Pfade und lokalen Adressen gelten hier vielleicht nicht.</translation>
+    </message>
+    <message>
+        <source>The server asks for a client certificate. Its own certificate was not taken.</source>
+        <translation>Der Server verlangt ein Client-Zertifikat. Sein eigenes wurde nicht übernommen.</translation>
+    </message>
+    <message>
+        <source>The text is for a container or another host. Its paths and local addresses may not be this computer&apos;s.</source>
+        <translation>Der Text ist für einen Container oder anderen Host. Seine Pfade und lokalen Adressen gelten hier vielleicht nicht.</translation>
+    </message>
+    <message>
+        <source>Lines not used: %1</source>
+        <translation>Nicht verwendete Zeilen: %1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ImportOptions</name>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
+    </message>
+    <message>
+        <source>Character set</source>
+        <translation>Zeichensatz</translation>
+    </message>
+    <message>
+        <source>Nested values</source>
+        <translation>Verschachteltes</translation>
+    </message>
+    <message>
+        <source>A key for each leaf</source>
+        <translation>Ein Schlüssel je Blatt</translation>
+    </message>
+    <message>
+        <source>One key for each top-level name</source>
+        <translation>Ein Schlüssel je oberstem Namen</translation>
+    </message>
+    <message>
+        <source>Join names with</source>
+        <translation>Verbinden mit</translation>
+    </message>
+    <message>
+        <source>Remove apostrophes before formulas</source>
+        <translation>Apostrophe vor Formeln entfernen</translation>
+    </message>
+    <message>
+        <source>The values are really empty</source>
+        <translation>Die Werte sind wirklich leer</translation>
+    </message>
+    <message>
+        <source>Keys that exist then count as changed, and overwriting empties them.</source>
+        <translation>Vorhandene Schlüssel gelten dann als geändert, und Überschreiben leert sie.</translation>
+    </message>
+    <message>
+        <source>Separator</source>
+        <translation>Trennzeichen</translation>
+    </message>
+    <message>
+        <source>Header row</source>
+        <translation>Kopfzeile</translation>
+    </message>
+    <message>
+        <source>no header</source>
+        <translation>keine</translation>
+    </message>
+    <message>
+        <source>The row with the names of the columns. Keys begin below it.</source>
+        <translation>Die Zeile mit den Spaltennamen. Darunter beginnen die Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Key column</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Value column</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>not recognised</source>
+        <translation>nicht erkannt</translation>
     </message>
 </context>
 <context>
@@ -13510,10 +14536,6 @@ Nicht verfügbar: %2</translation>
         <translation>Geben Sie eine TTL oder eine Lease ein, nicht beides. Eine TTL erzeugt eine neue Lease.</translation>
     </message>
     <message>
-        <source>“%1” is not a lease ID. Enter a hexadecimal number.</source>
-        <translation>„%1“ ist keine Lease-ID. Geben Sie eine Hexadezimalzahl ein.</translation>
-    </message>
-    <message>
         <source>Key to create: %1</source>
         <comment>other bytes than what was typed</comment>
         <translation>Anzulegender Schlüssel: %1</translation>
@@ -13833,6 +14855,14 @@ Nicht verfügbar: %2</translation>
         <source>skipped: conflict</source>
         <translation>übersprungen: Konflikt</translation>
     </message>
+    <message>
+        <source>TTL unknown</source>
+        <translation>TTL unbekannt</translation>
+    </message>
+    <message>
+        <source>skipped: TTL unknown</source>
+        <translation>übersprungen: TTL unbekannt</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PastTree</name>
@@ -14078,10 +15108,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die v2-API listet keine Namen auf, die mit „_“ beginnen. Geben Sie deren volle Pfade ein, getrennt durch Leerzeichen oder Kommas.</translation>
     </message>
     <message>
-        <source>An exported file</source>
-        <translation>Exportdatei</translation>
-    </message>
-    <message>
         <source>Only the keys that you have selected.</source>
         <translation>Nur die von Ihnen ausgewählten Schlüssel.</translation>
     </message>
@@ -14108,6 +15134,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Enter the revision as a number, or leave it empty for the latest.</source>
         <translation>Geben Sie die Revision als Zahl ein, oder lassen Sie das Feld für die neueste leer.</translation>
+    </message>
+    <message>
+        <source>F&amp;older</source>
+        <translation>Ord&amp;ner</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>Ausgelassen</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>This is a folder. Choose a file in it, or “Folder” in place of “File”.</source>
+        <translation>Das ist ein Ordner. Wählen Sie eine Datei darin, oder „Ordner“ statt „Datei“.</translation>
+    </message>
+    <message>
+        <source>Choose a folder.</source>
+        <translation>Wählen Sie einen Ordner.</translation>
     </message>
 </context>
 <context>
@@ -15398,11 +16444,6 @@ Nicht verfügbar: %2</translation>
         <translation>Passwort für %1</translation>
     </message>
     <message>
-        <source>Passphrase for the key %1</source>
-        <comment>a file</comment>
-        <translation>Passphrase für den privaten Schlüssel %1</translation>
-    </message>
-    <message>
         <source>Proxy password for %1</source>
         <comment>a user</comment>
         <translation>Proxy-Passwort für %1</translation>
@@ -15501,12 +16542,37 @@ Nicht verfügbar: %2</translation>
         <comment>why</comment>
         <translation>Der Schlüsselbund ist nicht verfügbar (%1).</translation>
     </message>
+    <message>
+        <source>Passphrase for %1</source>
+        <comment>a file</comment>
+        <translation>Passphrase für %1</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Sign in with</source>
+        <translation>Anmelden mit</translation>
+    </message>
+    <message>
+        <source>User and password</source>
+        <translation>Benutzer und Passwort</translation>
+    </message>
+    <message>
+        <source>The token comes from ETCDCTL_AUTH_JWT_TOKEN. It is only sent to the cluster above.</source>
+        <translation>Das Token stammt aus ETCDCTL_AUTH_JWT_TOKEN. Es geht nur an den Cluster oben.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SecretInquiry</name>
     <message>
         <source>The saved passphrase is wrong.</source>
         <translation>Die gespeicherte Passphrase ist falsch.</translation>
+    </message>
+    <message>
+        <source>The saved token has expired.</source>
+        <translation>Das gespeicherte Token ist abgelaufen.</translation>
     </message>
 </context>
 <context>
@@ -15649,6 +16715,15 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Saved as “%1”. This tab keeps its name and settings until you open it again.</source>
         <translation>Als „%1“ gespeichert. Dieser Tab behält Namen und Einstellungen, bis Sie ihn erneut öffnen.</translation>
+    </message>
+    <message>
+        <source>The v2 API takes no token. Sign in with a user name and password.</source>
+        <translation>Die v2-API nimmt kein Token an. Melden Sie sich mit Benutzername und Passwort an.</translation>
+    </message>
+    <message>
+        <source>%1 Sign in with a new one.</source>
+        <comment>why a token is refused</comment>
+        <translation>%1 Melden Sie sich mit einem neuen an.</translation>
     </message>
 </context>
 <context>
@@ -15914,6 +16989,28 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::SkippedFileList</name>
+    <message>
+        <source>%1 (belongs to git)</source>
+        <translation>%1 (gehört zu git)</translation>
+    </message>
+    <message>
+        <source>%1 (a link)</source>
+        <translation>%1 (ein Link)</translation>
+    </message>
+    <message>
+        <source>%1 (a pipe, socket or device)</source>
+        <translation>%1 (Pipe, Socket oder Gerät)</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more file(s)</source>
+        <translation>
+            <numerusform>und %Ln weitere Datei</numerusform>
+            <numerusform>und %Ln weitere Dateien</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::SlotNames</name>
     <message>
         <source>Slot %1</source>
@@ -16129,6 +17226,19 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <source>The SHA-256 does not match. The file is damaged.</source>
         <translation>Die SHA-256 stimmt nicht. Die Datei ist beschädigt.</translation>
     </message>
+    <message>
+        <source>Packed as</source>
+        <translation>Gepackt als</translation>
+    </message>
+    <message>
+        <source>%1, %2 when unpacked. Unpack it before you restore it with etcdutl.</source>
+        <comment>gzip, a size</comment>
+        <translation>%1, entpackt %2. Entpacken Sie die Datei, bevor Sie sie mit etcdutl wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>File in the archive</source>
+        <translation>Datei im Archiv</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SpacePage</name>
@@ -16223,6 +17333,88 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
     <message>
         <source>The database file takes %1. It also holds older revisions, free pages and etcd&apos;s own bookkeeping.</source>
         <translation>Die Datenbankdatei belegt %1. Sie enthält auch ältere Revisionen, freie Seiten und Verwaltungsdaten von etcd.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SshDialog</name>
+    <message>
+        <source>SSH Login for %1</source>
+        <comment>a connection</comment>
+        <translation>SSH-Anmeldung für %1</translation>
+    </message>
+    <message>
+        <source>SSH password for %1</source>
+        <comment>user@host</comment>
+        <translation>SSH-Passwort für %1</translation>
+    </message>
+    <message>
+        <source>Passphrase for the SSH key %1</source>
+        <comment>a file</comment>
+        <translation>Passphrase für den SSH-Schlüssel %1</translation>
+    </message>
+    <message>
+        <source>The SSH server of %1 asks:</source>
+        <comment>user@host</comment>
+        <translation>Der SSH-Server von %1 fragt:</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>ssh is waiting:</source>
+        <translation>ssh wartet:</translation>
+    </message>
+    <message>
+        <source>ssh asks:</source>
+        <translation>ssh fragt:</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>Frage</translation>
+    </message>
+    <message>
+        <source>The host key of %1 is not known yet. Its fingerprint is:</source>
+        <translation>Der Hostschlüssel von %1 ist noch unbekannt. Sein Fingerabdruck:</translation>
+    </message>
+    <message>
+        <source>Fingerprint</source>
+        <translation>Fingerabdruck</translation>
+    </message>
+    <message>
+        <source>Accept the key only if the server&apos;s administrator gives you the same fingerprint. ssh then adds it to known_hosts.</source>
+        <translation>Akzeptieren Sie den Schlüssel nur, wenn der Administrator des Servers denselben Fingerabdruck nennt. ssh trägt ihn dann in known_hosts ein.</translation>
+    </message>
+    <message>
+        <source>Only ssh gets your answer.</source>
+        <translation>Nur ssh erhält Ihre Antwort.</translation>
+    </message>
+    <message>
+        <source>Sa&amp;ve in the keychain</source>
+        <translation>Im Schlüsselbund &amp;speichern</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>&amp;Abbrechen</translation>
+    </message>
+    <message>
+        <source>C&amp;ontinue</source>
+        <translation>&amp;Weiter</translation>
+    </message>
+    <message>
+        <source>&amp;Accept Key</source>
+        <translation>Schlüssel a&amp;kzeptieren</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SshInquiry</name>
+    <message>
+        <source>The saved answer was refused.</source>
+        <translation>Die gespeicherte Antwort wurde abgelehnt.</translation>
+    </message>
+    <message>
+        <source>That answer was refused. Try again.</source>
+        <translation>Diese Antwort wurde abgelehnt. Versuchen Sie es erneut.</translation>
     </message>
 </context>
 <context>
@@ -16331,10 +17523,6 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <translation>Die Schlüssel laufen nie ab.</translation>
     </message>
     <message>
-        <source>The keys share one new lease, which begins when you apply. Nobody renews it.</source>
-        <translation>Die Schlüssel teilen sich eine neue Lease, die beim Anwenden beginnt. Niemand erneuert sie.</translation>
-    </message>
-    <message>
         <source>Enter a time such as “90 s” or “2 h”.</source>
         <translation>Geben Sie eine Dauer wie „90 s“ oder „2 h“ ein.</translation>
     </message>
@@ -16349,6 +17537,10 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
     <message>
         <source>What will change in %1</source>
         <translation>Änderungen in %1</translation>
+    </message>
+    <message>
+        <source>The keys share one new lease, which ends %1 after you apply. Nobody renews it.</source>
+        <translation>Die Schlüssel teilen sich eine neue Lease, die %1 nach dem Anwenden endet. Niemand erneuert sie.</translation>
     </message>
 </context>
 <context>
@@ -16373,6 +17565,10 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
     <message>
         <source>The work could not be discarded: %1</source>
         <translation>Die Arbeit ließ sich nicht verwerfen: %1</translation>
+    </message>
+    <message>
+        <source>Saved work cannot be read</source>
+        <translation>Gespeicherte Arbeit ist nicht lesbar</translation>
     </message>
 </context>
 <context>
@@ -16410,10 +17606,6 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <translation>Ordner…</translation>
     </message>
     <message>
-        <source>The data directory of a stopped member</source>
-        <translation>Das Datenverzeichnis eines gestoppten Members</translation>
-    </message>
-    <message>
         <source>Reading the file</source>
         <translation>Datei wird gelesen</translation>
     </message>
@@ -16434,8 +17626,16 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <translation>Spielwiese starten</translation>
     </message>
     <message>
-        <source>A snapshot, a data directory, an export or a recording. You can also drop it on this window.</source>
-        <translation>Snapshot, Datenverzeichnis, Export oder Aufzeichnung. Auch per Ziehen und Ablegen.</translation>
+        <source>The data directory of a stopped member, or files to import as keys</source>
+        <translation>Das Datenverzeichnis eines gestoppten Members, oder Dateien, die zu Schlüsseln werden</translation>
+    </message>
+    <message>
+        <source>Unpacking %1…</source>
+        <translation>Entpackt %1…</translation>
+    </message>
+    <message>
+        <source>A snapshot, a data directory, keys to import or a recording. You can also drop it on this window.</source>
+        <translation>Snapshot, Datenverzeichnis, Schlüssel oder Aufzeichnung. Auch per Ziehen und Ablegen.</translation>
     </message>
 </context>
 <context>
@@ -16985,6 +18185,10 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <source>“%1” is kept until you close this tab.</source>
         <translation>„%1“ bleibt erhalten, bis Sie diesen Tab schließen.</translation>
     </message>
+    <message>
+        <source>Nothing was kept: remove the command around the transaction first.</source>
+        <translation>Nichts wurde gespeichert: Entfernen Sie zuerst den Befehl um die Transaktion.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TestDialog</name>
@@ -17202,6 +18406,22 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>none, or e.g. 90 s, 10 min, 14:30</source>
         <translation>keine, oder z. B. 90 s, 10 min, 14:30</translation>
+    </message>
+    <message>
+        <source> s</source>
+        <translation> s</translation>
+    </message>
+    <message>
+        <source>This TTL ends in %1, at %2, unless it is renewed.</source>
+        <translation>Ohne Erneuerung endet diese TTL in %1, um %2.</translation>
+    </message>
+    <message>
+        <source>This TTL ends in %1, on %2 at %3, unless it is renewed.</source>
+        <translation>Ohne Erneuerung endet diese TTL in %1, am %2 um %3.</translation>
+    </message>
+    <message>
+        <source>A TTL has at most %1 seconds.</source>
+        <translation>Eine TTL hat höchstens %1 Sekunden.</translation>
     </message>
 </context>
 <context>
@@ -17860,6 +19080,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>The form has no field for a part of this text.</source>
         <translation>Für einen Teil dieses Texts hat das Formular kein Feld.</translation>
     </message>
+    <message>
+        <source>Only the transaction is taken from this command. It runs in this tab, whatever endpoints and user the command names.</source>
+        <translation>Aus diesem Befehl wird nur die Transaktion übernommen. Sie läuft in diesem Tab, gleich welche Endpunkte und welchen Benutzer der Befehl nennt.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TxnForm</name>
@@ -18017,10 +19241,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Enter a number to compare the %1 with.</source>
         <translation>Geben Sie für den Vergleich (%1) eine Zahl ein.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a lease ID. Enter a hexadecimal number.</source>
-        <translation>„%1“ ist keine Lease-ID. Geben Sie eine Hexadezimalzahl ein.</translation>
     </message>
 </context>
 <context>
@@ -18193,10 +19413,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Nichts geladen: %1 ist keine Datei.</translation>
     </message>
     <message>
-        <source>Nothing was loaded: %1 is %2. The limit is %3.</source>
-        <translation>Nichts geladen: %1 hat %2. Das Limit ist %3.</translation>
-    </message>
-    <message>
         <source>Nothing was loaded: %1 could not be read. %2</source>
         <translation>Nichts geladen: %1 war nicht lesbar. %2</translation>
     </message>
@@ -18240,6 +19456,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
+    <message>
+        <source>Nothing was loaded: %1 is too large. %2</source>
+        <translation>Nichts geladen: %1 ist zu groß. %2</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ValueFinder</name>
@@ -18275,10 +19495,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Trotzdem ändern</translation>
     </message>
     <message>
-        <source>The formatted value is too large. Only the beginning is shown.</source>
-        <translation>Der formatierte Wert ist zu groß. Nur der Anfang wird angezeigt.</translation>
-    </message>
-    <message>
         <source>Without a schema, the types of the fields are guessed, and they cannot be edited.</source>
         <translation>Ohne Schema werden die Feldtypen geraten, und die Felder lassen sich nicht bearbeiten.</translation>
     </message>
@@ -18299,20 +19515,8 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Zum Fehler</translation>
     </message>
     <message>
-        <source>Too large to edit as text. Only the beginning of %1 is shown.</source>
-        <translation>Zu groß zum Bearbeiten als Text. Nur der Anfang von %1 wird angezeigt.</translation>
-    </message>
-    <message>
-        <source>Values with more than %1 lines cannot be edited as text. Only the beginning of %2 is shown.</source>
-        <translation>Werte mit mehr als %1 Zeilen lassen sich nicht als Text bearbeiten. Nur der Anfang von %2 wird angezeigt.</translation>
-    </message>
-    <message>
         <source>Byte %1 is not UTF-8, so this value cannot be edited as text.</source>
         <translation>Byte %1 ist kein UTF-8, daher lässt sich dieser Wert nicht als Text bearbeiten.</translation>
-    </message>
-    <message>
-        <source>This value mixes line endings (from byte %1), so it cannot be edited as text.</source>
-        <translation>Dieser Wert mischt Zeilenenden (ab Byte %1) und lässt sich daher nicht als Text bearbeiten.</translation>
     </message>
     <message>
         <source>Byte %1 starts a special character, so this value cannot be edited as text.</source>
@@ -18327,8 +19531,40 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Die Zeilenenden des eingefügten Texts wurden an den Wert angepasst.</translation>
     </message>
     <message>
-        <source>%1 is too much to paste as text. Load the value from a file instead.</source>
-        <translation>%1 ist zu viel zum Einfügen als Text. Laden Sie den Wert stattdessen aus einer Datei.</translation>
+        <source>This value mixes line endings. Each line keeps its own, and Enter repeats that of the current line.</source>
+        <translation>Dieser Wert mischt Zeilenenden. Jede Zeile behält ihres; eine neue erhält das der aktuellen Zeile.</translation>
+    </message>
+    <message>
+        <source>This value is not UTF-8. It may be text in %1.</source>
+        <translation>Dieser Wert ist kein UTF-8. Er könnte Text in %1 sein.</translation>
+    </message>
+    <message>
+        <source>Read as %1</source>
+        <translation>Als %1 lesen</translation>
+    </message>
+    <message>
+        <source>Other Set…</source>
+        <translation>Anderer…</translation>
+    </message>
+    <message>
+        <source>Character Set…</source>
+        <translation>Zeichensatz…</translation>
+    </message>
+    <message>
+        <source>It has %1 lines; the limit is %2.</source>
+        <translation>Er hat %1 Zeilen; das Limit ist %2.</translation>
+    </message>
+    <message>
+        <source>This text is too large to edit, and only its beginning is shown. %1</source>
+        <translation>Dieser Text ist zu groß zum Bearbeiten; nur sein Anfang wird gezeigt. %1</translation>
+    </message>
+    <message>
+        <source>The text is too large to paste. %1 Load the value from a file instead.</source>
+        <translation>Der Text ist zu groß zum Einfügen. %1 Laden Sie den Wert stattdessen aus einer Datei.</translation>
+    </message>
+    <message>
+        <source>Not pasted: with this text, the value is too large to edit. %1</source>
+        <translation>Nicht eingefügt: Mit diesem Text ist der Wert zu groß zum Bearbeiten. %1</translation>
     </message>
 </context>
 <context>

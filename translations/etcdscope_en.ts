@@ -68,6 +68,30 @@
     </message>
 </context>
 <context>
+    <name>ImportText</name>
+    <message numerus="yes">
+        <source>Left out %Ln title row(s) above the header.</source>
+        <translation>
+            <numerusform>Left out %Ln title row above the header.</numerusform>
+            <numerusform>Left out %Ln title rows above the header.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln exact repetition(s) of a key.</source>
+        <translation>
+            <numerusform>Left out %Ln exact repetition of a key.</numerusform>
+            <numerusform>Left out %Ln exact repetitions of keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cell(s) will keep an apostrophe that guards against formulas.</source>
+        <translation>
+            <numerusform>%Ln cell will keep an apostrophe that guards against formulas.</numerusform>
+            <numerusform>%Ln cells will keep an apostrophe that guards against formulas.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>KeyText</name>
     <message numerus="yes">
         <source>%1 key(s)</source>
@@ -467,6 +491,13 @@
             <numerusform>The cluster refused %Ln keys.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be skipped, because the TTL of the lease is not in the file. To import such keys, choose “Copy without a TTL”.</source>
+        <translation>
+            <numerusform>%Ln key will be skipped, because the TTL of the lease is not in the file. To import such keys, choose “Copy without a TTL”.</numerusform>
+            <numerusform>%Ln keys will be skipped, because the TTL of the lease is not in the file. To import such keys, choose “Copy without a TTL”.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AccessWorkspace</name>
@@ -681,6 +712,90 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::FileOpener</name>
+    <message numerus="yes">
+        <source>%1, and %n more</source>
+        <comment>files</comment>
+        <translation>
+            <numerusform>%1, and %n more</numerusform>
+            <numerusform>%1, and %n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::FolderPlanView</name>
+    <message numerus="yes">
+        <source>%Ln file(s) will be created.</source>
+        <translation>
+            <numerusform>%Ln file will be created.</numerusform>
+            <numerusform>%Ln files will be created.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln file(s) with other content will be overwritten.</source>
+        <translation>
+            <numerusform>%Ln file with other content will be overwritten.</numerusform>
+            <numerusform>%Ln files with other content will be overwritten.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There is no key for %Ln file(s).</source>
+        <translation>
+            <numerusform>There is no key for %Ln file.</numerusform>
+            <numerusform>There is no key for %Ln files.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrote %Ln file(s).</source>
+        <translation>
+            <numerusform>Wrote %Ln file.</numerusform>
+            <numerusform>Wrote %Ln files.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deleted %Ln file(s).</source>
+        <translation>
+            <numerusform>Deleted %Ln file.</numerusform>
+            <numerusform>Deleted %Ln files.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Kept %Ln file(s) without a key.</source>
+        <translation>
+            <numerusform>Kept %Ln file without a key.</numerusform>
+            <numerusform>Kept %Ln files without a key.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) that disappeared during the export.</source>
+        <translation>
+            <numerusform>Left out %Ln key that disappeared during the export.</numerusform>
+            <numerusform>Left out %Ln keys that disappeared during the export.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left %Ln link(s) or special file(s) alone.</source>
+        <translation>
+            <numerusform>Left %Ln link or special file alone.</numerusform>
+            <numerusform>Left %Ln links or special files alone.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The files do not have the TTL of %Ln key(s).</source>
+        <translation>
+            <numerusform>The files do not have the TTL of %Ln key.</numerusform>
+            <numerusform>The files do not have the TTL of %Ln keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln empty directories.</source>
+        <translation>
+            <numerusform>Left out %Ln empty directory.</numerusform>
+            <numerusform>Left out %Ln empty directories.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ImportDialog</name>
     <message numerus="yes">
         <source>%n connection(s) imported.</source>
@@ -695,6 +810,14 @@
         <translation>
             <numerusform>and %n more</numerusform>
             <numerusform>and %n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Not used: %1 and %n more (point here to see all)</source>
+        <comment>words</comment>
+        <translation>
+            <numerusform>Not used: %1 and %n more (point here to see all)</numerusform>
+            <numerusform>Not used: %1 and %n more (point here to see all)</numerusform>
         </translation>
     </message>
 </context>
@@ -885,6 +1008,16 @@
         <translation>
             <numerusform>Revoke and Delete %Ln Key</numerusform>
             <numerusform>Revoke and Delete %Ln Keys</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SkippedFileList</name>
+    <message numerus="yes">
+        <source>and %Ln more file(s)</source>
+        <translation>
+            <numerusform>and %Ln more file</numerusform>
+            <numerusform>and %Ln more files</numerusform>
         </translation>
     </message>
 </context>

@@ -869,8 +869,12 @@ Try &apos;%1 --help&apos;.
         <translation>文件不能与 --%1 同时使用。</translation>
     </message>
     <message>
-        <source>A snapshot, a data directory, an export, a recording or a file of connections.</source>
-        <translation>快照、数据目录、导出文件、录制文件或连接文件。</translation>
+        <source>To open a cluster by its address, put --endpoint before the address.</source>
+        <translation>要按地址打开集群，请在地址前加上 --endpoint。</translation>
+    </message>
+    <message>
+        <source>A snapshot, a data directory, a file or folder of keys, a recording or a file of connections.</source>
+        <translation>快照、数据目录、包含键的文件或文件夹、录制文件或连接文件。</translation>
     </message>
 </context>
 <context>
@@ -1167,6 +1171,22 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>etcd %1</source>
         <translation>etcd %1</translation>
+    </message>
+    <message>
+        <source>The socket cannot be opened.</source>
+        <translation>无法打开该套接字。</translation>
+    </message>
+    <message>
+        <source>The cluster rejects the token. It is wrong or has expired.</source>
+        <translation>集群拒绝了该令牌。令牌有误或已过期。</translation>
+    </message>
+    <message>
+        <source>Check the path and your permissions, and check that the member is running.</source>
+        <translation>请检查路径和权限，并确认该成员正在运行。</translation>
+    </message>
+    <message>
+        <source>Get a new token, and enter it in the connection.</source>
+        <translation>请获取新令牌，并在连接中填写。</translation>
     </message>
 </context>
 <context>
@@ -1476,6 +1496,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>%1 does not fit the narrow float that is stored here; type fewer digits, or float64(%1) to change its type</source>
         <translation>%1 超出了此处所存浮点类型的精度或范围；请减少位数，或输入 float64(%1) 以更改类型</translation>
+    </message>
+    <message>
+        <source>Not inserted at %1: %2 does not have the character %3.</source>
+        <translation>未在%1处插入：%2 中没有字符 %3。</translation>
     </message>
 </context>
 <context>
@@ -1941,6 +1965,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Nothing was written. %1</source>
         <translation>未写入任何内容。%1</translation>
+    </message>
+    <message>
+        <source>A certificate or a key cannot be used.</source>
+        <translation>证书或私钥无法使用。</translation>
     </message>
 </context>
 <context>
@@ -2409,6 +2437,10 @@ Try &apos;%1 --help&apos;.
         <source>Wrapped In</source>
         <translation>外层封装</translation>
     </message>
+    <message>
+        <source>Character Set</source>
+        <translation>字符集</translation>
+    </message>
 </context>
 <context>
     <name>FormatName</name>
@@ -2478,6 +2510,327 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>%1: not reached, so its data is not known</source>
         <translation>%1：无法访问，因此其数据未知</translation>
+    </message>
+</context>
+<context>
+    <name>ImportFaultText</name>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>The file is empty.</source>
+        <translation>文件为空。</translation>
+    </message>
+    <message>
+        <source>The format of this file is not recognised. Choose it under Format. For a snapshot, use File &gt; Open a File.</source>
+        <translation>无法识别此文件的格式。请在“格式”中选择。快照请用“文件 &gt; 打开文件”。</translation>
+    </message>
+    <message>
+        <source>This looks like the plain output of etcdctl, which is ambiguous: a line can be a key or part of a value. Run etcdctl get again with -w json, and import that.</source>
+        <translation>这像是 etcdctl 的普通输出，其含义不明确：一行既可能是键，也可能是值的一部分。请加上 -w json 重新运行 etcdctl get，再导入其输出。</translation>
+    </message>
+    <message>
+        <source>Line %1 is not valid JSON: “%2” cannot stand there. Look for a missing comma, quote or bracket.</source>
+        <translation>第 %1 行不是有效的 JSON：此处不能出现“%2”。请检查是否缺少逗号、引号或括号。</translation>
+    </message>
+    <message>
+        <source>Line %1 is incomplete: the file ends inside of a text, an object or an array. It may be cut short.</source>
+        <translation>第 %1 行不完整：文件在文本、对象或数组的中间结束，可能被截断了。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a comma too many. Remove it.</source>
+        <translation>第 %1 行多了一个逗号。请删除。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a comment, which JSON does not allow. Remove it.</source>
+        <translation>第 %1 行有注释，而 JSON 不允许注释。请删除。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a name or text without straight double quotes (&quot;). JSON needs these.</source>
+        <translation>第 %1 行的名称或文本没有使用半角双引号（&quot;）。JSON 要求使用这种引号。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a line break or tab inside of quotes. Close the quotes, or write \n or \t.</source>
+        <translation>第 %1 行的引号内有换行或制表符。请闭合引号，或写成 \n 或 \t。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a backslash that JSON does not understand. Write \\ for a backslash.</source>
+        <translation>第 %1 行有 JSON 无法识别的反斜杠。反斜杠请写成 \\。</translation>
+    </message>
+    <message>
+        <source>Line %1 has %2, which is only half a character. Add the other half, or remove it.</source>
+        <translation>第 %1 行的 %2 只是半个字符。请补上另一半，或将其删除。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a number that JSON does not allow, such as 007. Put it in quotes.</source>
+        <translation>第 %1 行有 JSON 不允许的数字，例如 007。请加上引号。</translation>
+    </message>
+    <message>
+        <source>Line %1 is nested too deeply. The limit is %2 levels.</source>
+        <translation>第 %1 行嵌套过深。上限为 %2 层。</translation>
+    </message>
+    <message>
+        <source>The entry in line %1 is too long.</source>
+        <translation>第 %1 行的条目过长。</translation>
+    </message>
+    <message>
+        <source>Line %1 has no JSON object where this format needs one. Check the line, or choose another format.</source>
+        <translation>此格式在第 %1 行需要 JSON 对象。请检查该行，或选择其他格式。</translation>
+    </message>
+    <message>
+        <source>Line %1 begins an object that lacks “%2”. Add it, or choose another format.</source>
+        <translation>第 %1 行开始的对象缺少“%2”。请补上，或选择其他格式。</translation>
+    </message>
+    <message>
+        <source>Line %1 begins an object that lacks its key or value, and has “%2”. Is that mistyped?</source>
+        <translation>第 %1 行开始的对象缺少键或值，却有“%2”。是否拼写有误？</translation>
+    </message>
+    <message>
+        <source>Line %1 gives “%2” twice in one object. Remove one of them.</source>
+        <translation>第 %1 行的对象中“%2”出现了两次。请删除其中一个。</translation>
+    </message>
+    <message>
+        <source>Line %1 gives “%2” a value of the wrong type, or out of range. Correct it.</source>
+        <translation>第 %1 行中“%2”的值类型错误或超出范围。请更正。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a “%2” that is not Base64. Correct it, or choose another format.</source>
+        <translation>第 %1 行的“%2”不是 Base64。请更正，或选择其他格式。</translation>
+    </message>
+    <message>
+        <source>Line %1 names the encoding “%2”. Only utf8 and base64 can be read.</source>
+        <translation>第 %1 行指定了编码“%2”。只能读取 utf8 和 base64。</translation>
+    </message>
+    <message>
+        <source>The file has version %1 of its format. This release of Etcdscope reads only version 1.</source>
+        <translation>该文件的格式版本为 %1。此版本的 Etcdscope 只能读取版本 1。</translation>
+    </message>
+    <message>
+        <source>Line %1 is not valid YAML: %2. Check its indentation and quotes.</source>
+        <translation>第 %1 行不是有效的 YAML：%2。请检查缩进和引号。</translation>
+    </message>
+    <message>
+        <source>Line %1 begins a list or a text, which has no names for keys. Write “name: value”, or choose another format.</source>
+        <translation>第 %1 行开始的是列表或文本，没有可用作键的名称。请写成“名称: 值”，或选择其他格式。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a list or a mapping in place of a name. If it is text, put it in quotes.</source>
+        <translation>第 %1 行在名称的位置上是列表或映射。如果是文本，请加上引号。</translation>
+    </message>
+    <message>
+        <source>Lines %1 and %2 both have the name “%3”. Remove one of them.</source>
+        <translation>第 %1 行和第 %2 行都有名称“%3”。请删除其中一个。</translation>
+    </message>
+    <message>
+        <source>Line %1 refers to the anchor “%2”, which is not complete before it. If it is text, put it in quotes.</source>
+        <translation>第 %1 行引用的锚点“%2”在此之前没有完整定义。如果是文本，请加上引号。</translation>
+    </message>
+    <message>
+        <source>Line %1 refers to the anchor “%2” outside of its value, which is kept as text. Write out what it stands for.</source>
+        <translation>第 %1 行引用了其值之外的锚点“%2”，而该值按原文保留。请写出它所代表的内容。</translation>
+    </message>
+    <message>
+        <source>Line %1 has the tag “%2”, which only its own program understands. Write the value instead.</source>
+        <translation>第 %1 行的标签“%2”只有其所属程序才能理解。请直接写出值。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a !!binary value that is not Base64. Correct it.</source>
+        <translation>第 %1 行的 !!binary 值不是 Base64。请更正。</translation>
+    </message>
+    <message>
+        <source>With its aliases and nested names written out, the file is too large in line %1.</source>
+        <translation>展开别名和嵌套名称后，文件在第 %1 行变得过大。</translation>
+    </message>
+    <message>
+        <source>Several separators fit this table (%1). Choose one under Separator.</source>
+        <translation>有多个分隔符适用于此表格（%1）。请在“分隔符”中选择一个。</translation>
+    </message>
+    <message>
+        <source>The table does not say which columns have the keys and the values. Choose them under Key column and Value column.</source>
+        <translation>表格未表明哪一列是键、哪一列是值。请在“键列”和“值列”中选择。</translation>
+    </message>
+    <message>
+        <source>Line %1 may have the names of the columns, or already a key. Say which it is.</source>
+        <translation>第 %1 行可能是列名，也可能已经是键。请指明是哪一种。</translation>
+    </message>
+    <message>
+        <source>Line %1 opens a quote that is never closed. Close it.</source>
+        <translation>第 %1 行的引号没有闭合。请将其闭合。</translation>
+    </message>
+    <message>
+        <source>Line %1 has text after a closing quote. Put the whole value in quotes.</source>
+        <translation>第 %1 行的右引号后还有文本。请把整个值放在引号内。</translation>
+    </message>
+    <message>
+        <source>Line %1 has %2 cells, but the table has %3 columns. Put quotes around values that contain the separator, or choose another one.</source>
+        <translation>第 %1 行有 %2 个单元格，但表格只有 %3 列。请给含分隔符的值加上引号，或选择其他分隔符。</translation>
+    </message>
+    <message>
+        <source>Line %1 has too few cells: %2 of %3. Complete it, or choose another separator.</source>
+        <translation>第 %1 行的单元格太少：只有 %2 个，需要 %3 个。请补全，或选择其他分隔符。</translation>
+    </message>
+    <message>
+        <source>Line %1 has text but no key. Give it a key, or remove it.</source>
+        <translation>第 %1 行有文本但没有键。请补上键，或删除该行。</translation>
+    </message>
+    <message>
+        <source>Line %1 has no whole number of seconds in the column “%2”. Correct the cell, or empty it.</source>
+        <translation>第 %1 行的“%2”列不是整数秒。请更正或清空该单元格。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a value that the export decoded from %2, so its bytes are not in the file. Remove the entry, or export as JSON Lines.</source>
+        <translation>第 %1 行的值在导出时已从 %2 解码，文件中没有其原始字节。请删除该条目，或导出为 JSON Lines。</translation>
+    </message>
+    <message>
+        <source>This YAML export of an earlier release does not tell text from decoded values. Export the keys again.</source>
+        <translation>这是早期版本导出的 YAML，无法区分文本和解码后的值。请重新导出这些键。</translation>
+    </message>
+    <message>
+        <source>Line %1 is not NAME=value. Correct it, or choose another format.</source>
+        <translation>第 %1 行不是 NAME=值 的形式。请更正，或选择其他格式。</translation>
+    </message>
+    <message>
+        <source>Line %1 means one thing in .env and another in .properties. Say which the file is.</source>
+        <translation>第 %1 行在 .env 和 .properties 中含义不同。请指明文件的格式。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a \u that is no whole character. Write \\ for a backslash.</source>
+        <translation>第 %1 行的 \u 不是完整的字符。反斜杠请写成 \\。</translation>
+    </message>
+    <message>
+        <source>Line %1 is not pairs of hex digits, as etcd-workbench writes them. Correct it, or choose another format.</source>
+        <translation>第 %1 行不是 etcd-workbench 所写的成对十六进制数字。请更正，或选择其他格式。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a key, but no value follows. The file may be cut short.</source>
+        <translation>第 %1 行的键后面没有值。文件可能被截断了。</translation>
+    </message>
+    <message>
+        <source>The folder cannot be read: %1.</source>
+        <translation>无法读取文件夹：%1。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2.</source>
+        <translation>无法读取 %1：%2。</translation>
+    </message>
+    <message>
+        <source>The file %1 is too large for a value.</source>
+        <translation>文件 %1 过大，无法作为值。</translation>
+    </message>
+    <message>
+        <source>The path %1 is too long for a key.</source>
+        <translation>路径 %1 过长，无法作为键。</translation>
+    </message>
+    <message>
+        <source>The files %1 and %2 stand for the same key. Remove one of them.</source>
+        <translation>文件 %1 和 %2 对应同一个键。请删除其中一个。</translation>
+    </message>
+    <message>
+        <source>The folder has more than the limit of %1 files and folders. Choose a folder inside it.</source>
+        <translation>该文件夹中的文件和文件夹超过了 %1 个的上限。请选择其中的子文件夹。</translation>
+    </message>
+    <message>
+        <source>The name of %1 looks encoded, but is not one that an export writes. Rename the file.</source>
+        <translation>%1 的名称看似经过编码，但不是导出时写出的名称。请重命名该文件。</translation>
+    </message>
+</context>
+<context>
+    <name>ImportText</name>
+    <message>
+        <source>Etcdscope export</source>
+        <translation>Etcdscope 导出文件</translation>
+    </message>
+    <message>
+        <source>etcdctl JSON</source>
+        <translation>etcdctl JSON</translation>
+    </message>
+    <message>
+        <source>etcdctl text</source>
+        <translation>etcdctl 文本</translation>
+    </message>
+    <message>
+        <source>v2 dump</source>
+        <translation>v2 转储</translation>
+    </message>
+    <message>
+        <source>Consul export</source>
+        <translation>Consul 导出文件</translation>
+    </message>
+    <message>
+        <source>dbx export</source>
+        <translation>dbx 导出文件</translation>
+    </message>
+    <message>
+        <source>TableCraft export</source>
+        <translation>TableCraft 导出文件</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>Comma</source>
+        <translation>逗号</translation>
+    </message>
+    <message>
+        <source>Semicolon</source>
+        <translation>分号</translation>
+    </message>
+    <message>
+        <source>Tab</source>
+        <comment>the character</comment>
+        <translation>制表符</translation>
+    </message>
+    <message>
+        <source>Vertical bar</source>
+        <translation>竖线</translation>
+    </message>
+    <message>
+        <source>in a code fence</source>
+        <translation>位于代码块中</translation>
+    </message>
+    <message>
+        <source>Read as %1.</source>
+        <translation>已按 %1 读取。</translation>
+    </message>
+    <message>
+        <source>Read as %1 (%2).</source>
+        <translation>已按 %1 读取（%2）。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln title row(s) above the header.</source>
+        <translation>
+            <numerusform>已略过标题行上方的 %Ln 行。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln exact repetition(s) of a key.</source>
+        <translation>
+            <numerusform>已略过 %Ln 个完全重复的键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file has keys without values, as from --keys-only. Missing keys are created empty, and existing keys keep their values.</source>
+        <translation>文件中的键没有值，像是 --keys-only 的输出。缺少的键将以空值创建，已存在的键保留原值。</translation>
+    </message>
+    <message>
+        <source>etcd had more keys than the file has, as after --limit.</source>
+        <translation>etcd 中的键比文件中的多，像是使用了 --limit。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cell(s) will keep an apostrophe that guards against formulas.</source>
+        <translation>
+            <numerusform>%Ln 个单元格将保留用于防止公式的撇号。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not imported from the file: %1.</source>
+        <translation>文件中未导入的内容：%1。</translation>
     </message>
 </context>
 <context>
@@ -3856,12 +4209,16 @@ Lease %2, in decimal %3</source>
         <translation>数据目录</translation>
     </message>
     <message>
-        <source>Export of keys</source>
-        <translation>键的导出文件</translation>
-    </message>
-    <message>
         <source>Recording of a watch</source>
         <translation>监听的录制文件</translation>
+    </message>
+    <message>
+        <source>File of keys</source>
+        <translation>包含键的文件</translation>
+    </message>
+    <message>
+        <source>Folder of keys</source>
+        <translation>包含键的文件夹</translation>
     </message>
 </context>
 <context>
@@ -4479,27 +4836,6 @@ Lease %2, in decimal %3</source>
 <context>
     <name>StoreWords</name>
     <message>
-        <source>s sec second seconds</source>
-        <extracomment>Words that may be typed after a number, separated by blanks. The English words are always understood.</extracomment>
-        <translation>秒 秒钟</translation>
-    </message>
-    <message>
-        <source>m min minute minutes</source>
-        <translation>分 分钟</translation>
-    </message>
-    <message>
-        <source>h hour hours</source>
-        <translation>时 小时 个小时</translation>
-    </message>
-    <message>
-        <source>d day days</source>
-        <translation>天 日</translation>
-    </message>
-    <message>
-        <source>w week weeks</source>
-        <translation>周 星期 个星期</translation>
-    </message>
-    <message>
         <source>revision %1</source>
         <translation>修订版本 %1</translation>
     </message>
@@ -4607,6 +4943,65 @@ Lease %2, in decimal %3</source>
     </message>
 </context>
 <context>
+    <name>TextFaultWords</name>
+    <message>
+        <source>The file does not exist.</source>
+        <translation>文件不存在。</translation>
+    </message>
+    <message>
+        <source>This is a folder, a pipe or a device, not a file.</source>
+        <translation>这是文件夹、管道或设备，不是文件。</translation>
+    </message>
+    <message>
+        <source>The file cannot be read: %1.</source>
+        <translation>无法读取文件：%1。</translation>
+    </message>
+    <message>
+        <source>Unpacked, the file is too large. %1</source>
+        <translation>解压后的文件太大。%1</translation>
+    </message>
+    <message>
+        <source>The file is too large. %1</source>
+        <translation>文件太大。%1</translation>
+    </message>
+    <message>
+        <source>Line %1 is too long. %2</source>
+        <translation>第 %1 行太长。%2</translation>
+    </message>
+    <message>
+        <source>The file is packed with %1, and is damaged or cut off.</source>
+        <translation>文件用 %1 压缩，但已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>This is a zip archive or a workbook, not text. Unpack the archive, or save the workbook as CSV.</source>
+        <translation>这是 zip 压缩包或工作簿，不是文本。请解压，或将工作簿另存为 CSV。</translation>
+    </message>
+    <message>
+        <source>The file is packed with %1. Unpack it first.</source>
+        <translation>文件用 %1 打包。请先解包。</translation>
+    </message>
+    <message>
+        <source>Line %1 is not %2. It looks like %3.</source>
+        <translation>第 %1 行不是 %2，看起来像 %3。</translation>
+    </message>
+    <message>
+        <source>Line %1 is not %2.</source>
+        <translation>第 %1 行不是 %2。</translation>
+    </message>
+    <message>
+        <source>The reading was stopped.</source>
+        <translation>读取已停止。</translation>
+    </message>
+    <message>
+        <source>It has more than the limit of %1.</source>
+        <translation>已超过 %1 的上限。</translation>
+    </message>
+    <message>
+        <source>It has %1; the limit is %2.</source>
+        <translation>大小为 %1，上限为 %2。</translation>
+    </message>
+</context>
+<context>
     <name>ThreeWay</name>
     <message>
         <source>Only the first %1 lines are shown.</source>
@@ -4635,11 +5030,6 @@ Lease %2, in decimal %3</source>
         <source>This kind of key is not supported: %1</source>
         <comment>technical words</comment>
         <translation>不支持这种私钥：%1</translation>
-    </message>
-    <message>
-        <source>This key cannot be used: %1</source>
-        <comment>technical words</comment>
-        <translation>无法使用此私钥：%1</translation>
     </message>
     <message numerus="yes">
         <source>RSA key of %n bits</source>
@@ -4683,11 +5073,6 @@ Lease %2, in decimal %3</source>
         <translation>%1 之前无效</translation>
     </message>
     <message>
-        <source>%1: %2.</source>
-        <comment>an authority, what is wrong</comment>
-        <translation>%1：%2。</translation>
-    </message>
-    <message>
         <source>%1, valid until %2</source>
         <translation>%1，有效期至 %2</translation>
     </message>
@@ -4729,6 +5114,104 @@ Lease %2, in decimal %3</source>
     <message>
         <source>%1, issued by %2, valid until %3</source>
         <translation>%1，颁发者：%2，有效期至 %3</translation>
+    </message>
+    <message>
+        <source>This file is too large for a certificate or a key.</source>
+        <translation>此文件太大，不会是证书或私钥。</translation>
+    </message>
+    <message>
+        <source>This file is empty.</source>
+        <translation>此文件为空。</translation>
+    </message>
+    <message>
+        <source>This file is damaged or cut off.</source>
+        <translation>此文件已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>The block in line %1 is damaged or cut off.</source>
+        <translation>第 %1 行的块已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>This is an archive. Unpack it, and choose a file from it.</source>
+        <translation>这是归档文件。请解压后选择其中的文件。</translation>
+    </message>
+    <message>
+        <source>This is a signing request. An authority makes a certificate from it.</source>
+        <translation>这是证书签名请求，需由 CA 据此签发证书。</translation>
+    </message>
+    <message>
+        <source>This is a public key, which is neither a certificate nor a private key.</source>
+        <translation>这是公钥，既不是证书也不是私钥。</translation>
+    </message>
+    <message>
+        <source>This is a key for ssh, not for TLS.</source>
+        <translation>这是 ssh 的密钥，不能用于 TLS。</translation>
+    </message>
+    <message>
+        <source>This is a Java key store. Convert it to PKCS#12 with “keytool -importkeystore”.</source>
+        <translation>这是 Java 密钥库。请用“keytool -importkeystore”转换为 PKCS#12。</translation>
+    </message>
+    <message>
+        <source>This is a kubeconfig. Its certificates are for the API server, not for etcd.</source>
+        <translation>这是 kubeconfig。其中的证书用于 API 服务器，而非 etcd。</translation>
+    </message>
+    <message>
+        <source>This is a list of revoked certificates.</source>
+        <translation>这是证书吊销列表。</translation>
+    </message>
+    <message>
+        <source>This PKCS#12 file needs a passphrase.</source>
+        <translation>此 PKCS#12 文件需要口令。</translation>
+    </message>
+    <message>
+        <source>This is a certificate, not a key.</source>
+        <translation>这是证书，不是私钥。</translation>
+    </message>
+    <message>
+        <source>%1. The damaged block in line %2 is left out.</source>
+        <comment>certificates</comment>
+        <translation>%1。已略过第 %2 行损坏的块。</translation>
+    </message>
+    <message>
+        <source>%1, from the certificate&apos;s file</source>
+        <comment>a key</comment>
+        <translation>%1，来自证书文件</translation>
+    </message>
+    <message>
+        <source>There are several certificates with their keys. Choose a file with only one key.</source>
+        <translation>有多个带私钥的证书。请选择只含一个私钥的文件。</translation>
+    </message>
+    <message>
+        <source>The certificate&apos;s file has no key, so choose one here.</source>
+        <translation>证书文件中没有私钥，请在此选择。</translation>
+    </message>
+</context>
+<context>
+    <name>TokenText</name>
+    <message>
+        <source>The token expired on %1.</source>
+        <comment>date and time</comment>
+        <translation>令牌已于 %1 过期。</translation>
+    </message>
+    <message>
+        <source>The token has %L1 characters. The limit is %L2.</source>
+        <translation>令牌有 %L1 个字符，上限为 %L2。</translation>
+    </message>
+    <message>
+        <source>A token has only ASCII letters, digits and punctuation.</source>
+        <translation>令牌只能包含 ASCII 字母、数字和标点。</translation>
+    </message>
+    <message>
+        <source>For the user “%1”, valid until %2.</source>
+        <translation>属于用户“%1”，有效期至 %2。</translation>
+    </message>
+    <message>
+        <source>The cluster rejects the token. It is wrong, or users or roles have changed since it was issued.</source>
+        <translation>集群拒绝了该令牌。令牌有误，或签发后用户或角色已更改。</translation>
+    </message>
+    <message>
+        <source>The cluster rejects the token. It is wrong or has expired.</source>
+        <translation>集群拒绝了该令牌。令牌有误或已过期。</translation>
     </message>
 </context>
 <context>
@@ -4806,12 +5289,6 @@ The password of every user is “%1”.</source>
         <translation>传输</translation>
     </message>
     <message>
-        <source>Under Differences, compare /config/features/ with
-/staging/features/.</source>
-        <translation>在“差异”中比较 /config/features/ 和
-/staging/features/。</translation>
-    </message>
-    <message>
         <source>Log</source>
         <translation>日志</translation>
     </message>
@@ -4859,6 +5336,14 @@ The first rows of the tree are a typed table and its index.
 树的最前几行是一张类型化表及其索引。
 </translation>
     </message>
+    <message>
+        <source>Under Differences, compare /config/features/ with
+/staging/features/. Under Import and Copy, a table from
+a spreadsheet waits for you to click Preview.</source>
+        <translation>在“差异”中比较 /config/features/ 和
+/staging/features/。“导入和复制”中已选好
+一个 CSV 表格，点击“预览”即可。</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>
@@ -4881,14 +5366,6 @@ The first rows of the tree are a typed table and its index.
     <message>
         <source>The file cannot be used: %1.</source>
         <translation>无法使用该文件：%1。</translation>
-    </message>
-    <message>
-        <source>This file is not an export in JSON Lines. YAML, CSV and scripts cannot be imported. For a snapshot, use File &gt; Open Snapshot.</source>
-        <translation>此文件不是 JSON Lines 格式的导出文件。YAML、CSV 和脚本无法导入。快照请用“文件 &gt; 打开快照”。</translation>
-    </message>
-    <message>
-        <source>Line %1 of the file is not a key with a value and a valid time to live. The file may be cut short or mistyped.</source>
-        <translation>文件第 %1 行不是带值和有效 TTL 的键。文件可能被截断或有输入错误。</translation>
     </message>
     <message>
         <source>The source has changed since the preview. Start again with a new preview.</source>
@@ -5028,10 +5505,6 @@ The first rows of the tree are a typed table and its index.
             <numerusform>将跳过 %Ln 个空目录。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The file was exported with %1, but now has %2. It was cut short or edited.</source>
-        <translation>该文件导出时有 %1，但现在有 %2 个。它已被截断或编辑。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln permanent key(s) will get a TTL and expire.</source>
         <translation>
@@ -5162,6 +5635,24 @@ The first rows of the tree are a typed table and its index.
         <source>The copy can be resumed only until this tab is closed.</source>
         <translation>只能在关闭此标签页之前继续复制。</translation>
     </message>
+    <message>
+        <source>The key %1 stands twice in the file, with different values or TTLs. Remove one of them.</source>
+        <translation>键 %1 在文件中出现了两次，且值或 TTL 不同。请删除其中一个。</translation>
+    </message>
+    <message>
+        <source>%1 left unchanged</source>
+        <translation>%1 个保持不变</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be skipped, because the TTL of the lease is not in the file. To import such keys, choose “Copy without a TTL”.</source>
+        <translation>
+            <numerusform>文件中没有租约的 TTL，将跳过 %Ln 个键。要导入这些键，请选择“不带 TTL 复制”。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file was exported with %1, but now has %2. It was filtered, edited or cut short.</source>
+        <translation>该文件导出时有 %1，但现在有 %2 个。它已被筛选、编辑或截断。</translation>
+    </message>
 </context>
 <context>
     <name>TunnelText</name>
@@ -5237,10 +5728,6 @@ The first rows of the tree are a typed table and its index.
     <message>
         <source>The SSH server refused the login.</source>
         <translation>SSH 服务器拒绝了登录。</translation>
-    </message>
-    <message>
-        <source>Check the user, and add your key to the agent with ssh-add. The tunnel cannot ask for passwords.</source>
-        <translation>请检查用户名，并用 ssh-add 将私钥加入 ssh-agent。隧道无法询问密码。</translation>
     </message>
     <message>
         <source>Kubernetes refused the login.</source>
@@ -5328,6 +5815,22 @@ The first rows of the tree are a typed table and its index.
     <message>
         <source>kubectl forwards only the first endpoint.</source>
         <translation>kubectl 只转发第一个端点。</translation>
+    </message>
+    <message>
+        <source>Check the user, and the password or key.</source>
+        <translation>请检查用户以及密码或密钥。</translation>
+    </message>
+    <message>
+        <source>The SSH login was cancelled.</source>
+        <translation>SSH 登录已取消。</translation>
+    </message>
+    <message>
+        <source>ssh needs an answer from you.</source>
+        <translation>ssh 需要你的回答。</translation>
+    </message>
+    <message>
+        <source>Try again to see its question.</source>
+        <translation>请重试以查看问题。</translation>
     </message>
 </context>
 <context>
@@ -5569,16 +6072,60 @@ The first rows of the tree are a typed table and its index.
         <translation>有一个词以弯引号或长破折号开头。请改为输入 &quot; 或 --。如果该符号是键或值的一部分，请用直引号把它们括起来。</translation>
     </message>
     <message>
-        <source>This is a command for a shell. Keep only the lines that etcdctl txn reads.</source>
-        <translation>这是一条 shell 命令。请只保留 etcdctl txn 读取的那些行。</translation>
-    </message>
-    <message>
         <source>Never, because nothing is compared</source>
         <translation>从不执行，因为没有比较条件</translation>
     </message>
     <message>
         <source>%1 of at most %2 operations, %3 of at most %4.</source>
         <translation>%1 个操作（最多 %2 个），%3（最多 %4）。</translation>
+    </message>
+    <message>
+        <source>It is not certain what this command gives to etcdctl, or further commands stand beside it. Keep only the lines that etcdctl txn reads.</source>
+        <translation>无法确定此命令传给 etcdctl 的内容，或者旁边还有其他命令。请只保留 etcdctl txn 读取的那些行。</translation>
+    </message>
+    <message>
+        <source>A shell would replace $ or ` in this command. Put the values in their place.</source>
+        <translation>Shell 会替换此命令中的 $ 或 `。请在相应位置填入实际的值。</translation>
+    </message>
+</context>
+<context>
+    <name>TypedWords</name>
+    <message>
+        <source>s sec second seconds</source>
+        <extracomment>Words that may be typed after a number, separated by blanks. The English words are always understood.</extracomment>
+        <translation>秒 秒钟</translation>
+    </message>
+    <message>
+        <source>m min minute minutes</source>
+        <translation>分 分钟</translation>
+    </message>
+    <message>
+        <source>h hour hours</source>
+        <translation>时 小时 个小时</translation>
+    </message>
+    <message>
+        <source>d day days</source>
+        <translation>天 日</translation>
+    </message>
+    <message>
+        <source>w week weeks</source>
+        <translation>周 星期 个星期</translation>
+    </message>
+    <message>
+        <source>revision %1</source>
+        <translation>修订版本 %1</translation>
+    </message>
+    <message>
+        <source>index %1</source>
+        <translation>索引 %1</translation>
+    </message>
+    <message>
+        <source>lease %1</source>
+        <translation>租约 %1</translation>
+    </message>
+    <message>
+        <source>“%1” is not a lease ID. Enter it in hexadecimal as etcdctl prints it, or the long decimal number.</source>
+        <translation>“%1”不是租约 ID。请按 etcdctl 的输出输入十六进制数，或输入那个较长的十进制数。</translation>
     </message>
 </context>
 <context>
@@ -6611,6 +7158,26 @@ Not available: %2</source>
         <source>Basics</source>
         <translation>基本</translation>
     </message>
+    <message>
+        <source>Sign in with</source>
+        <translation>登录方式</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>User and password</source>
+        <translation>用户名和密码</translation>
+    </message>
+    <message>
+        <source>Sign in &amp;with:</source>
+        <translation>登录方式(&amp;W)：</translation>
+    </message>
+    <message>
+        <source>To&amp;ken:</source>
+        <translation>令牌(&amp;K)：</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BreakSheet</name>
@@ -6913,6 +7480,41 @@ Not available: %2</source>
     <message>
         <source>To undo an earlier write, use “What I changed”.</source>
         <translation>要撤销更早的写入，请使用“我的修改”。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::CharsetBox</name>
+    <message>
+        <source>Character set</source>
+        <translation>字符集</translation>
+    </message>
+    <message>
+        <source>%1 (Western European)</source>
+        <translation>%1（西欧）</translation>
+    </message>
+    <message>
+        <source>%1 (Central European)</source>
+        <translation>%1（中欧）</translation>
+    </message>
+    <message>
+        <source>%1 (Cyrillic)</source>
+        <translation>%1（西里尔）</translation>
+    </message>
+    <message>
+        <source>%1 (Simplified Chinese)</source>
+        <translation>%1（简体中文）</translation>
+    </message>
+    <message>
+        <source>%1 (Traditional Chinese)</source>
+        <translation>%1（繁体中文）</translation>
+    </message>
+    <message>
+        <source>%1 (Japanese)</source>
+        <translation>%1（日文）</translation>
+    </message>
+    <message>
+        <source>%1 (Korean)</source>
+        <translation>%1（韩文）</translation>
     </message>
 </context>
 <context>
@@ -7618,6 +8220,10 @@ Not available: %2</source>
         <source>The text is covered because it has a password.</source>
         <translation>文本包含密码，因此已被遮盖。</translation>
     </message>
+    <message>
+        <source>The text has no endpoint.</source>
+        <translation>文本中没有端点。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ConnectingPage</name>
@@ -7763,6 +8369,14 @@ Not available: %2</source>
     <message>
         <source>it needs a password</source>
         <translation>需要密码</translation>
+    </message>
+    <message>
+        <source>it needs a token</source>
+        <translation>需要令牌</translation>
+    </message>
+    <message>
+        <source>The answer for ssh could not be saved in the keychain.</source>
+        <translation>无法将给 ssh 的回答保存到密钥环。</translation>
     </message>
 </context>
 <context>
@@ -8187,6 +8801,30 @@ Not available: %2</source>
         <source>Copy</source>
         <translation>复制</translation>
     </message>
+    <message>
+        <source>Reading the file…</source>
+        <translation>正在读取文件…</translation>
+    </message>
+    <message>
+        <source>Read as %1</source>
+        <translation>按 %1 读取</translation>
+    </message>
+    <message>
+        <source>Column Names</source>
+        <translation>列名</translation>
+    </message>
+    <message>
+        <source>A Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>The source is empty.</source>
+        <translation>来源为空。</translation>
+    </message>
+    <message>
+        <source>No new keys</source>
+        <translation>没有新的键</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CredentialView</name>
@@ -8415,10 +9053,6 @@ Not available: %2</source>
         <translation>比较两个文件夹或集群</translation>
     </message>
     <message>
-        <source>Keys are matched by their names after the prefixes. To compare with another cluster or a snapshot, open it in another tab.</source>
-        <translation>按去掉前缀后的名称匹配键。要与其他集群或快照比较，请先在另一个标签页中打开它。</translation>
-    </message>
-    <message>
         <source>%1 same</source>
         <translation>相同 %1</translation>
     </message>
@@ -8469,6 +9103,38 @@ Not available: %2</source>
     <message>
         <source>%1 different</source>
         <translation>%1 个不同</translation>
+    </message>
+    <message>
+        <source>Also stage the &amp;deletion of selected keys that have no file</source>
+        <translation>同时暂存删除没有对应文件的所选键(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Only one side can be a folder of files.</source>
+        <translation>只能有一侧是磁盘上的文件夹。</translation>
+    </message>
+    <message>
+        <source>Keys are matched by their names after the prefixes. To compare with another cluster or a snapshot, open it in another tab. One side can be a folder of files.</source>
+        <translation>键按前缀之后的名称匹配。要与其他集群或快照比较，请在另一个标签页中打开它。其中一侧可以是磁盘上的文件夹。</translation>
+    </message>
+    <message>
+        <source>%1 not compared (skipped files)</source>
+        <translation>%1 个未比较（已跳过的文件）</translation>
+    </message>
+    <message>
+        <source>No differences found</source>
+        <translation>未发现差异</translation>
+    </message>
+    <message>
+        <source>Keys that a skipped file may stand for were not compared.</source>
+        <translation>可能与已跳过文件对应的键未作比较。</translation>
+    </message>
+    <message>
+        <source>Both sides have the same names and values. Files have no TTL to compare.</source>
+        <translation>两侧的名称和值相同。文件没有可比较的 TTL。</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. The cluster cannot store these files, or the keys have no file and you have not asked for their deletion.</source>
+        <translation>未暂存任何内容。集群无法存储这些文件，或者这些键没有对应文件而您未要求删除它们。</translation>
     </message>
 </context>
 <context>
@@ -8984,16 +9650,8 @@ Not available: %2</source>
         <translation>YAML（解码后的值）</translation>
     </message>
     <message>
-        <source>For reading. It cannot be imported.</source>
-        <translation>供阅读，无法导入。</translation>
-    </message>
-    <message>
         <source>CSV of decoded values</source>
         <translation>CSV（解码后的值）</translation>
-    </message>
-    <message>
-        <source>For a spreadsheet. A text that looks like a formula gets an apostrophe in front. It cannot be imported.</source>
-        <translation>供电子表格使用。像公式的文本前会加上单引号。无法导入。</translation>
     </message>
     <message>
         <source>etcdctl script</source>
@@ -9056,10 +9714,6 @@ Not available: %2</source>
         <translation>已将 %1（%2）导出到 %3（%4）。%5</translation>
     </message>
     <message>
-        <source>One line per key, with its exact bytes and its TTL. Only this format can be imported.</source>
-        <translation>每个键一行，包含其确切字节和 TTL。只有此格式可以导入。</translation>
-    </message>
-    <message>
         <source>Key</source>
         <translation>键</translation>
     </message>
@@ -9095,6 +9749,70 @@ Not available: %2</source>
         <source>slot %1 · %2</source>
         <translation>槽位 %1 · %2</translation>
     </message>
+    <message>
+        <source>One line per key, with its exact bytes and its TTL. An import restores both.</source>
+        <translation>每个键一行，包含其精确字节和 TTL。导入时两者都会恢复。</translation>
+    </message>
+    <message>
+        <source>Folder of files</source>
+        <translation>文件夹（每键一个文件）</translation>
+    </message>
+    <message>
+        <source>One file per key, with its exact bytes, for example for git. The names are without the prefix. Leases and TTLs are not kept.</source>
+        <translation>每个键一个文件，字节完全一致，例如可用于 git。名称不含前缀。不保留租约和 TTL。</translation>
+    </message>
+    <message>
+        <source>For reading. Only values that are text can be imported again.</source>
+        <translation>用于阅读。只有文本值可以再次导入。</translation>
+    </message>
+    <message>
+        <source>For a spreadsheet. A text that looks like a formula gets an apostrophe in front. Only values that are text can be imported again.</source>
+        <translation>用于电子表格。形似公式的文本前会加上撇号。只有文本值可以再次导入。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Change Files</source>
+        <translation>更改文件</translation>
+    </message>
+    <message>
+        <source>First files</source>
+        <translation>前几个文件</translation>
+    </message>
+    <message>
+        <source>Only you can read the files that are written.</source>
+        <translation>只有您能读取写入的文件。</translation>
+    </message>
+    <message>
+        <source>For plain names, add “/” to the prefix.</source>
+        <translation>在前缀后加上“/”即可得到普通名称。</translation>
+    </message>
+    <message>
+        <source>Empty directories are left out.</source>
+        <translation>不导出空目录。</translation>
+    </message>
+    <message>
+        <source>Comparing with the folder: %1</source>
+        <translation>正在与文件夹比较：%1</translation>
+    </message>
+    <message>
+        <source>The export to %1 was stopped. %2</source>
+        <translation>导出到 %1 已停止。%2</translation>
+    </message>
+    <message>
+        <source>The folder would have more than the limit of %1 files and folders.</source>
+        <translation>该文件夹将超过 %1 个文件和文件夹的上限。</translation>
+    </message>
+    <message>
+        <source>The export to %1 has failed. %2 %3</source>
+        <translation>导出到 %1 失败。%2 %3</translation>
+    </message>
+    <message>
+        <source>Exported %1 at %2 to %3. %4 %5</source>
+        <translation>已将 %2 时的 %1 导出到 %3。%4 %5</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FieldSheet</name>
@@ -9115,12 +9833,16 @@ Not available: %2</source>
         <translation>选择文件：%1</translation>
     </message>
     <message>
-        <source>Certificates and keys (*.pem *.crt *.cer *.der *.key *.p8)</source>
-        <translation>证书和私钥 (*.pem *.crt *.cer *.der *.key *.p8)</translation>
-    </message>
-    <message>
         <source>All files (*)</source>
         <translation>所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Choose a folder</source>
+        <translation>选择文件夹</translation>
+    </message>
+    <message>
+        <source>Certificates and keys (*.pem *.crt *.cer *.der *.key *.p8 *.p12 *.pfx *.p7b)</source>
+        <translation>证书和私钥 (*.pem *.crt *.cer *.der *.key *.p8 *.p12 *.pfx *.p7b)</translation>
     </message>
 </context>
 <context>
@@ -9162,14 +9884,6 @@ Not available: %2</source>
         <translation>%1 已损坏，无法打开。</translation>
     </message>
     <message>
-        <source>%1 is compressed or an archive. Unpack it, and open what is in it.</source>
-        <translation>%1 是压缩文件或归档文件。请先解压，再打开其中的内容。</translation>
-    </message>
-    <message>
-        <source>%1 is an export as YAML or as a script. Only exports as JSON Lines can be imported.</source>
-        <translation>%1 是 YAML 或脚本格式的导出文件。只有 JSON Lines 格式的导出文件可以导入。</translation>
-    </message>
-    <message>
         <source>%1 is a write-ahead log of etcd, which Etcdscope cannot read. To see the keys, open the member&apos;s data directory.</source>
         <translation>%1 是 etcd 的预写日志，Etcdscope 无法读取。要查看键，请打开该成员的数据目录。</translation>
     </message>
@@ -9186,28 +9900,91 @@ Not available: %2</source>
         <translation>%1 不是 etcd 3 的数据目录：其中没有 member/snap/db 文件。</translation>
     </message>
     <message>
-        <source>%1 is not a snapshot, an export, a recording or a file of connections.</source>
-        <translation>%1 不是快照、导出文件、录制文件或连接文件。</translation>
-    </message>
-    <message>
         <source>Drop one file at a time.</source>
         <translation>请一次只拖放一个文件。</translation>
-    </message>
-    <message>
-        <source>Open a Data Directory</source>
-        <translation>打开数据目录</translation>
     </message>
     <message>
         <source>Open a File</source>
         <translation>打开文件</translation>
     </message>
     <message>
-        <source>%1 is an export of keys. Open the cluster to import it into. You will see a preview first.</source>
-        <translation>%1 是键的导出文件。请打开要导入的目标集群，导入前会先显示预览。</translation>
-    </message>
-    <message>
         <source>%1 is a recording of a watch. Open any cluster, or the playground, to replay it. That writes nothing.</source>
         <translation>%1 是监听的录制文件。打开任意集群或演练场即可回放，不会写入任何内容。</translation>
+    </message>
+    <message>
+        <source>%1 is compressed, and no snapshot or file of keys was found in it. Unpack it, and open what is in it.</source>
+        <translation>%1 是压缩文件，其中未找到快照或包含键的文件。请先解压，再打开其中的内容。</translation>
+    </message>
+    <message>
+        <source>%1 is an export as a script, which cannot be imported. Run it in a shell.</source>
+        <translation>%1 是脚本形式的导出文件，无法导入。请在 shell 中运行它。</translation>
+    </message>
+    <message>
+        <source>%1 is not a snapshot, a recording, or a file of keys or connections.</source>
+        <translation>%1 不是快照、录制文件，也不是包含键或连接的文件。</translation>
+    </message>
+    <message>
+        <source>%1 is a file of keys. Open the cluster to import it into. You will see a preview first.</source>
+        <translation>%1 是包含键的文件。请打开要导入的目标集群，导入前会先显示预览。</translation>
+    </message>
+    <message>
+        <source>%1 is not a data directory of etcd. To import its files as keys, open a cluster. You will see a preview first.</source>
+        <translation>%1 不是 etcd 的数据目录。要把其中的文件导入为键，请打开一个集群，导入前会先显示预览。</translation>
+    </message>
+    <message>
+        <source>Open a Folder</source>
+        <translation>打开文件夹</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, and %n more</source>
+        <comment>files</comment>
+        <translation>
+            <numerusform>%1，以及另外 %n 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unpacked, %1 does not fit into the %2 that are free in %3.</source>
+        <comment>a file, a size, a folder</comment>
+        <translation>%1 解压后放不进 %3 中剩余的 %2。</translation>
+    </message>
+    <message>
+        <source>Unpacked, %1 takes %2, but only %3 are free in %4.</source>
+        <comment>a file, two sizes, a folder</comment>
+        <translation>%1 解压后需要 %2，但 %4 中只剩 %3。</translation>
+    </message>
+    <message>
+        <source>Etcdscope leaves %1 free. Make room, or set TMPDIR to a folder on a larger disk.</source>
+        <translation>Etcdscope 会保留 %1 空间。请腾出空间，或将 TMPDIR 设为更大磁盘上的文件夹。</translation>
+    </message>
+    <message>
+        <source>%1 contains no snapshot of etcd 3.</source>
+        <translation>%1 中没有 etcd 3 的快照。</translation>
+    </message>
+    <message>
+        <source>%1 contains no snapshot of etcd 3, only %2.</source>
+        <comment>an archive, files</comment>
+        <translation>%1 中没有 etcd 3 的快照，只有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 contains several databases: %2. Unpack the one that you want, and open it.</source>
+        <translation>%1 中有多个数据库：%2。请解压需要的那个，再打开它。</translation>
+    </message>
+    <message>
+        <source>%1 is encrypted. Unpack it with its password, and open the snapshot.</source>
+        <translation>%1 已加密。请用其密码解压，再打开快照。</translation>
+    </message>
+    <message>
+        <source>%1 is compressed in a way that Etcdscope cannot read. Unpack it first.</source>
+        <translation>Etcdscope 无法读取 %1 的压缩方式。请先解压。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be unpacked into %2.</source>
+        <comment>a file; a folder and why</comment>
+        <translation>无法将 %1 解压到 %2。</translation>
     </message>
 </context>
 <context>
@@ -9324,6 +10101,129 @@ Not available: %2</source>
     <message>
         <source>reading…</source>
         <translation>正在读取…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::FolderPlanView</name>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>What happens</source>
+        <translation>处理方式</translation>
+    </message>
+    <message>
+        <source>&amp;Delete the files that have no key</source>
+        <translation>删除没有对应键的文件(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Files in the folder</source>
+        <translation>文件夹中的文件</translation>
+    </message>
+    <message>
+        <source>%1 has files already.</source>
+        <translation>%1 中已有文件。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln file(s) will be created.</source>
+        <translation>
+            <numerusform>将创建 %Ln 个文件。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln file(s) with other content will be overwritten.</source>
+        <translation>
+            <numerusform>将覆盖 %Ln 个内容不同的文件。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No file needs to be written.</source>
+        <translation>无需写入任何文件。</translation>
+    </message>
+    <message numerus="yes">
+        <source>There is no key for %Ln file(s).</source>
+        <translation>
+            <numerusform>有 %Ln 个文件没有对应的键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Changes to files cannot be undone here.</source>
+        <translation>对文件的更改无法在此撤销。</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>以及另外 %1 个</translation>
+    </message>
+    <message>
+        <source>will be overwritten</source>
+        <translation>将覆盖</translation>
+    </message>
+    <message>
+        <source>no key, will be deleted</source>
+        <translation>无对应键，将被删除</translation>
+    </message>
+    <message>
+        <source>no key, stays</source>
+        <translation>无对应键，保留</translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrote %Ln file(s).</source>
+        <translation>
+            <numerusform>已写入 %Ln 个文件。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No file needed to be written.</source>
+        <translation>无需写入任何文件。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deleted %Ln file(s).</source>
+        <translation>
+            <numerusform>已删除 %Ln 个文件。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Kept %Ln file(s) without a key.</source>
+        <translation>
+            <numerusform>保留了 %Ln 个没有对应键的文件。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) that disappeared during the export.</source>
+        <translation>
+            <numerusform>未导出在导出期间消失的 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left %Ln link(s) or special file(s) alone.</source>
+        <translation>
+            <numerusform>未改动 %Ln 个链接或特殊文件。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The files do not have the TTL of %Ln key(s).</source>
+        <translation>
+            <numerusform>文件中不含 %Ln 个键的 TTL。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln empty directories.</source>
+        <translation>
+            <numerusform>未导出 %Ln 个空目录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No file was changed.</source>
+        <translation>未更改任何文件。</translation>
+    </message>
+    <message>
+        <source>Files written: %1 of %2.</source>
+        <translation>已写入文件：%1 / %2。</translation>
+    </message>
+    <message>
+        <source>Each file is whole, and the others are as before. Export again to complete the folder.</source>
+        <translation>每个文件都是完整的，其余文件保持原样。再次导出即可补全文件夹。</translation>
     </message>
 </context>
 <context>
@@ -9742,14 +10642,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ImportDialog</name>
     <message>
-        <source>Unknown flag: %1</source>
-        <translation>未知参数：%1</translation>
-    </message>
-    <message>
-        <source>Unknown variable: %1</source>
-        <translation>未知变量：%1</translation>
-    </message>
-    <message>
         <source>%1 has no value.</source>
         <translation>%1 没有值。</translation>
     </message>
@@ -9877,10 +10769,6 @@ Not available: %2</source>
         <translation>导入连接</translation>
     </message>
     <message>
-        <source>&amp;Paste addresses, an etcdctl command or ETCDCTL_ variables:</source>
-        <translation>粘贴地址、etcdctl 命令或 ETCDCTL_ 变量(&amp;P)：</translation>
-    </message>
-    <message>
         <source>From &amp;Environment Variables</source>
         <translation>从环境变量导入(&amp;E)</translation>
     </message>
@@ -9927,10 +10815,6 @@ Not available: %2</source>
         <translation>连接 (*.json)</translation>
     </message>
     <message>
-        <source>%1 cannot be read: %2</source>
-        <translation>无法读取 %1：%2</translation>
-    </message>
-    <message>
         <source>This file is encrypted. Enter the passphrase that you chose in dbx.</source>
         <translation>此文件已加密。请输入在 dbx 中设置的口令。</translation>
     </message>
@@ -9941,6 +10825,132 @@ Not available: %2</source>
     <message>
         <source>This kind of encryption is not known. Export the connections without it.</source>
         <translation>无法识别这种加密方式。请在不加密的情况下导出连接。</translation>
+    </message>
+    <message>
+        <source>&amp;Paste addresses, an etcdctl command, variables or a server&apos;s settings:</source>
+        <translation>粘贴地址、etcdctl 命令、环境变量或服务器配置(&amp;P)：</translation>
+    </message>
+    <message>
+        <source>Character &amp;set of the file:</source>
+        <translation>文件的字符集(&amp;S)：</translation>
+    </message>
+    <message>
+        <source>a token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Not used: %1</source>
+        <translation>未使用：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Not used: %1 and %n more (point here to see all)</source>
+        <comment>words</comment>
+        <translation>
+            <numerusform>未使用：%1 及另外 %n 项（悬停可查看全部）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The value of %1 depends on your shell: the text does not set %2. Enter the result instead.</source>
+        <translation>%1 的值取决于你的 shell：文本中没有设置 %2。请直接输入展开后的结果。</translation>
+    </message>
+    <message>
+        <source>The text does not set %1, which may stand for flags. Enter them instead.</source>
+        <translation>文本中没有设置 %1，它可能代表一些参数。请直接输入这些参数。</translation>
+    </message>
+    <message>
+        <source>The server listens on %1, which is no endpoint. Enter the address of its host.</source>
+        <translation>服务器监听的 %1 不是端点。请输入其主机的地址。</translation>
+    </message>
+    <message>
+        <source>The text is too long for connection settings.</source>
+        <translation>文本太长，无法作为连接设置读取。</translation>
+    </message>
+    <message>
+        <source>The commands have different endpoints. The last ones were taken.</source>
+        <translation>这些命令的端点不同，已采用最后一组。</translation>
+    </message>
+    <message>
+        <source>These are a server&apos;s settings. Its paths and local addresses may not be this computer&apos;s.</source>
+        <translation>这是服务器的配置，其中的路径和本地地址可能不属于这台计算机。</translation>
+    </message>
+    <message>
+        <source>The server asks for a client certificate. Its own certificate was not taken.</source>
+        <translation>服务器要求客户端证书。未采用服务器自己的证书。</translation>
+    </message>
+    <message>
+        <source>The text is for a container or another host. Its paths and local addresses may not be this computer&apos;s.</source>
+        <translation>该文本用于容器或其他主机，其中的路径和本地地址可能不属于这台计算机。</translation>
+    </message>
+    <message>
+        <source>Lines not used: %1</source>
+        <translation>未使用的行：%1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ImportOptions</name>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
+    </message>
+    <message>
+        <source>Character set</source>
+        <translation>字符集</translation>
+    </message>
+    <message>
+        <source>Nested values</source>
+        <translation>嵌套的值</translation>
+    </message>
+    <message>
+        <source>A key for each leaf</source>
+        <translation>每个叶子一个键</translation>
+    </message>
+    <message>
+        <source>One key for each top-level name</source>
+        <translation>每个顶层名称一个键</translation>
+    </message>
+    <message>
+        <source>Join names with</source>
+        <translation>名称连接符</translation>
+    </message>
+    <message>
+        <source>Remove apostrophes before formulas</source>
+        <translation>去掉公式前的撇号</translation>
+    </message>
+    <message>
+        <source>The values are really empty</source>
+        <translation>这些值确实为空</translation>
+    </message>
+    <message>
+        <source>Keys that exist then count as changed, and overwriting empties them.</source>
+        <translation>这样，已存在的键会算作有改动，覆盖会清空它们的值。</translation>
+    </message>
+    <message>
+        <source>Separator</source>
+        <translation>分隔符</translation>
+    </message>
+    <message>
+        <source>Header row</source>
+        <translation>标题行</translation>
+    </message>
+    <message>
+        <source>no header</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>The row with the names of the columns. Keys begin below it.</source>
+        <translation>包含列名的行。键从其下一行开始。</translation>
+    </message>
+    <message>
+        <source>Key column</source>
+        <translation>键列</translation>
+    </message>
+    <message>
+        <source>Value column</source>
+        <translation>值列</translation>
+    </message>
+    <message>
+        <source>not recognised</source>
+        <translation>未识别</translation>
     </message>
 </context>
 <context>
@@ -13410,10 +14420,6 @@ Not available: %2</source>
         <translation>TTL 和租约只能填一个。填写 TTL 会创建新租约。</translation>
     </message>
     <message>
-        <source>“%1” is not a lease ID. Enter a hexadecimal number.</source>
-        <translation>“%1”不是租约 ID。请输入十六进制数。</translation>
-    </message>
-    <message>
         <source>Key to create: %1</source>
         <comment>other bytes than what was typed</comment>
         <translation>将创建的键：%1</translation>
@@ -13732,6 +14738,14 @@ Not available: %2</source>
         <source>skipped: conflict</source>
         <translation>跳过：冲突</translation>
     </message>
+    <message>
+        <source>TTL unknown</source>
+        <translation>TTL 未知</translation>
+    </message>
+    <message>
+        <source>skipped: TTL unknown</source>
+        <translation>已跳过：TTL 未知</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PastTree</name>
@@ -13977,10 +14991,6 @@ Not available: %2</source>
         <translation>v2 API 不列出以“_”开头的名称。请输入它们的完整路径，用空格或逗号分隔。</translation>
     </message>
     <message>
-        <source>An exported file</source>
-        <translation>导出的文件</translation>
-    </message>
-    <message>
         <source>Only the keys that you have selected.</source>
         <translation>仅限你选中的键。</translation>
     </message>
@@ -14007,6 +15017,26 @@ Not available: %2</source>
     <message>
         <source>Enter the revision as a number, or leave it empty for the latest.</source>
         <translation>请输入数字形式的修订版本，或留空以使用最新版本。</translation>
+    </message>
+    <message>
+        <source>F&amp;older</source>
+        <translation>文件夹(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>已跳过</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>This is a folder. Choose a file in it, or “Folder” in place of “File”.</source>
+        <translation>这是文件夹。请选择其中的文件，或把“文件”改为“文件夹”。</translation>
+    </message>
+    <message>
+        <source>Choose a folder.</source>
+        <translation>请选择文件夹。</translation>
     </message>
 </context>
 <context>
@@ -15288,11 +16318,6 @@ Not available: %2</source>
         <translation>%1 的密码</translation>
     </message>
     <message>
-        <source>Passphrase for the key %1</source>
-        <comment>a file</comment>
-        <translation>私钥 %1 的口令</translation>
-    </message>
-    <message>
         <source>Proxy password for %1</source>
         <comment>a user</comment>
         <translation>%1 的代理密码</translation>
@@ -15391,12 +16416,37 @@ Not available: %2</source>
         <comment>why</comment>
         <translation>密钥环不可用（%1）。</translation>
     </message>
+    <message>
+        <source>Passphrase for %1</source>
+        <comment>a file</comment>
+        <translation>%1 的口令</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Sign in with</source>
+        <translation>登录方式</translation>
+    </message>
+    <message>
+        <source>User and password</source>
+        <translation>用户名和密码</translation>
+    </message>
+    <message>
+        <source>The token comes from ETCDCTL_AUTH_JWT_TOKEN. It is only sent to the cluster above.</source>
+        <translation>令牌来自 ETCDCTL_AUTH_JWT_TOKEN，只会发送给上面的集群。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SecretInquiry</name>
     <message>
         <source>The saved passphrase is wrong.</source>
         <translation>保存的口令错误。</translation>
+    </message>
+    <message>
+        <source>The saved token has expired.</source>
+        <translation>已保存的令牌已过期。</translation>
     </message>
 </context>
 <context>
@@ -15539,6 +16589,15 @@ Not available: %2</source>
     <message>
         <source>Saved as “%1”. This tab keeps its name and settings until you open it again.</source>
         <translation>已保存为“%1”。重新打开之前，此标签页保持原有名称和设置。</translation>
+    </message>
+    <message>
+        <source>The v2 API takes no token. Sign in with a user name and password.</source>
+        <translation>v2 API 不接受令牌。请使用用户名和密码登录。</translation>
+    </message>
+    <message>
+        <source>%1 Sign in with a new one.</source>
+        <comment>why a token is refused</comment>
+        <translation>%1 请使用新令牌登录。</translation>
     </message>
 </context>
 <context>
@@ -15804,6 +16863,27 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::SkippedFileList</name>
+    <message>
+        <source>%1 (belongs to git)</source>
+        <translation>%1（属于 git）</translation>
+    </message>
+    <message>
+        <source>%1 (a link)</source>
+        <translation>%1（链接）</translation>
+    </message>
+    <message>
+        <source>%1 (a pipe, socket or device)</source>
+        <translation>%1（管道、套接字或设备）</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more file(s)</source>
+        <translation>
+            <numerusform>以及另外 %Ln 个文件</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::SlotNames</name>
     <message>
         <source>Slot %1</source>
@@ -16019,6 +17099,19 @@ To restore it, stop all members. Run the command for each member on its host, an
         <source>The SHA-256 does not match. The file is damaged.</source>
         <translation>SHA-256 不匹配。文件已损坏。</translation>
     </message>
+    <message>
+        <source>Packed as</source>
+        <translation>打包方式</translation>
+    </message>
+    <message>
+        <source>%1, %2 when unpacked. Unpack it before you restore it with etcdutl.</source>
+        <comment>gzip, a size</comment>
+        <translation>%1，解压后为 %2。用 etcdutl 恢复之前请先解压。</translation>
+    </message>
+    <message>
+        <source>File in the archive</source>
+        <translation>归档中的文件</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SpacePage</name>
@@ -16113,6 +17206,88 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>The database file takes %1. It also holds older revisions, free pages and etcd&apos;s own bookkeeping.</source>
         <translation>数据库文件占用 %1。其中还包含旧的修订版本、空闲页和 etcd 自身的管理数据。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SshDialog</name>
+    <message>
+        <source>SSH Login for %1</source>
+        <comment>a connection</comment>
+        <translation>%1 的 SSH 登录</translation>
+    </message>
+    <message>
+        <source>SSH password for %1</source>
+        <comment>user@host</comment>
+        <translation>%1 的 SSH 密码</translation>
+    </message>
+    <message>
+        <source>Passphrase for the SSH key %1</source>
+        <comment>a file</comment>
+        <translation>SSH 密钥 %1 的口令</translation>
+    </message>
+    <message>
+        <source>The SSH server of %1 asks:</source>
+        <comment>user@host</comment>
+        <translation>%1 的 SSH 服务器询问：</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>回答</translation>
+    </message>
+    <message>
+        <source>ssh is waiting:</source>
+        <translation>ssh 正在等待：</translation>
+    </message>
+    <message>
+        <source>ssh asks:</source>
+        <translation>ssh 询问：</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>The host key of %1 is not known yet. Its fingerprint is:</source>
+        <translation>%1 的主机密钥尚属未知，其指纹为：</translation>
+    </message>
+    <message>
+        <source>Fingerprint</source>
+        <translation>指纹</translation>
+    </message>
+    <message>
+        <source>Accept the key only if the server&apos;s administrator gives you the same fingerprint. ssh then adds it to known_hosts.</source>
+        <translation>仅当服务器管理员提供的指纹与此相同时才接受该密钥。之后 ssh 会将其加入 known_hosts。</translation>
+    </message>
+    <message>
+        <source>Only ssh gets your answer.</source>
+        <translation>你的回答只会交给 ssh。</translation>
+    </message>
+    <message>
+        <source>Sa&amp;ve in the keychain</source>
+        <translation>保存到密钥环(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>取消(&amp;C)</translation>
+    </message>
+    <message>
+        <source>C&amp;ontinue</source>
+        <translation>继续(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Accept Key</source>
+        <translation>接受密钥(&amp;A)</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SshInquiry</name>
+    <message>
+        <source>The saved answer was refused.</source>
+        <translation>已保存的回答被拒绝。</translation>
+    </message>
+    <message>
+        <source>That answer was refused. Try again.</source>
+        <translation>该回答被拒绝，请重试。</translation>
     </message>
 </context>
 <context>
@@ -16219,10 +17394,6 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>这些键将永不过期。</translation>
     </message>
     <message>
-        <source>The keys share one new lease, which begins when you apply. Nobody renews it.</source>
-        <translation>这些键共用一个新租约，从应用时开始计时。没有人会为它续约。</translation>
-    </message>
-    <message>
         <source>Enter a time such as “90 s” or “2 h”.</source>
         <translation>请输入时长，如“90 s”或“2 h”。</translation>
     </message>
@@ -16237,6 +17408,10 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>What will change in %1</source>
         <translation>%1 中将发生的变更</translation>
+    </message>
+    <message>
+        <source>The keys share one new lease, which ends %1 after you apply. Nobody renews it.</source>
+        <translation>这些键共用一个新租约，它在应用后 %1 结束。没有人为它续约。</translation>
     </message>
 </context>
 <context>
@@ -16261,6 +17436,10 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>The work could not be discarded: %1</source>
         <translation>无法放弃该工作：%1</translation>
+    </message>
+    <message>
+        <source>Saved work cannot be read</source>
+        <translation>无法读取已保存的工作</translation>
     </message>
 </context>
 <context>
@@ -16298,10 +17477,6 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>选择文件夹…</translation>
     </message>
     <message>
-        <source>The data directory of a stopped member</source>
-        <translation>已停止成员的数据目录</translation>
-    </message>
-    <message>
         <source>Reading the file</source>
         <translation>正在读取文件</translation>
     </message>
@@ -16322,8 +17497,16 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>启动演练场</translation>
     </message>
     <message>
-        <source>A snapshot, a data directory, an export or a recording. You can also drop it on this window.</source>
-        <translation>快照、数据目录、导出文件或录制文件。也可以拖放到此窗口。</translation>
+        <source>The data directory of a stopped member, or files to import as keys</source>
+        <translation>已停止成员的数据目录，或要导入为键的文件</translation>
+    </message>
+    <message>
+        <source>Unpacking %1…</source>
+        <translation>正在解压 %1…</translation>
+    </message>
+    <message>
+        <source>A snapshot, a data directory, keys to import or a recording. You can also drop it on this window.</source>
+        <translation>快照、数据目录、要导入的键或录制文件。也可以拖放到此窗口。</translation>
     </message>
 </context>
 <context>
@@ -16867,6 +18050,10 @@ To restore it, stop all members. Run the command for each member on its host, an
         <source>“%1” is kept until you close this tab.</source>
         <translation>“%1”将保留到本标签页关闭。</translation>
     </message>
+    <message>
+        <source>Nothing was kept: remove the command around the transaction first.</source>
+        <translation>未保存任何内容：请先去掉事务外面的命令。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TestDialog</name>
@@ -17081,6 +18268,22 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>none, or e.g. 90 s, 10 min, 14:30</source>
         <translation>无，或例如 90 s、10 min、14:30</translation>
+    </message>
+    <message>
+        <source> s</source>
+        <translation> s</translation>
+    </message>
+    <message>
+        <source>This TTL ends in %1, at %2, unless it is renewed.</source>
+        <translation>如不续期，此 TTL 将在 %1 后（%2）结束。</translation>
+    </message>
+    <message>
+        <source>This TTL ends in %1, on %2 at %3, unless it is renewed.</source>
+        <translation>如不续期，此 TTL 将在 %1 后（%2 %3）结束。</translation>
+    </message>
+    <message>
+        <source>A TTL has at most %1 seconds.</source>
+        <translation>TTL 最多为 %1 秒。</translation>
     </message>
 </context>
 <context>
@@ -17738,6 +18941,10 @@ The certificate claims, without proof: %3</source>
         <source>The form has no field for a part of this text.</source>
         <translation>此文本的部分内容在表单中没有对应字段。</translation>
     </message>
+    <message>
+        <source>Only the transaction is taken from this command. It runs in this tab, whatever endpoints and user the command names.</source>
+        <translation>只采用此命令中的事务。无论命令指定了哪些端点和用户，事务都在此标签页中运行。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TxnForm</name>
@@ -17895,10 +19102,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Enter a number to compare the %1 with.</source>
         <translation>请输入要与%1比较的数字。</translation>
-    </message>
-    <message>
-        <source>“%1” is not a lease ID. Enter a hexadecimal number.</source>
-        <translation>“%1”不是租约 ID。请输入十六进制数。</translation>
     </message>
 </context>
 <context>
@@ -18067,10 +19270,6 @@ The certificate claims, without proof: %3</source>
         <translation>未加载：%1 不是文件。</translation>
     </message>
     <message>
-        <source>Nothing was loaded: %1 is %2. The limit is %3.</source>
-        <translation>未加载：%1 大小为 %2，上限为 %3。</translation>
-    </message>
-    <message>
         <source>Nothing was loaded: %1 could not be read. %2</source>
         <translation>未加载：无法读取 %1。%2</translation>
     </message>
@@ -18114,6 +19313,10 @@ The certificate claims, without proof: %3</source>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
+    <message>
+        <source>Nothing was loaded: %1 is too large. %2</source>
+        <translation>未加载：%1 太大。%2</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ValueFinder</name>
@@ -18149,10 +19352,6 @@ The certificate claims, without proof: %3</source>
         <translation>仍然编辑</translation>
     </message>
     <message>
-        <source>The formatted value is too large. Only the beginning is shown.</source>
-        <translation>格式化后的值太大，只显示开头部分。</translation>
-    </message>
-    <message>
         <source>Without a schema, the types of the fields are guessed, and they cannot be edited.</source>
         <translation>没有 Schema 时，字段类型只能推测，且无法编辑。</translation>
     </message>
@@ -18173,20 +19372,8 @@ The certificate claims, without proof: %3</source>
         <translation>转到错误处</translation>
     </message>
     <message>
-        <source>Too large to edit as text. Only the beginning of %1 is shown.</source>
-        <translation>太大，无法作为文本编辑。共 %1，只显示开头部分。</translation>
-    </message>
-    <message>
-        <source>Values with more than %1 lines cannot be edited as text. Only the beginning of %2 is shown.</source>
-        <translation>超过 %1 行的值无法作为文本编辑。共 %2，只显示开头部分。</translation>
-    </message>
-    <message>
         <source>Byte %1 is not UTF-8, so this value cannot be edited as text.</source>
         <translation>字节 %1 不是 UTF-8，因此该值无法作为文本编辑。</translation>
-    </message>
-    <message>
-        <source>This value mixes line endings (from byte %1), so it cannot be edited as text.</source>
-        <translation>该值混用了多种换行符（从字节 %1 起），因此无法作为文本编辑。</translation>
     </message>
     <message>
         <source>Byte %1 starts a special character, so this value cannot be edited as text.</source>
@@ -18201,8 +19388,40 @@ The certificate claims, without proof: %3</source>
         <translation>已将粘贴文本的换行符改为与该值一致。</translation>
     </message>
     <message>
-        <source>%1 is too much to paste as text. Load the value from a file instead.</source>
-        <translation>%1 太大，无法作为文本粘贴。请改为从文件加载值。</translation>
+        <source>This value mixes line endings. Each line keeps its own, and Enter repeats that of the current line.</source>
+        <translation>此值混用了多种换行符。每行保留原有的换行符，按 Enter 时沿用当前行的换行符。</translation>
+    </message>
+    <message>
+        <source>This value is not UTF-8. It may be text in %1.</source>
+        <translation>此值不是 UTF-8，可能是 %1 文本。</translation>
+    </message>
+    <message>
+        <source>Read as %1</source>
+        <translation>按 %1 读取</translation>
+    </message>
+    <message>
+        <source>Other Set…</source>
+        <translation>其他字符集…</translation>
+    </message>
+    <message>
+        <source>Character Set…</source>
+        <translation>字符集…</translation>
+    </message>
+    <message>
+        <source>It has %1 lines; the limit is %2.</source>
+        <translation>共 %1 行，上限为 %2。</translation>
+    </message>
+    <message>
+        <source>This text is too large to edit, and only its beginning is shown. %1</source>
+        <translation>文本太大，无法编辑，仅显示开头部分。%1</translation>
+    </message>
+    <message>
+        <source>The text is too large to paste. %1 Load the value from a file instead.</source>
+        <translation>文本太大，无法粘贴。%1请改为从文件加载值。</translation>
+    </message>
+    <message>
+        <source>Not pasted: with this text, the value is too large to edit. %1</source>
+        <translation>未粘贴：加上这段文本后，值太大，无法编辑。%1</translation>
     </message>
 </context>
 <context>
