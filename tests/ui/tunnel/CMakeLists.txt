@@ -3,7 +3,7 @@
 etcdscope_tests(
   tunnel
   SOURCES
-  connectionsfixture.h
+  loginfixture.h
   tunnelfixture.h
   USES
   base

@@ -2,7 +2,7 @@
 #include "core/session/profilesettings.h"
 #include "core/tunnel/askpass.h"
 #include "core/tunnel/sshquestion.h"
-#include "tests/ui/tunnel/connectionsfixture.h"
+#include "tests/ui/tunnel/loginfixture.h"
 #include "tests/ui/tunnel/tunnelfixture.h"
 #include "ui/connections/testdialog.h"
 
@@ -123,7 +123,7 @@ private:
     QTemporaryDir m_folder;
     EtcdServer m_etcd;
     std::unique_ptr<SshServer> m_server;
-    std::unique_ptr<ConnectionsFixture> m_saved;
+    std::unique_ptr<LoginFixture> m_saved;
     Profile m_profile;
     std::unique_ptr<Session> m_session;
 };
@@ -158,7 +158,7 @@ void TestSshQuestions::initTestCase()
 void TestSshQuestions::init()
 {
     QFile::remove(path("answers"));
-    m_saved = std::make_unique<ConnectionsFixture>();
+    m_saved = std::make_unique<LoginFixture>();
     m_profile = {};
     m_profile.id = QUuid::createUuid();
     m_profile.endpoints = {m_etcd.url().toString()};

@@ -3,7 +3,7 @@
 #include "core/net/token.h"
 #include "core/profiles/profilejson.h"
 #include "tests/integration/sessionfixture.h"
-#include "tests/ui/tunnel/connectionsfixture.h"
+#include "tests/ui/tunnel/loginfixture.h"
 #include "ui/connections/profileform.h"
 #include "ui/connections/tokentext.h"
 
@@ -134,7 +134,7 @@ void TestTokenLogin::aTokenSignsInUntilItIsRefused()
 
 void TestTokenLogin::theFormSavesTheTokenForItsAddressAlone()
 {
-    ConnectionsFixture saved;
+    LoginFixture saved;
     Profile filled = withToken();
     filled.usesToken = false;
     filled.user = u"ada"_s;
@@ -163,7 +163,7 @@ void TestTokenLogin::theFormSavesTheTokenForItsAddressAlone()
 
 void TestTokenLogin::anExpiredTokenIsAskedForAgain()
 {
-    ConnectionsFixture saved;
+    LoginFixture saved;
     const Profile profile = withToken();
     saved.store.add(profile);
     (void)saved.keychain.write({.profile = profile.id, .kind = SecretKind::Token}, expiredToken());
@@ -184,7 +184,7 @@ void TestTokenLogin::signingInOffersTheTokenOfTheEnvironment()
 {
     QProcessEnvironment environment;
     environment.insert(u"ETCDCTL_AUTH_JWT_TOKEN"_s, u"shell.9"_s);
-    ConnectionsFixture saved(environment);
+    LoginFixture saved(environment);
     SessionSettings settings = settingsFor({QUrl(u"http://127.0.0.1:1"_s)});
     Login login;
     saved.connections.askPassword(settings, &saved.window,

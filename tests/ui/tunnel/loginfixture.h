@@ -13,9 +13,9 @@
 namespace etcdscope {
 
 /// Saved connections in a temporary folder, with a keychain in memory and a window to ask in.
-struct ConnectionsFixture
+struct LoginFixture
 {
-    explicit ConnectionsFixture(const QProcessEnvironment &environment = {})
+    explicit LoginFixture(const QProcessEnvironment &environment = {})
         : keeper(keychain, thisRun, environment)
     {
         (void)store.load();
