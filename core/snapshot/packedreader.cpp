@@ -134,7 +134,7 @@ std::optional<PackedReader::Entry> PackedReader::next()
             noteArchiveFault();
         } else if (archive_entry_filetype(entry) == AE_IFREG) {
             const qint64 size = std::max<qint64>(archive_entry_size(entry), 0);
-            m_sparseRest = archive_entry_sparse_count(entry) > 0 ? size : 0;
+            m_sparseRest = archive_entry_sparse_count(entry) > 0 ? size : -1;
             return Entry{nameOfEntry(entry), size, archive_entry_is_encrypted(entry) != 0};
         }
     }
@@ -153,12 +153,11 @@ QByteArrayView PackedReader::read()
         noteArchiveFault();
         return {};
     }
-    // libarchive fills the holes of `tar --sparse`, except one at the end.
-    if (const qsizetype wanted = std::min<qint64>(m_sparseRest, m_piece.size()); size < wanted) {
-        std::fill(m_piece.begin() + size, m_piece.begin() + wanted, '\0');
-        size = wanted;
+    if (m_sparseRest >= 0) { // libarchive stops short before a hole at the end, as `tar --sparse` leaves it
+        std::fill(m_piece.begin() + size, m_piece.end(), '\0');
+        size = std::min<qint64>(m_sparseRest, m_piece.size());
+        m_sparseRest -= size;
     }
-    m_sparseRest = std::max<qint64>(m_sparseRest - size, 0);
     return {m_piece.constData(), size};
 }
 

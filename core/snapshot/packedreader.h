@@ -56,7 +56,7 @@ private:
     Format m_format = Format::Single;
     archive *m_archive = nullptr;
     bool m_isStarted = false;
-    qint64 m_sparseRest = 0; // bytes of a sparse file that are not read yet
+    qint64 m_sparseRest = -1; // bytes of a sparse file that are not read yet; -1 = the file has no holes
     QByteArray m_piece;
     std::optional<SnapshotFault> m_fault;
 };
