@@ -58,7 +58,7 @@ private:
         } else if (m_json.name() == "prefix" && m_json.kind() == JsonStream::Kind::String) {
             proposePrefix(m_json.take());
         } else if (m_json.name() == "version") {
-            if (const QByteArray version = m_json.take(); version != "1")
+            if (const QByteArray version = m_json.take(); wholeJsonNumber(version) != 1)
                 m_json.fail(ImportFault::Cause::UnknownVersion, shownMember(version));
         }
     }

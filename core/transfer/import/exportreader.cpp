@@ -35,7 +35,8 @@ private:
 
     void readHead()
     {
-        if (const QByteArray version = m_record.text("version"); !version.isEmpty() && version != "1")
+        if (const QByteArray version = m_record.text("version");
+            !version.isEmpty() && wholeJsonNumber(version) != 1)
             m_record.fail(ImportFault::Cause::UnknownVersion, version);
         const quint64 cluster = m_record.text("cluster").toULongLong(nullptr, 16);
         const qint64 revision = wholeJsonNumber(m_record.text("revision")).value_or(0);

@@ -92,18 +92,20 @@ bool areEncodedPairs(const std::vector<JsonShape> &shapes)
 
 bool isRangeAnswer(const JsonShape &shape)
 {
-    return shape.hasOnly({"header", "kvs", "count", "more"}) &&
-           (shape.has("header > cluster_id") || shape.has("header > raft_term") ||
-            shape.has("kvs > mod_revision"));
+    return shape.has("kvs > mod_revision") || (shape.has("header > cluster_id") && shape.has("kvs > key")) ||
+           (shape.hasOnly({"header", "kvs", "count", "more"}) &&
+            (shape.has("header > cluster_id") || shape.has("header > raft_term")));
 }
 
 bool isV2Shape(const JsonShape &shape)
 {
-    if (shape.is("node", JsonStream::Kind::Object) && shape.hasOnly({"action", "node", "prevnode"})) {
-        return shape.has("node > modifiedindex") || shape.has("node > createdindex") ||
-               (shape.text("node > dir") == "true" && shape.has("node > nodes > key")) ||
-               (shape.text("action") == "get" && (shape.has("node > key") || shape.has("node > dir")));
-    }
+    const bool hasNode = shape.has("node > key") || shape.text("node > dir") == "true";
+    if (hasNode && (shape.has("node > modifiedindex") || shape.has("node > createdindex")))
+        return true;
+    if (shape.text("node > dir") == "true" && shape.has("node > nodes > key"))
+        return true;
+    if (shape.text("action") == "get" && hasNode && shape.hasOnly({"action", "node"}))
+        return true;
     return (shape.text("dir") == "true" && shape.has("nodes > key")) ||
            (shape.has("key") && shape.has("modifiedindex") && shape.has("createdindex"));
 }
@@ -128,8 +130,9 @@ ImportFormat formatOfShapes(const std::vector<JsonShape> &shapes, bool isList)
         return V2Dump;
     const bool isPair = first.has("key") || first.has("keybase64");
     const bool hasValue = first.has("value") || first.has("valuebase64") || first.text("directory") == "true";
-    if (isPair && first.is("flags", JsonStream::Kind::Number) &&
-        (isList || (hasValue && first.hasOnly({"key", "flags", "value"}))))
+    if (isPair && first.has("flags") &&
+        (isList || (first.is("flags", JsonStream::Kind::Number) && hasValue &&
+                    first.hasOnly({"key", "flags", "value"}))))
         return Consul;
     const bool isRecord =
         isList ? isPair || hasValue || shapes.size() == 1

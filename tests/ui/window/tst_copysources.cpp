@@ -63,7 +63,8 @@ private slots:
         putOddOnes();
         writeFile(server->etcdctl({"get", "--prefix", "", "-w", "json"}));
         openOther();
-        QVERIFY(previewImport("keys") && copy());
+        QVERIFY(previewImport("keys") && startCopy() && w->click("kubernetesConfirm") &&
+                tells("copyMessage", "Copied"));
         QVERIFY(contentsOf(*other) == contentsOf(*server));
     }
 

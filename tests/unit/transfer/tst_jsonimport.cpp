@@ -206,6 +206,11 @@ private slots:
             "{'action':'get','node':{'dir':true,'expiration':'x','key':'/d','nodes':[{'key':'/d/"
             "a','value':'1'}],'ttl':60}}",
             V2Dump, "/d/a=1@60;");
+        row("v2 with a remark", "{'remark':1,'node':{'key':'/a','value':'1','modifiedIndex':4}}", V2Dump,
+            "/a=1;");
+        row("etcdctl with a remark", answer(a, ",'remark':1"), EtcdctlJson, "/s/a=1;");
+        row("flags as text", "[{'key':'a','flags':'0','value':'MQ=='}]", Consul, "a=1;");
+        row("version 1.0", "{'format':'etcdscope-export','version':1.0}" + lines, Export, both);
         row("v2 empty", "{'action':'get','node':{'dir':true}}", V2Dump, "");
         row("Consul", "[{'key':'s/','flags':0,'value':''},{'key':'s/a','flags':0,'value':'MQ=='}]", Consul,
             "s/=;s/a=1;");
@@ -373,13 +378,16 @@ private slots:
         }
     }
 
-    void cancellingEndsALookAhead()
+    void cancellingEndsTheReading()
     {
         const auto flag = std::make_shared<std::atomic<bool>>(false);
         const QByteArray text = json(answer(QByteArray("{'key':'YQ=='},").repeated(50'000).chopped(1)));
         const std::unique_ptr<KeyReader> reader = openKeyReader(saved(text), {}, flag);
         *flag = true;
-        QVERIFY(!reader->next() && reader->fault() &&
+        int keys = 0;
+        while (reader->next())
+            ++keys;
+        QVERIFY(keys < 10'000 && reader->fault() &&
                 reader->fault()->text.cause == TextFault::Cause::Cancelled);
     }
 
