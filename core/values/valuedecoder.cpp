@@ -78,6 +78,13 @@ bool holdsText(const DecodedValue &value)
     return !value.error && detectValue(value.layers.last()).format != ValueFormat::Binary;
 }
 
+/// U+0080 to U+009F, which Latin-1 makes of the bytes that begin CBOR and MessagePack.
+bool hasHighControl(const QByteArray &utf8)
+{
+    return std::ranges::adjacent_find(
+               utf8, [](uchar lead, uchar next) { return lead == 0xc2 && next < 0xa0; }) != utf8.end();
+}
+
 void decodeContent(DecodedValue &value, const ValueDecoder &decoder, const DecodingLimits &limits)
 {
     value.encoding.format = decoder.id;
@@ -149,7 +156,8 @@ DecodedValue detectLayers(DecodedValue value, const DecodingLimits &limits)
 DecodedValue detectInCharset(const QByteArray &value, const Encoding &chosen, const DecodingLimits &limits)
 {
     DecodedValue text = unwrapLayers(value, {textDecoder.id, chosen.wrappers}, limits);
-    if (const bool isMarked = markedCharset(value).has_value(); isMarked || !holdsText(text)) {
+    if (const bool isMarked = markedCharset(value).has_value();
+        isMarked || !holdsText(text) || hasHighControl(text.layers.last())) {
         DecodedValue other = detectLayers({{binaryDecoder.id}, {value}}, limits);
         const bool isKnown = other.encoding.format != binaryDecoder.id || !other.encoding.wrappers.isEmpty();
         const bool isOtherText =

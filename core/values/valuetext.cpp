@@ -86,7 +86,7 @@ EncodedValue valueOfText(const ValueText &former, const QByteArray &edited)
     if (edited == former.text)
         return {value.layers.first()};
     if (former.syntax != TextSyntax::Notation) {
-        const bool isLaidOut = former.syntax == TextSyntax::Json;
+        const bool isLaidOut = former.syntax == TextSyntax::Json && !value.error;
         EncodedValue encoded =
             valueOfContent(value, isLaidOut ? jsonInStyleOf(value.layers.last(), edited) : edited);
         if (encoded.error && isLaidOut) // it has other lines there

@@ -434,7 +434,7 @@ private slots:
         editor.paste();
         QCOMPARE(editor.bytes(), bytes + bytes);
         paste(editor, QStringLiteral("\r\nx\ny"));
-        QCOMPARE(editor.bytes(), bytes + bytes + "\nx\ny");
+        QCOMPARE(editor.bytes(), bytes + bytes + "\r\nx\ny");
     }
 
     void pastedLinesKeepTheirEndings_data()

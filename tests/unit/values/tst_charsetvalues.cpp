@@ -123,6 +123,13 @@ private slots:
         QCOMPARE(valueLine("ab\x81\x20z", chosen).kind, ValueLine::Kind::Misfit);
     }
 
+    void brokenJsonIsEditedAsItIsStored()
+    {
+        const ValueText shown = textOfValue("[ \xe4\",\r\n7]", withCharset({"json"}, Charset::Latin1));
+        QVERIFY(shown.value.error && shown.isEditable);
+        QCOMPARE(valueOfText(shown, "[ ä\",\r\n  8]").bytes, QByteArray("[ \xe4\",\r\n  8]"));
+    }
+
     void aCharacterOutsideTheSetIsNamedWithItsPlace()
     {
         const ValueText shown = textOfValue(R"({"a":"x"})", withCharset({}, Charset::ShiftJis));

@@ -113,7 +113,8 @@ private slots:
                 valid[random.bounded(64)] = bytes;
             if (!shown.isEditable || run % 4 != 0)
                 continue;
-            if (shown.syntax == TextSyntax::Notation || shown.syntax == TextSyntax::Json)
+            if (shown.syntax == TextSyntax::Notation ||
+                (shown.syntax == TextSyntax::Json && !shown.value.error))
                 QVERIFY2(valueOfText(shown, shown.text + ' ').bytes == bytes, bytes.toHex().constData());
             const EncodedValue edited = valueOfText(shown, mutatedBytes(shown.text, random));
             QVERIFY2(edited.error || shown.syntax != TextSyntax::Notation ||
