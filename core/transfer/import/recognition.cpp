@@ -77,7 +77,7 @@ std::optional<ImportFormat> recogniseFormat(const QByteArray &start, const QStri
     const QString name = unpackedName(path);
     const std::optional<JsonRecognition> json = recogniseJson(start);
     if (!json)
-        return start.contains('\0') ? std::nullopt : recogniseTextFormat(start, name);
+        return recogniseTextFormat(start, name);
     // Faulty JSON gets the message that names its fault, unless the file is something else by its name. YAML
     // has braces too, and a setting or a cell may begin with a bracket.
     const QString ending = QFileInfo(name).suffix().toLower();

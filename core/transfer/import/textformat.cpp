@@ -162,6 +162,8 @@ std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QStr
     const bool hasHeader = table.hasSeparatorLine || (table.hasNames && table.isRegular);
     if (hasHeader && (table.hasSeparatorLine || !table.hasTitle || named == Csv))
         return Csv;
+    if (start.contains('\0')) // of the text formats, only a table may have one
+        return std::nullopt;
     const std::optional<ImportFormat> byNames = formatOfNames(lines, named);
     if (byNames && byNames == named)
         return byNames;

@@ -39,7 +39,9 @@ public:
                 return fail({.cause = Cause::Text, .text = {TextFault::Cause::Cancelled}});
             step();
             if (m_events->fault())
-                return fail(*m_events->fault());
+                fail(*m_events->fault());
+            if (m_fault && (m_fault->cause == Cause::YamlSyntax || m_fault->cause == Cause::NoMapping))
+                refuseNoBreakSpace(lineWithNoBreakSpace(m_text, m_fault->line - 1, m_fault->line));
         }
         if (m_fault)
             return std::nullopt;
@@ -89,19 +91,34 @@ private:
     void readHead()
     {
         using namespace Qt::StringLiterals;
-        const QByteArrayView text = QByteArrayView(m_text).trimmed();
-        if (!text.startsWith(yamlHeadStart))
+        // An editor or a tool may have put lines above the head, or have removed it.
+        const auto lineThatBegins = [this](const QByteArray &start) {
+            const qsizetype before = m_text.indexOf('\n' + start);
+            return m_text.startsWith(start) ? 0 : before < 0 ? -1 : before + 1;
+        };
+        const qsizetype begin = lineThatBegins(yamlHeadStart);
+        if (lineThatBegins(QByteArray(yamlNotesLine).trimmed()) >= 0 ||
+            (begin < 0 && lineThatBegins(R"(# {"format":")") >= 0))
+            m_origin = Origin::Export;
+        if (begin < 0)
             return;
-        const qsizetype end = text.contains('\n') ? text.indexOf('\n') : text.size();
-        const QJsonObject head = QJsonDocument::fromJson(text.first(end).sliced(2).toByteArray()).object();
-        const bool hasNotes = text.sliced(end).trimmed().startsWith(QByteArrayView(yamlNotesLine).trimmed());
-        m_origin = hasNotes ? Origin::Export : Origin::ExportWithoutNotes;
+        if (m_origin != Origin::Export)
+            m_origin = Origin::ExportWithoutNotes;
+        const QJsonObject head =
+            QJsonDocument::fromJson(m_text.mid(begin + 2, m_text.indexOf('\n', begin) - begin - 2)).object();
         m_unreadBytes = head["bytes"_L1].toInteger();
         m_facts.head = {.isV2 = head["api"_L1].toString() == "v2"_L1,
                         .clusterId = head["cluster"_L1].toString().toULongLong(nullptr, 16),
                         .revision = head["revision"_L1].toInteger(),
                         .prefix = fromPrintable(head["prefix"_L1].toString()),
                         .keys = head["keys"_L1].toInteger(-1)};
+    }
+
+    /// Does nothing for line 0.
+    void refuseNoBreakSpace(qint64 line)
+    {
+        if (line > 0)
+            fail({Cause::YamlSyntax, line, QStringLiteral("found a no-break space in place of a space")});
     }
 
     /// The next event; for an alias, the first of its node.
@@ -197,6 +214,11 @@ private:
         const std::optional<YamlEvent> value = resolved(m_events->next());
         if (!value || !admitRepeated(level.path.size(), name.line))
             return;
+
+        if (name.isPlain && name.text.startsWith("\u00a0"))
+            return refuseNoBreakSpace(name.line);
+        if (value->isPlain && value->line > name.line && value->text.contains(":\u00a0"))
+            return refuseNoBreakSpace(value->line);
 
         const bool isExported = level.isTop && m_origin != Origin::Other;
         ImportedKey key{.key = isExported ? fromPrintable(QString::fromUtf8(name.text))

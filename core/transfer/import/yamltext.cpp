@@ -132,4 +132,19 @@ std::optional<QByteArray> yamlAsJson(YamlEvents &events, const YamlEvent &start)
     return std::nullopt;
 }
 
+qint64 lineWithNoBreakSpace(const QByteArray &text, qint64 firstLine, qint64 lastLine)
+{
+    qsizetype at = 0;
+    for (qint64 number = 1; number <= lastLine && at < text.size(); ++number) {
+        const QByteArrayView whole = yamlLineAt(text, at);
+        const QByteArrayView line = whole.trimmed();
+        at += whole.size();
+        if (number >= firstLine &&
+            (line.startsWith("\u00a0") ||
+             (line.contains(':') && line.sliced(line.indexOf(':') + 1).startsWith("\u00a0"))))
+            return number;
+    }
+    return 0;
+}
+
 } // namespace etcdscope

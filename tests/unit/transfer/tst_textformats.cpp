@@ -66,6 +66,7 @@ private slots:
         row("no header", "/a,\n/b,2\n", "/a=|/b=2");
         row("quoted line ends", "key,value\n/a,\"x\r\n\"\"y\"\"\rz\n\"\n", "/a=x\r\n\"y\"\rz\n");
         row("backslashes of others", "key,value,ttl\n/a\\x41,1,soon\n", "/a\\x41=1");
+        row("NUL", QByteArray("key,value\n/a,x\0\n", 16), QByteArray("/a=x\0", 5));
         row("only a header", "key,value\n", "");
         row("misnamed", "key,value\n/a,1\n/b,2\n", two, "keys.yaml");
         row("the name decides", "/a\t1,5\n/b\t2,5\n", "/a=1,5|/b=2,5", "keys.tsv");
@@ -132,6 +133,9 @@ private slots:
         row("a table in a value", "a: |\n  key,value\n  x,1\n  y,2\n", "a=key,value\nx,1\ny,2\n");
         refused("tab", "a:\n\tb: 1\n", Cause::YamlSyntax, 2);
         refused("open quote", "a: ü\nb: \"x\nc: 1\n", Cause::YamlSyntax, 2);
+        refused("no-break space", "a: 1\nb:\u00a0x\nc: 3\n", Cause::YamlSyntax, 2);
+        refused("no-break space alone", "a:\n  b:\u00a0x\n", Cause::YamlSyntax, 2);
+        refused("no-break indentation", "a:\n\u00a0\u00a0b: 1\n", Cause::YamlSyntax, 2);
         refused("list", "# c\n- a\n", Cause::NoMapping, 2, "keys.yml");
         refused("complex name", "a: 1\n[b]: 2\n", Cause::ComplexName, 2);
         refused("name twice", "a:\n  b: 1\na:\n  c: 2\n", Cause::NameTwice, 3);

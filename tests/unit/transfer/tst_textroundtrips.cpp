@@ -166,6 +166,13 @@ private slots:
                  "/a={\n  \"max\": 8\n}\n|/b={\"max\":8}");
     }
 
+    void notesCountWhereverTheHeadIs()
+    {
+        const QByteArray text = exported(*yamlFormat({}), {{"/a", "{\"max\":7}"}});
+        for (const QByteArray &edited : {QByteArray("---\n" + text), text.mid(text.lastIndexOf('#'))})
+            QCOMPARE(TextImport(edited, "export").text(), "/a={\"max\":7}");
+    }
+
     void exportsOfEarlierReleases()
     {
         const TextImport table("key,value,format,revision,ttl\r\n/a\\x00,'=1,Text,2,60\r\n"
