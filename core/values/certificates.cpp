@@ -168,20 +168,20 @@ bool hasCertificate(QByteArrayView bytes)
     return isDerCertificate(bytes) || (isPemText(bytes) && bytes.contains("-----BEGIN CERTIFICATE-----"));
 }
 
-QList<PemBlock> certificateBlocks(QByteArrayView bytes)
+QList<CertificateBlock> certificateBlocks(QByteArrayView bytes)
 {
     if (isDerCertificate(bytes))
-        return {PemBlock{"CERTIFICATE", bytes.toByteArray()}};
+        return {CertificateBlock{"CERTIFICATE", bytes.toByteArray()}};
     constexpr qsizetype maxLabel = 40;
     const QByteArrayView dashes("-----");
     const QByteArrayView opening("-----BEGIN ");
-    QList<PemBlock> blocks;
+    QList<CertificateBlock> blocks;
     for (qsizetype at = bytes.indexOf(opening); at >= 0; at = bytes.indexOf(opening, at)) {
         at += opening.size();
         const qsizetype labelEnd = bytes.indexOf(dashes, at);
         if (labelEnd < 0 || labelEnd - at > maxLabel) // then the content of a key could pass for a label
             continue;
-        PemBlock block{bytes.sliced(at, labelEnd - at).toByteArray()};
+        CertificateBlock block{bytes.sliced(at, labelEnd - at).toByteArray()};
         const QByteArrayView rest = bytes.sliced(labelEnd + dashes.size());
         const qsizetype end = rest.indexOf(dashes);
         if (block.isCertificate())

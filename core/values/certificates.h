@@ -35,7 +35,7 @@ struct Certificate
 };
 
 /// The text from "-----BEGIN" to "-----END" (RFC 7468).
-struct PemBlock
+struct CertificateBlock
 {
     QByteArray label = {};
     QByteArray der = {}; ///< only of a certificate, so that no private key is copied
@@ -47,6 +47,6 @@ struct PemBlock
 /// Whether the bytes begin like a certificate in DER, or are a PEM text with a certificate.
 [[nodiscard]] bool hasCertificate(QByteArrayView bytes);
 /// Returns all blocks of a PEM text, or one block for a certificate in DER. A block may lack its end.
-[[nodiscard]] QList<PemBlock> certificateBlocks(QByteArrayView bytes);
+[[nodiscard]] QList<CertificateBlock> certificateBlocks(QByteArrayView bytes);
 
 } // namespace etcdscope

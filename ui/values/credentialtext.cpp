@@ -102,12 +102,12 @@ QString indentedJson(const QByteArray &json)
 
 CredentialText CredentialText::ofCertificates(const QByteArray &value, const QDateTime &now)
 {
-    const QList<PemBlock> blocks = certificateBlocks(value);
-    const auto count = std::ranges::count_if(blocks, &PemBlock::isCertificate);
+    const QList<CertificateBlock> blocks = certificateBlocks(value);
+    const auto count = std::ranges::count_if(blocks, &CertificateBlock::isCertificate);
     QStringList sections;
     QString note;
     qint64 number = 0;
-    for (const PemBlock &block : blocks) {
+    for (const CertificateBlock &block : blocks) {
         if (!block.isCertificate()) {
             sections += (block.isPrivateKey() ? tr("Private key") : tr("Other content")) + u'\n' +
                         factLines(tr("Type"), {printable(block.label)}) +
