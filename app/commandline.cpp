@@ -29,11 +29,11 @@ struct CommandLineText
 /// The options, each once; what is read from them is said beside it.
 struct Options
 {
-    QCommandLineOption endpoint{
-        QStringLiteral("endpoint"),
-        CommandLineText::tr(
-            "Opens this cluster: host, host:port or URL. Repeat it or use commas for several members."),
-        QStringLiteral("URL")};
+    QCommandLineOption endpoint{QStringLiteral("endpoint"),
+                                CommandLineText::tr("Opens this cluster: host, host:port or URL, also "
+                                                    "unix:///path and unixs:///path. Repeat it or use "
+                                                    "commas for several members."),
+                                QStringLiteral("URL")};
     QCommandLineOption profile{QStringLiteral("profile"),
                                CommandLineText::tr("Opens the saved connection with this name."),
                                QStringLiteral("NAME")};
