@@ -92,9 +92,11 @@ bool areEncodedPairs(const std::vector<JsonShape> &shapes)
 
 bool isRangeAnswer(const JsonShape &shape)
 {
-    return shape.has("kvs > mod_revision") || (shape.has("header > cluster_id") && shape.has("kvs > key")) ||
-           (shape.hasOnly({"header", "kvs", "count", "more"}) &&
-            (shape.has("header > cluster_id") || shape.has("header > raft_term")));
+    const bool hasKeys = shape.is("kvs", JsonStream::Kind::Array) && shape.has("kvs > key");
+    const bool hasHeader = shape.has("header > cluster_id") || shape.has("header > raft_term");
+    return shape.hasOnly({"header", "kvs", "count", "more"})
+               ? hasKeys || hasHeader
+               : hasKeys && (hasHeader || shape.has("kvs > mod_revision"));
 }
 
 bool isV2Shape(const JsonShape &shape)

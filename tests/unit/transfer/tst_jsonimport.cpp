@@ -209,6 +209,7 @@ private slots:
         row("v2 with a remark", "{'remark':1,'node':{'key':'/a','value':'1','modifiedIndex':4}}", V2Dump,
             "/a=1;");
         row("etcdctl with a remark", answer(a, ",'remark':1"), EtcdctlJson, "/s/a=1;");
+        row("jq {kvs}", "{'kvs':[{'key':'YQ==','value':'MQ=='}]}", EtcdctlJson, "a=1;");
         row("flags as text", "[{'key':'a','flags':'0','value':'MQ=='}]", Consul, "a=1;");
         row("version 1.0", "{'format':'etcdscope-export','version':1.0}" + lines, Export, both);
         row("v2 empty", "{'action':'get','node':{'dir':true}}", V2Dump, "");
