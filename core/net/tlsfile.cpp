@@ -24,8 +24,9 @@ namespace {
 
 using TlsKind = TlsFile::Kind;
 
-constexpr int maxBase64Depth = 2; // people encode what is encoded already
-constexpr int maxKeysInFile = 16; // each may take a while to decrypt
+constexpr int maxBase64Depth = 2;  // people encode what is encoded already
+constexpr int maxBase64Runs = 200; // a Secret has three
+constexpr int maxKeysInFile = 16;  // each may take a while to decrypt
 
 bool textMatches(const QByteArray &text, const char *pattern)
 {
@@ -69,8 +70,11 @@ public:
                     m_hasUsualLabels && m_file.damagedLine == 0 && strictPemCount(bytes) == blocks.size();
             const QList<PemBlock> runs =
                 blocks.isEmpty() && depth < maxBase64Depth ? base64Runs(text.utf8) : QList<PemBlock>();
-            for (const PemBlock &run : runs)
+            for (const PemBlock &run : runs) {
+                if (++m_runsTried > maxBase64Runs)
+                    return;
                 take(run.bytes, depth + 1, depth == 0 ? run.line : line);
+            }
         }
     }
 
@@ -232,6 +236,7 @@ private:
     const QByteArray m_passphrase;
     QSet<QByteArray> m_known;
     int m_keysTried = 0;
+    int m_runsTried = 0;
     bool m_hasUsualLabels = true;
 };
 

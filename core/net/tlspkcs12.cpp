@@ -155,7 +155,8 @@ private:
 
 Error unsupportedPkcs12(const QByteArray &what)
 {
-    return {.detail = QStringLiteral("OpenSSL here cannot open PKCS#12 in %1").arg(QLatin1String(what)),
+    return {.detail =
+                QStringLiteral("OpenSSL here cannot open PKCS#12 that uses %1").arg(QLatin1String(what)),
             .tlsCause = TlsCause::UnsupportedKey};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/tlsgroup.h"
 
+#include "core/base/background.h"
 #include "ui/connections/tlstext.h"
 #include "ui/widgets/filefield.h"
 #include "ui/widgets/palette.h"
@@ -195,7 +196,22 @@ void TlsGroup::showFacts()
     offerKnownFiles();
     Profile typed;
     apply(typed);
-    const TlsFacts all = tlsFacts(typed.tls, m_passphrase->text());
+    if (!typed.tls.certificateFile.isEmpty() || !typed.tls.keyFile.isEmpty())
+        m_passphrase->setEnabled(true);
+    const quint64 reading = ++m_readings;
+    if (typed.tls.authorityFile.isEmpty() && typed.tls.certificateFile.isEmpty() &&
+        typed.tls.keyFile.isEmpty())
+        return showNotes({});
+    inBackground(
+        this, [tls = typed.tls, passphrase = m_passphrase->text()] { return tlsFacts(tls, passphrase); },
+        [this, reading](const TlsFacts &all) {
+            if (reading == m_readings)
+                showNotes(all);
+        });
+}
+
+void TlsGroup::showNotes(const TlsFacts &all)
+{
     m_passphrase->setEnabled(all.mayNeedPassphrase);
     const auto show = [](FieldNote *note, const FileFacts &facts) {
         if (facts.isProblem)

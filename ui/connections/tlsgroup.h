@@ -12,6 +12,7 @@ class QPushButton;
 namespace etcdscope {
 
 class FileField;
+struct TlsFacts;
 
 /// Certificate files, and which certificates are accepted from the server.
 class TlsGroup final : public FormGroup
@@ -34,8 +35,9 @@ private:
     void offerKnownFiles();
     void useKnownFiles();
     void edited();
-    /// Reads the files, which are small, and describes them.
+    /// Describes the files. A worker reads them, because a passphrase is made to be slow to try.
     void showFacts();
+    void showNotes(const TlsFacts &all);
 
     QPushButton *m_useKnown;
     FieldNote *m_knownNote;
@@ -53,6 +55,7 @@ private:
     QPushButton *m_unpin;
     FieldNote *m_pinNote;
     QByteArrayList m_fingerprints;
+    quint64 m_readings = 0;
     QTimer m_rest; // delays reading the files until the user stops typing
 };
 
