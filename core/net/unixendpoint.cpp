@@ -48,7 +48,9 @@ Result<QUrl> parseSocketAddress(const QString &text)
         return Error::local(
             QStringLiteral("endpoint: user and password are given separately, not in the address"));
 
-    const QByteArray bytes = (path.startsWith(u'/') ? path : QDir::currentPath() + u'/' + path).toUtf8();
+    if (!path.startsWith(u'/'))
+        path.prepend(QDir::current().isRoot() ? QStringLiteral("/") : QString(QDir::currentPath() + u'/'));
+    const QByteArray bytes = path.toUtf8();
     if (bytes.size() > maxSocketPath)
         return Error::local(
             QStringLiteral("endpoint: the full path of the socket has %1 bytes, and the limit "

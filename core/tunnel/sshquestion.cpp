@@ -29,9 +29,12 @@ SshQuestion hostKeyQuestion(const QString &text)
     if (!match.hasMatch())
         return {.kind = Kind::Other, .text = text};
     // Behind a jump host, ssh has "(<no hostip for proxy command>)" in the place of the address.
+    const QString place = match.captured(1);
+    const QString host = place.section(u' ', 0, 0);
+    const bool addressSaysMore = !place.contains(u" (<") && !place.endsWith(QString(u'(' + host + u')'));
     return {.kind = Kind::NewHostKey,
             .text = text,
-            .subject = match.captured(1).section(QLatin1String(" (<"), 0, 0),
+            .subject = addressSaysMore ? place : host,
             .fingerprint = match.captured(2) + u' ' + match.captured(3)};
 }
 

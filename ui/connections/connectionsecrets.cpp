@@ -83,11 +83,15 @@ void Connections::keepTyped(const Profile &profile, const ProfileSecrets &secret
         if (!secret)
             continue;
         auto call = m_secrets.keep(profile, kind, *secret);
-        call.then(this, [this](const Result<SecretKeeper::Kept> &kept) {
+        call.then(this, [this, kind](const Result<SecretKeeper::Kept> &kept) {
             if (const auto error = kept ? kept->error : std::optional(kept.error()))
-                emit problemFound(tr("The password could not be saved in the keychain. It is kept in memory "
-                                     "until you quit."),
-                                  error->toString());
+                emit problemFound(
+                    kind == SecretKind::Token
+                        ? tr("The token could not be saved in the keychain. It is kept in memory until you "
+                             "quit.")
+                        : tr("The password could not be saved in the keychain. It is kept in memory "
+                             "until you quit."),
+                    error->toString());
         });
         m_keeping.push_back(std::move(call));
     }

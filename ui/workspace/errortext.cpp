@@ -38,7 +38,9 @@ public:
         case ErrorKind::Timeout:
             return tr("The cluster did not answer in time.");
         case ErrorKind::Unauthenticated:
-            return tr("The cluster requires a user name and password.");
+            return error.serverMessage.contains(u"invalid auth token")
+                       ? tr("The login is no longer valid.")
+                       : tr("The cluster requires a user name and password.");
         case ErrorKind::PermissionDenied:
             return tr("This user is not allowed to do that.");
         case ErrorKind::NotFound:

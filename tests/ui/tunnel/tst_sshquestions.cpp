@@ -183,6 +183,7 @@ void TestSshQuestions::promptsAreToldApart()
         u"The authenticity of host 'a (<no hostip for proxy command>)' can't be established%1.\n"
         "RSA key fingerprint is SHA256:a+b.\nAre you sure you want to continue connecting (yes/no)? "_s;
     QCOMPARE(of(newKey.arg(QString())).subject, u"a"_s);
+    QCOMPARE(of(newKey.arg(QString()).replace(u"<no hostip for proxy command>"_s, u"a"_s)).subject, u"a"_s);
     QCOMPARE(of(newKey.arg(QString())).fingerprint, u"RSA SHA256:a+b"_s);
     QCOMPARE(of(newKey.arg(u"\nbut keys of different type are already known for this host"_s)).kind,
              Kind::OtherHostKey);

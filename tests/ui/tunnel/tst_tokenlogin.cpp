@@ -6,6 +6,7 @@
 #include "tests/ui/tunnel/loginfixture.h"
 #include "ui/connections/profileform.h"
 #include "ui/connections/tokentext.h"
+#include "ui/workspace/errortext.h"
 
 #include <QApplication>
 #include <QComboBox>
@@ -109,6 +110,8 @@ void TestTokenLogin::aTokenSignsInUntilItIsRefused()
     QSignalSpy refused(&session, &Session::loginRefused);
     session.open();
     QTRY_COMPARE_WITH_TIMEOUT(refused.size(), 1, 20'000);
+
+    QCOMPARE(errorText(refused[0][0].value<Error>()).section(u'.', 0, 0), u"The login is no longer valid"_s);
 
     settings.login.token = tokenOf(etcd);
     QCOMPARE(outcome(settings), u"works"_s);
