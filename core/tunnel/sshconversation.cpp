@@ -45,7 +45,6 @@ std::optional<QStringList> argumentsBehind(const QLocalSocket &caller, qint64 se
 {
     ucred peer{};
     socklen_t size = sizeof peer;
-    // NOLINTNEXTLINE(misc-include-cleaner): sys/socket.h is the public header of both constants
     if (::getsockopt(int(caller.socketDescriptor()), SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0 ||
         peer.pid <= 0 || ::getsid(peer.pid) != session)
         return std::nullopt;

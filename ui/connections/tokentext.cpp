@@ -61,7 +61,7 @@ void describeToken(FieldNote &note, const QString &token)
 QString refusedTokenText(const QString &token)
 {
     const TokenClaims claims = TokenClaims::of(token);
-    if (const QString expired = expiredTokenText(claims); !expired.isEmpty())
+    if (QString expired = expiredTokenText(claims); !expired.isEmpty())
         return expired;
     return claims.isJwt ? TokenText::tr("The cluster rejects the token. It is wrong, or users or roles have "
                                         "changed since it was issued.")
