@@ -166,6 +166,7 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
     });
     connect(m_format, &QComboBox::currentIndexChanged, this, &ExportPage::refresh);
     connect(m_format, &QComboBox::currentIndexChanged, this, &ExportPage::showPreview);
+    connect(m_plan, &FolderPlanView::changed, this, &ExportPage::refresh);
     connect(m_cancel, &QPushButton::clicked, this, &ExportPage::dropFolder);
     connect(m_proceed, &QPushButton::clicked, this, [this] {
         runFolder(m_plan->deletes() ? FolderExport::Step::WriteAndDelete : FolderExport::Step::Write);
@@ -286,6 +287,7 @@ void ExportPage::refresh()
     m_previewParts->setVisible(!isAsking);
     for (QWidget *const part : QList<QWidget *>{m_plan, m_cancel, m_proceed})
         part->setVisible(isAsking);
+    m_proceed->setText(m_plan->changesFiles() ? tr("Change Files") : tr("Keep Files"));
     m_export->setVisible(!isWorking() && !isAsking);
     setObjection(*m_export, m_source->problem());
     if (!isWorking())
@@ -406,11 +408,10 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
         m_compared = run.facts();
         if (plan.replaced.isEmpty() && plan.unmatched.isEmpty())
             return runFolder(FolderExport::Step::Write);
-        const bool hadFocus = isAncestorOf(QApplication::focusWidget());
         m_plan->present(plan, path);
         endWork();
         setFormsLocked(true);
-        if (hadFocus)
+        if (isVisible()) // the focus may still be on its way back from the file dialog
             m_cancel->setFocus(Qt::OtherFocusReason);
         return;
     }

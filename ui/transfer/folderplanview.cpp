@@ -48,6 +48,7 @@ FolderPlanView::FolderPlanView(QWidget *parent)
     for (QWidget *const part : QList<QWidget *>{m_note, m_files, m_deletes})
         column->addWidget(part);
     connect(m_deletes, &QCheckBox::toggled, m_files, &GroupedList::refresh);
+    connect(m_deletes, &QCheckBox::toggled, this, &FolderPlanView::changed);
 }
 
 void FolderPlanView::present(const FolderPlan &plan, const QString &folder)

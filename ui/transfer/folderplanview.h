@@ -27,11 +27,16 @@ public:
     /// Deleting is not chosen afterwards.
     void present(const FolderPlan &plan, const QString &folder);
     [[nodiscard]] bool deletes() const;
+    [[nodiscard]] bool changesFiles() const { return m_plan.writes() > 0 || deletes(); }
 
     /// What a finished export has done to the folder, and what the files lack.
     [[nodiscard]] static QString outcome(const FolderPlan &plan);
     /// The state of the folder after an export that was stopped or has failed.
     [[nodiscard]] static QString unfinished(const FolderPlan &plan);
+
+signals:
+    /// The user has chosen whether to delete.
+    void changed();
 
 private:
     [[nodiscard]] ListCell cell(const QByteArray &row, int column) const;

@@ -143,7 +143,8 @@ QByteArrayList FileNames::assign(const QByteArrayList &keys)
 
 std::optional<QByteArray> FileNames::folderOf(const QByteArray &key)
 {
-    if (key.size() > maxPath)
+    constexpr qsizetype maxDepth = 32; // each folder above a file is checked whenever the file is used
+    if (key.size() > maxPath || key.count('/') > maxDepth)
         return std::nullopt;
     QByteArray folder;
     for (qsizetype begin = 0, end = key.indexOf('/'); end >= 0;

@@ -153,8 +153,11 @@ private slots:
         QVERIFY(w->click("exportProceed") && tells("exportMessage", "Wrote 2 file(s). Kept 1 file"));
         QCOMPARE(bytesOf("git/a") + bytesOf("git/d") + bytesOf("git/old/c"), "211");
 
-        QVERIFY(startExport("git") && w->click("exportDelete") && w->click("exportProceed") &&
-                tells("exportMessage", "Deleted 1 file"));
+        QVERIFY(startExport("git") && w->click("exportProceed") && tells("exportMessage", "Wrote 1 file"));
+        QVERIFY(startExport("git") && tells("exportProceed", "Keep Files"));
+        QCOMPARE(w->window.focusWidget(), w->part("exportCancel"));
+        QVERIFY(w->click("exportDelete") && w->says("exportProceed", "Change Files") &&
+                w->click("exportProceed") && tells("exportMessage", "Deleted 1 file"));
         QVERIFY(!QFile::exists(path("git/old")) && bytesOf("git/.git/HEAD") == "ref");
 
         QVERIFY(goTo("/app/a") && w->trigger("keys.export") && startExport("git") &&

@@ -116,7 +116,7 @@ class TestFolders : public QObject
         const QByteArrayList pieces =
             "/|/|/|/|.|..|a|A|a/| |%|%41|%key=|%KEY2=|.git|.GIT|nul|COM1|\\|:|\n|\xc3\xa9|e\xcc\x81|\xc3\x89|"
             "\xff|\xef\xbb\xbf|\xe2\x80\x8c|.name"_ba.split('|') +
-            QByteArrayList{QByteArray(1, '\0'), QByteArray(250, 'x'), QByteArray("y/").repeated(200),
+            QByteArrayList{QByteArray(1, '\0'), QByteArray(250, 'x'), QByteArray("y/").repeated(15),
                            hashedNameOf("a")};
         Keys keys;
         while (keys.size() < 150) {
@@ -158,6 +158,8 @@ private slots:
         add("a long name", longest + '|' + longest + 'x', longest + '|' + hashedNameOf(longest + 'x'));
         const QByteArray deep = QByteArray("a/").repeated(3'000);
         add("a long path", deep, hashedNameOf(deep));
+        add("many folders", deep.left(64) + "b|" + deep.left(66),
+            deep.left(64) + "b|" + hashedNameOf(deep.left(66)));
     }
 
     void keysGetTheseNames()
