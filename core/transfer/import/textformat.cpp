@@ -66,8 +66,7 @@ struct LinePatterns
     const QRegularExpression hex{uR"(^([\da-fA-F]{2})*[\da-fA-F]?\s*$)"_s};
     const QRegularExpression word{uR"(^[\w.:@-]+$)"_s};
     const QRegularExpression path{uR"(^[\w.-]*/[^,;|\t]*$)"_s};
-    const QRegularExpression fields{uR"(^("ClusterID"|"Key") : )"_s};
-    const QRegularExpression tableBorder{uR"(^(\+-|┌─))"_s};
+    const QRegularExpression fieldsOrHexOutput{uR"(^(("ClusterID"|"Key") : |(\\x[\da-f]{2})+$))"_s};
 };
 
 const LinePatterns &linePatterns()
@@ -86,13 +85,6 @@ std::optional<ImportFormat> formatNamedBy(const QString &fileName)
     if (const auto found = endings.constFind(name.section(u'.', -1)); found != endings.constEnd())
         return *found;
     return name.startsWith(".env."_L1) ? std::optional(Env) : std::nullopt;
-}
-
-/// `-w fields` and `-w table`. Neither gives the bytes of every value.
-bool isDecoratedOutput(const FirstLines &lines)
-{
-    return lines.begins(linePatterns().fields) ||
-           (lines.begins(linePatterns().tableBorder) && lines.content.value(1).contains(" KEY "_L1));
 }
 
 /// Short words such as "cafe" are hex by chance.
@@ -150,7 +142,7 @@ std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QStr
         return Yaml;
     const FirstLines lines(start);
     const std::optional<ImportFormat> named = formatNamedBy(fileName);
-    if (isDecoratedOutput(lines))
+    if (lines.begins(linePatterns().fieldsOrHexOutput))
         return EtcdctlPlain;
     if (isWorkbenchText(lines))
         return Workbench;

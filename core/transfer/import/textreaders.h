@@ -24,8 +24,8 @@ namespace etcdscope {
 /// etcd-workbench's `.ewkv`.
 [[nodiscard]] std::unique_ptr<KeyReader> workbenchReader(const QString &path, const ImportChoice &choice);
 
-/// The format of a file that is not JSON: one of the above, or EtcdctlPlain for etcdctl's `simple`, `fields`
-/// and `table` outputs. `start` is its first 64 KiB or so, in UTF-8, with any line ends. `fileName` has no
+/// The format of a file that is not JSON: one of the above, or EtcdctlPlain for etcdctl's `simple` and
+/// `fields` outputs. `start` is its first 64 KiB or so, in UTF-8, with any line ends. `fileName` has no
 /// ending of a packing; it decides only between formats that the content fits.
 [[nodiscard]] std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QString &fileName);
 /// Env or Properties, where the name or the content leaves no doubt between these two.

@@ -226,8 +226,7 @@ private slots:
         refused("plain words", "cafe\n1234\nfoo\nbar\n", Cause::PlainOutput, 0);
         refused("only keys", "/a\n\n/b\n\n", Cause::PlainOutput, 0);
         refused("fields", "\"ClusterID\" : 1\n\"MemberID\" : 2\n\"Key\" : \"/a\"\n", Cause::PlainOutput, 0);
-        refused("table", "+-----+-------+\n| KEY | VALUE |\n+-----+-------+\n| /a  | 1     |\n",
-                Cause::PlainOutput, 0);
+        refused("hex", "\\x2f\\x61\n\\x31\n", Cause::PlainOutput, 0);
         refused("prose", "Dear all\nhere are the keys\n", Cause::UnknownFormat, 0);
         refused("INI", "[shop]\ncolour=green\n", Cause::UnknownFormat, 0, "shop.ini");
         refused("our script", "#!/bin/sh\n# {\"format\":\"etcdscope-export\"}\nlease=\n",
