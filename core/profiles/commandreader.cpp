@@ -52,6 +52,13 @@ bool hasFlag(const CommandWords &words, bool (*isWanted)(const QString &name))
     });
 }
 
+bool mayHaveAnySign(EtcdctlOption option)
+{
+    using enum EtcdctlOption;
+    return option == User || option == Password || option == CaFile || option == CertificateFile ||
+           option == KeyFile;
+}
+
 bool holdsScript(const QString &text)
 {
     static const QRegularExpression signs(
@@ -119,10 +126,22 @@ private:
         for (auto words = commands.next(m_variables); !words.isEmpty(); words = commands.next(m_variables)) {
             if (m_depth == 0)
                 m_line = commands.line();
-            readCommand(words);
+            // "--user ann:pa&ss": the rest of a password must not be named.
+            const QString option = std::exchange(m_lastOption, {});
+            if (!option.isEmpty() && commands.isAttached() && isStray(words.first()))
+                m_given.note({ProfileImport::Note::Kind::CutValue, option});
+            else
+                readCommand(words);
         }
         if (commands.isCut())
             m_given.note({ProfileImport::Note::Kind::OpenQuote});
+    }
+
+    /// Whether the word begins no command that is known here.
+    [[nodiscard]] bool isStray(const ShellWord &word) const
+    {
+        static const QRegularExpression known(uR"(etcdctl|^ETCD|^export$|^--|^>)"_s);
+        return !isKnownProgram(word.text) && !word.text.contains(known) && !m_aliases.contains(word.text);
     }
 
     [[nodiscard]] bool readInnerScript(QString text)
@@ -196,6 +215,10 @@ private:
             const auto flag = isServer ? writtenFlag(word) : std::nullopt;
             const auto setting = flag ? serverSetting(flag->name) : std::nullopt;
             const bool setsVariable = word.text == u"set" && at == 0 && words.value(1).text.contains(u'=');
+            const QString option = std::exchange(m_lastOption, {});
+            if (!option.isEmpty() && !isBeforeEtcdctl && unused.phrase().isEmpty() && isStray(word) &&
+                !word.text.contains(u'='))
+                return m_given.note({ProfileImport::Note::Kind::CutValue, option});
             if (setting) {
                 readFlag(OptionSource::Server, *setting, *flag, words, at);
             } else if (word.text.endsWith(u"()") || (at == 1 && words[0].text == u"function")) {
@@ -209,7 +232,7 @@ private:
                     m_given.unset(info->option);
             }
         }
-        if (unused.isLoneWord() && !isBeforeEtcdctl)
+        if (unused.isLoneWord() && words.size() == 1 && !isBeforeEtcdctl)
             m_given.addUnusedLine(m_line);
         else
             report(unused, place);
@@ -232,6 +255,8 @@ private:
         if (name.contains(u"ENDPOINT") || name.endsWith(u"_URLS"))
             joinAddresses(value, words, at);
         m_variables.values.insert(keyOf(name), value);
+        if (const auto info = option ? option : setting; info && mayHaveAnySign(info->option))
+            m_lastOption = name;
         if (option) {
             m_given.set(isBeforeEtcdctl ? OptionSource::Command : OptionSource::Variable, *option, name,
                         value);
@@ -274,6 +299,7 @@ private:
         bool isAfterSecret = false;
         for (qsizetype at = 0; at < words.size(); ++at) {
             const ShellWord &word = words[at];
+            m_lastOption.clear();
             hasFlags = hasFlags && word.text != u"--";
             auto flag = hasFlags ? writtenFlag(word) : std::nullopt;
             auto info = flag ? etcdctlFlag(flag->name) : std::nullopt;
@@ -296,6 +322,8 @@ private:
                                 info->option == EtcdctlOption::Password ||
                                 info->option == EtcdctlOption::Token;
                 unused.skipFlag(isAfterSecret);
+                if (mayHaveAnySign(info->option))
+                    m_lastOption = flag->dashes + flag->name;
                 continue;
             }
             const bool isUnknown = !word.complete && QStringView(u"$%`").contains(word.text.front());
@@ -304,6 +332,8 @@ private:
                               isAfterSecret || word.missing.isEmpty() ? u"$…"_s : word.missing});
             else if (!word.text.isEmpty())
                 unused.addArgument(word);
+            if (!unused.hasCommand() && !word.text.isEmpty())
+                m_given.setPartial();
             isAfterSecret = false;
         }
         report(unused, m_given.unusedCount());
@@ -325,6 +355,7 @@ private:
     QStringList m_otherVariables;
     QSet<QString> m_aliases; // and functions, of etcdctl
     QString m_function;      // whose body is being read
+    QString m_lastOption;    // whose value was the last word, if it mayHaveAnySign()
     int m_depth = 0;
     int m_line = 1;
 };

@@ -99,10 +99,13 @@ void GivenOptions::endCommand()
         return options.value(EtcdctlOption::Endpoints).value.text +
                options.value(EtcdctlOption::DiscoverySrv).value.text;
     };
-    if (!placeOf(command).isEmpty() && !placeOf(earlier).isEmpty() && placeOf(command) != placeOf(earlier)) {
+    const QString place = placeOf(placeOf(command).isEmpty() ? from(Source::Variable) : command);
+    if (!place.isEmpty() && !m_place.isEmpty() && place != m_place) {
         note({NoteKind::SeveralClusters});
         drop(earlier);
     }
+    if (!place.isEmpty())
+        m_place = place;
     for (auto given = command.cbegin(); given != command.cend(); ++given)
         put(earlier, given.key(), *given);
 }
@@ -294,6 +297,8 @@ void GivenOptions::takeEndpoints()
         uR"(://[^/@,\s\[:]*:[^@,\s]*[^\d/@,\s][^@,\s]*[,;][^\s]*@)"_s);
     if ((given ? given->value.text : typed.join(u',')).left(2000).contains(cutPassword))
         return note({NoteKind::BadEndpoint});
+    if (given && given->value.text.contains(u'{')) // node{1,2,3}
+        return note({NoteKind::UnresolvedValue, given->name});
     for (const QString &address : typed)
         takeEndpoint(address, isSecure);
     const QStringList &endpoints = m_result.profile.endpoints;

@@ -31,7 +31,7 @@ public:
     void setAddresses(const QStringList &addresses) { m_addresses = addresses; }
     /// The text runs in a container or on another host.
     void setElsewhere() { m_isElsewhere = true; }
-    /// The text reads a file, which may set more.
+    /// The text may say more than was understood: it reads a file, or has an unknown flag of etcdctl.
     void setPartial() { m_isPartial = true; }
 
     void note(const ProfileImport::Note &note);
@@ -74,6 +74,7 @@ private:
     Options m_merged;
     QStringList m_addresses;
     QSet<QString> m_secrets;
+    QString m_place; // the endpoints of the earlier commands
     QString m_listenAddress;
     bool m_hasCommand = false;
     bool m_isElsewhere = false;

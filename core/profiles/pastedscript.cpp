@@ -5,6 +5,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -40,6 +41,7 @@ qsizetype promptLength(const QString &line, bool hashIsPrompt)
         uR"(|(I have no name!|[\w.-]+)@[\w.-]+(:[^\s$#@]*| [^\s$#%]+)? ?[$#%>](\s+|$))" // ann@node:~$
         uR"(|[\w.-]+:(?!\d|//)[^\s$#@]+( \w+)? ?[$#](\s+|$))"                           // node:~ ann$
         uR"(|([\w.-]+|[~/][^\s$#]* ?|└─)[$#%](\s+|$))"                                  // bash-5.1#
+        uR"(|[\w.-]+ ([~/]\S* )?[$➜✖]\s+|[\w.-]+@[\w.-]+:[~/][^\s$#@]*[$#])"            // lab ~ ➜
         uR"(|PS( [^>]{0,200})?>\s*|[A-Za-z]:\\[^>]{0,200}>\s*)"
         uR"(|➜\s+\S+\s+(git:\(\S+\)\s+(✗\s+)?)?|[$%❯λ](\s+|$)))"_s);
     static const QRegularExpression hash(
@@ -93,6 +95,25 @@ QList<int> removePromptsAndOutput(QStringList &lines)
     return output;
 }
 
+/// Empties the lines that `<<EOF` gives to etcdctl, which are values.
+QList<int> removeInput(QStringList &lines)
+{
+    static const QRegularExpression start(uR"((?<!<)<<-? ?["']?(\w+))"_s);
+    QList<int> input;
+    QString end;
+    for (qsizetype i = 0; i < lines.size(); ++i) {
+        if (end.isEmpty()) {
+            if (lines[i].contains(u"etcdctl "))
+                end = start.match(lines[i]).captured(1);
+            continue;
+        }
+        input << int(i + 1);
+        if (std::exchange(lines[i], {}).trimmed() == end)
+            end.clear();
+    }
+    return input;
+}
+
 /// One word, in which variables still count.
 QString asOneWord(QString value)
 {
@@ -110,7 +131,8 @@ void rewriteAssignments(QString &line, ShellDialect dialect)
     static const QRegularExpression dotNet(
         uR"(^\s*\[[\w.]+\]::SetEnvironmentVariable\(["'](\w+)["'], *("[^"]*"|'[^']*').*)"_s, anyCase);
     static const QRegularExpression cmd(uR"(^\s*@?set +(\w+)=([^&]*)(.*))"_s, anyCase);
-    line.remove(unit).replace(spaced, uR"(\1=)"_s);
+    static const QRegularExpression padded(uR"(^\s*(ETCD\w+) += *)"_s);
+    line.remove(unit).replace(padded, uR"(\1=)"_s).replace(spaced, uR"(\1=)"_s);
     if (dialect == ShellDialect::PowerShell)
         line.replace(powerShell, uR"(\1\2=)"_s).replace(dotNet, uR"(\1=\2)"_s);
     if (const auto set = cmd.match(line); set.hasMatch() && dialect == ShellDialect::Cmd)
@@ -128,6 +150,11 @@ void rewriteYaml(QStringList &lines)
     qsizetype peerIndent = -1; // of the section whose files are for the other members
     bool isInList = false;
     for (qsizetype i = 0; i < lines.size(); ++i) {
+        if (lines[i].contains(uR"(","--)") && !lines[i].contains(entry)) // a command as a list of JSON
+            lines[i]
+                .replace(uR"(",")"_s, uR"(" ")"_s)
+                .replace(uR"([")"_s, uR"(;")"_s)
+                .replace(uR"("])"_s, uR"(";)"_s);
         const auto pair = entry.match(lines[i]);
         if (!pair.hasMatch()) {
             const auto listed = item.match(lines[i]);
@@ -171,6 +198,8 @@ void rewriteYaml(QStringList &lines)
 
 QString withPlainSpaces(QString text)
 {
+    static const QRegularExpression colours(uR"(\x1b\[[\d;]*[mK])"_s);
+    text.remove(colours);
     text.removeIf([](QChar c) { return QStringView(u"\u00ad\u200b\u200e\u200f\u2060\ufeff").contains(c); });
     for (QChar &c : text) {
         if (c.category() == QChar::Separator_Space)
@@ -186,9 +215,12 @@ PastedScript PastedScript::from(const QString &text)
     const QString plain = withPlainSpaces(text);
     const ShellDialect dialect = dialectOf(plain);
     QStringList lines = plain.split(u'\n');
-    const QList<int> output = removePromptsAndOutput(lines);
-    for (QString &line : lines)
-        rewriteAssignments(line, dialect);
+    QList<int> output = removePromptsAndOutput(lines);
+    output += removeInput(lines);
+    for (QString &line : lines) {
+        if (!line.isEmpty())
+            rewriteAssignments(line, dialect);
+    }
     rewriteYaml(lines);
     return {lines.join(u'\n'), dialect, output};
 }

@@ -15,13 +15,13 @@ struct PastedScript
 {
     QString text;
     ShellDialect dialect = ShellDialect::Posix;
-    QList<int> outputLines; ///< from 1
+    QList<int> outputLines; ///< from 1; with the lines of etcdctl's input
 
     /// `text` has LF for every line end.
     [[nodiscard]] static PastedScript from(const QString &text);
 };
 
-/// Replaces no-break spaces, and removes the invisible characters that web pages put into a text.
+/// Replaces no-break spaces, and removes a terminal's colours and the invisible characters of web pages.
 [[nodiscard]] QString withPlainSpaces(QString text);
 
 } // namespace etcdscope

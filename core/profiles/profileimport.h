@@ -23,6 +23,7 @@ struct ProfileImport
             MissingValue,       ///< the flag needs a value and has none
             BadValue,           ///< the value of the flag or variable is invalid
             UnresolvedValue,    ///< the value has a shell variable or command that is unknown here
+            CutValue,           ///< the value ends at a blank or a sign of the shell, but seems to go on
             UnresolvedWord,     ///< `about` is such a variable, which may stand for flags
             BadEndpoint,        ///< `about` is the address, or empty if that may contain a password
             ListenAddress,      ///< `about` is an address such as 0.0.0.0, and no other was given

@@ -52,7 +52,7 @@ bool ShellText::opensQuote() const
         return false;
     if (c == u'"' || !m_word || m_word->text.isEmpty() || QStringView(u"=:,").contains(m_word->text.back()))
         return true;
-    if (c != u'\'')
+    if (c != u'\'' || m_dialect == ShellDialect::Cmd)
         return false;
     const bool isInWord = std::ranges::all_of(m_word->text.right(lookAhead), &isNameCharacter);
     const QStringView rest = QStringView(m_text).mid(m_place + 1, lookAhead);
@@ -84,6 +84,7 @@ ShellWord &ShellText::word()
         const qsizetype place = std::min(m_place, m_text.size());
         m_line += int(QStringView(m_text).sliced(m_counted, place - m_counted).count(u'\n'));
         m_counted = place;
+        m_isAttached = place > 1 && !m_text[place - 1].isSpace() && !m_text[place - 2].isSpace();
     }
     return m_word ? *m_word : m_word.emplace();
 }
@@ -113,6 +114,13 @@ QList<ShellWord> ShellText::next(ShellVariables &variables)
             m_place += 2;
         } else if (c == u'`' && m_dialect == ShellDialect::Posix) {
             readSubstitution();
+        } else if (c == u'$' && peek(1) == u'\'' && m_dialect == ShellDialect::Posix) {
+            readEscapedString();
+        } else if (c == u'>' &&
+                   !(m_word && m_word->text.left(lookAhead).contains(u'<'))) { // no <placeholder>
+            endWord();
+            word().text += c;
+            m_place += peek(1) == u'&' ? 2 : 1;
         } else if (opensQuote()) {
             readQuoted(variables);
         } else if (opensVariable()) {
@@ -153,7 +161,7 @@ bool ShellText::skipContinuation()
         return true;
     }
     const bool isLast = m_place + ahead >= m_text.size();
-    if (m_word ? ahead > 1 && isFlagAt(m_place + ahead) : ahead > 1 || isLast) { // the lines were joined
+    if (m_word ? isFlagAt(m_place + ahead) : ahead > 1 || isLast) { // the lines were joined
         m_place += ahead;
         endWord();
         return true;
@@ -232,6 +240,21 @@ void ShellText::readQuoted(ShellVariables &variables)
             word().text += c;
             ++m_place;
         }
+    }
+    m_cut = m_cut || atEnd();
+    ++m_place;
+}
+
+/// $'text'. With other escapes than those of a quote and a backslash, the value counts as unknown.
+void ShellText::readEscapedString()
+{
+    ShellWord &current = word();
+    for (m_place += 2; !atEnd() && peek() != u'\''; ++m_place) {
+        if (peek() == u'\\') {
+            ++m_place;
+            current.complete = current.complete && QStringView(u"'\"\\").contains(peek());
+        }
+        current.text += peek();
     }
     m_cut = m_cut || atEnd();
     ++m_place;

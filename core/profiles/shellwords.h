@@ -46,6 +46,8 @@ public:
 
     /// The line on which the last command began, from 1.
     [[nodiscard]] int line() const { return m_line; }
+    /// Whether no blank stands between the last command and the one before it, as in "a&b".
+    [[nodiscard]] bool isAttached() const { return m_isAttached; }
     /// Whether the text ended inside a quote.
     [[nodiscard]] bool isCut() const { return m_cut; }
 
@@ -63,6 +65,7 @@ private:
     void readBackslash();
     void readDash();
     void readQuoted(ShellVariables &variables);
+    void readEscapedString();
     void readSubstitution();
     void readVariable(ShellVariables &variables, bool isQuoted);
 
@@ -74,6 +77,7 @@ private:
     int m_openBrackets = 0;
     int m_line = 1;
     qsizetype m_counted = 0; // the place up to which m_line counts
+    bool m_isAttached = false;
     bool m_cut = false;
 };
 

@@ -42,6 +42,11 @@ bool isFlagWord(const QString &word)
 
 } // namespace
 
+bool isKnownProgram(const QString &word)
+{
+    return namesAfter(word) >= 0;
+}
+
 bool soundsSecret(const QString &name)
 {
     static const QRegularExpression signs(
@@ -93,10 +98,11 @@ void UnusedWords::add(const ShellWord &word)
     const bool isFirst = m_count++ == 0;
     if (isFlagWord(word.text))
         return addFlag(word.text, m_isKnownProgram);
-    const int names = m_isAfterFlag ? -1 : namesAfter(word.text);
+    const int names = isFirst || m_isKnownProgram ? namesAfter(word.text) : -1;
     addValue(word.text, isFirst || names >= 0 || (m_names > 0 && !m_isAfterFlag));
     m_isKnownProgram = m_isKnownProgram || names >= 0;
-    m_names = soundsSecret(word.text) ? 0 : std::max({names, m_names - 1, 0});
+    m_names =
+        soundsSecret(word.text) || (word.text == u"k" && !isFirst) ? 0 : std::max({names, m_names - 1, 0});
 }
 
 void UnusedWords::addArgument(const ShellWord &word)

@@ -8,6 +8,8 @@
 
 namespace etcdscope {
 
+/// Whether the word is a program that people use around etcdctl, such as sudo or kubectl.
+[[nodiscard]] bool isKnownProgram(const QString &word);
 /// Whether the name of a flag, variable or key speaks of a password or the like.
 [[nodiscard]] bool soundsSecret(const QString &name);
 /// The name of a flag without its value: "--colour" for "--colour=red", and "-p…" for "-phunter2".

@@ -14,6 +14,7 @@
 
 #include <QBoxLayout>
 #include <QFileDialog>
+#include <QJsonDocument>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -27,16 +28,31 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype maxUnusedShown = 400; // characters
+constexpr qsizetype maxUnusedShown = 400;  // characters
+constexpr qsizetype maxReadAtOnce = 4'096; // a longer text is read on a worker
 
 /// JSON, or the Base64 of it that etcd-workbench writes. A list of addresses has brackets too.
 bool looksLikeExport(const QString &text)
 {
-    static const QRegularExpression start(QStringLiteral(R"(^\s*(\{|\[\s*\{|W[3w][a-zA-Z\d+/]{40}))"));
+    static const QRegularExpression start(
+        QStringLiteral(R"(^\s*(//.*\s+)*(\{|\[\s*\{|W[3w][a-zA-Z\d+/]{40}))"));
     static const QRegularExpression commands(
-        QStringLiteral(R"(^\s*\{\s+[^\s"]|"--(endpoints|[a-z]+-client-urls|etcd-servers)=)"));
+        QStringLiteral(R"(^\s*\{\s+[^\s"/]|"--(endpoints|[a-z]+-client-urls|etcd-servers)=)"));
     const QString head = text.left(ProfileImport::maxTextSize);
     return head.contains(start) && !head.contains(commands);
+}
+
+/// Empty for valid JSON, and for Base64.
+QString jsonProblem(const QByteArray &bytes)
+{
+    QJsonParseError error;
+    (void)QJsonDocument::fromJson(bytes, &error);
+    if (error.error == QJsonParseError::NoError || !bytes.contains('{'))
+        return {};
+    return ImportDialog::tr(
+               "The JSON is not valid in line %1: %2. Comments and trailing commas are not allowed.")
+        .arg(bytes.left(error.offset).count('\n') + 1)
+        .arg(error.errorString());
 }
 
 QString remarkText(const ProfileStore::Imported::Note &note)
@@ -211,9 +227,19 @@ void ImportDialog::readText()
     const QString text = pastedText(m_text->toPlainText());
     if (m_purpose == Purpose::Connections && looksLikeExport(text))
         return offerExport(text.toUtf8());
-    show(ProfileImport::fromText(text));
+    readCommands(text);
     if (text.trimmed().isEmpty())
         m_note->explain({});
+}
+
+void ImportDialog::readCommands(const QString &text)
+{
+    if (text.size() <= maxReadAtOnce)
+        return show(ProfileImport::fromText(text));
+    m_continue->setEnabled(false);
+    m_parsing = onWorker(
+        this, [text] { return ProfileImport::fromText(text); },
+        [this](const ProfileImport &read) { show(read); });
 }
 
 /// TableCraft copies its export to the clipboard, and others are pasted from a file.
@@ -228,6 +254,7 @@ void ImportDialog::offerExport(const QByteArray &bytes)
 void ImportDialog::show(const ProfileImport &read)
 {
     m_read = read;
+    m_parsing.cancel();
     m_export.clear();
     m_unlocking->hide();
     m_continue->setEnabled(read.profile != Profile() || read.password);
@@ -297,12 +324,14 @@ void ImportDialog::takeText(const WholeText &text)
     if (isExport)    // not before the user has seen the character set
         offerExport(text.utf8);
     else
-        show(ProfileImport::fromText(commands));
+        readCommands(commands);
 }
 
 void ImportDialog::takeExport(const QByteArray &bytes)
 {
     m_decrypting.cancel();
+    if (const QString problem = jsonProblem(bytes); !problem.isEmpty())
+        return showProblem(problem);
     const bool isEncrypted = isEncryptedExport(bytes);
     m_passphrase->clear();
     m_unlocking->setVisible(isEncrypted);

@@ -51,6 +51,7 @@ signals:
 private:
     void show(const ProfileImport &read);
     void readText();
+    void readCommands(const QString &text);
     void takeText(const WholeText &text);
     void takeExport(const QByteArray &bytes);
     void offerExport(const QByteArray &bytes);
@@ -75,6 +76,7 @@ private:
     QString m_path;
     QByteArray m_encrypted;
     Call<void> m_reading;
+    Call<void> m_parsing;
     Call<QByteArray> m_decrypting;
 };
 

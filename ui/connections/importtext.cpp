@@ -84,6 +84,10 @@ QString importNoteText(const ProfileImport::Note &note)
         return ImportDialog::tr("Enter the full path of the file %1.").arg(note.about);
     case Kind::OpenQuote:
         return ImportDialog::tr("A closing quote is missing.");
+    case Kind::CutValue:
+        return ImportDialog::tr("The value of %1 ends at a blank or a sign of the shell. Put it in quotes if "
+                                "more belongs to it.")
+            .arg(note.about);
     case Kind::UnresolvedWord:
         return ImportDialog::tr("The text does not set %1, which may stand for flags. Enter them instead.")
             .arg(note.about);

@@ -34,6 +34,7 @@ private slots:
     void unusedWordsAreNamed();
     void aFileOfCommandsIsReadLikeAPaste();
     void anExportSavedByWindowsIsImported();
+    void brokenJsonIsNamedWithItsLine();
     void anotherCharacterSetCanBeChosen();
     void aLargeFileIsRefusedWithItsSize();
     void theAddressFieldTakesListsAndCommands();
@@ -145,10 +146,10 @@ void TestPasting::unusedWordsAreNamed()
           u"$ cd /pki\n$ etcdctl --endpoints=a:1 --auth-jwt-token=x.y.z put k swordfish\nOK"_s);
     QCOMPARE(found(), u"Found: a:1, a token\nNot used: cd /pki, put k …\nLines not used: 3"_s);
     QString many;
-    for (int i = 0; i < 100; ++i)
+    for (int i = 0; i < 400; ++i)
         many += u"\n$ NAME_%1=x"_s.arg(i);
     paste("import.text", many);
-    QVERIFY2(found().contains(u"more") && !found().contains(u"NAME_99"), qPrintable(found()));
+    QTRY_VERIFY2(found().contains(u"more") && !found().contains(u"NAME_99"), qPrintable(found()));
     QVERIFY(part<QLabel>("import.text.note")->toolTip().contains(u"NAME_99"));
     const ProfileForm *form = proceed();
     QVERIFY(form && form->profile().usesToken);
@@ -170,6 +171,15 @@ void TestPasting::anExportSavedByWindowsIsImported()
     const QByteArray text = "\xef\xbb\xbf" + theirs.store.exported().replace("\n", "\r\n");
     choose(fileWith(recodeFromUtf8(text, Charset::Utf16Le).bytes));
     QTRY_COMPARE(m_data->named(u"Zürich"_s).endpoints, QStringList{u"a:1"_s});
+}
+
+void TestPasting::brokenJsonIsNamedWithItsLine()
+{
+    const auto *const message = part<MessageBar>("import.message");
+    choose(fileWith("{\n\n\"datasources\": [],}"));
+    QTRY_VERIFY2(message->text().contains(u"line 3"), qPrintable(message->text()));
+    choose(fileWith("// ours\n{\"datasources\": []}"));
+    QTRY_VERIFY2(message->text().contains(u"line 1"), qPrintable(message->text()));
 }
 
 void TestPasting::anotherCharacterSetCanBeChosen()

@@ -165,9 +165,10 @@ void TestStartPage::aLineWithAGapDoesNotFallBackToThisComputer()
     m_field->setText(u"etcdctl --endpoints $PRODUCTION get a"_s);
     QVERIFY(part<QLabel>("start.hint")->text().contains(u"depends on your shell"));
     QVERIFY(!part<QPushButton>("start.open")->isEnabled());
-    for (const QString &text : {u"etcdctl $OPTS get a"_s, u"kubectl exec etcd-0 -- etcdctl get a"_s,
-                                u"source env.sh; etcdctl get a"_s, u"cd /pki"_s,
-                                u"etcd --listen-client-urls=http://0.0.0.0:2379"_s}) {
+    for (const QString &text :
+         {u"etcdctl $OPTS get a"_s, u"kubectl exec etcd-0 -- etcdctl get a"_s,
+          u"source env.sh; etcdctl get a"_s, u"cd /pki"_s, u"etcdctl --endpionts=a:1 get a"_s,
+          u"etcd --listen-client-urls=http://0.0.0.0:2379"_s}) {
         m_field->setText(text);
         QVERIFY2(!part<QPushButton>("start.open")->isEnabled(), qPrintable(text));
     }

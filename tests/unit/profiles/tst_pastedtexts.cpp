@@ -31,7 +31,7 @@ namespace {
 QString pastedResult(const ProfileImport &read)
 {
     static const QStringList kinds =
-        u"missing bad unresolved word endpoint listen mixed relative quote large "
+        u"missing bad unresolved cut word endpoint listen mixed relative quote large "
         "nothing verification several server certificate elsewhere"_s.split(u' ');
     const Profile &profile = read.profile;
     QStringList parts = profile.endpoints;
@@ -127,6 +127,9 @@ void TestPastedTexts::noSecretIsNamed_data()
              "sshpass -p swordfish ssh node1 etcdctl get k",
              "sudo mysql -u ann -p swordfish",
              "sudo tool swordfish",
+             "put k swordfish",
+             "etcdctl --user ann:pa&swordfish get k",
+             "ETCDCTL_PASSWORD=my swordfish too",
              "docker login -u ann -p swordfish",
              "kubectl --token swordfish exec p -- etcdctl get k",
              "curl -u ann:swordfish -H 'Authorization: swordfish' http://a:1",
