@@ -130,6 +130,8 @@ private slots:
         openTransfer();
         QVERIFY(compare("left", "right") && tells("differencesStatus", "1 not compared"));
         QVERIFY(!w->part("differencesDelete") && !w->says("differencesEmpty", "No keys"));
+        QTest::keyClick(&w->window, Qt::Key_O, Qt::AltModifier);
+        QCOMPARE(w->window.focusWidget(), w->part("leftFolder"));
         QVERIFY(w->choose("rightPlace", "Folder") && tells("differencesStatus", "Only one side"));
     }
 
