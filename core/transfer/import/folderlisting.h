@@ -15,7 +15,7 @@ namespace etcdscope {
 /// What a folder has, and the keys that it stands for. No value is read.
 struct FolderListing
 {
-    static constexpr qsizetype maxEntries = 250'000;     ///< files and folders
+    static constexpr qsizetype maxEntries = 100'000;     ///< files and folders
     static constexpr qint64 maxBytes = 64 * 1024 * 1024; ///< of a value, and of a key
 
     struct Item
