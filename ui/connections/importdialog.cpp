@@ -300,11 +300,6 @@ void ImportDialog::readFile(std::optional<Charset> charset)
         });
 }
 
-void ImportDialog::takeFile(const QByteArray &bytes)
-{
-    takeText(wholeTextOf(bytes, {.limit = maxConnectionsFileSize}));
-}
-
 void ImportDialog::takeText(const WholeText &text)
 {
     m_decrypting.cancel();

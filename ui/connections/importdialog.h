@@ -34,10 +34,8 @@ public:
 
     explicit ImportDialog(Purpose purpose, QWidget *parent = nullptr);
 
-    /// Takes the contents of a chosen file. For exported connections it emits fileRead(), after asking for
-    /// a passphrase if one is needed. Any other file is read like a pasted text.
-    void takeFile(const QByteArray &bytes);
-    /// The same for a file that is still to be read. One that is not UTF-8 gets a choice of character sets.
+    /// Reads a file. For exported connections it emits fileRead(), after asking for a passphrase or a
+    /// character set if one is needed. Any other file is read like a pasted text.
     void takePath(const QString &path);
     void showProblem(const QString &text);
     /// Shows the result of importing a file.

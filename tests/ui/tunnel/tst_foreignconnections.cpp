@@ -10,6 +10,7 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QTemporaryFile>
 
 #include <sys/stat.h>
 
@@ -77,10 +78,15 @@ void TestForeignConnections::dbxWithAPassphrase()
     QWidget window;
     data.connections.import(&window);
     auto *dialog = window.findChild<ImportDialog *>();
-    dialog->takeFile(json("{'format': 'dbx-encrypted', 'version': 1, "
-                          "'salt': 'LPYLH0XuGdsMdsP67o2olg==', 'iv': '1Bo5v3GwobNYPBNc', 'data': '"
-                          "bA4+GvosFIkVkuzx+m+PgqC7V5n/t4DFqIIZKsZbHLatcIfvuj"
-                          "KC0gl8lhysb98/rFYQCYMerpL8NrzMd3PCCm2tUPyVHem9jZc5'}"));
+    QTemporaryFile file;
+    QVERIFY(file.open());
+    file.write(json("{'format': 'dbx-encrypted', 'version': 1, "
+                    "'salt': 'LPYLH0XuGdsMdsP67o2olg==', 'iv': '1Bo5v3GwobNYPBNc', 'data': '"
+                    "bA4+GvosFIkVkuzx+m+PgqC7V5n/t4DFqIIZKsZbHLatcIfvuj"
+                    "KC0gl8lhysb98/rFYQCYMerpL8NrzMd3PCCm2tUPyVHem9jZc5'}"));
+    file.close();
+    dialog->takePath(file.fileName());
+    QTRY_VERIFY(dialog->findChild<MessageBar *>()->text().contains(u"is encrypted"));
     const auto enter = [dialog](const QString &passphrase) {
         dialog->findChild<QLineEdit *>(QStringLiteral("import.passphrase"))->setText(passphrase);
         dialog->findChild<QPushButton *>(QStringLiteral("import.continue"))->click();
