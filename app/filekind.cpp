@@ -7,6 +7,7 @@
 #include "core/profiles/profileimport.h"
 #include "core/snapshot/packedsnapshot.h"
 #include "core/text/textinput.h"
+#include "core/text/unpacker.h"
 #include "core/transfer/import/recognition.h"
 
 #include <QByteArrayView>
@@ -19,7 +20,6 @@
 
 #include <algorithm>
 #include <array>
-#include <initializer_list>
 #include <optional>
 
 namespace etcdscope {
@@ -53,18 +53,10 @@ bool isBoltFile(const QByteArray &head)
                                [&head](int page) { return hasBytesAt(head, page + 16, "\xed\xda\x0c\xed"); });
 }
 
-/// zip and tar.
 bool isArchiveFile(const QByteArray &head)
 {
-    return head.startsWith("PK\x03\x04") || hasBytesAt(head, 257, "ustar");
-}
-
-/// gzip, zstd, pzstd, xz and bzip2.
-bool isCompressedFile(const QByteArray &head)
-{
-    const std::initializer_list<QByteArrayView> magics{"\x1f\x8b", "\x28\xb5\x2f\xfd", "\x50\x2a\x4d\x18",
-                                                       "\xfd\x37zXZ", "BZh"};
-    return std::ranges::any_of(magics, [&head](QByteArrayView magic) { return head.startsWith(magic); });
+    const QString packing = packingOf(head);
+    return packing == u"zip" || packing == u"tar";
 }
 
 /// Its values may look like any other kind of file.
@@ -141,7 +133,7 @@ bool holdsCommands(const QByteArray &text, std::optional<ImportFormat> format)
     if (text.size() > fileHeadSize || (format && format != Env && format != Properties && format != Yaml &&
                                        format != Csv && format != EtcdctlPlain))
         return false;
-    return headMatches(format == Csv ? text.left(text.indexOf('\n')) : text,
+    return headMatches(format == Csv ? text.split('\n').first() : text,
                        R"(\bETCDCTL_\w+\s*=|\betcdctl(\.exe)?\s|\bETCD_(LISTEN|ADVERTISE)_CLIENT_URLS=)"
                        R"(|--(etcd-servers|(listen|advertise)-client-urls)\b)") &&
            ProfileImport::fromText(QString::fromUtf8(text)).profile != Profile();
@@ -185,6 +177,13 @@ QByteArray textHeadOf(const QString &path, TextOptions &options)
     return TextInput(path, options).peek(fileHeadSize);
 }
 
+bool isCompressedTar(const QString &path)
+{
+    TextInput input(path);
+    return input.peek(1).isEmpty() && input.fault() && input.fault()->cause == TextFault::Cause::Archive &&
+           input.fault()->detail == u"tar";
+}
+
 RecognisedFile recogniseText(const QFileInfo &info, FileKind otherwise)
 {
     const QString path = info.filePath();
@@ -224,9 +223,9 @@ RecognisedFile recogniseFile(const QString &path)
         if (signature.matches(head))
             return {.kind = signature.kind, .path = path, .size = info.size()};
     }
-    if (!isCompressedFile(head))
+    if (packingOf(head).isEmpty())
         return recogniseText(info, FileKind::Unknown);
-    if (holdsPackedSnapshot(path))
+    if (holdsPackedSnapshot(path) || isCompressedTar(path))
         return {.kind = FileKind::Snapshot, .path = path, .size = info.size()};
     return recogniseText(info, FileKind::Packed);
 }

@@ -242,7 +242,14 @@ private slots:
         m_run.reset();
 
         start({});
-        ETCDSCOPE_SOON(shows(u"backup.tgz"_s)); // among the recent files
+        const auto isRecent = [this] {
+            const QAbstractItemModel *const list =
+                m_run->connections() ? m_run->connections()->model() : nullptr;
+            return list && !list->match(list->index(0, 0), Qt::DisplayRole, u"backup.tgz"_s, 1,
+                                        Qt::MatchContains | Qt::MatchRecursive)
+                                .isEmpty();
+        };
+        ETCDSCOPE_SOON(isRecent());
         openFromMenu(pack(u"week.tgz"_s, {u"monday.db"_s, u"tuesday.db"_s}));
         QTRY_VERIFY(m_run->said().startsWith(u"week.tgz contains several databases: monday.db, tuesday.db."));
         openFromMenu(pack(u"other.tgz"_s, {u"notes"_s}));
