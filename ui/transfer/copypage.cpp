@@ -20,13 +20,17 @@
 #include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QFileInfo>
 #include <QLabel>
 #include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -41,6 +45,7 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
     , m_preview(addButton(tr("Preview"), "Preview"))
     , m_stage(addButton(tr("Stage"), "Stage"))
     , m_copy(addButton(tr("Copy…"), "Start"))
+    , m_cardArea(card().findChild<QScrollArea *>())
 {
     setSides(
         new PlaceForm(QStringLiteral("from"), tr("F&rom"), tr("&Prefix"), places,
@@ -70,6 +75,7 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
         stage(*m_destination->place(),
               [rows = survey()->rows(), chosen = choices()] { return changesOfCopy(rows, chosen); });
     });
+    followCard();
     connect(m_copy, &QPushButton::clicked, this, &CopyPage::ask);
     refresh();
 }
@@ -129,9 +135,32 @@ void CopyPage::preview()
 void CopyPage::surveyEnded(const Survey &ended)
 {
     const std::optional<TransferFailure> &failure = ended.failure();
+    m_showsEndOfCard = !failure;
+    showEndOfCard();
     if (failure && failure->cause == TransferFailure::Cause::Import &&
         message().severity() == MessageBar::Severity::Error)
         offerAnswers(failure->import);
+}
+
+void CopyPage::followCard()
+{
+    const QScrollBar *const bar = m_cardArea->verticalScrollBar();
+    connect(bar, &QScrollBar::rangeChanged, this, &CopyPage::showEndOfCard);
+    connect(bar, &QScrollBar::valueChanged, this,
+            [this, bar](int value) { m_showsEndOfCard = m_showsEndOfCard && value == bar->maximum(); });
+    // The area itself only follows Tab, and no mnemonic.
+    connect(qApp, &QApplication::focusChanged, m_cardArea,
+            [area = m_cardArea](const QWidget *, QWidget *focus) {
+                if (area->isAncestorOf(focus))
+                    area->ensureWidgetVisible(focus, 0, 12);
+            });
+}
+
+/// The warnings of a preview stand last. The card gets its new height some turns after the preview.
+void CopyPage::showEndOfCard()
+{
+    if (m_showsEndOfCard)
+        m_cardArea->verticalScrollBar()->triggerAction(QScrollBar::SliderToMaximum);
 }
 
 /// Where a fault is a question with few answers, each is a button of the message.
@@ -208,9 +237,12 @@ void CopyPage::refresh()
         status().setText(found   ? TransferText::counts(*found)
                          : m_run ? TransferText::mapping(m_run->job().mapping)
                                  : problem());
-    // In a low window the card scrolls, rather than leaving no room for the keys.
-    m_list->setMinimumHeight(found && !found->rows().isEmpty() ? 7 * fontMetrics().height() : 0);
-    if (m_run || isWorking()) // the card or the message says what is going on
+    // In a low window the card scrolls, rather than leaving no room for the result.
+    const bool hasPath = (m_source->isFile() || m_source->isFolder()) && m_source->problem().isEmpty();
+    const int lines = !found ? 0 : found->rows().isEmpty() ? 5 : 7;
+    m_list->setMinimumHeight(std::max(lines * fontMetrics().height(), hasPath ? 1 : 0));
+    m_showsEndOfCard = m_showsEndOfCard && found;
+    if (m_run || isWorking() || (hasPath && !found)) // the card or the message says what is going on
         return m_list->showNothing({}, {});
     if (!found)
         return m_list->showNothing(tr("Import a file, or copy keys into this cluster"),

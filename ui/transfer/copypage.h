@@ -8,6 +8,7 @@
 
 class QCheckBox;
 class QComboBox;
+class QScrollArea;
 
 namespace etcdscope {
 
@@ -44,6 +45,8 @@ private:
     void preview();
     void refresh() override;
     void surveyEnded(const Survey &ended) override;
+    void followCard();
+    void showEndOfCard();
     void offerAnswers(const ImportFault &fault);
     [[nodiscard]] QString question() const;
     void ask();
@@ -66,7 +69,9 @@ private:
     QPushButton *m_preview;
     QPushButton *m_stage;
     QPushButton *m_copy;
+    QScrollArea *m_cardArea;
     CopyRun *m_run = nullptr;
+    bool m_showsEndOfCard = false; // from a preview until the user scrolls
 };
 
 } // namespace etcdscope

@@ -249,7 +249,8 @@ void ImportOptions::arrange()
     m_guards->setChecked(m_choice.removesGuards);
     offer(m_empties, m_facts.hasNoValues || m_choice.emptiesKeys);
     m_empties->setChecked(m_choice.emptiesKeys);
-    arrangeTable(format == ImportFormat::Csv);
+    const bool isUnread = m_needsCharset && !m_choice.charset && m_facts.columns.isEmpty();
+    arrangeTable(format == ImportFormat::Csv && !isUnread);
 }
 
 void ImportOptions::arrangeTable(bool isTable)

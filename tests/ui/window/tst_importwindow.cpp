@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/filekind.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/shareddata.h"
 #include "tests/ui/window/transferfixture.h"
 
 #include <QAbstractButton>
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QByteArray>
 #include <QByteArrayList>
@@ -12,7 +14,9 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QSpinBox>
+#include <QStringList>
 #include <QTest>
 
 #include <map>
@@ -106,7 +110,9 @@ private slots:
             "\n"
             R"({"key":"u","value":"2"})",
             "Etcdscope export.", "/t/a=1 u=2");
-        add("get.json", R"({"header":{"revision":2},"kvs":[{"key":"L3QvYQ==","value":"MQ=="}],"count":1})",
+        add("get.json",
+            R"({"header":{"cluster_id":7,"revision":2,"raft_term":2},)"
+            R"("kvs":[{"key":"L3QvYQ==","mod_revision":2,"value":"MQ=="}],"count":1})",
             "etcdctl JSON.", "/t/a=1");
         add("flat.json.gz",
             QByteArray::fromHex("1f8b0800000000000203ab56d24f54b2523254aa05003e2cd24b0a000000"),
@@ -189,6 +195,18 @@ private slots:
         QCOMPARE(stored(), "/a==2+2");
     }
 
+    void aLowWindowShowsTheKeysAndTheWarnings()
+    {
+        w->window.resize(900, 460);
+        QVERIFY(previewOf("a.csv", "key,value\n/a,'=1\n/b,2\n/c,3\n") && tells("copyWarning", "apostrophe"));
+        for (const char *name : {"copyWarning", "copyEffect", "fromValueColumn"})
+            QTRY_VERIFY2(w->part(name)->visibleRegion().boundingRect() == w->part(name)->rect(), name);
+        const auto *const rows = w->part<QAbstractItemView>("copyRows");
+        QTRY_VERIFY(rows->visualRect(rows->model()->index(2, 0)).bottom() < rows->viewport()->height());
+        QTest::keyClick(&w->window, Qt::Key_R, Qt::AltModifier);
+        QTRY_COMPARE(w->part("fromPlace")->visibleRegion().boundingRect(), w->part("fromPlace")->rect());
+    }
+
     void aDumpWithoutValuesEmptiesNoKeyUnasked()
     {
         ctl("put /a 1");
@@ -218,13 +236,40 @@ private slots:
         writeFile("config/db/port", "5432");
         writeFile("config/.git/HEAD", "ref");
         QVERIFY(QFile::link(path("config/db/port"), path("config/alias")));
-        QVERIFY(w->trigger("view.keys") && w->trigger("keys.import") && w->choose("fromPlace", "Folder") &&
-                w->type("fromFolder", QFile::encodeName(path("config/"))) && w->type("toPrefix", "/app/") &&
+        QVERIFY(w->trigger("view.keys") && w->trigger("keys.import") && w->choose("fromPlace", "Folder"));
+        QTest::keyClick(&w->window, Qt::Key_O, Qt::AltModifier);
+        QTRY_VERIFY(w->part("fromFolder")->hasFocus());
+        QVERIFY(w->type("fromFolder", QFile::encodeName(path("config/"))) && w->type("toPrefix", "/app/") &&
                 w->click("copyPreview"));
-        QVERIFY(w->select("fromSkipped", ".git (belongs to git)") &&
-                w->select("fromSkipped", "alias (a link)"));
+        QVERIFY(tells("copyStatus", "1 new") && w->part("fromSkipped"));
+        QStringList skipped;
+        for (const QListWidgetItem *item :
+             w->part<QListWidget>("fromSkipped")->findItems({}, Qt::MatchContains))
+            skipped += item->text();
+        QCOMPARE(skipped, (QStringList{u".git (belongs to git)"_s, u"alias (a link)"_s}));
         QVERIFY(!w->part("fromFormat") && copyAll());
         QCOMPARE(stored(), "/app/db/port=5432");
+    }
+
+    void theSharedFilesLeadWhereTheyBelongWhenDropped()
+    {
+        using Kind = RecognisedFile::Kind;
+        if (sharedPath(u"inputs"_s).isEmpty())
+            QSKIP(noSharedData);
+        QStringList astray;
+        for (const auto &[folder, kind] : std::map<QString, Kind>{{u"keys"_s, Kind::Keys},
+                                                                  {u"connections"_s, Kind::Connections},
+                                                                  {u"snapshots"_s, Kind::Snapshot}}) {
+            const QFileInfoList all =
+                QDir(sharedPath(u"inputs"_s) + u'/' + folder).entryInfoList(QDir::Files);
+            QVERIFY(!all.isEmpty());
+            for (const QFileInfo &file : all) {
+                if (recogniseFile(file.filePath()).kind !=
+                    (file.fileName() == u"etcdctl.txt" ? Kind::PlainOutput : kind))
+                    astray += file.fileName();
+            }
+        }
+        QCOMPARE(astray.join(u' '), QString());
     }
 
     /// A result that begins with "!" is a part of the refusal.
