@@ -195,6 +195,17 @@ private slots:
         QCOMPARE(stored(), "/a==2+2");
     }
 
+    void anAmbiguousFileIsAskedAbout()
+    {
+        QVERIFY(previewOf("a.csv", "sku,town,price\nA1,Bern,3\n") && w->click("copyIsHeader") &&
+                tells("copyMessage", "which columns"));
+        QVERIFY(w->choose("fromKeyColumn", "A: sku") && w->choose("fromValueColumn", "C: price") &&
+                w->click("copyPreview") && copyAll());
+        QVERIFY(previewOf("b.csv", "B1,4\nB2,5\n") && w->click("copyIsKey") && copyAll());
+        QVERIFY(previewOf("settings", "c=\"6\"\n") && w->click("copyAsProperties") && copyAll());
+        QCOMPARE(stored(), "A1=3 B1=4 B2=5 c=\"6\"");
+    }
+
     void aLowWindowShowsTheKeysAndTheWarnings()
     {
         w->window.resize(900, 460);
