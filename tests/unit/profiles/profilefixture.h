@@ -48,6 +48,7 @@ inline Profile full()
     profile.connectTimeout = 1;
     profile.callTimeout = 2;
     profile.autoOpen = true;
+    profile.usesToken = true;
     profile.keepWork = false;
     profile.isFromOthers = true;
     return profile;
