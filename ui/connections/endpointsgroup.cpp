@@ -8,6 +8,7 @@
 #include "core/text/textinput.h"
 #include "ui/connections/importtext.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
 
 #include <QComboBox>
 #include <QLineEdit>
@@ -261,7 +262,7 @@ void EndpointsGroup::takePasted(const ProfileImport &read)
         m_endpointsNote->explain(text);
     else
         m_endpointsNote->warn(text);
-    m_endpointsNote->setToolTip(importToolTip(read, maxUnused));
+    m_endpointsNote->setToolTip(plainToolTip(allUnusedText(read, maxUnused)));
 }
 
 void EndpointsGroup::edited()

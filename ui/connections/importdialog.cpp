@@ -9,6 +9,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/widgets/textfaultsentence.h"
 #include "ui/workspace/formkeys.h"
 
@@ -118,6 +119,10 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
     m_message->setObjectName(QStringLiteral("import.message"));
     m_text->setFont(monospaceFont());
     m_text->setTabChangesFocus(true);
+    // A long note takes its room from the text: a growing dialog would push its buttons off a small screen.
+    QSizePolicy yielding = m_note->sizePolicy();
+    yielding.setVerticalPolicy(QSizePolicy::Preferred);
+    m_note->setSizePolicy(yielding);
     m_text->setPlaceholderText(QStringLiteral("https://10.0.0.4:2379,https://10.0.0.5:2379\n\n"
                                               "etcdctl --endpoints=10.0.0.4:2379 --user root get /app\n\n"
                                               "export ETCDCTL_ENDPOINTS=https://10.0.0.4:2379\n"
@@ -178,6 +183,9 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
     resize(fontMetrics().averageCharWidth() * 96, fontMetrics().height() * 24);
 
     connect(m_text, &QPlainTextEdit::textChanged, this, &ImportDialog::readText);
+    connect(m_text, &QPlainTextEdit::textChanged, others, [this, others] {
+        others->setVisible(m_text->document()->isEmpty() && !others->text().isEmpty());
+    });
     connect(environment, &QPushButton::clicked, this, [this] {
         show(ProfileImport::fromEnvironment());
         if (m_read.has(ProfileImport::Note::Kind::NothingFound) && m_read.notes.size() == 1 &&
@@ -263,7 +271,7 @@ void ImportDialog::show(const ProfileImport &read)
         m_note->explain(text);
     else
         m_note->warn(text);
-    m_note->setToolTip(importToolTip(read, maxUnusedShown));
+    m_note->setToolTip(plainToolTip(allUnusedText(read, maxUnusedShown)));
 }
 
 void ImportDialog::chooseFile()

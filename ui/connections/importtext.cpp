@@ -3,7 +3,6 @@
 
 #include "ui/connections/importdialog.h"
 #include "ui/connections/profiletext.h"
-#include "ui/widgets/plaintext.h"
 #include "ui/widgets/textfaultsentence.h"
 
 namespace etcdscope {
@@ -128,11 +127,11 @@ QStringList importLines(const ProfileImport &read, qsizetype maxUnused)
     return lines;
 }
 
-QString importToolTip(const ProfileImport &read, qsizetype maxUnused)
+QString allUnusedText(const ProfileImport &read, qsizetype maxUnused)
 {
     constexpr qsizetype maxInToolTip = 4'000; // characters that fit a small screen
     const bool isCut = read.unused.join(ImportDialog::tr(", ")).size() > maxUnused;
-    return isCut ? plainToolTip(unusedText(read, maxInToolTip)) : QString();
+    return isCut ? unusedText(read, maxInToolTip) : QString();
 }
 
 } // namespace etcdscope

@@ -15,7 +15,7 @@ namespace etcdscope {
 /// The settings that were found, the notes, and what was not used. The list of unused words is cut after
 /// about `maxUnused` characters.
 [[nodiscard]] QStringList importLines(const ProfileImport &read, qsizetype maxUnused);
-/// A tooltip with all unused words; empty if importLines() has them all.
-[[nodiscard]] QString importToolTip(const ProfileImport &read, qsizetype maxUnused);
+/// All unused words, for a tooltip; empty if importLines() has them all.
+[[nodiscard]] QString allUnusedText(const ProfileImport &read, qsizetype maxUnused);
 
 } // namespace etcdscope

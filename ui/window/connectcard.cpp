@@ -11,13 +11,16 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/window/linkprompt.h"
 
 #include <QBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QScrollArea>
 #include <QStringList>
+#include <QTimer>
 
 #include <algorithm>
 #include <utility>
@@ -79,6 +82,18 @@ ConnectCard::ConnectCard(QWidget *parent)
     understand();
 }
 
+/// On a small screen, a long note pushes the field out of sight.
+void ConnectCard::resizeEvent(QResizeEvent *event)
+{
+    StartCard::resizeEvent(event);
+    if (!m_field->hasFocus() || m_field->text().isEmpty())
+        return;
+    for (QWidget *outer = parentWidget(); outer; outer = outer->parentWidget()) {
+        if (auto *const area = qobject_cast<QScrollArea *>(outer))
+            QTimer::singleShot(0, m_connect, [this, area] { area->ensureWidgetVisible(m_connect); });
+    }
+}
+
 void ConnectCard::understand()
 {
     const QString typed = pastedText(m_field->text()).trimmed();
@@ -87,7 +102,7 @@ void ConnectCard::understand()
     const bool isCommand = !isLink && (listed.isEmpty() || std::ranges::any_of(listed, hasUser));
     const ProfileImport read = isCommand ? ProfileImport::fromText(typed) : ProfileImport();
     cover(typed, read.secret.isEmpty() ? passwordInAddress(typed) : read.secret);
-    setToolTip(importToolTip(read, maxUnusedOnCard));
+    setToolTip(plainToolTip(allUnusedText(read, maxUnusedOnCard)));
     if (m_field->text().size() == m_field->maxLength())
         refuse(importNoteText({ProfileImport::Note::Kind::TooLarge, QStringLiteral("-1")}));
     else if (isLink)

@@ -35,6 +35,9 @@ signals:
     /// `read` has endpoints or an SRV domain.
     void commandEntered(const etcdscope::ProfileImport &read);
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
     void understand();
     void readAddresses(const QStringList &texts);

@@ -145,12 +145,15 @@ void TestPasting::unusedWordsAreNamed()
     paste("import.text",
           u"$ cd /pki\n$ etcdctl --endpoints=a:1 --auth-jwt-token=x.y.z put k swordfish\nOK"_s);
     QCOMPARE(found(), u"Found: a:1, a token\nNot used: cd /pki, put k …\nLines not used: 3"_s);
+    const QSize size = part<ImportDialog>("import")->size();
     QString many;
     for (int i = 0; i < 400; ++i)
         many += u"\n$ NAME_%1=x"_s.arg(i);
     paste("import.text", many);
     QTRY_VERIFY2(found().contains(u"more") && !found().contains(u"NAME_99"), qPrintable(found()));
     QVERIFY(part<QLabel>("import.text.note")->toolTip().contains(u"NAME_99"));
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    QCOMPARE(part<ImportDialog>("import")->size(), size);
     const ProfileForm *form = proceed();
     QVERIFY(form && form->profile().usesToken);
     QCOMPARE(form->secrets().token, u"x.y.z"_s);

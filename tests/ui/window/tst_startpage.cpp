@@ -31,6 +31,7 @@ private slots:
     void theOlderPortIsTriedWhereNoneWasTyped();
     void aLinkIsDescribedAndHandedOn();
     void anEtcdctlLineIsUnderstood();
+    void aLongNoteLeavesTheFieldInSight();
     void aPasswordIsNeverShown_data();
     void aPasswordIsNeverShown();
     void aLineWithAGapDoesNotFallBackToThisComputer();
@@ -131,6 +132,16 @@ void TestStartPage::anEtcdctlLineIsUnderstood()
     m_field->setText(u"etcdctl get /app"_s);
     QTest::keyClick(m_field, Qt::Key_Return);
     QCOMPARE(read.profile.endpoints, QStringList{u"127.0.0.1:2379"_s});
+}
+
+void TestStartPage::aLongNoteLeavesTheFieldInSight()
+{
+    m_page->resize(900, m_field->mapTo(m_page.get(), QPoint()).y() / 2 + 100);
+    const int before = m_field->parentWidget()->height();
+    m_field->setText(u"etcd --advertise-client-urls=http://a:1 --client-cert-auth"_s +
+                     u" --other"_s.repeated(30));
+    QTRY_VERIFY(m_field->parentWidget()->height() > before);
+    QTRY_COMPARE(m_field->visibleRegion().boundingRect(), m_field->rect());
 }
 
 void TestStartPage::aPasswordIsNeverShown_data()
