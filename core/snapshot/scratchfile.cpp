@@ -20,7 +20,6 @@
 #include <QUuid>
 #include <fcntl.h>
 #include <io.h>
-#include <sys/stat.h>
 #else
 #include <cstdlib>
 #include <fcntl.h>
@@ -41,8 +40,7 @@ int createNameless(const QString &folder)
 #ifdef Q_OS_WIN
     const QString path = QDir(folder).filePath(QUuid::createUuid().toString(QUuid::Id128));
     return ::_wopen(path.toStdWString().c_str(),
-                    _O_CREAT | _O_EXCL | _O_RDWR | _O_BINARY | _O_TEMPORARY | _O_NOINHERIT,
-                    _S_IREAD | _S_IWRITE);
+                    _O_CREAT | _O_EXCL | _O_RDWR | _O_BINARY | _O_TEMPORARY | _O_NOINHERIT, 0600);
 #else
     QByteArray path = QFile::encodeName(folder);
 #ifdef O_TMPFILE
