@@ -18,7 +18,7 @@ namespace etcdscope {
 /// and amid other text. The contents decide, never the name.
 struct TlsFile
 {
-    static constexpr qint64 maxSize = qint64(2) * 1024 * 1024; // a bundle of all authorities has 0.3 MiB
+    static constexpr qint64 maxSize = qint64(16) * 1024 * 1024;
 
     /// What the file is apart from its certificates and keys. It explains why the wanted one is missing.
     enum class Kind {

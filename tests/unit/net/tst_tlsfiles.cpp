@@ -259,7 +259,7 @@ private slots:
             {"one\ntwo\n" + leaf.chopped(100), u"line 3 is damaged"_s},
             {"one\n" + QByteArray(leaf).remove(100, 8), u"line 2 is damaged"_s},
             {"one\ntls.crt: " + leaf.toBase64().chopped(100), u"line 2 is damaged"_s},
-            {QByteArray(TlsFile::maxSize + 1, 'x'), u"2097153 bytes; the limit is 2097152"_s}};
+            {QByteArray(TlsFile::maxSize + 1, 'x'), u"16777217 bytes; the limit is 16777216"_s}};
         for (const auto &[bytes, words] : rows) {
             const TlsFile read = readTlsFile(m_files.write("wrong", bytes), {});
             for (const std::optional<Error> &error : {read.lackOfCertificate(), read.lackOfKey()})
