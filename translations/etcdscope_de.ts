@@ -661,10 +661,6 @@
 <context>
     <name>CommandLine</name>
     <message>
-        <source>Opens this cluster: host, host:port or URL. Repeat it or use commas for several members.</source>
-        <translation>Öffnet diesen Cluster: Host, Host:Port oder URL. Für mehrere Member wiederholen oder mit Kommas trennen.</translation>
-    </message>
-    <message>
         <source>Opens the saved connection with this name.</source>
         <translation>Öffnet die gespeicherte Verbindung mit diesem Namen.</translation>
     </message>
@@ -874,6 +870,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>A file cannot be used together with --%1.</source>
         <translation>Eine Datei kann nicht zusammen mit --%1 verwendet werden.</translation>
+    </message>
+    <message>
+        <source>Opens this cluster: host, host:port or URL, also unix:///path and unixs:///path. Repeat it or use commas for several members.</source>
+        <translation>Öffnet diesen Cluster: Host, Host:Port oder URL, auch unix:///Pfad und unixs:///Pfad. Für mehrere Member wiederholen oder mit Kommas trennen.</translation>
     </message>
     <message>
         <source>To open a cluster by its address, put --endpoint before the address.</source>
@@ -1973,6 +1973,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Nothing was written. %1</source>
         <translation>Nichts wurde geschrieben. %1</translation>
+    </message>
+    <message>
+        <source>The login is no longer valid.</source>
+        <translation>Die Anmeldung ist nicht mehr gültig.</translation>
     </message>
     <message>
         <source>A certificate or a key cannot be used.</source>
@@ -8456,6 +8460,10 @@ Nicht verfügbar: %2</translation>
         <translation>braucht ein Token</translation>
     </message>
     <message>
+        <source>The token could not be saved in the keychain. It is kept in memory until you quit.</source>
+        <translation>Das Token ließ sich nicht im Schlüsselbund speichern. Es bleibt bis zum Beenden im Speicher.</translation>
+    </message>
+    <message>
         <source>The answer for ssh could not be saved in the keychain.</source>
         <translation>Die Antwort für ssh konnte nicht im Schlüsselbund gespeichert werden.</translation>
     </message>
@@ -8895,7 +8903,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Read as %1</source>
-        <translation>Als %1 lesen</translation>
+        <translation>Als %1</translation>
     </message>
     <message>
         <source>Column Names</source>
@@ -9206,7 +9214,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>%1 not compared (skipped files)</source>
-        <translation>%1 nicht verglichen (übersprungene Dateien)</translation>
+        <translation>%1 nicht verglichen (ausgelassene Dateien)</translation>
     </message>
     <message>
         <source>No differences found</source>
@@ -9214,7 +9222,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Keys that a skipped file may stand for were not compared.</source>
-        <translation>Schlüssel, für die eine übersprungene Datei stehen kann, wurden nicht verglichen.</translation>
+        <translation>Schlüssel, für die eine ausgelassene Datei stehen kann, wurden nicht verglichen.</translation>
     </message>
     <message>
         <source>Both sides have the same names and values. Files have no TTL to compare.</source>
@@ -9882,6 +9890,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Empty directories are left out.</source>
         <translation>Leere Verzeichnisse werden ausgelassen.</translation>
+    </message>
+    <message>
+        <source>Keep Files</source>
+        <translation>Dateien behalten</translation>
     </message>
     <message>
         <source>Comparing with the folder: %1</source>
@@ -10930,6 +10942,10 @@ Nicht verfügbar: %2</translation>
         <translation>Diese Verschlüsselung ist unbekannt. Exportieren Sie die Verbindungen unverschlüsselt.</translation>
     </message>
     <message>
+        <source>The JSON is not valid in line %1: %2. Comments and trailing commas are not allowed.</source>
+        <translation>Das JSON ist in Zeile %1 ungültig: %2. Kommentare und ein Komma vor einer schließenden Klammer sind nicht erlaubt.</translation>
+    </message>
+    <message>
         <source>&amp;Paste addresses, an etcdctl command, variables or a server&apos;s settings:</source>
         <translation>Adressen, etcdctl-Befehl, Variablen oder Servereinstellungen &amp;einfügen:</translation>
     </message>
@@ -10956,6 +10972,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The value of %1 depends on your shell: the text does not set %2. Enter the result instead.</source>
         <translation>Der Wert von %1 hängt von Ihrer Shell ab: Der Text setzt %2 nicht. Geben Sie stattdessen das Ergebnis ein.</translation>
+    </message>
+    <message>
+        <source>The value of %1 ends at a blank or a sign of the shell. Put it in quotes if more belongs to it.</source>
+        <translation>Der Wert von %1 endet an einem Leerzeichen oder einem Zeichen der Shell. Setzen Sie ihn in Anführungszeichen, wenn mehr dazugehört.</translation>
     </message>
     <message>
         <source>The text does not set %1, which may stand for flags. Enter them instead.</source>
@@ -19536,11 +19556,11 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     </message>
     <message>
         <source>This value is not UTF-8. It may be text in %1.</source>
-        <translation>Dieser Wert ist kein UTF-8. Er könnte Text in %1 sein.</translation>
+        <translation>Kein UTF-8. Vielleicht Text in %1.</translation>
     </message>
     <message>
         <source>Read as %1</source>
-        <translation>Als %1 lesen</translation>
+        <translation>Als %1</translation>
     </message>
     <message>
         <source>Other Set…</source>

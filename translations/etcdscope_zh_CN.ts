@@ -654,10 +654,6 @@
 <context>
     <name>CommandLine</name>
     <message>
-        <source>Opens this cluster: host, host:port or URL. Repeat it or use commas for several members.</source>
-        <translation>打开此集群：host、host:port 或 URL。多个成员可重复指定或用逗号分隔。</translation>
-    </message>
-    <message>
         <source>Opens the saved connection with this name.</source>
         <translation>打开此名称的已保存连接。</translation>
     </message>
@@ -867,6 +863,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>A file cannot be used together with --%1.</source>
         <translation>文件不能与 --%1 同时使用。</translation>
+    </message>
+    <message>
+        <source>Opens this cluster: host, host:port or URL, also unix:///path and unixs:///path. Repeat it or use commas for several members.</source>
+        <translation>打开此集群：主机、主机:端口或 URL，也可以是 unix:///路径 和 unixs:///路径。多个成员可重复此选项或用逗号分隔。</translation>
     </message>
     <message>
         <source>To open a cluster by its address, put --endpoint before the address.</source>
@@ -1965,6 +1965,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Nothing was written. %1</source>
         <translation>未写入任何内容。%1</translation>
+    </message>
+    <message>
+        <source>The login is no longer valid.</source>
+        <translation>登录已失效。</translation>
     </message>
     <message>
         <source>A certificate or a key cannot be used.</source>
@@ -8375,6 +8379,10 @@ Not available: %2</source>
         <translation>需要令牌</translation>
     </message>
     <message>
+        <source>The token could not be saved in the keychain. It is kept in memory until you quit.</source>
+        <translation>无法将令牌保存到密钥环。它会保留在内存中，直到退出。</translation>
+    </message>
+    <message>
         <source>The answer for ssh could not be saved in the keychain.</source>
         <translation>无法将给 ssh 的回答保存到密钥环。</translation>
     </message>
@@ -9794,6 +9802,10 @@ Not available: %2</source>
         <translation>不导出空目录。</translation>
     </message>
     <message>
+        <source>Keep Files</source>
+        <translation>保留文件</translation>
+    </message>
+    <message>
         <source>Comparing with the folder: %1</source>
         <translation>正在与文件夹比较：%1</translation>
     </message>
@@ -10827,6 +10839,10 @@ Not available: %2</source>
         <translation>无法识别这种加密方式。请在不加密的情况下导出连接。</translation>
     </message>
     <message>
+        <source>The JSON is not valid in line %1: %2. Comments and trailing commas are not allowed.</source>
+        <translation>JSON 在第 %1 行无效：%2。其中不能有注释，右括号前也不能有逗号。</translation>
+    </message>
+    <message>
         <source>&amp;Paste addresses, an etcdctl command, variables or a server&apos;s settings:</source>
         <translation>粘贴地址、etcdctl 命令、环境变量或服务器配置(&amp;P)：</translation>
     </message>
@@ -10852,6 +10868,10 @@ Not available: %2</source>
     <message>
         <source>The value of %1 depends on your shell: the text does not set %2. Enter the result instead.</source>
         <translation>%1 的值取决于你的 shell：文本中没有设置 %2。请直接输入展开后的结果。</translation>
+    </message>
+    <message>
+        <source>The value of %1 ends at a blank or a sign of the shell. Put it in quotes if more belongs to it.</source>
+        <translation>%1 的值在空格或 shell 的特殊字符处结束。如果后面的内容也属于该值，请加上引号。</translation>
     </message>
     <message>
         <source>The text does not set %1, which may stand for flags. Enter them instead.</source>
