@@ -179,7 +179,7 @@ private slots:
         QVERIFY(huge.open(QIODevice::WriteOnly));
         QVERIFY(huge.resize(ValueFiles::largestFile + 1)); // sparse
         files->load(huge.fileName());
-        QTRY_VERIFY(fileMessage().contains(QStringLiteral("64 MiB")));
+        QTRY_VERIFY(fileMessage().contains(QStringLiteral("67,108,865 bytes; the limit is 67,108,864")));
         files->save(m_folder->filePath(QStringLiteral("no/such/folder")));
         QTRY_VERIFY(fileMessage().contains(QStringLiteral("could not be saved")));
         QVERIFY(!m_keys->keys->drafts().contains(key));
