@@ -154,8 +154,9 @@ private slots:
         QTRY_VERIFY2(said().contains(u"matches the certificate"), qPrintable(said()));
         field("form.key")->setText(pathOf("request.pem"));
         QTRY_VERIFY2(said().contains(u"This is a signing request."), qPrintable(said()));
-        field("form.key")->setText(m_files.write("large", QByteArray(3 * 1024 * 1024, 'x')));
-        QTRY_VERIFY2(said().contains(QRegularExpression(u"It has 3.*the limit is 2"_s)), qPrintable(said()));
+        field("form.key")->setText(m_files.write("large", QByteArray(17 * 1024 * 1024, 'x')));
+        QTRY_VERIFY2(said().contains(QRegularExpression(u"It has 17.*the limit is 16"_s)),
+                     qPrintable(said()));
 
         field("form.key")->clear();
         field("form.authority")->setText(pathOf("all.p12"));
