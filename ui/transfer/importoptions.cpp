@@ -44,7 +44,8 @@ ImportOptions::ImportOptions(const QString &name, QWidget *parent)
     auto *const lines = new QVBoxLayout(this);
     lines->setContentsMargins(0, 0, 0, 0);
     lines->setSpacing(8);
-    for (const auto addFields : {&ImportOptions::addGeneralFields, &ImportOptions::addTableFields}) {
+    for (const auto addFields :
+         {&ImportOptions::addGeneralFields, &ImportOptions::addTableFields, &ImportOptions::addCheckBoxes}) {
         auto *const line = new QHBoxLayout;
         line->setSpacing(12);
         lines->addLayout(line);
@@ -109,14 +110,23 @@ void ImportOptions::addGeneralFields(QBoxLayout &line, const QString &name)
         m_joiner->addItem(QString(QLatin1Char(joiner)), int(joiner));
     whenChosen(m_joiner, &QComboBox::currentIndexChanged,
                [this] { m_choice.joiner = char(m_joiner->currentData().toInt()); });
+}
 
-    m_guards =
-        addField<QCheckBox>(line, name + QLatin1String("Guards"), tr("Remove apostrophes before formulas"));
-    whenChosen(m_guards, &QCheckBox::toggled, [this] { m_choice.removesGuards = m_guards->isChecked(); });
-
-    m_empties = addField<QCheckBox>(line, name + QLatin1String("Empties"), tr("The values are really empty"));
+void ImportOptions::addCheckBoxes(QBoxLayout &line, const QString &name)
+{
+    const auto addBox = [&](const char *part, const QString &text, bool ImportChoice::*option) {
+        auto *const box = addField<QCheckBox>(line, name + QLatin1String(part), text);
+        connect(box, &QCheckBox::toggled, this, [this, option](bool isChecked) {
+            if (m_isArranging)
+                return;
+            m_choice.*option = isChecked;
+            accept();
+        });
+        return box;
+    };
+    m_guards = addBox("Guards", tr("Remove apostrophes before formulas"), &ImportChoice::removesGuards);
+    m_empties = addBox("Empties", tr("The values are really empty"), &ImportChoice::emptiesKeys);
     m_empties->setToolTip(tr("Keys that exist then count as changed, and overwriting empties them."));
-    whenChosen(m_empties, &QCheckBox::toggled, [this] { m_choice.emptiesKeys = m_empties->isChecked(); });
 }
 
 void ImportOptions::addTableFields(QBoxLayout &line, const QString &name)

@@ -18,7 +18,7 @@ namespace etcdscope {
 class CharsetBox;
 
 /// How one file is read. The fields show what the reader has recognised until the user chooses otherwise, and
-/// only those appear that make a difference for this file. They stand in two lines as wide as the card, which
+/// only those appear that make a difference for this file. They stand in lines as wide as the card, which
 /// leaves a low window room for the preview.
 class ImportOptions final : public QWidget
 {
@@ -50,6 +50,7 @@ private:
     template<class Field> Field *addField(QBoxLayout &line, const QString &name, const QString &label);
     void addGeneralFields(QBoxLayout &line, const QString &name);
     void addTableFields(QBoxLayout &line, const QString &name);
+    void addCheckBoxes(QBoxLayout &line, const QString &name);
     void chooseFormat(ImportFormat format);
     void chooseColumn(int ImportChoice::*chosen, int ImportChoice::*other, int column);
     void accept();

@@ -25,7 +25,6 @@
 #include <QComboBox>
 #include <QDir>
 #include <QFileInfo>
-#include <QLabel>
 #include <QLineEdit>
 #include <QSignalBlocker>
 #include <QVBoxLayout>
@@ -153,7 +152,6 @@ FileField *PlaceForm::addPath(const QString &label, const QString &name, bool is
     auto *const field = new FileField(qPrintable(name), withoutMnemonic(label), this,
                                       isForFolder ? FileField::Kind::Folder : FileField::Kind::AnyFile);
     addRow(label, field);
-    m_form->labelForField(field)->setBuddy(field->line()); // a mnemonic needs a widget that takes the focus
     connect(field->line(), &QLineEdit::returnPressed, this, &PlaceForm::enter);
     return field;
 }
