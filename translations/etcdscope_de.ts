@@ -9939,6 +9939,10 @@ Nicht verfügbar: %2</translation>
         <translation>Alle Dateien (*)</translation>
     </message>
     <message>
+        <source>Clear the path</source>
+        <translation>Pfad leeren</translation>
+    </message>
+    <message>
         <source>Choose a folder</source>
         <translation>Ordner wählen</translation>
     </message>
@@ -12945,10 +12949,6 @@ Nicht verfügbar: %2</translation>
         <translation>Der Link muss mit etcd:// oder etcds:// beginnen, z. B. etcd://10.0.0.4:2379/key.</translation>
     </message>
     <message>
-        <source>The link is too long.</source>
-        <translation>Der Link ist zu lang.</translation>
-    </message>
-    <message>
         <source>Links must not contain a user or password. Remove everything before “@”. Etcdscope asks for them if needed.</source>
         <translation>Links dürfen weder Benutzer noch Passwort enthalten. Entfernen Sie alles vor „@“. Etcdscope fragt bei Bedarf danach.</translation>
     </message>
@@ -12971,6 +12971,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The link has both a key and a prefix. Remove one of them.</source>
         <translation>Der Link enthält einen Schlüssel und ein Präfix. Entfernen Sie eines davon.</translation>
+    </message>
+    <message>
+        <source>The link has more than the limit of 65,536 characters.</source>
+        <translation>Der Link hat mehr als die erlaubten 65.536 Zeichen.</translation>
     </message>
 </context>
 <context>

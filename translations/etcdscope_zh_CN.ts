@@ -9849,6 +9849,10 @@ Not available: %2</source>
         <translation>所有文件 (*)</translation>
     </message>
     <message>
+        <source>Clear the path</source>
+        <translation>清除路径</translation>
+    </message>
+    <message>
         <source>Choose a folder</source>
         <translation>选择文件夹</translation>
     </message>
@@ -12832,10 +12836,6 @@ Not available: %2</source>
         <translation>链接必须以 etcd:// 或 etcds:// 开头，如 etcd://10.0.0.4:2379/key。</translation>
     </message>
     <message>
-        <source>The link is too long.</source>
-        <translation>链接太长。</translation>
-    </message>
-    <message>
         <source>Links must not contain a user or password. Remove everything before “@”. Etcdscope asks for them if needed.</source>
         <translation>链接不能包含用户或密码。请删除“@”之前的内容，Etcdscope 会在需要时询问。</translation>
     </message>
@@ -12858,6 +12858,10 @@ Not available: %2</source>
     <message>
         <source>The link has both a key and a prefix. Remove one of them.</source>
         <translation>链接同时包含键和前缀，请删除其中之一。</translation>
+    </message>
+    <message>
+        <source>The link has more than the limit of 65,536 characters.</source>
+        <translation>链接超过了 65,536 个字符的上限。</translation>
     </message>
 </context>
 <context>

@@ -59,7 +59,7 @@ QString LinkPrompt::refusal(EtcdLink::Fault fault)
     case Fault::Scheme:
         return tr("The link must start with etcd:// or etcds://, for example etcd://10.0.0.4:2379/key.");
     case Fault::TooLong:
-        return tr("The link is too long.");
+        return tr("The link has more than the limit of 65,536 characters.");
     case Fault::Secret:
         return tr("Links must not contain a user or password. Remove everything before “@”. Etcdscope asks "
                   "for them if needed.");
