@@ -125,6 +125,8 @@ void ImportOptions::addCheckBoxes(QBoxLayout &line, const QString &name)
         return box;
     };
     m_guards = addBox("Guards", tr("Remove apostrophes before formulas"), &ImportChoice::removesGuards);
+    m_escapes = addBox("Escapes", tr("Backslashes are escapes"), &ImportChoice::unescapes);
+    m_literal = addBox("Literal", tr("Keep # and backslashes"), &ImportChoice::isLiteral);
     m_empties = addBox("Empties", tr("The values are really empty"), &ImportChoice::emptiesKeys);
     m_empties->setToolTip(tr("Keys that exist then count as changed, and overwriting empties them."));
 }
@@ -217,6 +219,7 @@ void ImportOptions::showFacts(const ImportFacts &facts, bool isComplete)
         m_facts.hasNested = facts.hasNested || before.hasNested;
         m_facts.hasNoValues = facts.hasNoValues || before.hasNoValues;
         m_facts.guardedCells = std::max(facts.guardedCells, before.guardedCells);
+        m_facts.doubtfulLine = std::max(facts.doubtfulLine, before.doubtfulLine);
     }
     arrange();
 }
@@ -257,6 +260,10 @@ void ImportOptions::arrange()
 
     offer(m_guards, m_facts.guardedCells > 0 || m_choice.removesGuards);
     m_guards->setChecked(m_choice.removesGuards);
+    offer(m_escapes, format == ImportFormat::Csv && (m_facts.doubtfulLine > 0 || m_choice.unescapes));
+    m_escapes->setChecked(m_choice.unescapes);
+    offer(m_literal, format == ImportFormat::Env && (m_facts.doubtfulLine > 0 || m_choice.isLiteral));
+    m_literal->setChecked(m_choice.isLiteral);
     offer(m_empties, m_facts.hasNoValues || m_choice.emptiesKeys);
     m_empties->setChecked(m_choice.emptiesKeys);
     const bool isUnread = m_needsCharset && !m_choice.charset && m_facts.columns.isEmpty();

@@ -27,7 +27,7 @@ class ImportOptions final : public QWidget
 
 public:
     /// The object names of its parts are `name` + "Format", "Charset", "Nesting", "Joiner", "Guards",
-    /// "Empties", "Separator", "HeaderRow", "KeyColumn" and "ValueColumn".
+    /// "Empties", "Escapes", "Literal", "Separator", "HeaderRow", "KeyColumn" and "ValueColumn".
     ImportOptions(const QString &name, QWidget *parent);
 
     /// Has only what the user chose; the reader recognises the rest again.
@@ -69,6 +69,8 @@ private:
     QComboBox *m_joiner = nullptr;
     QCheckBox *m_guards = nullptr;
     QCheckBox *m_empties = nullptr;
+    QCheckBox *m_escapes = nullptr;
+    QCheckBox *m_literal = nullptr;
     QComboBox *m_separator = nullptr;
     QSpinBox *m_headerRow = nullptr;
     QComboBox *m_keyColumn = nullptr;

@@ -2,6 +2,7 @@
 #include "ui/transfer/importtext.h"
 
 #include "core/text/charset.h"
+#include "ui/widgets/format.h"
 #include "ui/workspace/keytext.h"
 
 namespace etcdscope {
@@ -91,6 +92,14 @@ QStringList ImportText::warnings(const ImportFacts &facts)
     if (facts.guardedCells > 0 && !facts.used.removesGuards)
         sentences += tr("%Ln cell(s) will keep an apostrophe that guards against formulas.", nullptr,
                         int(facts.guardedCells));
+    if (facts.doubtfulLine > 0 && facts.used.format == ImportFormat::Csv && !facts.used.unescapes)
+        sentences += tr("Line %1 has \\n, \\t or \\\\, which are imported as they stand. jq and MySQL write "
+                        "them as escapes.")
+                         .arg(formatNumber(facts.doubtfulLine));
+    if (facts.doubtfulLine > 0 && facts.used.format == ImportFormat::Env && !facts.used.isLiteral)
+        sentences += tr("In line %1, # begins a comment or a backslash an escape, as for Docker Compose. "
+                        "docker run keeps both in the value.")
+                         .arg(formatNumber(facts.doubtfulLine));
     QStringList members;
     for (const QString &name : facts.unusedMembers)
         members += QStringLiteral("“%1”").arg(shortName(name.toUtf8()));

@@ -15,6 +15,17 @@ namespace etcdscope {
 
 namespace {
 
+QByteArray unescapedCell(QByteArrayView text)
+{
+    constexpr QByteArrayView escapes = "nrt\\";
+    QByteArray bytes;
+    for (qsizetype at = 0; at < text.size(); ++at) {
+        const bool isEscape = text[at] == '\\' && at + 1 < text.size() && escapes.contains(text[at + 1]);
+        bytes += isEscape ? "\n\r\t\\"[escapes.indexOf(text[++at])] : text[at];
+    }
+    return bytes;
+}
+
 class CsvReader final : public KeyReader
 {
 public:
@@ -166,7 +177,13 @@ private:
             ++m_facts.guardedCells;
             text = text.sliced(m_facts.used.removesGuards ? 1 : 0);
         }
-        return text.toByteArray();
+        if (m_facts.used.separator != '\t' || m_isExport || m_row.cells[size_t(column)].isQuoted ||
+            !text.contains('\\'))
+            return text.toByteArray();
+        QByteArray unescaped = unescapedCell(text);
+        if (m_facts.doubtfulLine == 0 && unescaped.size() != text.size())
+            m_facts.doubtfulLine = m_row.line;
+        return m_facts.used.unescapes ? unescaped : text.toByteArray();
     }
 
     std::optional<ImportedKey> keyOfRow()

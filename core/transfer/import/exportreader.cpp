@@ -54,11 +54,13 @@ private:
     std::optional<ImportedKey> readKey()
     {
         using enum ImportFault::Cause;
-        const JsonRecord::Member *const plainKey = m_record.find("key");
+        // PowerShell and the `env` of Kubernetes say "name".
+        const char *const keyName = m_record.find("key") || m_record.find("keyBase64") ? "key" : "name";
+        const JsonRecord::Member *const plainKey = m_record.find(keyName);
         if (plainKey && plainKey->kind != JsonStream::Kind::String &&
             plainKey->kind != JsonStream::Kind::Number)
-            return m_record.fail(BadMember, "key");
-        const std::optional<QByteArray> name = bytesOf("key", "keyBase64");
+            return m_record.fail(BadMember, keyName);
+        const std::optional<QByteArray> name = bytesOf(keyName, "keyBase64");
         const std::optional<QByteArray> value = bytesOf("value", "valueBase64");
         const bool isDirectory = m_record.text("directory") == "true";
         if (!name || (!value && !isDirectory))
@@ -115,7 +117,7 @@ private:
 
     JsonRecord m_record{m_json,
                         {"key", "value", "keyBase64", "valueBase64", "directory", "lease", "ttl", "format",
-                         "version", "api", "cluster", "revision", "prefix", "prefixBase64", "keys"}};
+                         "version", "api", "cluster", "revision", "prefix", "prefixBase64", "keys", "name"}};
     bool m_isAtStart = true;
     bool m_hasHead = false;
 };

@@ -44,6 +44,10 @@ struct ImportChoice
     int keyColumn = -1;         ///< from 0; -1 = recognise it
     int valueColumn = -1;       ///< likewise
     bool removesGuards = false; ///< the apostrophe before a cell that a spreadsheet would take for a formula
+    bool unescapes = false; ///< with tabs: `\n`, `\t`, `\r` and `\\` are escapes, as jq and MySQL write them
+
+    /// Env: ` #` does not end a value, and `\n` is no line end, as for `docker run` and not for Compose.
+    bool isLiteral = false;
 
     /// EtcdctlJson: where no key has a value, empty values are written all the same. Otherwise such keys are
     /// only created where they are missing.
@@ -81,6 +85,8 @@ struct ImportFacts
     QStringList columns = {}; ///< Csv: the names of the columns, or the first row where there are none
     qint64 titleRows = 0;     ///< Csv: rows with text above the header, which are not imported
     qint64 guardedCells = 0;  ///< Csv: cells for which ImportChoice::removesGuards makes a difference
+    /// The first line for which ImportChoice::unescapes or isLiteral makes a difference; 0 = none.
+    qint64 doubtfulLine = 0;
     /// EtcdctlJson: an answer is as from `--keys-only`. Known before the first key of that answer is given.
     bool hasNoValues = false;
     bool isPartial = false; ///< EtcdctlJson: an answer says that there are more keys, as with `--limit`

@@ -32,6 +32,7 @@ public:
         const bool isEnv = m_facts.used.format == ImportFormat::Env;
         std::optional<ImportedKey> setting = isEnv ? m_settings->nextOfEnv() : m_settings->nextOfProperties();
         m_facts.bytesRead = m_text.size() - m_settings->bytesLeft();
+        m_facts.doubtfulLine = m_settings->doubtfulLine();
         if (m_other) {
             const std::optional<ImportedKey> other =
                 isEnv ? m_other->nextOfProperties() : m_other->nextOfEnv();
@@ -63,9 +64,9 @@ private:
             fail({.cause = ImportFault::Cause::Text, .line = whole.fault->line, .text = *whole.fault});
         m_text = std::move(whole.utf8);
         m_facts.bytes = m_text.size();
-        m_settings.emplace(m_text);
+        m_settings.emplace(m_text, m_facts.used.isLiteral);
         if (!m_isChosen && !certainSettingsFormat(m_text.left(64 * 1024), unpackedName(m_path)))
-            m_other.emplace(m_text);
+            m_other.emplace(m_text, m_facts.used.isLiteral);
     }
 
     const QString m_path;

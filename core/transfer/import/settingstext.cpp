@@ -95,7 +95,7 @@ std::optional<ImportedKey> SettingsText::nextOfEnv()
     }
     QByteArrayView value = takeLine();
     for (const char *const comment : {" #", "\t#"}) {
-        if (const qsizetype at = value.indexOf(comment); at >= 0)
+        if (const qsizetype at = value.indexOf(comment); at >= 0 && takesAsSyntax(setting.line))
             value = value.first(at);
     }
     setting.value = afterBlanks(value).trimmed().toByteArray();
@@ -159,7 +159,8 @@ bool SettingsText::takeQuoted(QByteArray &value)
             const bool isEscape = quote == '"' && m_rest[at] == '\\' && at + 1 < m_rest.size();
             if (isEscape && m_rest[at + 1] == '\n')
                 ++at;
-            else if (isEscape && escapes.contains(m_rest[at + 1]))
+            else if (isEscape && escapes.contains(m_rest[at + 1]) &&
+                     (!escapes.first(3).contains(m_rest[at + 1]) || takesAsSyntax(m_line)))
                 value += meanings[escapes.indexOf(m_rest[++at])];
             else
                 value += m_rest[at];
@@ -174,6 +175,12 @@ bool SettingsText::takeQuoted(QByteArray &value)
             value += '\'';
     }
     return true;
+}
+
+bool SettingsText::takesAsSyntax(qint64 line)
+{
+    m_doubtfulLine = m_doubtfulLine == 0 ? line : m_doubtfulLine;
+    return !m_isLiteral;
 }
 
 std::nullopt_t SettingsText::fail(ImportFault::Cause cause, qint64 line)

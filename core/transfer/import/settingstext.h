@@ -14,8 +14,10 @@ namespace etcdscope {
 class SettingsText final
 {
 public:
-    explicit SettingsText(QByteArrayView text)
+    /// For `isLiteral` see ImportChoice.
+    explicit SettingsText(QByteArrayView text, bool isLiteral = false)
         : m_rest(text)
+        , m_isLiteral(isLiteral)
     {
     }
 
@@ -25,14 +27,20 @@ public:
 
     [[nodiscard]] const std::optional<ImportFault> &fault() const { return m_fault; }
     [[nodiscard]] qsizetype bytesLeft() const { return m_rest.size(); }
+    /// See ImportFacts.
+    [[nodiscard]] qint64 doubtfulLine() const { return m_doubtfulLine; }
 
 private:
     [[nodiscard]] bool findSetting(QByteArrayView commentSigns);
     QByteArrayView takeLine();
     [[nodiscard]] bool takeQuoted(QByteArray &value);
+    /// Notes that programs read this line in two ways. True if its signs are taken for syntax.
+    [[nodiscard]] bool takesAsSyntax(qint64 line);
     std::nullopt_t fail(ImportFault::Cause cause, qint64 line);
 
     QByteArrayView m_rest;
+    const bool m_isLiteral;
+    qint64 m_doubtfulLine = 0;
     qint64 m_line = 1; // at the start of m_rest
     std::optional<ImportFault> m_fault;
 };

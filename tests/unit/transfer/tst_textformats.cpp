@@ -114,6 +114,29 @@ private slots:
         QCOMPARE(TextImport(table, "t", {.removesGuards = true}).text(), "@a==1+1|/b='tis|/c='-5");
     }
 
+    void whatProgramsReadInTwoWaysIsNamedAndChosen()
+    {
+        const QByteArray table = "/a\tplain\n/b\tone\\ntwo\\\\n\\d\n";
+        QCOMPARE(TextImport(table, "t").text(), "/a=plain|/b=one\\ntwo\\\\n\\d");
+        QCOMPARE(TextImport(table, "t").facts.doubtfulLine, 2);
+        QCOMPARE(TextImport(table, "t", {.unescapes = true}).text(), "/a=plain|/b=one\ntwo\\n\\d");
+        QCOMPARE(TextImport("/a,C:\\new\n", "t").facts.doubtfulLine, 0);
+
+        const QByteArray env = "A=\"x\\\"\" # c\nB=a # b\nC=\"C:\\new\"\n";
+        QCOMPARE(TextImport(env, ".env").text(), "A=x\"|B=a|C=C:\new");
+        QCOMPARE(TextImport(env, ".env").facts.doubtfulLine, 2);
+        QCOMPARE(TextImport(env, ".env", {.isLiteral = true}).text(), "A=x\"|B=a # b|C=C:\\new");
+    }
+
+    void aRecordMayCallItsKeyName()
+    {
+        QCOMPARE(
+            TextImport("[{\"Name\":\"a\",\"Value\":\"1\"},{\"key\":\"b\",\"name\":\"c\",\"value\":\"2\"}]",
+                       "t.json")
+                .text(),
+            "a=1|b=2");
+    }
+
     void yaml_data()
     {
         addColumns();
