@@ -2847,6 +2847,14 @@ Hilfe: &apos;%1 --help&apos;
         <source>Not imported from the file: %1.</source>
         <translation>Aus der Datei nicht importiert: %1.</translation>
     </message>
+    <message>
+        <source>Line %1 has \n, \t or \\, which are imported as they stand. jq and MySQL write them as escapes.</source>
+        <translation>Zeile %1 enthält \n, \t oder \\; das wird unverändert importiert. jq und MySQL schreiben so Escapes.</translation>
+    </message>
+    <message>
+        <source>In line %1, # begins a comment or a backslash an escape, as for Docker Compose. docker run keeps both in the value.</source>
+        <translation>In Zeile %1 beginnt # einen Kommentar oder ein Backslash ein Escape, wie bei Docker Compose. docker run lässt beides im Wert.</translation>
+    </message>
 </context>
 <context>
     <name>JobText</name>
@@ -8806,14 +8814,6 @@ Nicht verfügbar: %2</translation>
         <translation>Das Ziel hat jeden Schlüssel der Quelle mit demselben Wert.</translation>
     </message>
     <message>
-        <source>The keys are written in several transactions. Until this tab is closed, you can stop, resume and undo the copy.</source>
-        <translation>Die Schlüssel werden in mehreren Transaktionen geschrieben. Bis dieser Tab geschlossen wird, können Sie die Kopie stoppen, fortsetzen und rückgängig machen.</translation>
-    </message>
-    <message>
-        <source>The keys are written in several transactions. You can stop, resume and undo the copy.</source>
-        <translation>Die Schlüssel werden in mehreren Transaktionen geschrieben. Sie können die Kopie stoppen, fortsetzen und rückgängig machen.</translation>
-    </message>
-    <message>
         <source>Open %1 in another tab first.</source>
         <translation>Öffnen Sie zuerst %1 in einem weiteren Tab.</translation>
     </message>
@@ -8920,6 +8920,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No new keys</source>
         <translation>Keine neuen Schlüssel</translation>
+    </message>
+    <message>
+        <source>Many keys take several transactions. Until this tab is closed, you can stop, resume and undo the copy.</source>
+        <translation>Viele Schlüssel brauchen mehrere Transaktionen. Bis dieser Tab geschlossen wird, können Sie das Kopieren anhalten, fortsetzen und rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Many keys take several transactions. You can stop, resume and undo the copy.</source>
+        <translation>Viele Schlüssel brauchen mehrere Transaktionen. Sie können das Kopieren anhalten, fortsetzen und rückgängig machen.</translation>
     </message>
 </context>
 <context>
@@ -11079,6 +11087,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>not recognised</source>
         <translation>nicht erkannt</translation>
+    </message>
+    <message>
+        <source>Backslashes are escapes</source>
+        <translation>Backslashes sind Escapes</translation>
+    </message>
+    <message>
+        <source>Keep # and backslashes</source>
+        <translation># und Backslashes behalten</translation>
     </message>
 </context>
 <context>

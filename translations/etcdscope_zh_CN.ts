@@ -2836,6 +2836,14 @@ Try &apos;%1 --help&apos;.
         <source>Not imported from the file: %1.</source>
         <translation>文件中未导入的内容：%1。</translation>
     </message>
+    <message>
+        <source>Line %1 has \n, \t or \\, which are imported as they stand. jq and MySQL write them as escapes.</source>
+        <translation>第 %1 行含有 \n、\t 或 \\，将按原样导入。jq 和 MySQL 用它们表示转义。</translation>
+    </message>
+    <message>
+        <source>In line %1, # begins a comment or a backslash an escape, as for Docker Compose. docker run keeps both in the value.</source>
+        <translation>第 %1 行中，# 被当作注释的开头或反斜杠被当作转义符，与 Docker Compose 相同。docker run 会把两者保留在值中。</translation>
+    </message>
 </context>
 <context>
     <name>JobText</name>
@@ -8722,14 +8730,6 @@ Not available: %2</source>
         <translation>目标中已有来源的所有键，且值相同。</translation>
     </message>
     <message>
-        <source>The keys are written in several transactions. Until this tab is closed, you can stop, resume and undo the copy.</source>
-        <translation>这些键将分多个事务写入。本标签页关闭之前，可以停止、继续和撤销此次复制。</translation>
-    </message>
-    <message>
-        <source>The keys are written in several transactions. You can stop, resume and undo the copy.</source>
-        <translation>这些键将分多个事务写入。可以停止、继续和撤销此次复制。</translation>
-    </message>
-    <message>
         <source>Open %1 in another tab first.</source>
         <translation>请先在另一个标签页中打开 %1。</translation>
     </message>
@@ -8832,6 +8832,14 @@ Not available: %2</source>
     <message>
         <source>No new keys</source>
         <translation>没有新的键</translation>
+    </message>
+    <message>
+        <source>Many keys take several transactions. Until this tab is closed, you can stop, resume and undo the copy.</source>
+        <translation>键较多时需要多个事务。在关闭此标签页之前，可以停止、继续和撤销复制。</translation>
+    </message>
+    <message>
+        <source>Many keys take several transactions. You can stop, resume and undo the copy.</source>
+        <translation>键较多时需要多个事务。可以停止、继续和撤销复制。</translation>
     </message>
 </context>
 <context>
@@ -10975,6 +10983,14 @@ Not available: %2</source>
     <message>
         <source>not recognised</source>
         <translation>未识别</translation>
+    </message>
+    <message>
+        <source>Backslashes are escapes</source>
+        <translation>反斜杠是转义符</translation>
+    </message>
+    <message>
+        <source>Keep # and backslashes</source>
+        <translation>保留 # 和反斜杠</translation>
     </message>
 </context>
 <context>

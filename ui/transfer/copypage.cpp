@@ -295,9 +295,9 @@ void CopyPage::ask()
     const EffectSheet::Effect said{
         .text = sourceText + u'\n' + effect() + u'\n' +
                 (m_destination->keys()->workPath().isEmpty()
-                     ? tr("The keys are written in several transactions. Until this tab is closed, you can "
+                     ? tr("Many keys take several transactions. Until this tab is closed, you can "
                           "stop, resume and undo the copy.")
-                     : tr("The keys are written in several transactions. You can stop, resume and undo the "
+                     : tr("Many keys take several transactions. You can stop, resume and undo the "
                           "copy.")),
         .danger = overwritten > WriteTarget::mostWithoutTyping
                       ? tr("This overwrites more than %1.").arg(keysText(WriteTarget::mostWithoutTyping))

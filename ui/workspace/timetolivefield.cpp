@@ -28,7 +28,6 @@ TimeToLiveField::TimeToLiveField(bool mayBeEmpty, QWidget *parent)
     lineEdit()->setAccessibleName(accessibleName());
     lineEdit()->setObjectName(QStringLiteral("timeToLiveText"));
     setMinimumContentsLength(10);
-    m_given = currentText();
 }
 
 std::optional<qint64> TimeToLiveField::seconds() const
@@ -43,14 +42,21 @@ std::optional<qint64> TimeToLiveField::seconds() const
 void TimeToLiveField::setSeconds(std::optional<qint64> seconds)
 {
     const int known = seconds ? findData(*seconds) : -1;
-    m_given = known >= 0 ? itemText(known)
-              : seconds  ? formatDuration(std::chrono::seconds(*seconds))
-                         : QString();
-    if (known < 0 && seconds && readDuration(m_given) != seconds) // it has two units at most
-        m_given = QString::number(*seconds) + tr(" s");
     setCurrentIndex(known);
-    if (known < 0)
-        setEditText(m_given);
+    if (known < 0) {
+        const QString text = seconds ? formatDuration(std::chrono::seconds(*seconds)) : QString();
+        const bool isExact = readDuration(text) == seconds; // it has two units at most
+        setEditText(isExact ? text : QString::number(*seconds) + tr(" s"));
+    }
+    m_isInUse = hasFocus();
+    emit useChanged();
+}
+
+void TimeToLiveField::focusInEvent(QFocusEvent *event)
+{
+    QComboBox::focusInEvent(event);
+    m_isInUse = true;
+    emit useChanged();
 }
 
 QString TimeToLiveField::endText() const
@@ -73,12 +79,13 @@ QWidget *TimeToLiveField::makeEndNote(Shown shown)
     auto *const clock = new QTimer(note);
     clock->setSingleShot(true);
     const auto say = [this, note, clock, shown] {
-        const QString text = shown == Shown::Always || currentText() != m_given ? endText() : QString();
+        const QString text = shown == Shown::Always || m_isInUse ? endText() : QString();
         if (text != note->text())
             note->explain(text);
         text.isEmpty() ? clock->stop() : clock->start(1'000);
     };
     connect(this, &QComboBox::editTextChanged, note, say);
+    connect(this, &TimeToLiveField::useChanged, note, say);
     connect(clock, &QTimer::timeout, this, say);
     say();
     return note;

@@ -26,16 +26,22 @@ public:
 
     enum class Shown {
         Always,
-        AfterTyping, ///< for a field that stands beside the time that a key has left
+        OnceInUse, ///< from the focus on; for a field beside the time that a key has left
     };
     /// A line that says when the time to live would end. Every form puts it below the field, because "01:30"
     /// can be meant as a duration. Give the field its object name first.
     [[nodiscard]] QWidget *makeEndNote(Shown shown = Shown::Always);
 
+signals:
+    void useChanged();
+
+protected:
+    void focusInEvent(QFocusEvent *event) override;
+
 private:
     [[nodiscard]] QString endText() const;
 
-    QString m_given; // the text that the user has not changed
+    bool m_isInUse = false; // it outlasts the focus, or a button would move away under the click
     const bool m_mayBeEmpty;
 };
 

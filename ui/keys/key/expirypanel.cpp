@@ -108,7 +108,7 @@ void ExpiryPanel::buildLayout()
     layout->setSpacing(4);
     layout->addLayout(above);
     layout->addLayout(below);
-    layout->addWidget(m_field->makeEndNote(TimeToLiveField::Shown::AfterTyping));
+    layout->addWidget(m_field->makeEndNote(TimeToLiveField::Shown::OnceInUse));
     layout->addWidget(m_fieldProblem);
     layout->addWidget(m_message);
 }

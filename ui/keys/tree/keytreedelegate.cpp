@@ -139,7 +139,10 @@ void KeyTreeDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
         option->text = cellText(index);
         if (index.column() != KeyTreeModel::ValueColumn && index.column() != KeyTreeModel::LeaseColumn)
             option->font = QApplication::font(option->widget); // the view's own is for keys and values
-        option->textElideMode = index.column() == KeyTreeModel::ValueColumn ? Qt::ElideRight : Qt::ElideLeft;
+        // A time that lost its first digits would look like a shorter one.
+        const bool keepsStart =
+            index.column() == KeyTreeModel::ValueColumn || index.column() == KeyTreeModel::ExpiresColumn;
+        option->textElideMode = keepsStart ? Qt::ElideRight : Qt::ElideLeft;
         const auto left = index.column() == KeyTreeModel::ExpiresColumn ? timeLeft(index) : std::nullopt;
         if (left && runsOut(index, *left) && !isGoing) {
             option->palette.setColor(QPalette::Text, toneText(option->palette, Tone::Warning));
