@@ -2855,6 +2855,14 @@ Hilfe: &apos;%1 --help&apos;
         <source>In line %1, # begins a comment or a backslash an escape, as for Docker Compose. docker run keeps both in the value.</source>
         <translation>In Zeile %1 beginnt # einen Kommentar oder ein Backslash ein Escape, wie bei Docker Compose. docker run lässt beides im Wert.</translation>
     </message>
+    <message>
+        <source>Every value looks like Base64, and is imported as it stands. If jq has decoded only the keys, import etcdctl’s own output instead.</source>
+        <translation>Jeder Wert sieht nach Base64 aus und wird unverändert importiert. Hat jq nur die Schlüssel dekodiert, importieren Sie die Ausgabe von etcdctl selbst.</translation>
+    </message>
+    <message>
+        <source>The values were decoded from Base64, and some give no text. If jq has decoded them already, import etcdctl’s own output instead.</source>
+        <translation>Die Werte wurden aus Base64 dekodiert, und manche ergeben keinen Text. Hat jq sie schon dekodiert, importieren Sie die Ausgabe von etcdctl selbst.</translation>
+    </message>
 </context>
 <context>
     <name>JobText</name>
@@ -9239,6 +9247,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Nothing was staged. The cluster cannot store these files, or the keys have no file and you have not asked for their deletion.</source>
         <translation>Nichts wurde vorgemerkt. Der Cluster kann diese Dateien nicht speichern, oder die Schlüssel haben keine Datei und Sie haben ihr Löschen nicht verlangt.</translation>
+    </message>
+    <message>
+        <source>The prefix “%1” does not end with “/”. The names of the files follow it directly, and all keys that begin with it are compared.</source>
+        <translation>Das Präfix „%1“ endet nicht mit „/“. Die Dateinamen folgen direkt darauf, und alle Schlüssel, die damit beginnen, werden verglichen.</translation>
     </message>
 </context>
 <context>

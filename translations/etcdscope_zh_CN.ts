@@ -2844,6 +2844,14 @@ Try &apos;%1 --help&apos;.
         <source>In line %1, # begins a comment or a backslash an escape, as for Docker Compose. docker run keeps both in the value.</source>
         <translation>第 %1 行中，# 被当作注释的开头或反斜杠被当作转义符，与 Docker Compose 相同。docker run 会把两者保留在值中。</translation>
     </message>
+    <message>
+        <source>Every value looks like Base64, and is imported as it stands. If jq has decoded only the keys, import etcdctl’s own output instead.</source>
+        <translation>每个值看起来都是 Base64，将按原样导入。如果 jq 只解码了键，请改为导入 etcdctl 的原始输出。</translation>
+    </message>
+    <message>
+        <source>The values were decoded from Base64, and some give no text. If jq has decoded them already, import etcdctl’s own output instead.</source>
+        <translation>这些值已从 Base64 解码，其中一些不是文本。如果 jq 已经解码过它们，请改为导入 etcdctl 的原始输出。</translation>
+    </message>
 </context>
 <context>
     <name>JobText</name>
@@ -9151,6 +9159,10 @@ Not available: %2</source>
     <message>
         <source>Nothing was staged. The cluster cannot store these files, or the keys have no file and you have not asked for their deletion.</source>
         <translation>未暂存任何内容。集群无法存储这些文件，或者这些键没有对应文件而您未要求删除它们。</translation>
+    </message>
+    <message>
+        <source>The prefix “%1” does not end with “/”. The names of the files follow it directly, and all keys that begin with it are compared.</source>
+        <translation>前缀“%1”不以“/”结尾。文件名会直接接在它后面，所有以它开头的键都会参与比较。</translation>
     </message>
 </context>
 <context>

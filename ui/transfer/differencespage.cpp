@@ -39,7 +39,13 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, QWidget *parent)
         connect(side, &PlaceForm::entered, m_compare, &QPushButton::click);
     connect(m_compare, &QPushButton::clicked, this, [this] {
         message().dismiss();
+        const QByteArray prefix = m_source->prefix() + m_destination->prefix(); // a folder has none
         startSurvey(Survey::Extent::BothWays);
+        if (hasFolder() && !prefix.isEmpty() && !prefix.endsWith('/'))
+            message().showMessage(MessageBar::Severity::Warning,
+                                  tr("The prefix “%1” does not end with “/”. The names of the files follow "
+                                     "it directly, and all keys that begin with it are compared.")
+                                      .arg(shortName(prefix)));
     });
     connect(m_toLeft, &QPushButton::clicked, this, [this] { stageFor(*m_source); });
     connect(m_toRight, &QPushButton::clicked, this, [this] { stageFor(*m_destination); });

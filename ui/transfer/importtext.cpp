@@ -87,6 +87,12 @@ QStringList ImportText::warnings(const ImportFacts &facts)
     if (facts.hasNoValues && !facts.used.emptiesKeys)
         sentences += tr("The file has keys without values, as from --keys-only. Missing keys are created "
                         "empty, and existing keys keep their values.");
+    if (facts.mayBeHalfDecoded)
+        sentences += facts.used.format == ImportFormat::Export
+                         ? tr("Every value looks like Base64, and is imported as it stands. If jq has "
+                              "decoded only the keys, import etcdctl’s own output instead.")
+                         : tr("The values were decoded from Base64, and some give no text. If jq has decoded "
+                              "them already, import etcdctl’s own output instead.");
     if (facts.isPartial)
         sentences += tr("etcd had more keys than the file has, as after --limit.");
     if (facts.guardedCells > 0 && !facts.used.removesGuards)

@@ -87,6 +87,8 @@ private:
         if (!record.find("value") && !unused.isEmpty())
             return record.failWithout("value");
         noteUnused(unused);
+        if (!key.value.isEmpty() && canBeHalfDecoded())
+            noteHalfDecoded(key.value.size() % 3 == 0 && key.value.size() <= 24, !key.value.isValidUtf8());
         ++m_keysOfAnswer;
         if (!key.value.isEmpty())
             m_answerWithValue = m_answer;

@@ -71,6 +71,11 @@ private:
                         .line = m_record.line()};
         if (isDirectory && (!key.key.endsWith('/') || !key.value.isEmpty()))
             return m_record.fail(BadMember, "directory");
+        if (!key.value.isEmpty() && canBeHalfDecoded()) {
+            const std::optional<QByteArray> decoded = m_hasHead ? std::nullopt : fromPaddedBase64(key.value);
+            noteHalfDecoded(decoded.has_value(),
+                            decoded && (key.value.endsWith('=') || decoded->isValidUtf8()));
+        }
         readExpiry(key);
         noteUnused(m_record.unused());
         return key;

@@ -89,6 +89,10 @@ struct ImportFacts
     qint64 doubtfulLine = 0;
     /// EtcdctlJson: an answer is as from `--keys-only`. Known before the first key of that answer is given.
     bool hasNoValues = false;
+    /// jq may have decoded only the keys or only the values of etcdctl's JSON. Export without a head: all
+    /// values so far are Base64. EtcdctlJson: all are words that decode to no text, such as `8080` and
+    /// `true`.
+    bool mayBeHalfDecoded = false;
     bool isPartial = false; ///< EtcdctlJson: an answer says that there are more keys, as with `--limit`
     /// Keys with a lease whose time is not in the file. They are KeyPair::Sort::Ended: only copied for ever.
     qint64 unknownTtls = 0;

@@ -70,6 +70,12 @@ void JsonKeyReader::proposePrefix(const QByteArray &prefix)
         m_facts.head.prefix = prefix;
 }
 
+void JsonKeyReader::noteHalfDecoded(bool fits, bool isTelling)
+{
+    m_canBeHalfDecoded = m_canBeHalfDecoded && fits;
+    m_facts.mayBeHalfDecoded = m_canBeHalfDecoded && (m_facts.mayBeHalfDecoded || isTelling);
+}
+
 void JsonKeyReader::noteUnused(const QStringList &names)
 {
     for (const QString &name : names) {

@@ -37,11 +37,17 @@ protected:
     /// For a format that has the decimal id of a lease, and not its time.
     void setLease(ImportedKey &key, const QByteArray &id);
 
+    /// For each value that is not empty; see ImportFacts::mayBeHalfDecoded. `fits` has to hold for all, and
+    /// `isTelling` for one.
+    void noteHalfDecoded(bool fits, bool isTelling);
+    [[nodiscard]] bool canBeHalfDecoded() const { return m_canBeHalfDecoded; }
+
     const JsonOrigin m_origin;
     JsonStream m_json;
 
 private:
     bool m_hasPrefix = false;
+    bool m_canBeHalfDecoded = true;
     bool m_hasEnded = false;
 };
 

@@ -121,6 +121,15 @@ private slots:
         ETCDSCOPE_SOON(contentsOf(*server) == expected);
     }
 
+    void aPrefixWithoutItsSlashIsPointedOut()
+    {
+        openTransfer();
+        QVERIFY(compare("left", "right") && tells("differencesStatus", "same") &&
+                !w->part("differencesMessage"));
+        w->part<QLineEdit>("rightPrefix")->setText(u"/app"_s);
+        QVERIFY(w->click("differencesStart") && tells("differencesMessage", "does not end with"));
+    }
+
     void withMoreSkippedFilesThanAreListedNothingIsDeleted()
     {
         ctl("put /app/z 1");

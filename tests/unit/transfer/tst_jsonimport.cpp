@@ -321,6 +321,20 @@ private slots:
         QVERIFY(twice.last.keys == 1 && twice.last.import.repeatedKeys == 1);
     }
 
+    void aDumpThatJqHasHalfDecodedIsNoticed()
+    {
+        const auto isNoticed = [](const QByteArray &text) {
+            return imported(text).last.import.mayBeHalfDecoded;
+        };
+        const QByteArray keysDecoded = "{'key':'/a','mod_revision':2,'value':'ODA4MA=='}\n";
+        QVERIFY(isNoticed(keysDecoded));
+        QVERIFY(!isNoticed(keysDecoded + "{'key':'/b','value':'green'}"));
+        QVERIFY(!isNoticed("{'key':'/a','value':'8080'}"));
+        QVERIFY(isNoticed(answer("{'key':'YQ==','value':'8080'},{'key':'Yg==','value':'true'}", "")));
+        QVERIFY(!isNoticed(answer("{'key':'YQ==','value':'8080'},{'key':'Yg==','value':'ODA4MA=='}", "")));
+        QVERIFY(!isNoticed(answer("{'key':'YQ==','value':'b25l'}", "")));
+    }
+
     void whatADumpLeavesUnknown()
     {
         const QByteArray page = answer("{'key':'YQ==','lease':5}", ",'more':true,'count':2");
