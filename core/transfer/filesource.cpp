@@ -19,7 +19,7 @@ namespace etcdscope {
 
 struct FileSource::Reading
 {
-    static constexpr qsizetype partKeys = 2'000;
+    static constexpr qsizetype partKeys = 1'000; // a copy prepares the writes of a part in one go
     static constexpr qsizetype partBytes = 1024 * 1024;
 
     Result<SharedPart> read()
