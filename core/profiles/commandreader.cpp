@@ -62,15 +62,15 @@ bool mayHaveAnySign(EtcdctlOption option)
 bool holdsScript(const QString &text)
 {
     static const QRegularExpression signs(
-        uR"(etcdctl[\w.]{0,9}["']?\s+\S|\sETCDCTL_\w+=|\d\s+etcdctl$|(^|\s)--(endpoints|cacert|[a-z]+-client-urls|etcd-servers)[=\s])"_s);
+        uR"(etcdctl[\w.]{0,9}["']?\s+\S|\sETCDCTL_\w+=|\d\s+etcdctl$|(^|\s)--(endpoints|cacert|[a-z]+-client-urls|etcd-servers|datastore-endpoint)[=\s]|\bcurl\s+(-|http))"_s);
     return (text.contains(u' ') || text.contains(u'\n')) && text.contains(signs);
 }
 
 bool runsElsewhere(const CommandWords &words)
 {
-    static const QRegularExpression remote(uR"(^(ssh|rsh|ansible)(\.exe)?$)"_s);
+    static const QRegularExpression remote(uR"((^|^\./|bin/)(ssh|rsh|ansible)(\.exe)?$)"_s);
     static const QRegularExpression containers(
-        uR"(^(kubectl|k|oc|docker|docker-compose|podman|nerdctl|crictl|lxc)(\.exe)?$)"_s);
+        uR"((^|^\./|bin/)(kubectl|k|oc|docker|docker-compose|podman|nerdctl|crictl|lxc)(\.exe)?$)"_s);
     bool hasTool = false;
     for (const ShellWord &word : words) {
         if (word.text.contains(remote) || (hasTool && (word.text == u"exec" || word.text == u"run")))
@@ -98,13 +98,62 @@ void joinAddresses(ShellWord &list, const CommandWords &words, qsizetype &at)
     }
 }
 
+/// What a command of curl says about the connection.
+struct CurlRequest
+{
+    ShellWord endpoint; ///< empty if the request is not for etcd
+    QList<std::pair<WrittenFlag, EtcdctlOptionInfo>> options;
+    UnusedWords unused;
+};
+
+/// `words` begin with "curl".
+CurlRequest curlRequest(const CommandWords &words)
+{
+    CurlRequest request;
+    request.unused.add(words.first());
+    CommandWords rest = words.sliced(1);
+    while (!rest.isEmpty()) {
+        const ShellWord word = rest.takeFirst();
+        auto flag = writtenFlag(word);
+        if (word.text.endsWith(u"-unix-socket")) // the host in the URL means nothing
+            return {};
+        const auto info =
+            !flag ? std::nullopt : curlFlag(flag->dashes.size() == 1 ? word.text.mid(1, 1) : flag->name);
+        if (flag && flag->dashes.size() == 1 && word.text.size() > 2) { // "-sk" and "-uann"
+            flag = {flag->dashes, word.text.mid(1, 1), {}};
+            if (info && info->takesValue)
+                flag->value = ShellWord{word.text.mid(2), word.complete, word.missing};
+            else if (word.text.size() < 80)
+                rest.prepend({u'-' + word.text.mid(2), word.complete, word.missing});
+        }
+        if (info && info->takesValue && !flag->value)
+            flag->value = rest.isEmpty() ? ShellWord() : rest.takeFirst();
+        if (info && info->option != EtcdctlOption::Output) {
+            request.options.append({*flag, *info});
+        } else if (flag) {
+            request.unused.add({flag->dashes + flag->name});
+            if (flag->value)
+                request.unused.add(*flag->value);
+        } else if (const QString endpoint = endpointOfRequest(word.text);
+                   !endpoint.isEmpty() && request.endpoint.text.isEmpty()) {
+            static const QRegularExpression unknown(u"[$%`]"_s); // the key may be unknown
+            request.endpoint = {endpoint, word.complete || !endpoint.contains(unknown), word.missing};
+        } else {
+            request.unused.add(word);
+        }
+    }
+    return request;
+}
+
 class CommandReader final
 {
 public:
-    CommandReader(const PastedScript &script, GivenOptions &given)
+    CommandReader(const PastedScript &script, GivenOptions &given, bool readsCurl)
         : m_given(given)
+        , m_readsCurl(readsCurl)
         , m_dialect(script.dialect)
-        , m_isOfServer(script.text.contains(u"-client-urls") || script.text.contains(u"--etcd-"))
+        , m_isOfServer(script.text.contains(u"-client-urls") || script.text.contains(u"--etcd-") ||
+                       script.text.contains(u"--datastore-"))
     {
         m_variables.values.insert(u"HOME"_s, {QDir::homePath()});
         readScript(script.text);
@@ -152,9 +201,11 @@ private:
         m_variables.room -= text.size();
         if (text.startsWith(u"$(") || text.startsWith(u'`'))
             text = text.mid(1, text.endsWith(u'`') ? text.size() - 2 : -1);
+        const GivenOptions::Folder folder = m_given.folder();
         ++m_depth;
         readScript(text);
         --m_depth;
+        m_given.setFolder(folder);
         return true;
     }
 
@@ -183,6 +234,9 @@ private:
         if (readsFile)
             m_given.setPartial();
         const qsizetype program = readsFile ? -1 : findEtcdctl(words);
+        m_given.setFolder(m_given.folder().after(words));
+        if (m_readsCurl && readCurl(words))
+            return;
         const bool hasEndpoints = hasFlag(words, [](const QString &name) { return name == u"endpoints"; });
         const bool isFlags = writtenFlag(words.first()).has_value();
         const bool isServer =
@@ -197,18 +251,60 @@ private:
             if (flag && (at == 0 || (flag->name.size() > 1 && etcdctlFlag(flag->name))))
                 flags = at;
         }
-        if (runsElsewhere(words.first(flags)))
-            m_given.setElsewhere();
+        noteThePlace(words.first(flags));
         readOtherWords(words.first(flags), isClient, isServer);
         if (isClient)
             readArguments(words.sliced(program < 0 ? flags : flags + 1));
+    }
+
+    void noteThePlace(const CommandWords &words)
+    {
+        if (!runsElsewhere(words))
+            return;
+        m_given.setElsewhere();
+        m_given.setFolder({});
+    }
+
+    [[nodiscard]] bool readCurl(const CommandWords &words)
+    {
+        static const QRegularExpression program(uR"((^|[/\\])curl(\.exe)?$)"_s);
+        static const QRegularExpression passphrase(uR"((?<=..):(.+))"_s); // not after a drive
+        const qsizetype start =
+            std::ranges::find_if(words, [](const ShellWord &word) { return word.text.contains(program); }) -
+            words.begin();
+        const CurlRequest request = start < words.size() ? curlRequest(words.sliced(start)) : CurlRequest();
+        if (request.endpoint.text.isEmpty())
+            return false;
+        noteThePlace(words.first(start));
+        readOtherWords(words.first(start), true, false);
+        m_given.set(OptionSource::Command, {EtcdctlOption::Endpoints, true, false}, u"curl"_s,
+                    request.endpoint);
+        for (const auto &[flag, info] : request.options) {
+            ShellWord value = flag.value.value_or(ShellWord{u"true"_s});
+            if (info.option == EtcdctlOption::CertificateFile) {
+                m_given.addSecret(passphrase.match(value.text).captured(1));
+                value.text.remove(passphrase);
+            }
+            m_given.set(OptionSource::Command, info, flag.dashes + flag.name, value);
+        }
+        if (!request.unused.isLoneWord())
+            report(request.unused, m_given.unusedCount());
+        m_given.endCommand();
+        if (const auto last = writtenFlag(words.value(words.size() - 2));
+            last && (last->name == u"u" || last->name == u"user"))
+            m_lastOption = last->dashes + last->name;
+        else
+            m_lastOption.clear();
+        return true;
     }
 
     void readOtherWords(const CommandWords &words, bool isBeforeEtcdctl, bool isServer)
     {
         static const QStringList syntax =
             u"alias declare do else export function local readonly then"_s.split(u' ');
+        static const QRegularExpression prose(uR"(^(\d+\. ?)?…?$)"_s); // of which no word may be shown
         UnusedWords unused;
+        bool isAllUnused = !isBeforeEtcdctl;
         const qsizetype place = m_given.unusedCount(); // before the words of inner scripts
         for (qsizetype at = 0; at < words.size(); ++at) {
             const ShellWord &word = words[at];
@@ -219,23 +315,27 @@ private:
             if (!option.isEmpty() && !isBeforeEtcdctl && unused.phrase().isEmpty() && isStray(word) &&
                 !word.text.contains(u'='))
                 return m_given.note({ProfileImport::Note::Kind::CutValue, option});
+            const int before = unused.count();
             if (setting) {
                 readFlag(OptionSource::Server, *setting, *flag, words, at);
             } else if (word.text.endsWith(u"()") || (at == 1 && words[0].text == u"function")) {
                 m_function = word.text.endsWith(u"()") ? word.text.chopped(2) : word.text;
             } else if (word.isQuoted && readInnerScript(word.text)) {
-                continue;
+                isAllUnused = false;
             } else if (!readAssignment(words, at, isBeforeEtcdctl) && !readInnerScript(word.text) &&
                        !setsVariable && !(at == 0 && syntax.contains(word.text))) {
                 unused.add(word);
                 if (const auto info = etcdctlVariable(word.text); info && words[0].text == u"unset")
                     m_given.unset(info->option);
             }
+            isAllUnused = isAllUnused && unused.count() > before;
         }
-        if (unused.isLoneWord() && words.size() == 1 && !isBeforeEtcdctl)
+        const bool isProse = unused.phrase().contains(prose);
+        if (isAllUnused && (unused.isLoneWord() || isProse))
             m_given.addUnusedLine(m_line);
-        else
-            report(unused, place);
+        else if (!isProse)
+            m_given.addUnused(unused.phrase(), place);
+        m_given.addSecret(unused.secret());
     }
 
     [[nodiscard]] bool readAssignment(const CommandWords &words, qsizetype &at, bool isBeforeEtcdctl)
@@ -255,6 +355,8 @@ private:
         if (name.contains(u"ENDPOINT") || name.endsWith(u"_URLS"))
             joinAddresses(value, words, at);
         m_variables.values.insert(keyOf(name), value);
+        if (!words[at].isArray)
+            m_variables.arrays.remove(keyOf(name));
         if (const auto info = option ? option : setting; info && mayHaveAnySign(info->option))
             m_lastOption = name;
         if (option) {
@@ -349,6 +451,7 @@ private:
     }
 
     GivenOptions &m_given;
+    const bool m_readsCurl;
     const ShellDialect m_dialect;
     const bool m_isOfServer; // then flags alone are a server's too
     ShellVariables m_variables;
@@ -365,9 +468,14 @@ private:
 void readCommands(const QString &text, GivenOptions &given)
 {
     const PastedScript script = PastedScript::from(text);
+    const CommandReader reader(script, given, false);
+    // Beside etcdctl, curl may ask any other service, which must not get etcdctl's password.
+    if (given.isEmpty() && script.text.contains(u"curl")) {
+        given = {};
+        const CommandReader curlReader(script, given, true);
+    }
     for (const int line : script.outputLines)
         given.addUnusedLine(line);
-    const CommandReader reader(script, given);
 }
 
 } // namespace etcdscope

@@ -70,6 +70,21 @@ constexpr Flag ServerFlags[] = {
     {"etcd-cafile", {Option::CaFile, true, false}},
     {"etcd-certfile", {Option::CertificateFile, true, false}},
     {"etcd-keyfile", {Option::KeyFile, true, false}},
+    {"datastore-endpoint", {Option::Endpoints, true, false}},
+    {"datastore-cafile", {Option::CaFile, true, false}},
+    {"datastore-certfile", {Option::CertificateFile, true, false}},
+    {"datastore-keyfile", {Option::KeyFile, true, false}},
+};
+
+constexpr Flag CurlFlags[] = {
+    {"cacert", {Option::CaFile, true, false}},
+    {"cert", {Option::CertificateFile, true, false}},
+    {"E", {Option::CertificateFile, true, false}},
+    {"key", {Option::KeyFile, true, false}},
+    {"user", {Option::User, true, false}},
+    {"u", {Option::User, true, false}},
+    {"insecure", {Option::InsecureSkipVerify, false, false}},
+    {"k", {Option::InsecureSkipVerify, false, false}},
 };
 
 } // namespace
@@ -97,14 +112,41 @@ std::optional<EtcdctlOptionInfo> etcdctlVariable(QStringView name)
 
 std::optional<EtcdctlOptionInfo> serverSetting(QStringView name)
 {
-    const bool isVariable = name.startsWith(u"ETCD_");
-    const QString wanted =
-        isVariable ? name.mid(5).toString().toLower().replace(u'_', u'-') : name.toString();
+    const bool isVariable = name.startsWith(u"ETCD_") || name.startsWith(u"K3S_DATASTORE_");
+    const QString wanted = isVariable
+                               ? name.mid(name.indexOf(u'_') + 1).toString().toLower().replace(u'_', u'-')
+                               : name.toString();
     for (const Flag &flag : ServerFlags) {
         if (wanted == QLatin1String(flag.name))
             return flag.info;
     }
     return std::nullopt;
+}
+
+std::optional<EtcdctlOptionInfo> curlFlag(QStringView name)
+{
+    static const QStringList withValue =
+        QStringLiteral(
+            "A b c d e F H m o T w x X data data-binary data-raw data-urlencode header json output "
+            "pass proxy referer request upload-file")
+            .split(u' ');
+    for (const Flag &flag : CurlFlags) {
+        if (name == QLatin1String(flag.name))
+            return flag.info;
+    }
+    return withValue.contains(name) ? std::optional(EtcdctlOptionInfo{Option::Output, true, false})
+                                    : std::nullopt;
+}
+
+QString endpointOfRequest(const QString &url)
+{
+    static const QRegularExpression request(QStringLiteral(
+        R"(^(https?://)?([^/\s-][^/\s]*+)((?<=:2379|:4001)/?$|/(health|version|metrics|livez|readyz)"
+        R"(|v2/(keys|members|stats|auth)|v3(alpha|beta)?/(kv|watch|lease|auth|cluster|maintenance))([/?]|$)))"));
+    const QRegularExpressionMatch match = request.match(url);
+    if (!match.hasMatch())
+        return {};
+    return (match.capturedLength(1) > 0 ? match.captured(1) : QStringLiteral("http://")) + match.captured(2);
 }
 
 bool isEtcdctlCommand(QStringView word)

@@ -44,6 +44,11 @@ struct EtcdctlOptionInfo
 /// flag without dashes, or a variable such as "ETCD_TRUSTED_CA_FILE". etcd's own certificate and key are
 /// none.
 [[nodiscard]] std::optional<EtcdctlOptionInfo> serverSetting(QStringView name);
+/// Finds a flag of curl that concerns the connection or has a value, by its name without dashes.
+[[nodiscard]] std::optional<EtcdctlOptionInfo> curlFlag(QStringView name);
+/// The endpoint in a URL of etcd's API, such as "https://a:1/health". Empty for any other URL: people also
+/// download with curl.
+[[nodiscard]] QString endpointOfRequest(const QString &url);
 /// Whether etcdctl has this command, such as "get" or "member".
 [[nodiscard]] bool isEtcdctlCommand(QStringView word);
 

@@ -40,6 +40,29 @@ bool isEncryptedAddress(const QString &address)
 
 } // namespace
 
+GivenOptions::Folder GivenOptions::Folder::after(const QList<ShellWord> &words) const
+{
+    static const QRegularExpression plainPath(uR"(^(~$|~/|[\w./])[^\\:*?]*$)"_s);
+    static const QStringList leaving = u"cd pushd popd su exit logout"_s.split(u' ');
+    Folder folder = *this;
+    const QString &program = words.first().text;
+    const ShellWord to = words.value(1);
+    if (program == u"sudo" && (to.text == u"-i" || to.text == u"su"))
+        return {};
+    if (!leaving.contains(program))
+        return folder;
+    if ((program != u"cd" && program != u"pushd") || !to.complete || !to.text.contains(plainPath))
+        return {};
+    if (to.text.startsWith(u'/') || to.text.startsWith(u'~'))
+        folder = {to.text, {}};
+    else if (!folder.path.isEmpty() && folder.path.size() < 1000)
+        folder.path += u'/' + to.text;
+    else
+        return {};
+    folder.phrases << program + u' ' + to.text;
+    return folder;
+}
+
 void GivenOptions::set(Source source, const EtcdctlOptionInfo &info, const QString &name,
                        const ShellWord &value)
 {
@@ -49,6 +72,10 @@ void GivenOptions::set(Source source, const EtcdctlOptionInfo &info, const QStri
     else if (info.option == EtcdctlOption::User && colon >= 0)
         addSecret(value.text.mid(colon + 1));
     if (info.option == EtcdctlOption::Output)
+        return addUnused(name);
+    // k3s can keep its data in other databases too, whose user must not become etcd's.
+    static const QRegularExpression otherDatabase(uR"(^(mysql|postgres|postgresql|sqlite|nats)://)"_s);
+    if (source == Source::Server && value.text.contains(otherDatabase))
         return addUnused(name);
     Options &options = from(source);
     const bool isFlag = name.startsWith(u'-');
@@ -90,9 +117,30 @@ void GivenOptions::drop(Options &options)
     options.clear();
 }
 
+bool GivenOptions::isEmpty() const
+{
+    return !m_hasCommand && std::ranges::all_of(m_sources, &Options::isEmpty);
+}
+
+void GivenOptions::completePaths(Options &options)
+{
+    static const QRegularExpression relative(uR"(^[\w.][^\\\n:]*$)"_s);
+    for (const auto option :
+         {EtcdctlOption::CaFile, EtcdctlOption::CertificateFile, EtcdctlOption::KeyFile}) {
+        const auto given = options.find(option);
+        if (m_folder.path.isEmpty() || given == options.end() || !given->value.text.contains(relative))
+            continue;
+        given->value.text = QDir::cleanPath(m_folder.path + u'/' + given->value.text);
+        for (const QString &phrase : std::exchange(m_folder.phrases, {}))
+            m_usedPhrases += phrase;
+    }
+}
+
 void GivenOptions::endCommand()
 {
     m_hasCommand = true;
+    completePaths(from(Source::Command));
+    completePaths(from(Source::Variable));
     const Options command = std::exchange(from(Source::Command), {});
     Options &earlier = from(Source::EarlierCommands);
     const auto placeOf = [](const Options &options) -> QString {
@@ -362,6 +410,7 @@ ProfileImport GivenOptions::finish()
     noteThePlace();
     if (profile == Profile() && !m_result.password)
         note({NoteKind::NothingFound});
+    m_result.unused.removeIf([this](const QString &phrase) { return m_usedPhrases.contains(phrase); });
     hideSecrets();
     return std::move(m_result);
 }

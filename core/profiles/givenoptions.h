@@ -29,6 +29,19 @@ public:
     void endCommand();
     /// The whole text is a list of addresses.
     void setAddresses(const QStringList &addresses) { m_addresses = addresses; }
+    /// Where commands run, which gives relative paths their meaning.
+    struct Folder
+    {
+        QString path;        ///< empty = unknown
+        QStringList phrases; ///< the commands that led there, as they stand among the unused words
+
+        /// The folder after a command. It is unknown after `cd -`, and in a new shell.
+        [[nodiscard]] Folder after(const QList<ShellWord> &words) const;
+    };
+    [[nodiscard]] Folder folder() const { return m_folder; }
+    void setFolder(const Folder &folder) { m_folder = folder; }
+    /// Whether there was neither an option nor a command of etcdctl.
+    [[nodiscard]] bool isEmpty() const;
     /// The text runs in a container or on another host.
     void setElsewhere() { m_isElsewhere = true; }
     /// The text may say more than was understood: it reads a file, or has an unknown flag of etcdctl.
@@ -57,6 +70,7 @@ private:
     [[nodiscard]] Options &from(Source source) { return m_sources.at(size_t(source)); }
     void put(Options &options, EtcdctlOption option, const Given &given);
     void drop(Options &options);
+    void completePaths(Options &options);
     void merge();
     [[nodiscard]] const Given *find(EtcdctlOption option) const;
     [[nodiscard]] bool isSet(EtcdctlOption option);
@@ -76,6 +90,8 @@ private:
     QSet<QString> m_secrets;
     QString m_place; // the endpoints of the earlier commands
     QString m_listenAddress;
+    Folder m_folder;
+    QSet<QString> m_usedPhrases;
     bool m_hasCommand = false;
     bool m_isElsewhere = false;
     bool m_isPartial = false;

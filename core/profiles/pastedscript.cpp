@@ -28,7 +28,7 @@ ShellDialect dialectOf(const QString &text)
 bool mentionsSettings(const QString &line)
 {
     static const QRegularExpression signs(
-        uR"(etcdctl|ETCD(CTL)?_\w+[=:]|--endpoints|-client-urls|--etcd-|trusted-ca-file)"_s);
+        uR"(etcdctl|ETCD(CTL)?_\w+[=:]|--endpoints|-client-urls|--etcd-|datastore-|K3S_DATASTORE_|trusted-ca-file)"_s);
     return line.contains(signs);
 }
 
@@ -45,7 +45,7 @@ qsizetype promptLength(const QString &line, bool hashIsPrompt)
         uR"(|PS( [^>]{0,200})?>\s*|[A-Za-z]:\\[^>]{0,200}>\s*)"
         uR"(|➜\s+\S+\s+(git:\(\S+\)\s+(✗\s+)?)?|[$%❯λ](\s+|$)))"_s);
     static const QRegularExpression hash(
-        uR"(^\s{0,40}#\s+(?=(export|sudo|env|alias|kubectl|oc|docker|ssh|cat|cd)\s|(\w+=\S*\s+)*(\S*/)?etcdctl\s))"_s);
+        uR"(^\s{0,40}#\s+(?=(export|sudo|env|alias|kubectl|oc|docker|ssh|cat|cd|curl)\s|(\w+=\S*\s+)*(\S*/)?etcdctl\s))"_s);
     const QString start = line.left(1000);
     if (const auto match = prompt.match(start); match.hasMatch())
         return match.capturedLength();
@@ -199,7 +199,10 @@ void rewriteYaml(QStringList &lines)
 QString withPlainSpaces(QString text)
 {
     static const QRegularExpression colours(uR"(\x1b\[[\d;]*[mK])"_s);
-    text.remove(colours);
+    // Slack makes <http://a.example|a.example> of a host that was typed without a scheme.
+    static const QRegularExpression host(uR"(<http://([^\s<>|]++)\|\1>)"_s);
+    static const QRegularExpression link(uR"(<((?:https?|unixs?)://[^\s<>|]++)(?:\|[^\s<>|]++)?>)"_s);
+    text.remove(colours).replace(host, uR"(\1)"_s).replace(link, uR"(\1)"_s);
     text.removeIf([](QChar c) { return QStringView(u"\u00ad\u200b\u200e\u200f\u2060\ufeff").contains(c); });
     for (QChar &c : text) {
         if (c.category() == QChar::Separator_Space)

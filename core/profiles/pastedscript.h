@@ -21,7 +21,8 @@ struct PastedScript
     [[nodiscard]] static PastedScript from(const QString &text);
 };
 
-/// Replaces no-break spaces, and removes a terminal's colours and the invisible characters of web pages.
+/// Replaces no-break spaces. Removes a terminal's colours, the invisible characters of web pages, and the
+/// angle brackets that mail and chat programs put around a URL.
 [[nodiscard]] QString withPlainSpaces(QString text);
 
 } // namespace etcdscope

@@ -103,7 +103,16 @@ QList<ShellWord> ShellText::next(ShellVariables &variables)
         const QChar c = peek();
         if (skipContinuation())
             continue;
-        if (skipEndOfCommand()) {
+        if (opensArray()) {
+            endWord();
+            m_arrayStart = m_words.size();
+            ++m_place;
+        } else if (m_arrayStart > 0 && (c == u'\n' || c == u')')) {
+            endWord();
+            if (c == u')')
+                endArray(variables);
+            ++m_place;
+        } else if (skipEndOfCommand()) {
             endWord();
             if (!m_words.isEmpty())
                 break;
@@ -139,7 +148,62 @@ QList<ShellWord> ShellText::next(ShellVariables &variables)
         }
     }
     endWord();
+    if (m_arrayStart > 0)
+        endArray(variables);
     return std::exchange(m_words, {});
+}
+
+/// etcdctl's own variables are never arrays, and a password may begin with a bracket.
+bool ShellText::opensArray() const
+{
+    static const QRegularExpression head(uR"(^(?!ETCDCTL_PASSWORD|ETCDCTL_USER)[A-Za-z_]\w{0,79}\+?=$)"_s);
+    return peek() == u'(' && m_dialect == ShellDialect::Posix && m_arrayStart == 0 && m_word &&
+           m_word->text.left(lookAhead).contains(head);
+}
+
+void ShellText::endArray(ShellVariables &variables)
+{
+    QList<ShellWord> elements = m_words.sliced(m_arrayStart);
+    m_words.resize(std::exchange(m_arrayStart, 0));
+    ShellWord &assignment = m_words.last();
+    const bool appends = assignment.text.endsWith(u"+=");
+    const QString name = assignment.text.chopped(appends ? 2 : 1);
+    if (appends)
+        elements = variables.arrays.value(name) + elements;
+    QStringList texts;
+    for (const ShellWord &element : std::as_const(elements)) {
+        static const QRegularExpression plain(uR"(^[\w./:,=@-]+$)"_s);
+        if (!element.complete)
+            texts << u'"' + element.text + u'"';
+        else if (element.text.contains(plain))
+            texts << element.text;
+        else
+            texts << u'\'' + QString(element.text).replace(u'\'', uR"('\'')"_s) + u'\'';
+    }
+    assignment.text = name + u'=' + texts.join(u' ');
+    assignment.isArray = assignment.complete = assignment.text.size() <= variables.room;
+    if (!assignment.isArray) {
+        variables.arrays.remove(name);
+        return;
+    }
+    variables.room -= assignment.text.size();
+    variables.arrays.insert(name, elements);
+}
+
+/// Inside a word, as in --endpoints="${HOSTS[*]}", the elements stay together.
+void ShellText::putArray(const QList<ShellWord> &elements)
+{
+    const bool isInWord = !word().text.isEmpty();
+    for (qsizetype at = 0; at < elements.size(); ++at) {
+        if (at > 0 && isInWord)
+            word().text += u' ';
+        else if (at > 0)
+            endWord();
+        ShellWord &current = word();
+        current.text += elements[at].text;
+        if (!elements[at].complete && std::exchange(current.complete, false))
+            current.missing = elements[at].missing;
+    }
 }
 
 bool ShellText::skipContinuation()
@@ -282,7 +346,7 @@ void ShellText::readVariable(ShellVariables &variables, bool isQuoted)
     if (peek(1) == u'(')
         return readSubstitution();
     static const QRegularExpression forms(
-        uR"(^(?|%(\w+)%|\$\{(?:env:)?(\w+)(?::?[-=?][^}]*)?\}|\$\{()[^}]*\}?|\$(?:env:)?(\w+)|\$([@*])))"_s,
+        uR"(^(?|%(\w+)%|\$\{(?:env:)?(\w+)(?:\[[@*]\])?(?::?[-=?][^}]*)?\}|\$\{()[^}]*\}?|\$(?:env:)?(\w+)|\$([@*])))"_s,
         QRegularExpression::CaseInsensitiveOption);
     const QRegularExpressionMatch match = forms.match(m_text.mid(m_place, lookAhead));
     const QString written = match.hasMatch() ? match.captured() : QString(peek());
@@ -302,9 +366,15 @@ void ShellText::readVariable(ShellVariables &variables, bool isQuoted)
     }
     variables.used += name;
     variables.room -= found->text.size();
+    if (const auto array = variables.arrays.constFind(name); array != variables.arrays.cend())
+        return putArray(*array);
     if (!found->complete && std::exchange(current.complete, false))
         current.missing = found->missing;
-    if (isQuoted || !beginsWord || !(found->text.startsWith(u'-') || found->text.contains(u" -"))) {
+    const bool isOutput =
+        !found->complete && ((found->text.startsWith(u"$(") && found->text.endsWith(u')')) ||
+                             (found->text.startsWith(u'`') && found->text.endsWith(u'`')));
+    if (isQuoted || !beginsWord || isOutput ||
+        !(found->text.startsWith(u'-') || found->text.contains(u" -"))) {
         current.text += found->text;
         return;
     }

@@ -19,6 +19,7 @@ struct ShellWord
     bool complete = true;  ///< false: `text` has a variable or command, as written, whose value is unknown
     QString missing = {};  ///< the first such variable, as written
     bool isQuoted = false; ///< it begins with a quote
+    bool isArray = false;  ///< it was `name=(…)`; `text` has the elements, quoted, after `name=`
 
     bool operator==(const ShellWord &) const = default;
 };
@@ -27,6 +28,7 @@ struct ShellWord
 struct ShellVariables
 {
     QHash<QString, ShellWord> values;
+    QHash<QString, QList<ShellWord>> arrays;
     QSet<QString> used;
     qsizetype room = 256 * 1024; ///< characters that may still be put in; A=$A$A doubles with each line
 };
@@ -62,6 +64,9 @@ private:
     void endWord();
     [[nodiscard]] bool skipContinuation();
     [[nodiscard]] bool skipEndOfCommand();
+    [[nodiscard]] bool opensArray() const;
+    void endArray(ShellVariables &variables);
+    void putArray(const QList<ShellWord> &elements);
     void readBackslash();
     void readDash();
     void readQuoted(ShellVariables &variables);
@@ -74,6 +79,7 @@ private:
     qsizetype m_place = 0;
     QList<ShellWord> m_words;
     std::optional<ShellWord> m_word;
+    qsizetype m_arrayStart = 0; // the first element in m_words; 0 outside an array
     int m_openBrackets = 0;
     int m_line = 1;
     qsizetype m_counted = 0; // the place up to which m_line counts

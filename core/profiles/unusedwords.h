@@ -35,6 +35,8 @@ public:
 
     /// Whether etcdctl's own command, such as "get", has been added.
     [[nodiscard]] bool hasCommand() const { return m_hasCommand; }
+    /// How many words add() has got.
+    [[nodiscard]] int count() const { return m_count; }
     /// Whether there is only one word, which is no known program. It may be the answer to "Password:".
     [[nodiscard]] bool isLoneWord() const
     {

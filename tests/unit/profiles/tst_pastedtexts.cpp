@@ -100,6 +100,8 @@ void TestPastedTexts::noSecretIsNamed_data()
              "etcdctl make-mirror --dest-password=swordfish b:2",
              "etcdctl --user ann:pa$swordfish get k",
              "etcdctl --user ann:swordfish get swordfish --user bob:swordfish",
+             "curl -u ann:swordfish --cert /p/c.pem:swordfish https://a:1/health",
+             "A=(--user ann:swordfish); etcdctl ${A[@]}",
              "export DB_PASSWORD=swordfish",
              "password: swordfish",
          })
@@ -130,6 +132,8 @@ void TestPastedTexts::noSecretIsNamed_data()
              "put k swordfish",
              "etcdctl --user ann:pa&swordfish get k",
              "ETCDCTL_PASSWORD=my swordfish too",
+             "curl https://a:1/health -u ann:pa&swordfish",
+             "curl -Hswordfish -d swordfish --pass swordfish https://a:1/health",
              "docker login -u ann -p swordfish",
              "kubectl --token swordfish exec p -- etcdctl get k",
              "curl -u ann:swordfish -H 'Authorization: swordfish' http://a:1",
@@ -185,6 +189,8 @@ void TestPastedTexts::theWorkIsBounded()
     QCOMPARE(pastedResult(ProfileImport::fromText(longest + u' ')), u"!large(65537)"_s);
     const QString doubling = u"A=a\n"_s + u"A=$A$A\n"_s.repeated(100) + u"etcdctl --endpoints=$A"_s;
     QVERIFY(ProfileImport::fromText(doubling).has(ProfileImport::Note::Kind::UnresolvedValue));
+    const QString arrays = u"A=(a)\n"_s + u"A+=(${A[@]})\n"_s.repeated(100) + u"etcdctl --endpoints=$A"_s;
+    QVERIFY(ProfileImport::fromText(arrays).has(ProfileImport::Note::Kind::UnresolvedValue));
 }
 
 ETCDSCOPE_TEST_MAIN(TestPastedTexts, QCoreApplication)
