@@ -7,6 +7,8 @@
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QSslCertificateExtension>
+#include <QVariant>
 
 #include <algorithm>
 
@@ -152,21 +154,38 @@ FileFacts factsOf(const TlsFile &file, const QSslCertificate &shown, const QStri
             true};
 }
 
+bool isAuthorityCertificate(const QSslCertificate &certificate)
+{
+    return std::ranges::any_of(certificate.extensions(), [](const QSslCertificateExtension &extension) {
+        return extension.name() == u"basicConstraints" &&
+               extension.value().toMap().value(QStringLiteral("ca")).toBool();
+    });
+}
+
 FileFacts authorityFacts(const TlsFile &file)
 {
     if (file.certificates.isEmpty())
         return TlsText::noCertificate(file);
     const auto root = std::ranges::find_if(file.certificates, &QSslCertificate::isSelfSigned);
     const QSslCertificate &shown = root != file.certificates.end() ? *root : file.certificates.first();
+    if (root == file.certificates.end() && std::ranges::none_of(file.certificates, isAuthorityCertificate))
+        return {TlsText::tr("%1 is not an authority. Choose the certificate of its issuer, %2.")
+                    .arg(subjectText(shown), issuerText(shown)),
+                true};
     return factsOf(file, shown,
                    TlsText::tr("%1, valid until %2").arg(subjectText(shown), dateText(shown.expiryDate())));
 }
 
-FileFacts certificateFacts(const TlsFile &file, const Result<TlsFiles::Client> &client)
+FileFacts certificateFacts(const TlsFile &file, const Result<TlsFiles::Client> &client, bool isKeyLocked)
 {
     if (file.certificates.isEmpty())
         return TlsText::noCertificate(file);
     const QSslCertificate &own = client ? client->chain.first() : file.certificates.first();
+    // With its key it may be meant: "openssl req -x509" marks every certificate as an authority.
+    if (!client && !isKeyLocked && std::ranges::all_of(file.certificates, isAuthorityCertificate))
+        return {
+            TlsText::tr("%1 is an authority. It probably belongs in the field above.").arg(subjectText(own)),
+            true};
     return factsOf(file, own, certificateText(own));
 }
 
@@ -200,7 +219,7 @@ TlsFacts tlsFacts(const TlsSettings &settings, const QString &passphrase)
     const Result<TlsFiles::Client> client = files.client();
     const bool hasCertificate = !files.certificate.certificates.isEmpty();
     if (!settings.certificateFile.isEmpty() || hasCertificate)
-        facts.certificate = certificateFacts(files.certificate, client);
+        facts.certificate = certificateFacts(files.certificate, client, bool(files.key.keyError));
     if (!settings.keyFile.isEmpty())
         facts.key = keyFacts(files.key, client, true);
     else if (hasCertificate && files.key.keys.isEmpty() && !files.key.keyError)

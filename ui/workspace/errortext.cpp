@@ -143,7 +143,8 @@ public:
         case TlsCause::ClientCertificateRequired:
             return tr("Choose your client certificate and its key.");
         case TlsCause::ClientCertificateRefused:
-            return tr("Check that it has not expired and that the cluster trusts its authority.");
+            return tr("Check that the cluster trusts its authority, and that its file includes any "
+                      "intermediate certificates.");
         case TlsCause::NotTls:
             return tr("Check the port.");
         default:

@@ -148,7 +148,13 @@ private slots:
                 texts += label->isVisible() ? label->text() : QString();
             return texts.join(u'|');
         };
+        field("form.authority")->setText(pathOf("client.pem"));
+        field("form.certificate")->setText(pathOf("ca.pem"));
+        QTRY_VERIFY2(said().contains(u"root is not an authority.") && said().contains(u"is an authority."),
+                     qPrintable(said()));
+        field("form.authority")->setText(pathOf("ca.pem"));
         field("form.certificate")->setText(pathOf("client.pem"));
+        QTRY_VERIFY2(!said().contains(u"an authority."), qPrintable(said()));
         QTRY_VERIFY2(said().contains(u"has no key, so choose one"), qPrintable(said()));
         field("form.key")->setText(pathOf("indented.key"));
         QTRY_VERIFY2(said().contains(u"matches the certificate"), qPrintable(said()));
