@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/endpointsgroup.h"
 
+#include "core/base/onworker.h"
 #include "core/net/endpointset.h"
 #include "core/net/pathprefix.h"
 #include "core/profiles/addresslist.h"
@@ -48,9 +49,19 @@ public:
 protected:
     void insertFromMimeData(const QMimeData *source) override
     {
-        static const QRegularExpression blankOrEquals(QStringLiteral("[\\s=]"));
         const QString text = pastedText(source->text());
-        const ProfileImport read = ProfileImport::fromText(text);
+        m_parsing.cancel();
+        if (text.size() <= maxReadAtOnce)
+            return take(text, ProfileImport::fromText(text));
+        m_parsing = onWorker(
+            this, [text] { return ProfileImport::fromText(text); },
+            [this, text](const ProfileImport &read) { take(text, read); });
+    }
+
+private:
+    void take(const QString &text, const ProfileImport &read)
+    {
+        static const QRegularExpression blankOrEquals(QStringLiteral("[\\s=]"));
         const QStringList listed =
             read.has(ProfileImport::Note::Kind::TooLarge) ? QStringList() : listedAddresses(text);
         const bool isFirst = toPlainText().trimmed().isEmpty();
@@ -64,8 +75,8 @@ protected:
             insertPlainText(isFirst && !listed.isEmpty() ? listed.join(u'\n') : text);
     }
 
-private:
     const std::function<void(const ProfileImport &)> m_handOut;
+    Call<void> m_parsing;
 };
 
 } // namespace

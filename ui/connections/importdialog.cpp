@@ -29,8 +29,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype maxUnusedShown = 400;  // characters
-constexpr qsizetype maxReadAtOnce = 4'096; // a longer text is read on a worker
+constexpr qsizetype maxUnusedShown = 400; // characters
 
 /// JSON, or the Base64 of it that etcd-workbench writes. A list of addresses has brackets too.
 bool looksLikeExport(const QString &text)
@@ -266,8 +265,12 @@ void ImportDialog::show(const ProfileImport &read)
     m_export.clear();
     m_unlocking->hide();
     m_continue->setEnabled(read.profile != Profile() || read.password);
-    const QString text = firstLines(importLines(read, maxUnusedShown));
-    if (read.notes.isEmpty())
+    QStringList lines = importLines(read, maxUnusedShown);
+    const QString noEndpoint = noEndpointText(read);
+    if (!noEndpoint.isEmpty())
+        lines.insert(lines.isEmpty() ? 0 : 1, noEndpoint);
+    const QString text = firstLines(lines);
+    if (read.notes.isEmpty() && noEndpoint.isEmpty())
         m_note->explain(text);
     else
         m_note->warn(text);

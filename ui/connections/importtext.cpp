@@ -5,6 +5,8 @@
 #include "ui/connections/profiletext.h"
 #include "ui/widgets/textfaultsentence.h"
 
+#include <algorithm>
+
 namespace etcdscope {
 
 namespace {
@@ -114,11 +116,33 @@ QString importNoteText(const ProfileImport::Note &note)
     return {};
 }
 
+QString readableKindsText(const ProfileImport &read)
+{
+    if (read.notes != QList<ProfileImport::Note>{{ProfileImport::Note::Kind::NothingFound}})
+        return {};
+    return ImportDialog::tr(
+        "These can be read: addresses, etcdctl and curl commands, ETCDCTL_ variables, and "
+        "the settings of etcd, kube-apiserver and k3s.");
+}
+
+QString noEndpointText(const ProfileImport &read)
+{
+    using Kind = ProfileImport::Note::Kind;
+    const bool isExplained = std::ranges::any_of(read.notes, [](const ProfileImport::Note &note) {
+        return (note.isGap() && note.kind != Kind::RelativeFile) || note.kind == Kind::ServerSettings;
+    });
+    if (isExplained || read.profile == Profile() || !read.profile.endpoints.isEmpty() ||
+        !read.profile.srv.domain.isEmpty())
+        return {};
+    return ImportDialog::tr("No endpoint found. etcdctl's default is 127.0.0.1:2379.");
+}
+
 QStringList importLines(const ProfileImport &read, qsizetype maxUnused)
 {
     QStringList lines{foundText(read)};
     for (const ProfileImport::Note &note : read.notes)
         lines += importNoteText(note);
+    lines += readableKindsText(read);
     if (!read.unused.isEmpty())
         lines += unusedText(read, maxUnused);
     if (!read.unusedLines.isEmpty())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/connectcard.h"
 
+#include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/net/endpointcandidates.h"
 #include "core/net/etcdlink.h"
@@ -43,6 +44,11 @@ QStringList addressesOf(const QString &text)
 bool hasUser(const QString &address)
 {
     return address.contains(u'@') && !isSocketAddress(address);
+}
+
+bool isCommandText(const QString &text, const QStringList &addresses)
+{
+    return !EtcdLink::isLink(text) && (addresses.isEmpty() || std::ranges::any_of(addresses, hasUser));
 }
 
 /// Also where the parser drops it: in a link, or in an address beside --user.
@@ -97,17 +103,29 @@ void ConnectCard::resizeEvent(QResizeEvent *event)
 void ConnectCard::understand()
 {
     const QString typed = pastedText(m_field->text()).trimmed();
-    const bool isLink = EtcdLink::isLink(typed);
     const QStringList listed = addressesOf(typed.isEmpty() ? m_field->placeholderText() : typed);
-    const bool isCommand = !isLink && (listed.isEmpty() || std::ranges::any_of(listed, hasUser));
-    const ProfileImport read = isCommand ? ProfileImport::fromText(typed) : ProfileImport();
+    m_parsing.cancel();
+    if (!isCommandText(typed, listed))
+        return present(typed, listed, {});
+    if (typed.size() <= maxReadAtOnce || typed.size() > ProfileImport::maxTextSize)
+        return present(typed, listed, ProfileImport::fromText(typed));
+    m_field->setEchoMode(QLineEdit::Password); // until it is known to have none
+    m_submit = {};
+    m_connect->setEnabled(false);
+    m_parsing = onWorker(
+        this, [typed] { return ProfileImport::fromText(typed); },
+        [this, typed, listed](const ProfileImport &read) { present(typed, listed, read); });
+}
+
+void ConnectCard::present(const QString &typed, const QStringList &listed, const ProfileImport &read)
+{
     cover(typed, read.secret.isEmpty() ? passwordInAddress(typed) : read.secret);
     setToolTip(plainToolTip(allUnusedText(read, maxUnusedOnCard)));
     if (m_field->text().size() == m_field->maxLength())
         refuse(importNoteText({ProfileImport::Note::Kind::TooLarge, QStringLiteral("-1")}));
-    else if (isLink)
+    else if (EtcdLink::isLink(typed))
         readLink(typed);
-    else if (isCommand)
+    else if (isCommandText(typed, listed))
         readCommand(read);
     else
         readAddresses(listed);
@@ -161,12 +179,15 @@ void ConnectCard::readCommand(ProfileImport read)
         return refuse(importNoteText(mayShow ? *gap : Note{gap->kind}));
     }
     if (read.profile.endpoints.isEmpty() && read.profile.srv.domain.isEmpty()) {
+        const QString kinds = readableKindsText(read);
         read.notes.removeAll(Note{Note::Kind::NothingFound});
         if (!read.meansThisComputer) {
             read.profile = {};
             read.password.reset();
-            return refuse(tr("The text has no endpoint.") + u'\n' +
-                          importLines(read, maxUnusedOnCard).join(u'\n'));
+            QStringList lines =
+                QStringList{tr("The text has no endpoint."), kinds} + importLines(read, maxUnusedOnCard);
+            lines.removeAll(QString());
+            return refuse(lines.join(u'\n'));
         }
         // As etcdctl does.
         const bool isSecure = read.profile.tls != TlsSettings() && read.profile.api != Profile::ApiChoice::V2;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/net/endpointset.h"
 #include "core/profiles/profileimport.h"
 #include "ui/window/startcard.h"
@@ -40,6 +41,7 @@ protected:
 
 private:
     void understand();
+    void present(const QString &typed, const QStringList &listed, const ProfileImport &read);
     void readAddresses(const QStringList &texts);
     void readLink(const QString &text);
     void readCommand(ProfileImport read);
@@ -51,6 +53,7 @@ private:
     QPushButton *m_connect;
     std::function<void()> m_submit; // empty = the text cannot be opened
     QString m_password;             // that was seen in the text
+    Call<void> m_parsing;
 };
 
 } // namespace etcdscope

@@ -32,6 +32,7 @@ private slots:
     void cleanup();
     void sharedTextsGiveTheirResults();
     void unusedWordsAreNamed();
+    void whatIsMissingIsSaid();
     void aFileOfCommandsIsReadLikeAPaste();
     void anExportSavedByWindowsIsImported();
     void brokenJsonIsNamedWithItsLine();
@@ -159,6 +160,16 @@ void TestPasting::unusedWordsAreNamed()
     QCOMPARE(form->secrets().token, u"x.y.z"_s);
 }
 
+void TestPasting::whatIsMissingIsSaid()
+{
+    paste("import.text", u"etcd3:\n  protocol: https\n"_s);
+    QVERIFY2(found().contains(u"These can be read: addresses"), qPrintable(found()));
+    paste("import.text", u"etcdctl --user ann"_s);
+    QVERIFY2(found().startsWith(u"Found: the user ann\nNo endpoint found."), qPrintable(found()));
+    paste("import.text", u" --endpoints a:1"_s);
+    QVERIFY2(found().startsWith(u"Found: a:1") && !found().contains(u"No endpoint"), qPrintable(found()));
+}
+
 void TestPasting::aFileOfCommandsIsReadLikeAPaste()
 {
     choose(fileWith("export ETCDCTL_ENDPOINTS=a:1\rexport ETCDCTL_USER=ann:swordfish\r"));
@@ -222,6 +233,9 @@ void TestPasting::theAddressFieldTakesListsAndCommands()
     paste("form.endpoints", u"etcdctl --endpoints $HOSTS"_s);
     QCOMPARE(field->toPlainText(), u"a:1"_s);
     QVERIFY(part<QLabel>("form.endpoints.note")->text().contains(u"does not set $HOSTS"));
+    paste("form.endpoints", u"etcdctl --endpoints b:2 put k "_s + QString(5'000, u'v'));
+    QCOMPARE(field->toPlainText(), u"a:1"_s); // a worker reads it
+    QTRY_COMPARE(field->toPlainText(), u"b:2"_s);
 }
 
 ETCDSCOPE_TEST_MAIN(TestPasting, QApplication)

@@ -132,6 +132,13 @@ void TestStartPage::anEtcdctlLineIsUnderstood()
     m_field->setText(u"etcdctl get /app"_s);
     QTest::keyClick(m_field, Qt::Key_Return);
     QCOMPARE(read.profile.endpoints, QStringList{u"127.0.0.1:2379"_s});
+
+    m_field->setText(u"etcdctl --endpoints c:3 put k "_s + QString(5'000, u'v'));
+    QVERIFY(!part<QPushButton>("start.open")->isEnabled()); // a worker reads it
+    QTRY_VERIFY(part<QPushButton>("start.open")->isEnabled());
+    QCOMPARE(m_field->echoMode(), QLineEdit::Normal);
+    QTest::keyClick(m_field, Qt::Key_Return);
+    QCOMPARE(read.profile.endpoints, QStringList{u"c:3"_s});
 }
 
 void TestStartPage::aLongNoteLeavesTheFieldInSight()
