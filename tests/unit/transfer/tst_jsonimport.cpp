@@ -323,7 +323,7 @@ private slots:
 
     void aDumpThatJqHasHalfDecodedIsNoticed()
     {
-        const auto isNoticed = [](const QByteArray &text) {
+        const auto isNoticed = [this](const QByteArray &text) {
             return imported(text).last.import.mayBeHalfDecoded;
         };
         const QByteArray keysDecoded = "{'key':'/a','mod_revision':2,'value':'ODA4MA=='}\n";
