@@ -1862,10 +1862,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Wählen Sie Ihr Client-Zertifikat und dessen Schlüssel.</translation>
     </message>
     <message>
-        <source>Check that it has not expired and that the cluster trusts its authority.</source>
-        <translation>Prüfen Sie, dass es nicht abgelaufen ist und der Cluster seiner Zertifizierungsstelle vertraut.</translation>
-    </message>
-    <message>
         <source>Check the port.</source>
         <translation>Prüfen Sie den Port.</translation>
     </message>
@@ -1981,6 +1977,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>A certificate or a key cannot be used.</source>
         <translation>Ein Zertifikat oder Schlüssel ist nicht verwendbar.</translation>
+    </message>
+    <message>
+        <source>Check that the cluster trusts its authority, and that its file includes any intermediate certificates.</source>
+        <translation>Prüfen Sie, dass der Cluster seiner Zertifizierungsstelle vertraut und seine Datei alle Zwischenzertifikate enthält.</translation>
     </message>
 </context>
 <context>
@@ -5244,6 +5244,14 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>The certificate&apos;s file has no key, so choose one here.</source>
         <translation>Die Datei des Zertifikats enthält keinen Schlüssel. Wählen Sie ihn hier.</translation>
+    </message>
+    <message>
+        <source>%1 is not an authority. Choose the certificate of its issuer, %2.</source>
+        <translation>%1 ist keine Zertifizierungsstelle. Wählen Sie das Zertifikat des Ausstellers %2.</translation>
+    </message>
+    <message>
+        <source>%1 is an authority. It probably belongs in the field above.</source>
+        <translation>%1 ist eine Zertifizierungsstelle und gehört wohl in das Feld darüber.</translation>
     </message>
 </context>
 <context>
@@ -11032,6 +11040,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Lines not used: %1</source>
         <translation>Nicht verwendete Zeilen: %1</translation>
+    </message>
+    <message>
+        <source>These can be read: addresses, etcdctl and curl commands, ETCDCTL_ variables, and the settings of etcd, kube-apiserver and k3s.</source>
+        <translation>Lesbar sind: Adressen, etcdctl- und curl-Befehle, ETCDCTL_-Variablen und die Einstellungen von etcd, kube-apiserver und k3s.</translation>
+    </message>
+    <message>
+        <source>No endpoint found. etcdctl&apos;s default is 127.0.0.1:2379.</source>
+        <translation>Kein Endpunkt gefunden. Der Standard von etcdctl ist 127.0.0.1:2379.</translation>
     </message>
 </context>
 <context>

@@ -1854,10 +1854,6 @@ Try &apos;%1 --help&apos;.
         <translation>请选择你的客户端证书及其私钥。</translation>
     </message>
     <message>
-        <source>Check that it has not expired and that the cluster trusts its authority.</source>
-        <translation>请确认它未过期，且集群信任签发它的 CA。</translation>
-    </message>
-    <message>
         <source>Check the port.</source>
         <translation>请检查端口。</translation>
     </message>
@@ -1973,6 +1969,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>A certificate or a key cannot be used.</source>
         <translation>证书或私钥无法使用。</translation>
+    </message>
+    <message>
+        <source>Check that the cluster trusts its authority, and that its file includes any intermediate certificates.</source>
+        <translation>请确认集群信任签发它的 CA，且其文件包含所有中间证书。</translation>
     </message>
 </context>
 <context>
@@ -5204,6 +5204,14 @@ Lease %2, in decimal %3</source>
     <message>
         <source>The certificate&apos;s file has no key, so choose one here.</source>
         <translation>证书文件中没有私钥，请在此选择。</translation>
+    </message>
+    <message>
+        <source>%1 is not an authority. Choose the certificate of its issuer, %2.</source>
+        <translation>%1 不是 CA。请选择其签发者 %2 的证书。</translation>
+    </message>
+    <message>
+        <source>%1 is an authority. It probably belongs in the field above.</source>
+        <translation>%1 是 CA，可能应填在上一栏。</translation>
     </message>
 </context>
 <context>
@@ -10928,6 +10936,14 @@ Not available: %2</source>
     <message>
         <source>Lines not used: %1</source>
         <translation>未使用的行：%1</translation>
+    </message>
+    <message>
+        <source>These can be read: addresses, etcdctl and curl commands, ETCDCTL_ variables, and the settings of etcd, kube-apiserver and k3s.</source>
+        <translation>可以读取：地址、etcdctl 和 curl 命令、ETCDCTL_ 变量，以及 etcd、kube-apiserver 和 k3s 的配置。</translation>
+    </message>
+    <message>
+        <source>No endpoint found. etcdctl&apos;s default is 127.0.0.1:2379.</source>
+        <translation>未找到端点。etcdctl 的默认值是 127.0.0.1:2379。</translation>
     </message>
 </context>
 <context>
