@@ -177,11 +177,13 @@ QByteArray textHeadOf(const QString &path, TextOptions &options)
     return TextInput(path, options).peek(fileHeadSize);
 }
 
-bool isCompressedTar(const QString &path)
+/// The packing that is left after one layer of gzip or zstd; empty if there is none.
+QString remainingPacking(const QString &path)
 {
     TextInput input(path);
-    return input.peek(1).isEmpty() && input.fault() && input.fault()->cause == TextFault::Cause::Archive &&
-           input.fault()->detail == u"tar";
+    return input.peek(1).isEmpty() && input.fault() && input.fault()->cause == TextFault::Cause::Archive
+               ? input.fault()->detail
+               : QString();
 }
 
 RecognisedFile recogniseText(const QFileInfo &info, FileKind otherwise)
@@ -225,9 +227,13 @@ RecognisedFile recogniseFile(const QString &path)
     }
     if (packingOf(head).isEmpty())
         return recogniseText(info, FileKind::Unknown);
-    if (holdsPackedSnapshot(path) || isCompressedTar(path))
+    const QString packing = remainingPacking(path);
+    if (holdsPackedSnapshot(path) || packing == u"tar")
         return {.kind = FileKind::Snapshot, .path = path, .size = info.size()};
-    return recogniseText(info, FileKind::Packed);
+    if (packing.isEmpty())
+        return recogniseText(info, FileKind::Packed);
+    const QString outer = Unpacker::of(packingOf(head)) ? packingOf(head) + QLatin1String(" + ") : QString();
+    return {.kind = FileKind::Packed, .path = path, .size = info.size(), .detail = outer + packing};
 }
 
 } // namespace etcdscope

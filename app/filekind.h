@@ -30,9 +30,10 @@ struct RecognisedFile
     };
 
     Kind kind = Kind::Unknown;
-    QString path = {};   ///< of the file to read: for a data directory, its database
-    qint64 size = 0;     ///< bytes, of that file
-    QString detail = {}; ///< for Unreadable, the words of the operating system
+    QString path = {}; ///< of the file to read: for a data directory, its database
+    qint64 size = 0;   ///< bytes, of that file
+    QString detail =
+        {}; ///< for Unreadable, the words of the operating system; for Packed, a packing that is not read
 };
 
 /// Reads the start of the file, and all of it only if it may hold connections. Blocks.

@@ -57,6 +57,11 @@ QString whyNotOpened(const RecognisedFile &file, const QString &name)
     case Connections:
         return {};
     case Packed:
+        if (!file.detail.isEmpty())
+            return FileOpener::tr("%1 is compressed with %2, which Etcdscope does not read. Unpack it, and "
+                                  "open what is in it.",
+                                  "a file, xz or gzip + gzip")
+                .arg(name, file.detail);
         return FileOpener::tr("%1 is compressed, and no snapshot or file of keys was found in it. Unpack it, "
                               "and open what is in it.")
             .arg(name);

@@ -420,7 +420,9 @@ private slots:
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("named");
         QTest::newRow("gzip") << QByteArray("\x1f\x8b\x08") << u"is incomplete"_s;
-        QTest::newRow("xz") << QByteArray("\xfd\x37zXZ") << u"is compressed"_s;
+        QTest::newRow("xz") << QByteArray("\xfd\x37zXZ") << u"is compressed with xz, which"_s;
+        QTest::newRow("twice") << QByteArray::fromHex("1f8b080000000000020393efe60000edf4973e03000000")
+                               << u"with gzip + gzip, which"_s;
         QTest::newRow("script") << QByteArray("#!/bin/sh\n"
                                               R"(# {"format":"etcdscope-export","version":1})")
                                 << u"as a script"_s;
