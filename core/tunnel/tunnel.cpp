@@ -44,6 +44,7 @@ void Tunnel::start()
 {
     if (m_state == State::Starting || m_state == State::Up)
         return;
+    m_backoff.reset(); // the pauses of an earlier outage say nothing about the next one
     m_restartMayAsk = true;
     launch(true);
 }
@@ -208,6 +209,11 @@ void Tunnel::takeComplaint()
     const TunnelFailure failure = m_process->failure();
     // With "StrictHostKeyChecking no", ssh logs in although the key has changed. It then forwards nothing,
     // and does not end.
+    if (failure.cause == ChangedHostKey && m_state == State::Starting && failure.words.startsWith(u'@')) {
+        m_look.stop(); // this is only the banner; the fingerprint follows
+        m_causeAtLimit = ChangedHostKey;
+        return m_limit.start(500);
+    }
     if (failure.cause == ChangedHostKey)
         return goDown(failure);
     if (m_state != State::Up)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/tunnel/tunnelfailure.h"
 
+#include <QRegularExpression>
+
 #include <span>
 
 namespace etcdscope {
@@ -50,6 +52,15 @@ constexpr Sign signsOfKubectl[] = {{"error forwarding port", NoPort, "connection
                                    {"unable to connect to the server", Unreachable},
                                    {"the connection to the server", Unreachable}};
 
+/// The new fingerprint, the line of known_hosts, and the host if ssh names it. Empty until ssh has said all.
+QString factsOfChangedKey(const QStringList &lines)
+{
+    static const QRegularExpression last(QStringLiteral("has changed and you have|is disabled to avoid"));
+    static const QRegularExpression fact(
+        QStringLiteral(R"(^(SHA256:|MD5:|Offending |.*[Hh]ost key for \S+ has changed and))"));
+    return lines.filter(last).isEmpty() ? QString() : lines.filter(fact).join(u' ').left(600);
+}
+
 } // namespace
 
 TunnelFailure TunnelFailure::of(TunnelSettings::Kind kind, const QByteArray &output)
@@ -71,6 +82,9 @@ TunnelFailure TunnelFailure::of(TunnelSettings::Kind kind, const QByteArray &out
             break;
         }
     }
+    if (const QString facts = failure.cause == ChangedHostKey ? factsOfChangedKey(lines) : QString();
+        !facts.isEmpty())
+        failure.words = facts;
     return failure;
 }
 

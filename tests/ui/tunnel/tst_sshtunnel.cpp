@@ -25,6 +25,7 @@ private slots:
     void tryingAgainReplacesAProgramThatHangs();
     void aRefusedLoginIsNotRepeated();
     void aChangedHostKeyIsFinalAlthoughSshGoesOn();
+    void tryingAgainShortensThePauses();
     void namesCannotBecomeOptionsOrCommands();
 
 private:
@@ -220,6 +221,18 @@ void TestSshTunnel::aChangedHostKeyIsFinalAlthoughSshGoesOn()
     QTRY_COMPARE_WITH_TIMEOUT(tunnel.state(), Tunnel::State::Down, 20'000);
     QCOMPARE(tunnel.failure()->cause, Cause::ChangedHostKey);
     QVERIFY(tunnel.hasGivenUp());
+    QVERIFY2(tunnel.failure()->words.startsWith(u"SHA256:"), qPrintable(tunnel.failure()->words));
+}
+
+void TestSshTunnel::tryingAgainShortensThePauses()
+{
+    const QString deaf = QStringLiteral("node:%1").arg(freeLoopbackPorts(1).front());
+    Tunnel tunnel(through(deaf).tunnel, m_etcd.url(), 5'000);
+    for (int i = 0; i < 8; ++i) { // enough failures for the longest pause
+        tunnel.start();
+        QTRY_COMPARE_WITH_TIMEOUT(tunnel.state(), Tunnel::State::Down, 20'000);
+    }
+    QVERIFY(QSignalSpy(&tunnel, &Tunnel::stateChanged).wait(10'000));
 }
 
 void TestSshTunnel::namesCannotBecomeOptionsOrCommands()
