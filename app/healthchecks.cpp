@@ -9,11 +9,14 @@
 #include "core/profiles/profilejson.h"
 #include "core/session/profilesettings.h"
 #include "core/session/session.h"
+#include "core/session/signedout.h"
+#include "core/tunnel/tunnelfailure.h"
 #include "ui/cluster/alerttext.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/connections/connections.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/errortext.h"
+#include "ui/workspace/tunneltext.h"
 
 #include <QDateTime>
 #include <QJsonObject>
@@ -48,8 +51,21 @@ KnownHealth healthOfTab(SessionView &view)
 {
     using enum KnownHealth::Verdict;
     const Session &session = view.session();
-    if (session.state() == Session::State::Retrying && session.lastError())
-        return healthOfError(*session.lastError());
+    if (session.state() == Session::State::Retrying && session.lastError()) {
+        KnownHealth health = healthOfError(*session.lastError());
+        if (const TunnelFailure *const failure = tunnelFailure(session)) {
+            health.verdict = failure->mayPass() ? NoAnswer : Refused;
+            health.words = tunnelSentence(*failure);
+        }
+        return health;
+    }
+    if (isSignedOut(session)) {
+        KnownHealth health;
+        health.verdict = Warning;
+        health.seen = health.answered = QDateTime::currentDateTimeUtc();
+        health.words = HealthChecks::tr("Signed out");
+        return health;
+    }
     const auto *const cluster = qobject_cast<ClusterWorkspace *>(view.workspace("cluster"));
     if (!cluster || session.state() != Session::State::Open)
         return {};
@@ -132,6 +148,13 @@ bool HealthChecks::readTab(const Tab &tab)
     const auto profile = m_connections.store().profile(settings.profile);
     if (profile && placeOfProfile(*profile) != tab.place)
         return false; // the connection leads elsewhere now
+    const auto knowsBetter = [&id](const Tab &other) {
+        return other.view && other.view->summary().level == SessionSummary::Level::Live &&
+               shelfName(other.view->session().settings()) == id;
+    };
+    if (session.state() == Session::State::Retrying &&
+        std::ranges::any_of(std::as_const(m_tabs), knowsBetter))
+        return false; // this tab may have given up long ago
     const KnownHealth health = healthOfTab(*tab.view);
     const bool isKnown = health.verdict != KnownHealth::Verdict::Unknown;
     const bool tellsWay = settings.profile.isNull() && session.state() == Session::State::Open;

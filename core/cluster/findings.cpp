@@ -153,7 +153,10 @@ private:
         const quint64 id = one.member.id;
         add(one.reach == Reach::Down, {MemberDown, Warning, id});
         add(one.reach == Reach::NeverStarted, {NeverStarted, Warning, id});
-        add(one.reach == Reach::Refuses, {Refused, Note, id});
+        // NotListed tells of a refused login, once for all members.
+        const bool isSignedOut =
+            m_state.hasLogin && m_state.listError && m_state.listError->kind == ErrorKind::Unauthenticated;
+        add(one.reach == Reach::Refuses && !isSignedOut, {Refused, Note, id});
         add(one.reach == Reach::Hidden || one.reach == Reach::Unknown, {NotReached, Note, id});
         add(one.member.isLearner && m_state.progressOf(one) >= 0.9, {CaughtUp, Note, id});
         certificate(one.certificateEnd, id);

@@ -39,6 +39,16 @@ OpenKey::OpenKey(KeySpace &keys, QObject *parent)
     connect(&feed, &LiveFeed::applied, this, &OpenKey::compareWithIndex);
     connect(&feed, &LiveFeed::progressed, this, &OpenKey::compareWithIndex);
     connect(&feed, &LiveFeed::stateChanged, this, &OpenKey::feedChanged);
+    // The feed starts anew after signing in. The v2 API gives the same error for a missing right.
+    connect(&feed, &LiveFeed::stateChanged, this, [this] {
+        const auto lackedLogin = [](QHash<QByteArray, WriteOutcome>::iterator trouble) {
+            return trouble->kind == WriteOutcome::Kind::Failed && trouble->error &&
+                   trouble->error->kind == ErrorKind::Unauthenticated && trouble->error->v2Code == 0;
+        };
+        if (m_keys.feed().state() == LiveFeed::State::Live && m_troubles.removeIf(lackedLogin) > 0 &&
+            m_state != State::Nothing)
+            emit factsChanged();
+    });
     connect(&feed, &LiveFeed::historyReplaced, this, [this] {
         m_readAt = {}; // positions of the former history say nothing about this one
         if (m_state != State::Nothing)

@@ -21,6 +21,8 @@ etcdscope_room(
   sessionrights.cpp
   sessionrights.h
   sessionsettings.h
+  signedout.cpp
+  signedout.h
   socketgate.cpp
   socketgate.h
   v2finder.cpp

@@ -195,8 +195,11 @@ void Session::setLogin(const Login &login)
         link->setLogin(login);
     if (m_state != State::Open)
         return;
-    for (Link *link : links())
+    for (Link *link : links()) {
         link->rights().askAnew(); // the new login may be another user
+        if (link->pulse().error())
+            link->pulse().beat();
+    }
     QMetaObject::invokeMethod(this, &Session::refreshed, Qt::QueuedConnection);
     forEachOpenLink([](Link &link) { link.keys().feed().refresh(); });
 }

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/v3link.h"
 
+#include "core/net/token.h"
 #include "core/rpc/clusterchannel.h"
 #include "core/v3/v3services.h"
+
+#include <QDateTime>
 
 #include <algorithm>
 
@@ -18,6 +21,7 @@ V3Link::V3Link(std::shared_ptr<ClusterChannel> channel, const Scope &scope, QObj
     connect(m_channel.get(), &ClusterChannel::refusingEndpointLeft, this, &Link::refusingEndpointLeft,
             Qt::QueuedConnection);
     connect(&pulse(), &StorePulse::changed, this, [this] {
+        tryExpiredToken();
         if (pulse().status())
             m_channel->authenticator().noteCluster(pulse().status()->clusterId);
         if (pulse().error())
@@ -53,6 +57,23 @@ void V3Link::compareWithLog(const MemberStatus &status)
     m_mark = LogMark{status, isSameMember ? std::min(m_mark->status.appliedIndex, status.appliedIndex)
                                           : status.appliedIndex - margin};
     m_wasInterrupted = feed.state() != LiveFeed::State::Live;
+}
+
+/// Older servers tell their status whatever the token is, and an open watch outlives it. The clocks may
+/// differ, so a read has to show whether the token has expired.
+void V3Link::tryExpiredToken()
+{
+    const Authenticator &authenticator = m_channel->authenticator();
+    if (!authenticator.hasGivenToken() || authenticator.isRefused())
+        return;
+    const QDateTime expiry = TokenClaims::of(QString::fromLatin1(authenticator.credentials().token())).expiry;
+    if (expiry.isValid() && expiry <= QDateTime::currentDateTimeUtc())
+        keys().feed().check();
+}
+
+bool V3Link::isLoginRefused() const
+{
+    return m_channel->authenticator().isRefused();
 }
 
 QUrl V3Link::endpoint() const

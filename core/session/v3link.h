@@ -21,6 +21,8 @@ public:
     [[nodiscard]] QString transportName() const override;
     void setLogin(const Login &login) override;
     void forgive() override;
+    /// True until setLogin() or forgive().
+    [[nodiscard]] bool isLoginRefused() const;
 
 protected:
     [[nodiscard]] bool watchesNoticeSilence() const override;
@@ -36,6 +38,7 @@ private:
     };
 
     void compareWithLog(const MemberStatus &status);
+    void tryExpiredToken();
 
     const std::shared_ptr<ClusterChannel> m_channel;
     std::optional<LogMark> m_mark;

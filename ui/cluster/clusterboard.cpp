@@ -15,6 +15,7 @@
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/tunneltext.h"
 
 #include <QAction>
 #include <QApplication>
@@ -203,6 +204,8 @@ void ClusterBoard::refresh()
         texts.push_back(FindingText::of(finding, m_state,
                                         one && m_session.settings().login.isSet() &&
                                             !m_monitor.isTrusted(one->endpoint)));
+        if (finding.kind == ClusterFinding::Kind::NothingAnswers && tunnelFailure(m_session))
+            texts.back().advice = tr("The tunnel does not reach the cluster. Any figures below are old.");
     }
     m_findings->setFindings(std::move(texts));
     showVerdict(findings);
@@ -238,7 +241,9 @@ void ClusterBoard::showVerdict(const std::vector<ClusterFinding> &findings)
     const bool isAsking =
         (!m_state.isListed && !m_state.listError && !m_state.isProxy) ||
         std::ranges::count(m_state.members, MemberState::Reach::Asking, &MemberState::reach) > 0;
-    const bool seesAll = m_state.isListed && std::ranges::all_of(m_state.members, &MemberState::answers);
+    const bool isSignedOut = m_state.listError && m_state.listError->kind == ErrorKind::Unauthenticated;
+    const bool seesAll =
+        !isSignedOut && m_state.isListed && std::ranges::all_of(m_state.members, &MemberState::answers);
     m_verdict->setText(serious == 1  ? tr("1 thing needs attention")
                        : serious > 1 ? tr("%n thing(s) need attention", nullptr, int(serious))
                        : isAsking    ? tr("Asking the members…")

@@ -140,6 +140,9 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
                 tr("A member without metrics counts as a voter here, so the quorum may be wrong. Connect "
                    "with the v3 API to be sure.")};
     case NotListed:
+        if (state.hasLogin && state.listError->kind == ErrorKind::Unauthenticated)
+            return {tr("This tab is signed out."), tr("Until you sign in, what is shown here may be old."),
+                    Step::SignIn};
         if (state.isListed)
             return {tr("The list of members may be old."), errorText(*state.listError)};
         if (state.listError->mayPass())
@@ -286,6 +289,8 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
                     tr("Yours was not sent to %1, because that address is not part of this connection.")
                         .arg(endpointText(one->endpoint)),
                     Step::SignInThere};
+        if (state.hasLogin && one->error && one->error->kind == ErrorKind::Unauthenticated)
+            return {tr("The status of %1 is unknown.").arg(name), errorSentence(*one->error), Step::SignIn};
         return {tr("%1 does not tell this user its status.").arg(name),
                 tr("It refuses Maintenance.Status. %1").arg(errorSentence(one->error.value_or(Error()))),
                 Step::SignIn};

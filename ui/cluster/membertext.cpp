@@ -165,16 +165,22 @@ ListCell MemberText::role(const ClusterState &state, const MemberState &one)
 {
     using enum MemberState::Reach;
     const bool leads = one.member.id == state.leaderId;
+    const bool mayLead = state.leaderId == 0 && one.reach != NeverStarted && !state.isLeaderless();
     const QString kind = one.member.isLearner                        ? tr("Learner")
                          : leads                                     ? tr("Leader")
                          : state.leaderId != 0 && one.isKnownToRun() ? tr("Follower")
+                         : mayLead                                   ? tr("Role unknown")
                                                                      : tr("Voter");
     const QString why = one.error ? errorText(*one.error) : QString();
     switch (one.reach) {
     case Asking:
         return {.text = kind, .second = tr("asking…")};
     case Refuses:
-        return {.text = kind, .second = tr("status not allowed"), .toolTip = why};
+        return {.text = kind,
+                .second = one.error && one.error->kind == ErrorKind::Unauthenticated
+                              ? tr("not signed in")
+                              : tr("status not allowed"),
+                .toolTip = why};
     case Hidden:
     case Unknown:
         return {.text = kind, .second = tr("not reachable here"), .toolTip = why};

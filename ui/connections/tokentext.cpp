@@ -2,11 +2,11 @@
 #include "ui/connections/tokentext.h"
 
 #include "core/net/token.h"
+#include "ui/widgets/format.h"
 #include "ui/widgets/formlayout.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
-#include <QLocale>
 #include <QString>
 
 namespace etcdscope {
@@ -20,7 +20,7 @@ struct TokenText
 
 QString expiryOfToken(const TokenClaims &claims)
 {
-    return QLocale().toString(claims.expiry, QLocale::ShortFormat);
+    return formatExactTime(claims.expiry.toLocalTime());
 }
 
 /// Empty unless the token says that it has expired.

@@ -2,6 +2,7 @@
 #include "ui/window/mainwindow.h"
 
 #include "core/session/session.h"
+#include "core/session/signedout.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/plaintext.h"
@@ -121,7 +122,10 @@ SessionView *MainWindow::insertSession(int place, std::unique_ptr<Session> sessi
     addCloseButton(view);
     connect(&tabEnd(*m_tabs, m_tabs->indexOf(view)).alertButton(), &AlertButton::clicked, view, [this, view] {
         m_tabs->setCurrentWidget(view);
-        view->showFindings();
+        if (isSignedOut(view->session()))
+            emit view->loginRequested();
+        else
+            view->showFindings();
     });
     connect(view, &SessionView::summaryChanged, this, [this, view] { updateTab(view); });
     connect(view, &SessionView::actionsChanged, this, &MainWindow::fillMenus);
@@ -312,7 +316,11 @@ void MainWindow::updateTab(SessionView *view)
     const int index = m_tabs->indexOf(view);
     if (index < 0)
         return;
-    const Alert &alert = view->summary().alert;
+    const Alert alert = isSignedOut(view->session()) ? Alert{.severity = Alert::Severity::Critical,
+                                                             .word = tr("Signed out"),
+                                                             .summary = view->summary().detail,
+                                                             .detail = view->summary().detail}
+                                                     : view->summary().alert;
     static_cast<TabMark *>(m_tabs->bar().tabButton(index, QTabBar::LeftSide))
         ->setState(view->summary().level, alert.severity);
     const bool isResized = tabEnd(*m_tabs, index).setAlert(alert);

@@ -68,12 +68,14 @@ void SessionView::showRefusedLogin(const Error &error)
                       .buttons = {{.text = tr("Sign In…"),
                                    .objectName = QStringLiteral("session.enterPassword"),
                                    .clicked = [this] { emit loginRequested(); }}}});
+    scheduleUpdate();
 }
 
 void SessionView::setLogin(const Login &login)
 {
     m_messages->dismiss(topic::login);
     m_session->setLogin(login);
+    scheduleUpdate();
 }
 
 /// An open session that lost its cluster tries again by itself, which never mends a certificate.

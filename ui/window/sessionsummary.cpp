@@ -2,6 +2,7 @@
 #include "ui/window/sessionsummary.h"
 
 #include "core/session/session.h"
+#include "core/session/signedout.h"
 #include "core/tunnel/tunnel.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
@@ -357,6 +358,11 @@ SessionSummary SessionSummary::of(const Session &session)
         if (session.tunnel() && session.tunnel()->hasGivenUp()) {
             summary.level = Level::Failed;
             summary.state = SessionWords::tr("not connected");
+        } else if (isSignedOut(session)) {
+            summary.level = Level::Failed;
+            summary.state = SessionWords::tr("signed out");
+            summary.detail = SessionWords::tr("The cluster no longer accepts the login. Sign in again.");
+            summary.user.clear();
         }
         break;
     }

@@ -17,6 +17,8 @@ etcdscope_tests(
   diagnosis
   playground
   ui_workspace
+  ui_keys
+  ui_cluster
   ui_connections
   ui_window
   app

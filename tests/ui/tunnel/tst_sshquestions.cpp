@@ -1,10 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/healthchecks.h"
+#include "app/healthstore.h"
+#include "app/workshelf.h"
 #include "core/session/profilesettings.h"
 #include "core/tunnel/askpass.h"
 #include "core/tunnel/sshquestion.h"
 #include "tests/ui/tunnel/loginfixture.h"
 #include "tests/ui/tunnel/tunnelfixture.h"
+#include "tests/ui/window/drivenwindow.h"
+#include "ui/cluster/clusterworkspace.h"
 #include "ui/connections/testdialog.h"
+#include "ui/keys/keysworkspace.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -13,6 +19,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 
+#include <csignal>
 #include <memory>
 #include <optional>
 #include <unistd.h>
@@ -67,6 +74,8 @@ private slots:
     void promptsAreToldApart();
     void aNewHostKeyShowsItsFingerprint();
     void aChangedHostKeyAsksNothing();
+    void theClusterPageBlamesATunnelThatIsDown();
+    void theStartPageNamesAChangedHostKey();
     void aJumpHostAsksWhileTheTimeLimitWaits();
     void cancellingEndsTheAttempt();
     void aSavedAnswerIsForOneWayOnly();
@@ -223,9 +232,49 @@ void TestSshQuestions::aChangedHostKeyAsksNothing()
 {
     open(m_server->at("changed"));
     QVERIFY(givesUp(Cause::ChangedHostKey));
+    const QString words = m_session->tunnel()->failure()->words;
+    QVERIFY2(words.startsWith(u"SHA256:") && words.contains(path("known") + u':') &&
+                 words.contains(u"key for changed has"),
+             qPrintable(words));
     open(m_server->at("node"), {m_server->at("changed")});
     QVERIFY(givesUp(Cause::ChangedHostKey));
     QVERIFY(!question());
+}
+
+void TestSshQuestions::theClusterPageBlamesATunnelThatIsDown()
+{
+    auto server = std::make_unique<SshServer>(m_folder.path());
+    m_profile.tunnel = {.kind = TunnelSettings::Kind::Ssh, .host = server->at("node")};
+    const DrivenWindow w({keysWorkspace(), clusterWorkspace()}, *sessionSettings(m_profile));
+    QVERIFY(w.trigger("view.cluster") && w.select("clusterMembers", "Leader"));
+    const qint64 ssh = w.view->session().tunnel()->processId();
+    QVERIFY(ssh > 0);
+    server.reset();
+    ::kill(pid_t(ssh), SIGKILL);
+    QTRY_VERIFY_WITH_TIMEOUT(w.says("findings", "The tunnel does not reach the cluster."), 30'000);
+}
+
+void TestSshQuestions::theStartPageNamesAChangedHostKey()
+{
+    m_profile.tunnel = {.kind = TunnelSettings::Kind::Ssh, .host = m_server->at("node")};
+    SessionSettings settings = *sessionSettings(m_profile);
+    settings.profile = QUuid::createUuid();
+    HealthStore store({});
+    HealthChecks checks(store, m_saved->connections);
+    DrivenWindow w({keysWorkspace(), clusterWorkspace()}, settings);
+    settings.tunnel.host = m_server->at("changed");
+    checks.follow(*w.window.addSession(std::make_unique<Session>(settings)));
+    const auto health = [&] { return store.record(shelfName(settings)).health; };
+    QTRY_COMPARE_WITH_TIMEOUT(health().verdict, KnownHealth::Verdict::Refused, 20'000);
+    QVERIFY(health().words.startsWith(u"The host key"));
+
+    // A tab that is live counts, in whatever order the tabs are read.
+    HealthStore later({});
+    HealthChecks both(later, m_saved->connections);
+    both.follow(*w.view);
+    both.follow(*w.window.sessions().last());
+    QTRY_COMPARE_WITH_TIMEOUT(later.record(shelfName(settings)).health.verdict, KnownHealth::Verdict::Well,
+                              20'000);
 }
 
 void TestSshQuestions::aJumpHostAsksWhileTheTimeLimitWaits()

@@ -1,11 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/healthchecks.h"
+#include "app/healthstore.h"
+#include "app/workshelf.h"
 #include "core/commands/shellcommand.h"
 #include "core/net/token.h"
 #include "core/profiles/profilejson.h"
 #include "tests/integration/sessionfixture.h"
+#include "tests/support/otherclient.h"
 #include "tests/ui/tunnel/loginfixture.h"
+#include "tests/ui/window/drivenwindow.h"
+#include "ui/cluster/clusterworkspace.h"
 #include "ui/connections/profileform.h"
 #include "ui/connections/tokentext.h"
+#include "ui/keys/keysworkspace.h"
 #include "ui/workspace/errortext.h"
 
 #include <QApplication>
@@ -32,6 +39,7 @@ private slots:
     void pastedTokensAreCleaned();
     void aTokenSignsInUntilItIsRefused_data();
     void aTokenSignsInUntilItIsRefused();
+    void anExpiredTokenSignsTheTabOut();
     void theFormSavesTheTokenForItsAddressAlone();
     void anExpiredTokenIsAskedForAgain();
     void signingInOffersTheTokenOfTheEnvironment();
@@ -71,7 +79,7 @@ void TestTokenLogin::pastedTokensAreCleaned()
     QVERIFY(!isToken(u"ab…12"_s));
     QVERIFY(tokenProblem(QString(maxTokenLength + 1, u'a')).contains(u"limit"));
     QCOMPARE(TokenClaims::of(expiredToken()).user, u"ada"_s);
-    QVERIFY(refusedTokenText(expiredToken()).startsWith(u"The token expired on"));
+    QVERIFY(refusedTokenText(expiredToken()).startsWith(u"The token expired on 2001-09-0"));
     QVERIFY(!profileFromJson({}).usesToken);
     QVERIFY(profileFromJson(profileToJson(withToken())).usesToken);
 }
@@ -133,6 +141,59 @@ void TestTokenLogin::aTokenSignsInUntilItIsRefused()
     QVERIFY(accounts.run({"put", "/l", "v"}, true));
     QTRY_COMPARE_WITH_TIMEOUT(session.firstLink()->keys().index().keyCount(), 2, 20'000);
     QCOMPARE(refused.size(), 2);
+}
+
+void TestTokenLogin::anExpiredTokenSignsTheTabOut()
+{
+    const QTemporaryDir folder;
+    QFile key(folder.filePath(u"key"_s));
+    QVERIFY(key.open(QIODevice::WriteOnly) && key.write("a key of this test") > 0 && key.flush());
+    EtcdServer etcd(
+        {.arguments = {u"--bcrypt-cost=4"_s,
+                       u"--auth-token=jwt,sign-method=HS256,priv-key=%1,ttl=10s"_s.arg(key.fileName())}});
+    QVERIFY(etcd.start());
+    EtcdAccounts accounts(etcd);
+    QVERIFY(accounts.run({"put", "/k", "v"}) && accounts.add("ada", "pw", "root") && accounts.enable());
+    SessionSettings settings = settingsFor({etcd.url()});
+    settings.api = Profile::ApiChoice::V3;
+    settings.login = {u"ada"_s, u"pw"_s};
+    LoginFixture saved;
+    HealthStore store({});
+    HealthChecks checks(store, saved.connections);
+    const DrivenWindow w({keysWorkspace(), clusterWorkspace()}, settings);
+    checks.follow(*w.view);
+    const auto health = [&] { return store.record(shelfName(w.view->session().settings())).health; };
+    const SessionSummary &summary = w.view->summary();
+    QVERIFY(w.trigger("keys.goto"));
+    QTest::keyClicks(w.window.focusWidget(), u"/k"_s);
+    QTest::keyClick(w.window.focusWidget(), Qt::Key_Return);
+    QVERIFY(w.type("valueText", "edited"));
+
+    // Nothing is done in the tab while the token expires.
+    w.view->setLogin({.user = {}, .password = {}, .token = tokenOf(etcd)});
+    ETCDSCOPE_SOON(summary.state == u"signed out" && w.says("window.tabAlert", "Signed out"));
+    QCOMPARE(summary.level, SessionSummary::Level::Failed);
+    QCOMPARE(summary.user, QString());
+    ETCDSCOPE_SOON(health().words == u"Signed out");
+    const QSignalSpy asked(w.view, &SessionView::loginRequested);
+    QVERIFY(w.click("window.tabAlert"));
+    QCOMPARE(asked.size(), 1);
+
+    QVERIFY(w.trigger("view.cluster"));
+    ETCDSCOPE_SOON(w.says("findings", "This tab is signed out.") &&
+                   w.says("clusterVerdict", "Not all members"));
+    // Older servers tell their status to anybody.
+    ETCDSCOPE_SOON(w.row("clusterMembers", "not signed in").contains("Role unknown") ||
+                   w.row("clusterMembers", "term").contains("Leader"));
+    QVERIFY(!w.says("findings", "its status") && !w.says("findings", "no longer valid"));
+    QVERIFY(w.trigger("view.keys") && w.trigger("keys.save") && w.click("saveConfirm"));
+    ETCDSCOPE_SOON(w.says("keyMessage", "Sign in and try again"));
+
+    w.view->setLogin(settings.login);
+    ETCDSCOPE_SOON(summary.level == SessionSummary::Level::Live && summary.user == u"ada" &&
+                   !w.part("window.tabAlert") && health().verdict == KnownHealth::Verdict::Well);
+    QVERIFY(!w.part("keyMessage"));
+    QCOMPARE(w.view->session().firstLink()->keys().drafts().size(), 1);
 }
 
 void TestTokenLogin::theFormSavesTheTokenForItsAddressAlone()

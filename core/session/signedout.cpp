@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/session/signedout.h"
+
+#include "core/session/session.h"
+#include "core/session/v3link.h"
+
+#include <QObject>
+
+namespace etcdscope {
+
+bool isSignedOut(const Session &session)
+{
+    auto *const link = qobject_cast<V3Link *>(session.firstLink());
+    return link && session.state() == Session::State::Open && link->isLoginRefused() &&
+           (!session.settings().login.token.isEmpty() || link->keys().feed().position().isValid());
+}
+
+} // namespace etcdscope
