@@ -173,6 +173,8 @@ void TestStartPage::aPasswordIsNeverShown()
         const QString shown =
             m_field->displayText() + part<QLabel>("start.hint")->text() + m_field->accessibleDescription();
         QVERIFY2(!shown.contains(u"hunter2"), qPrintable(shown));
+        if (text.contains(u"token"))
+            QVERIFY2(shown.contains(u"or a token"), qPrintable(shown));
     }
     m_field->setText(u"a:2379"_s);
     QCOMPARE(m_field->displayText(), u"a:2379"_s);
