@@ -2,7 +2,6 @@
 #include "core/snapshot/versionlog.h"
 
 #include <algorithm>
-#include <ranges>
 
 namespace etcdscope {
 
@@ -77,10 +76,16 @@ StoredVersion VersionLog::at(VersionNumber number) const
 
 VersionNumber VersionLog::countUpTo(qint64 revision) const
 {
-    const auto numbers = std::views::iota(VersionNumber(0), size());
-    const auto end = std::ranges::partition_point(
-        numbers, [&](VersionNumber number) { return at(number).modRevision <= revision; });
-    return VersionNumber(end - numbers.begin());
+    // Clang 14, which builds the fuzzer, cannot compile std::views.
+    VersionNumber count = 0;
+    for (VersionNumber end = size(); count < end;) {
+        const VersionNumber middle = count + (end - count) / 2;
+        if (at(middle).modRevision <= revision)
+            count = middle + 1;
+        else
+            end = middle;
+    }
+    return count;
 }
 
 } // namespace etcdscope
