@@ -97,4 +97,6 @@ if(ETCDSCOPE_HAS_LIBFUZZER)
   target_compile_definitions(test_sanitized PRIVATE ETCDSCOPE_HAS_LIBFUZZER)
   target_compile_options(test_sanitized PRIVATE -fsanitize=fuzzer-no-link)
   target_link_libraries(test_sanitized PRIVATE "${LIBFUZZER}")
+  # The tables of coverage keep every function, also those that need the rest of a room.
+  target_link_options(test_sanitized PRIVATE -no-pie LINKER:--unresolved-symbols=ignore-all)
 endif()
