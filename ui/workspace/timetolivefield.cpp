@@ -76,6 +76,10 @@ QString TimeToLiveField::endText() const
 QWidget *TimeToLiveField::makeEndNote(Shown shown)
 {
     auto *const note = new FieldNote(this);
+    // A card would take the height of two lines for the least, and scroll although it has room.
+    QSizePolicy policy = note->sizePolicy();
+    policy.setVerticalPolicy(QSizePolicy::Preferred);
+    note->setSizePolicy(policy);
     auto *const clock = new QTimer(note);
     clock->setSingleShot(true);
     const auto say = [this, note, clock, shown] {
