@@ -2373,6 +2373,18 @@ Hilfe: &apos;%1 --help&apos;
         <source>%1 of them failed in the last minute. Its log may say why.</source>
         <translation>%1 davon sind in der letzten Minute gescheitert. Der Grund steht vielleicht in seinem Log.</translation>
     </message>
+    <message>
+        <source>This tab is signed out.</source>
+        <translation>Dieser Tab ist abgemeldet.</translation>
+    </message>
+    <message>
+        <source>Until you sign in, what is shown here may be old.</source>
+        <translation>Bis Sie sich anmelden, können diese Angaben veraltet sein.</translation>
+    </message>
+    <message>
+        <source>The status of %1 is unknown.</source>
+        <translation>Der Status von %1 ist unbekannt.</translation>
+    </message>
 </context>
 <context>
     <name>Format</name>
@@ -3895,6 +3907,14 @@ Lease %2, dezimal %3</translation>
         <source>nor by the other members</source>
         <translation>auch nicht von Peers</translation>
     </message>
+    <message>
+        <source>Role unknown</source>
+        <translation>Rolle unbekannt</translation>
+    </message>
+    <message>
+        <source>not signed in</source>
+        <translation>nicht angemeldet</translation>
+    </message>
 </context>
 <context>
     <name>Menus</name>
@@ -4783,6 +4803,14 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>not connected, retrying</source>
         <translation>nicht verbunden, neuer Versuch</translation>
+    </message>
+    <message>
+        <source>signed out</source>
+        <translation>abgemeldet</translation>
+    </message>
+    <message>
+        <source>The cluster no longer accepts the login. Sign in again.</source>
+        <translation>Der Cluster akzeptiert die Anmeldung nicht mehr. Melden Sie sich neu an.</translation>
     </message>
 </context>
 <context>
@@ -7785,6 +7813,10 @@ Nicht verfügbar: %2</translation>
         <source>Not all members can be checked</source>
         <translation>Nicht alle Member sind prüfbar</translation>
     </message>
+    <message>
+        <source>The tunnel does not reach the cluster. Any figures below are old.</source>
+        <translation>Der Tunnel erreicht den Cluster nicht. Alle Zahlen unten sind alt.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ClusterWorkspace</name>
@@ -8325,12 +8357,12 @@ Nicht verfügbar: %2</translation>
         <translation>Ein Link zu %1 auf %2. Er wird schreibgeschützt geöffnet.</translation>
     </message>
     <message>
-        <source>The text is covered because it has a password.</source>
-        <translation>Der Text ist verdeckt, weil er ein Passwort enthält.</translation>
-    </message>
-    <message>
         <source>The text has no endpoint.</source>
         <translation>Der Text enthält keinen Endpunkt.</translation>
+    </message>
+    <message>
+        <source>The text is covered because it has a password or a token.</source>
+        <translation>Der Text ist verdeckt, weil er ein Passwort oder Token enthält.</translation>
     </message>
 </context>
 <context>
@@ -10121,6 +10153,11 @@ Nicht verfügbar: %2</translation>
         <comment>a file; a folder and why</comment>
         <translation>%1 lässt sich nicht entpacken nach %2.</translation>
     </message>
+    <message>
+        <source>%1 is compressed with %2, which Etcdscope does not read. Unpack it, and open what is in it.</source>
+        <comment>a file, xz or gzip + gzip</comment>
+        <translation>%1 ist mit %2 komprimiert, was Etcdscope nicht liest. Entpacken Sie die Datei und öffnen Sie den Inhalt.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FilterField</name>
@@ -10641,6 +10678,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>it is not saved</source>
         <translation>nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Signed out</source>
+        <translation>Abgemeldet</translation>
     </message>
 </context>
 <context>
@@ -13887,6 +13928,10 @@ Nicht verfügbar: %2</translation>
         <source>Start</source>
         <comment>the tab of the start page</comment>
         <translation>Start</translation>
+    </message>
+    <message>
+        <source>Signed out</source>
+        <translation>Abgemeldet</translation>
     </message>
 </context>
 <context>

@@ -2365,6 +2365,18 @@ Try &apos;%1 --help&apos;.
         <source>%1 of them failed in the last minute. Its log may say why.</source>
         <translation>过去一分钟内有 %1 失败。原因可能见其日志。</translation>
     </message>
+    <message>
+        <source>This tab is signed out.</source>
+        <translation>此标签页已退出登录。</translation>
+    </message>
+    <message>
+        <source>Until you sign in, what is shown here may be old.</source>
+        <translation>登录之前，此处显示的内容可能已过时。</translation>
+    </message>
+    <message>
+        <source>The status of %1 is unknown.</source>
+        <translation>%1 的状态未知。</translation>
+    </message>
 </context>
 <context>
     <name>Format</name>
@@ -3872,6 +3884,14 @@ Lease %2, in decimal %3</source>
         <source>nor by the other members</source>
         <translation>其他成员也连不上</translation>
     </message>
+    <message>
+        <source>Role unknown</source>
+        <translation>角色未知</translation>
+    </message>
+    <message>
+        <source>not signed in</source>
+        <translation>未登录</translation>
+    </message>
 </context>
 <context>
     <name>Menus</name>
@@ -4748,6 +4768,14 @@ Lease %2, in decimal %3</source>
     <message>
         <source>not connected, retrying</source>
         <translation>未连接，正在重试</translation>
+    </message>
+    <message>
+        <source>signed out</source>
+        <translation>已退出登录</translation>
+    </message>
+    <message>
+        <source>The cluster no longer accepts the login. Sign in again.</source>
+        <translation>集群不再接受此登录。请重新登录。</translation>
     </message>
 </context>
 <context>
@@ -7706,6 +7734,10 @@ Not available: %2</source>
         <source>Not all members can be checked</source>
         <translation>无法检查所有成员</translation>
     </message>
+    <message>
+        <source>The tunnel does not reach the cluster. Any figures below are old.</source>
+        <translation>隧道无法到达集群。下方的数据均已过时。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ClusterWorkspace</name>
@@ -8245,12 +8277,12 @@ Not available: %2</source>
         <translation>指向 %2 上的 %1 的链接，将以只读方式打开。</translation>
     </message>
     <message>
-        <source>The text is covered because it has a password.</source>
-        <translation>文本包含密码，因此已被遮盖。</translation>
-    </message>
-    <message>
         <source>The text has no endpoint.</source>
         <translation>文本中没有端点。</translation>
+    </message>
+    <message>
+        <source>The text is covered because it has a password or a token.</source>
+        <translation>文本包含密码或令牌，因此已被遮盖。</translation>
     </message>
 </context>
 <context>
@@ -10030,6 +10062,11 @@ Not available: %2</source>
         <comment>a file; a folder and why</comment>
         <translation>无法将 %1 解压到 %2。</translation>
     </message>
+    <message>
+        <source>%1 is compressed with %2, which Etcdscope does not read. Unpack it, and open what is in it.</source>
+        <comment>a file, xz or gzip + gzip</comment>
+        <translation>%1 使用 %2 压缩，Etcdscope 无法读取。请先解压，再打开其中的内容。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FilterField</name>
@@ -10540,6 +10577,10 @@ Not available: %2</source>
     <message>
         <source>it is not saved</source>
         <translation>未保存</translation>
+    </message>
+    <message>
+        <source>Signed out</source>
+        <translation>已退出登录</translation>
     </message>
 </context>
 <context>
@@ -13772,6 +13813,10 @@ Not available: %2</source>
         <source>Start</source>
         <comment>the tab of the start page</comment>
         <translation>开始</translation>
+    </message>
+    <message>
+        <source>Signed out</source>
+        <translation>已退出登录</translation>
     </message>
 </context>
 <context>
