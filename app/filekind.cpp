@@ -170,7 +170,7 @@ RecognisedFile recogniseFolder(const QString &path)
 QByteArray textHeadOf(const QString &path, TextOptions &options)
 {
     TextInput input(path, options);
-    const QByteArray head = input.peek(fileHeadSize);
+    QByteArray head = input.peek(fileHeadSize);
     if (!input.fault() || !input.fault()->proposed)
         return head;
     options.charset = input.fault()->proposed;
