@@ -45,6 +45,8 @@ FileField::FileField(const char *objectName, const QString &accessibleName, QWid
     m_browse->setText(QStringLiteral("…"));
     m_browse->setFocusPolicy(Qt::StrongFocus);
     setFocusPolicy(Qt::ClickFocus); // a label's mnemonic passes over a widget that takes no focus
+    setObjectName(m_line->objectName() + QStringLiteral(".field"));
+    setAccessibleName(accessibleName);
     setFirstFocus(*this, m_line);
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
