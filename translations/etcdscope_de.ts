@@ -16826,8 +16826,8 @@ Nicht verfügbar: %2</translation>
         <translation>Die Spielwiese endet mit ihrem Tab.</translation>
     </message>
     <message>
-        <source>Saved as “%1”. This tab keeps its name and settings until you open it again.</source>
-        <translation>Als „%1“ gespeichert. Dieser Tab behält Namen und Einstellungen, bis Sie ihn erneut öffnen.</translation>
+        <source>Saved as “%1”. This tab keeps its settings until you open it again.</source>
+        <translation>Als „%1“ gespeichert. Dieser Tab behält seine Einstellungen, bis Sie ihn erneut öffnen.</translation>
     </message>
     <message>
         <source>The v2 API takes no token. Sign in with a user name and password.</source>

@@ -16700,8 +16700,8 @@ Not available: %2</source>
         <translation>演练场会随标签页一起结束。</translation>
     </message>
     <message>
-        <source>Saved as “%1”. This tab keeps its name and settings until you open it again.</source>
-        <translation>已保存为“%1”。重新打开之前，此标签页保持原有名称和设置。</translation>
+        <source>Saved as “%1”. This tab keeps its settings until you open it again.</source>
+        <translation>已保存为“%1”。重新打开之前，此标签页保持原有设置。</translation>
     </message>
     <message>
         <source>The v2 API takes no token. Sign in with a user name and password.</source>

@@ -223,8 +223,7 @@ void SessionView::offerToOpenAgain(const QString &savedAs)
         {.text = savedAs.isEmpty()
                      ? tr("The connection “%1” was changed. Open it again to use the new settings.")
                            .arg(m_session->name())
-                     : tr("Saved as “%1”. This tab keeps its name and settings until you open it again.")
-                           .arg(savedAs),
+                     : tr("Saved as “%1”. This tab keeps its settings until you open it again.").arg(savedAs),
          .buttons = {{.text = tr("Open Again"),
                       .objectName = QStringLiteral("session.openAgain"),
                       .clicked = [this] { emit openAgainRequested(); }}}});
