@@ -1,8 +1,6 @@
 etcdscope_room(
   tables
   SOURCES
-  fields.cpp
-  fields.h
   folderreader.cpp
   folderreader.h
   foldertable.cpp

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "core/preferences/formatrules.h"
-#include "core/tables/fields.h"
 #include "core/tables/folderreader.h"
 #include "core/tables/keytype.h"
+#include "core/values/fields.h"
 
 #include <QList>
 

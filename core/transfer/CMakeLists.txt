@@ -80,6 +80,7 @@ etcdscope_room(
   preferences
   store
   keys
+  query
   edit
   LIBRARIES
   PkgConfig::Formats)

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/query/querytally.h"
+#include "core/query/querytext.h"
 #include "core/store/api.h"
 #include "core/store/entry.h"
 #include "core/store/keyranges.h"
@@ -27,6 +29,7 @@ struct SourceChoice
     Position at = {};           ///< invalid = now; otherwise it requires StoreFeatures::history
     QByteArrayList hidden = {}; ///< keys and directories that no listing has, see StoreFeatures::hiddenKeys
     ImportChoice import = {};   ///< of a file, which may also be a folder
+    QueryText query = {};       ///< only the keys that match; one with a mistake is an error
 };
 
 /// Where and when the keys of a source were read.
@@ -40,6 +43,7 @@ struct SourceFacts
     QByteArray stamp = {};        ///< changes with a file, or with the names in a store without history
     QByteArrayList notFound = {}; ///< those of SourceChoice::hidden that do not exist
     ImportFacts import = {};      ///< of a file
+    QueryTally tally = {};        ///< of SourceChoice::query, as far as the source was read
 };
 
 /// Some keys of a source. The only directories among them are empty ones. A key in a directory with a time

@@ -18,6 +18,8 @@ etcdscope_room(
   difference.cpp
   difference.h
   encoding.h
+  fields.cpp
+  fields.h
   formats/cbor.cpp
   formats/flatbuffers.cpp
   formats/floatwidth.h

@@ -45,12 +45,13 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/snapshot"), rooms("base text store")},
         {QStringLiteral("core/keys"), rooms("base store")},
         {QStringLiteral("core/preferences"), rooms("base text values")},
-        {QStringLiteral("core/edit"), rooms("base kubernetes preferences store keys")},
-        {QStringLiteral("core/tables"), rooms("base text values preferences store keys edit")},
-        {QStringLiteral("core/transfer"), rooms("base text values preferences store keys edit")},
+        {QStringLiteral("core/query"), rooms("base text values preferences store keys")},
+        {QStringLiteral("core/edit"), rooms("base kubernetes preferences store keys query")},
+        {QStringLiteral("core/tables"), rooms("base text values preferences store keys query edit")},
+        {QStringLiteral("core/transfer"), rooms("base text values preferences store keys query edit")},
         {QStringLiteral("core/transactions"), rooms("base text store keys edit")},
         {QStringLiteral("core/history"), rooms("base store keys edit")},
-        {QStringLiteral("core/watch"), rooms("base text store keys edit history")},
+        {QStringLiteral("core/watch"), rooms("base text values preferences store keys query edit history")},
         {QStringLiteral("core/coordination"), rooms("base kubernetes store keys edit")},
         {QStringLiteral("core/cluster"), rooms("base store")},
         {QStringLiteral("core/maintenance"), rooms("base store keys cluster")},
@@ -63,7 +64,8 @@ const QMap<QString, Rooms> &coreOrder()
          rooms("base net rpc v3 v2 store keys edit coordination cluster tunnel profiles session")},
         {QStringLiteral("core/commands"), rooms("base text values net store transfer session")},
         {QStringLiteral("core/keychain"), rooms("base profiles")},
-        {QStringLiteral("core/models"), rooms("base text net store keys edit values preferences session")},
+        {QStringLiteral("core/models"),
+         rooms("base text net store keys query edit values preferences session")},
     };
     return order;
 }
@@ -83,6 +85,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/preferences"),  QStringLiteral("core/transfer"),
         QStringLiteral("core/tunnel"),       QStringLiteral("core/kubernetes"),
         QStringLiteral("core/commands"),     QStringLiteral("core/text"),
+        QStringLiteral("core/query"),
     };
     return rooms;
 }

@@ -7,7 +7,7 @@ namespace etcdscope {
 
 /// The field for every search and filter. It has a lens and a clear button. Escape clears it; if it is empty,
 /// Escape leaves it. Down goes to the list.
-class FilterField final : public QLineEdit
+class FilterField : public QLineEdit
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(FilterField)

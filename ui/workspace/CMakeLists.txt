@@ -59,6 +59,7 @@ etcdscope_room(
   net
   store
   keys
+  query
   edit
   values
   tunnel

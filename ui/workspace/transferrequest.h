@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/keymatcher.h"
+#include "core/query/querytext.h"
 #include "core/store/entry.h"
 #include "core/store/keyranges.h"
 
@@ -20,15 +20,15 @@ struct TransferRequest
         CopyTo,   ///< the user has still to say into which key space
         CopyHere, ///< into the key space of Destination::api
         Compare,
+        Restore, ///< into `keys`, from a snapshot that the user has still to choose
     };
 
     Kind kind = Kind::Export;
     const KeySpace *keys = nullptr; ///< only to tell it from the others that are open
     QByteArray prefix = {};
     KeyRanges selection = {}; ///< empty = all keys with the prefix
-    KeyPattern search = {};   ///< for Export; empty = all keys
-    bool searchesValues = false;
-    QString file = {}; ///< for Import; empty = the user has still to choose it
+    QueryText query = {};     ///< only the keys of the source that match; empty = all
+    QString file = {};        ///< for Import; empty = the user has still to choose it
 };
 
 } // namespace etcdscope

@@ -14,6 +14,7 @@ namespace etcdscope {
 
 class Finder;
 class Job;
+struct QueryText;
 struct TransferRequest;
 
 /// Something that another workspace of the same session can show.
@@ -29,6 +30,7 @@ struct Destination
     bool isFolder = false;     ///< for Keys and Watch: `item` is a prefix, and only its keys are meant
     bool wantsHistory = false; ///< for Keys: shows the versions of `item`
     std::shared_ptr<const TransferRequest> transfer = {}; ///< for Transfer
+    std::shared_ptr<const QueryText> query = {};          ///< for Keys and Watch: only the keys that match
 };
 
 /// One entry of a session's rail, with its page. Usually a list on the left and the selected item on the

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/tables/fields.h"
+#include "core/values/fields.h"
 
 #include "core/values/formats/yaml.h"
 #include "core/values/notation.h"

@@ -1,0 +1,19 @@
+etcdscope_room(
+  query
+  SOURCES
+  batchmatcher.h
+  completion.h
+  fieldcatalog.h
+  query.h
+  querymatcher.h
+  querysearch.h
+  querytally.h
+  querytext.h
+  querytree.h
+  USES
+  base
+  text
+  values
+  preferences
+  store
+  keys)

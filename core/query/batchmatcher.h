@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/query/querymatcher.h"
+#include "core/store/entry.h"
+
+#include <QObject>
+
+#include <memory>
+#include <vector>
+
+namespace etcdscope {
+
+class Leases;
+
+struct MatchedBatch
+{
+    std::shared_ptr<const EntryBatch> batch = {};
+    std::vector<QueryVerdict> verdicts = {}; ///< one for each item; No for a directory or a deletion
+    QueryTally tally = {};
+};
+
+/// Judges keys with their values on a worker. If the query has @ttl, it first asks for the time of their
+/// leases. Several calls may be under way. Destroying the object ends their work within a moment.
+class BatchMatcher final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(BatchMatcher)
+
+public:
+    /// `leases` may be destroyed at any time; null = the store has none.
+    BatchMatcher(const Query &query, FormatRules rules, Leases *leases);
+    ~BatchMatcher() override;
+
+    /// Fails if the time of a lease cannot be had.
+    [[nodiscard]] Call<MatchedBatch> match(std::shared_ptr<const EntryBatch> batch);
+
+private:
+    class Private;
+
+    std::unique_ptr<Private> d;
+};
+
+} // namespace etcdscope

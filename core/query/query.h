@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/query/querytext.h"
+#include "core/query/querytree.h"
+
+#include <QList>
+#include <QString>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+struct QueryToken
+{
+    enum class Kind { Field, Fact, Operator, Keyword, Literal, Bracket };
+
+    Kind kind = Kind::Field;
+    QuerySpan span = {};
+};
+
+struct QueryMistake
+{
+    enum class Kind {
+        TooLong,
+        TooDeep,
+        ExpectedCondition,
+        ExpectedOperator,
+        ExpectedValue,
+        ExpectedJoin, ///< `and`, `or` or the end
+        UnclosedQuote,
+        UnclosedBracket,
+        StrayBracket,
+        UnknownFact, ///< `detail` is the nearest that exists, or empty
+        NotANumber,  ///< `detail` is the fact that needs one
+        NotALease,
+        BadExpression, ///< `detail` has the words of the compiler
+    };
+
+    Kind kind = Kind::ExpectedCondition;
+    QuerySpan span = {};
+    QString detail = {};
+};
+
+/// A QueryText as it was understood. docs/design/query.md has the rules. It never changes, and copies share
+/// their data, so any thread can own one.
+class Query final
+{
+public:
+    static constexpr qsizetype mostBytes = 4'096; ///< of UTF-8, unless it is plain text
+    static constexpr int mostDepth = 64;
+
+    enum class Kind {
+        Empty,     ///< all keys match
+        Plain,     ///< text, a fuzzy pattern or a regular expression
+        Condition, ///< see root()
+        Mistaken,  ///< see mistake(); no key matches
+    };
+
+    Query();
+    explicit Query(const QueryText &text);
+
+    [[nodiscard]] const QueryText &text() const;
+    [[nodiscard]] Kind kind() const;
+    [[nodiscard]] const QueryNode &root() const; ///< of a Condition
+    /// Of a Mistaken query. Also of a Condition whose unfinished last part is ignored, such as "and status.":
+    /// a field goes on with the rest while the user types, but whatever acts on keys has to refuse it.
+    [[nodiscard]] const std::optional<QueryMistake> &mistake() const;
+    /// In their order, as far as they could be told apart. None in plain text.
+    [[nodiscard]] const std::vector<QueryToken> &tokens() const;
+    /// Each once, in their order.
+    [[nodiscard]] const QList<QuerySubject> &subjects() const;
+
+    /// A Condition or a Mistaken query that may as well be meant as plain text, such as `env=prod`.
+    [[nodiscard]] bool couldBeText() const;
+    /// Plain words with `and` or `or` between them: the query that finds each word by itself. Else empty.
+    [[nodiscard]] QString wordByWord() const;
+    /// Whether it can be necessary to read a value.
+    [[nodiscard]] bool needsValues() const;
+    [[nodiscard]] bool uses(QuerySubject::Kind kind) const;
+    /// The same query with its numbers in the English form.
+    [[nodiscard]] QueryText inEnglish() const;
+
+private:
+    struct Parsed;
+
+    std::shared_ptr<const Parsed> m_parsed;
+};
+
+/// Returns `text` as the right side of a comparison: bare where that reads back as the same, else in quotes.
+[[nodiscard]] QString queryLiteral(const QString &text);
+
+} // namespace etcdscope

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/query/fieldcatalog.h"
+#include "core/query/querytree.h"
+
+#include <QList>
+
+namespace etcdscope {
+
+class Query;
+
+/// What a search has looked at, and what it could not judge. Each key that was looked at is in `searched`,
+/// and in at most one of the counts below it.
+struct QueryTally
+{
+    qint64 searched = 0;
+    qint64 matches = 0;
+    qint64 encrypted = 0;
+    qint64 undecodable = 0;   ///< damaged in their format, or beyond a limit of decoding
+    qint64 tooCostly = 0;     ///< an expression took too long
+    qint64 lackingFacts = 0;  ///< the source does not know a fact or the value
+    qint64 withoutFields = 0; ///< no match, and plain text or bytes, while the query names a field
+
+    /// For each of Query::subjects(): whether any key has it. Also true if that was not looked for.
+    QList<bool> isPresent = {};
+    FieldCatalog seen = {};  ///< a sample of the searched values
+    FieldCatalog found = {}; ///< a sample of the matching values
+
+    void merge(const QueryTally &other);
+    [[nodiscard]] qint64 skipped() const { return encrypted + undecodable + tooCostly + lackingFacts; }
+    /// The fields of `query` that no searched value has.
+    [[nodiscard]] QList<QuerySubject> missingFields(const Query &query) const;
+};
+
+} // namespace etcdscope

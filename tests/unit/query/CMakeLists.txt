@@ -1,0 +1,1 @@
+etcdscope_tests(query USES base text values preferences store keys query)

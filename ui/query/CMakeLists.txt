@@ -1,0 +1,16 @@
+etcdscope_room(
+  ui_query
+  SOURCES
+  queryfield.h
+  queryline.h
+  querysentences.h
+  USES
+  base
+  values
+  preferences
+  keys
+  query
+  widgets
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Widgets)

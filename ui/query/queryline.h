@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/query/query.h"
+#include "core/query/querytally.h"
+
+#include <QString>
+#include <QWidget>
+
+#include <optional>
+
+namespace etcdscope {
+
+/// The line below a QueryField: how the query was understood or what is wrong with it, what was searched,
+/// what could not be, and fields that no value has. It wraps, and is hidden while it has nothing to say.
+class QueryLine final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(QueryLine)
+
+public:
+    struct Facts
+    {
+        Query query = {};
+        std::optional<QueryTally> tally = {}; ///< std::nullopt = nothing was searched yet
+        bool isComplete = true;               ///< else no field is called missing
+        QString count = {};                   ///< stands first, in bold: "16 keys"
+        QString scope = {};                   ///< sentences of the caller: "Searched 412 values at r 57."
+        /// The link that leads to the same text as plain text: "3 names contain this text". Empty = none.
+        QString asText = {};
+    };
+
+    explicit QueryLine(QWidget *parent = nullptr);
+
+    void setFacts(const Facts &facts);
+    [[nodiscard]] QString text() const; ///< all that it says, as plain text
+
+signals:
+    /// The user has followed a link to this query: the plain text, the nearest field, or word by word.
+    void queryProposed(const etcdscope::QueryText &text);
+};
+
+} // namespace etcdscope
