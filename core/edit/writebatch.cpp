@@ -17,6 +17,7 @@ constexpr qint64 framing = 1'024; // bytes of a request beside its keys and valu
 constexpr qint64 batchFraming = 4'096;
 constexpr qint64 stepFraming = 80;
 constexpr qsizetype longestRead = 64 * 1024; // bytes of a value when many keys come in one answer
+constexpr size_t mostReadAtOnce = 16;        // groups whose keys are read by the transaction that fails
 constexpr int mostRenewals = 5;              // of one key that a write follows
 
 /// Whether v2 can compare the value beside the index. It cannot compare an empty value, and it sends U+FFFD
@@ -201,9 +202,9 @@ Call<TransactionResult> WriteBatch::send(KeyStore &store)
     Transaction transaction;
     for (const Item &item : items)
         addTo(transaction, item.writes, mayCompareValues);
-    // Without a comparison, the user may have no right to read. The reads of a large group would go through
-    // the raft log, although they hardly ever run.
-    if (!transaction.conditions.empty() && items.front().writes.size() <= 2)
+    // Without a comparison, the user may have no right to read. The reads of a large group or batch would go
+    // through the raft log, although they hardly ever run.
+    if (!transaction.conditions.empty() && items.front().writes.size() <= 2 && items.size() <= mostReadAtOnce)
         transaction.failure = reads();
     sent.start();
     return store.commit(transaction);

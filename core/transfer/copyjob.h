@@ -21,6 +21,8 @@ struct CopyJob
     Position previewedAt = {}; ///< of the destination
     qint64 total = 0;          ///< keys of the source
     quint64 run = 0;           ///< in the journal; 0 = the copy has not begun
+    /// The destination had none of the keys in the preview. It only saves reads, and is not stored.
+    bool wereAllNew = false;
 
     qint64 passed = 0;    ///< the first so many keys of the source are done with
     qint64 written = 0;   ///< of these

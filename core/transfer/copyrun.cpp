@@ -268,7 +268,7 @@ Call<void> CopyRun::leaveOutDeleted(const std::shared_ptr<std::vector<KeyPair>> 
 {
     std::vector<QByteArray> names;
     for (const KeyPair &pair : *pairs) {
-        if (!pair.there && m_to.store().features().history &&
+        if (!pair.there && !m_job.wereAllNew && m_to.store().features().history &&
             m_job.choices.existing != CopyChoices::Existing::Overwrite)
             names.push_back(pair.name);
     }

@@ -330,7 +330,8 @@ CopyJob CopyPage::plannedJob() const
             .mapping = found.mapping(),
             .choices = choices(),
             .previewedAt = found.startedAt(),
-            .total = found.progress()};
+            .total = found.progress(),
+            .wereAllNew = found.counts().of(KeyPair::Standing::New) == found.counts().all()};
 }
 
 void CopyPage::start()
