@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/onworker.h"
 #include "tests/integration/bulkfixture.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/timing.h"
@@ -20,6 +21,7 @@ private slots:
     void previewIsExactAndOfOneRevision();
     void aQuietDirectoryGoesInOneTransaction();
     void whatWasChangedOrCreatedSinceSurvives();
+    void keysBetweenThoseOfAFilterSurvive();
     void whoeverWritesMeanwhileKeepsHisKeys();
     void manyKeysAndDirectoriesTogether();
     void cancelStopsWithinASecondAndResumeGoesOn();
@@ -96,6 +98,33 @@ void TestBulkDelete::aQuietDirectoryGoesInOneTransaction()
     QCOMPARE(m_journal->find(run->id())->missing, 0);
     QCOMPARE(last.before->value, "value 019999");
     QVERIFY(!last.after);
+}
+
+void TestBulkDelete::keysBetweenThoseOfAFilterSurvive()
+{
+    QVERIFY(f.fill("/app/", 3'000));
+    m_journal = std::make_unique<Journal>(10'000); // the filter needs the values even so
+    m_runner = std::make_unique<BulkRunner>(f.store(), *m_journal);
+    const auto preview = m_runner->preview(BulkScope({BulkPart::directory("/app/", '/')}), BulkKind::Delete);
+    preview->setFilter([this](const std::shared_ptr<const EntryBatch> &batch) {
+        return onWorker<std::vector<bool>>(this, [batch] {
+            std::vector<bool> taken;
+            for (qsizetype i = 0; i < batch->size(); ++i)
+                taken.push_back(batch->value(i).endsWith('7'));
+            return taken;
+        });
+    });
+    preview->start();
+    QTRY_VERIFY_WITH_TIMEOUT(preview->state() == BulkPreview::State::Ready, 20'000);
+    QCOMPARE(preview->keysRead(), 3'000);
+    QCOMPARE(preview->plan()->size(), quint32(300));
+    QVERIFY(!preview->fitsJournal());
+    m_server.etcdctl({"put", "/app/000017", "changed"});
+    BulkRun *run = m_runner->remove(preview->plan());
+    QVERIFY(f.rests(*run));
+    QCOMPARE(run->count(Outcome::Done), 299);
+    const auto left = f.read(KeyRange::all());
+    QCOMPARE(left.size(), size_t(2'701));
 }
 
 void TestBulkDelete::whatWasChangedOrCreatedSinceSurvives()

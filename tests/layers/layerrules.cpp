@@ -46,7 +46,7 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/keys"), rooms("base store")},
         {QStringLiteral("core/preferences"), rooms("base text values")},
         {QStringLiteral("core/query"), rooms("base text values preferences store keys")},
-        {QStringLiteral("core/edit"), rooms("base kubernetes preferences store keys query")},
+        {QStringLiteral("core/edit"), rooms("base kubernetes preferences store keys")},
         {QStringLiteral("core/tables"), rooms("base text values preferences store keys query edit")},
         {QStringLiteral("core/transfer"), rooms("base text values preferences store keys query edit")},
         {QStringLiteral("core/transactions"), rooms("base text store keys edit")},

@@ -146,6 +146,8 @@ etcdscope_room(
   store
   values
   keys
+  query
+  ui_query
   edit
   history
   preferences

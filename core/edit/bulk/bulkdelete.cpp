@@ -74,7 +74,7 @@ BulkDelete::~BulkDelete() = default;
 void BulkDelete::prepare()
 {
     const StoreFeatures features = m_store.features();
-    if (features.transactions && features.rangeConditions)
+    if (features.transactions && features.rangeConditions && !m_plan->isFiltered())
         cutRanges();
     else
         cutKeys();

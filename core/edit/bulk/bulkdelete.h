@@ -14,7 +14,8 @@ class RangeReader;
 ///
 /// First, the run deletes whole ranges. One transaction compares that nobody wrote into the range since the
 /// preview, and deletes the range. If somebody did write, WriteRun deletes the keys of the range in batches
-/// and compares each key. The same happens to all keys if the store cannot compare ranges.
+/// and compares each key. The same happens to all keys if the store cannot compare ranges, or if the plan is
+/// filtered.
 ///
 /// If the store has explicit directories, the run deletes the keys first and then the directories, starting
 /// with the innermost ones. A directory that is not empty by then stays. With `wholeDirectories`, the run

@@ -47,9 +47,12 @@ public:
     /// Removes all values and frees their memory.
     void dropValues();
     void setPosition(Position position) { m_position = position; }
+    void setFiltered() { m_isFiltered = true; }
 
     [[nodiscard]] const BulkScope &scope() const { return m_scope; }
     [[nodiscard]] Position position() const { return m_position; }
+    /// Whether the scope may have other keys between those of the plan.
+    [[nodiscard]] bool isFiltered() const { return m_isFiltered; }
     [[nodiscard]] quint32 size() const { return m_size; }
     [[nodiscard]] const Key &at(quint32 i) const { return (*m_pieces[i / pieceSize])[i % pieceSize]; }
     [[nodiscard]] QByteArrayView key(quint32 i) const { return {at(i).bytes, qsizetype(at(i).size)}; }
@@ -99,6 +102,7 @@ private:
     Arena m_keys;
     Arena m_values;
     bool m_hasValues = true;
+    bool m_isFiltered = false;
     bool m_hasUnknownLeases = false;
     qint64 m_leasedKeys = 0;
     quint32 m_directories = 0;

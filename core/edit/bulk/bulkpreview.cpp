@@ -48,19 +48,26 @@ BulkPreview::~BulkPreview() = default;
 
 void BulkPreview::start()
 {
+    cancel();
     m_state = State::Reading;
     m_error.reset();
     m_journalBytes = 0;
+    m_leftOut = 0;
     m_plan = std::make_shared<BulkPlan>(m_scope);
+    if (m_filter)
+        m_plan->setFiltered();
     m_reader = std::make_unique<RangeReader>(m_store, rangesOf(m_scope), Position(), false);
-    connect(m_reader.get(), &RangeReader::received, this, &BulkPreview::take);
+    connect(m_reader.get(), &RangeReader::received, this, &BulkPreview::receive);
     connect(m_reader.get(), &RangeReader::finished, this, &BulkPreview::ended);
     m_reader->start();
+    emit started();
 }
 
 void BulkPreview::cancel()
 {
     m_reader.reset();
+    m_filtering.cancel();
+    m_unfiltered.clear();
     if (m_state == State::Reading)
         m_state = State::Cancelled;
 }
@@ -70,14 +77,45 @@ qint64 BulkPreview::keysExpected() const
     return m_reader ? std::max(m_reader->total(), keysRead()) : keysRead();
 }
 
-void BulkPreview::take(quint32 part, const EntryBatch &batch)
+void BulkPreview::receive(quint32 part, const EntryBatch &batch)
+{
+    if (!m_filter)
+        return take(part, batch);
+    m_unfiltered.emplace_back(part, std::make_shared<EntryBatch>(batch));
+    if (m_unfiltered.size() == 1)
+        filterNext();
+}
+
+/// One batch at a time, because the plan is in order. The paused reader cannot end before the last one.
+void BulkPreview::filterNext()
+{
+    m_reader->setPaused(!m_unfiltered.empty());
+    if (m_unfiltered.empty())
+        return;
+    m_filtering = m_filter(m_unfiltered.front().second);
+    m_filtering.then(this, [this](const Result<std::vector<bool>> &taken) {
+        if (!taken)
+            return ended(taken.error());
+        const auto [part, batch] = std::move(m_unfiltered.front());
+        m_unfiltered.pop_front();
+        filterNext();
+        take(part, *batch, *taken);
+    });
+}
+
+void BulkPreview::take(quint32 part, const EntryBatch &batch, const std::vector<bool> &taken)
 {
     for (qsizetype i = 0; i < batch.size(); ++i) {
+        if (m_filter && (!taken[size_t(i)] || batch.at(i).kind == Entry::Kind::Directory)) {
+            ++m_leftOut;
+            continue;
+        }
         if (m_plan->hasValues()) {
             m_journalBytes += journalBytes(m_kind, batch.key(i).size(), batch.value(i).size());
             if (m_journalBytes > m_journalLimit) {
                 m_plan->dropValues();
-                m_reader->leaveOutValues();
+                if (!m_filter)
+                    m_reader->leaveOutValues();
             }
         }
         m_plan->append(batch.key(i), batch.value(i), batch.at(i), part, m_plan->hasValues());
@@ -87,6 +125,9 @@ void BulkPreview::take(quint32 part, const EntryBatch &batch)
 
 void BulkPreview::ended(const std::optional<Error> &error)
 {
+    m_filtering.cancel();
+    m_unfiltered.clear();
+    m_reader->disconnect(this);
     if (error && error->kind == ErrorKind::Compacted && m_restarts++ < mostRestarts) {
         QMetaObject::invokeMethod(this, &BulkPreview::start, Qt::QueuedConnection); // at a newer revision
         return;

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/base/error.h"
 #include "core/edit/bulk/bulkplan.h"
 
 #include <QObject>
 
+#include <deque>
+#include <functional>
 #include <memory>
 #include <optional>
+#include <vector>
 
 namespace etcdscope {
 
@@ -27,12 +31,16 @@ class BulkPreview final : public QObject
 
 public:
     enum class State { Reading, Ready, Failed, Cancelled };
+    /// Answers for each key of the batch, which has its value, whether it belongs to the operation.
+    using Filter = std::function<Call<std::vector<bool>>(std::shared_ptr<const EntryBatch> batch)>;
 
     /// `journalLimit` is Journal::byteLimit().
     BulkPreview(KeyStore &store, BulkScope scope, BulkKind kind, qsizetype journalLimit,
                 QObject *parent = nullptr);
     ~BulkPreview() override;
 
+    /// Only for BulkKind::Delete. Directories are left out. Call it before start().
+    void setFilter(Filter filter) { m_filter = std::move(filter); }
     /// Starts reading. Called again, it starts over at a newer revision.
     void start();
     /// Stops reading. finished() is not emitted.
@@ -40,7 +48,8 @@ public:
 
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
-    [[nodiscard]] qint64 keysRead() const { return m_plan->size(); }
+    /// With those that the filter has left out.
+    [[nodiscard]] qint64 keysRead() const { return m_plan->size() + m_leftOut; }
     /// The number of keys in those parts of the scope that were begun so far; 0 = unknown.
     [[nodiscard]] qint64 keysExpected() const;
     /// The keys that were read so far, in order. The plan is complete in the state Ready.
@@ -51,12 +60,16 @@ public:
     [[nodiscard]] qsizetype bytesInJournal() const { return fitsJournal() ? m_journalBytes : 0; }
 
 signals:
+    /// The reading begins, also when it starts over by itself.
+    void started();
     void progressed();
     /// Emitted once after each start(), with the state Ready or Failed.
     void finished();
 
 private:
-    void take(quint32 part, const EntryBatch &batch);
+    void receive(quint32 part, const EntryBatch &batch);
+    void filterNext();
+    void take(quint32 part, const EntryBatch &batch, const std::vector<bool> &taken = {});
     void ended(const std::optional<Error> &error);
 
     KeyStore &m_store;
@@ -69,6 +82,10 @@ private:
     std::optional<Error> m_error;
     qsizetype m_journalBytes = 0;
     int m_restarts = 0;
+    Filter m_filter;
+    std::deque<std::pair<quint32, std::shared_ptr<const EntryBatch>>> m_unfiltered; // with their parts
+    Call<std::vector<bool>> m_filtering;
+    qint64 m_leftOut = 0;
 };
 
 } // namespace etcdscope

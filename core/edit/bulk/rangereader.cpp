@@ -4,6 +4,7 @@
 #include <QPointer>
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -30,9 +31,19 @@ void RangeReader::start()
     QMetaObject::invokeMethod(this, &RangeReader::nextPage, Qt::QueuedConnection);
 }
 
+void RangeReader::setPaused(bool paused)
+{
+    m_isPaused = paused;
+    if (!paused && std::exchange(m_owesPage, false))
+        start();
+}
+
 void RangeReader::nextPage()
 {
     m_listing.reset();
+    m_owesPage = m_isPaused;
+    if (m_isPaused)
+        return;
     if (m_part >= m_ranges.size()) {
         emit finished(std::nullopt);
         return;

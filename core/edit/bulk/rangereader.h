@@ -29,6 +29,8 @@ public:
     void start();
     /// Reads only keys from the next page on.
     void leaveOutValues() { m_keysOnly = true; }
+    /// While paused, no further page is begun.
+    void setPaused(bool paused);
 
     [[nodiscard]] Position position() const { return m_at; }
     /// The number of keys in those ranges that were begun so far.
@@ -53,6 +55,8 @@ private:
     std::unique_ptr<Listing> m_listing;
     QByteArray m_last; // the last key that was read
     bool m_firstPage = true;
+    bool m_isPaused = false;
+    bool m_owesPage = false;
     qint64 m_total = 0;
     qint64 m_keys = 0;
     qint64 m_bytes = 0;

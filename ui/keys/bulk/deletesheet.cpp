@@ -3,8 +3,11 @@
 
 #include "core/base/printable.h"
 #include "core/edit/bulk/bulkdelete.h"
+#include "core/preferences/preferences.h"
+#include "core/query/batchmatcher.h"
 #include "ui/keys/bulk/bulktext.h"
 #include "ui/keys/bulk/samplerows.h"
+#include "ui/query/querysentences.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
@@ -75,10 +78,13 @@ DeleteSheet::DeleteSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     });
 }
 
-void DeleteSheet::present(const SelectedKeys &selection)
+void DeleteSheet::present(const SelectedKeys &selection, const QueryText &query)
 {
     m_selection = selection;
-    const QString boundary = boundaryText(selection);
+    m_query = Query(query);
+    QString boundary = boundaryText(selection);
+    if (!query.isEmpty())
+        boundary = (tr("Only keys that match “%1”.").arg(query.pattern.text) + u' ' + boundary).trimmed();
     m_boundary->setText(boundary);
     m_boundary->setVisible(!boundary.isEmpty());
     read();
@@ -87,6 +93,9 @@ void DeleteSheet::present(const SelectedKeys &selection)
 void DeleteSheet::read()
 {
     m_preview = m_runner.preview(BulkScope(m_selection.parts), BulkKind::Delete);
+    m_tally = {};
+    if (!m_query.text().isEmpty())
+        filterByQuery();
     connect(m_preview.get(), &BulkPreview::progressed, this, &DeleteSheet::showProgress);
     connect(m_preview.get(), &BulkPreview::finished, this, &DeleteSheet::showPlan);
     m_message->dismiss();
@@ -106,6 +115,31 @@ void DeleteSheet::read()
     nameButton();
 }
 
+/// A query with a mistake matches nothing, also where a field ignores its unfinished end.
+void DeleteSheet::filterByQuery()
+{
+    const auto matcher =
+        std::make_shared<BatchMatcher>(m_query, m_keys.preferences().rules(), m_keys.leases());
+    connect(m_preview.get(), &BulkPreview::started, this, [this] { m_tally = {}; });
+    m_preview->setFilter([this, matcher](std::shared_ptr<const EntryBatch> batch) {
+        return matcher->match(std::move(batch))
+            .transform([this](const Result<MatchedBatch> &matched) -> Result<std::vector<bool>> {
+                if (!matched)
+                    return matched.error();
+                m_tally.merge(matched->tally);
+                std::vector<bool> taken;
+                for (const QueryVerdict verdict : matched->verdicts)
+                    taken.push_back(verdict == QueryVerdict::Yes && !m_query.mistake());
+                return taken;
+            });
+    });
+}
+
+QString DeleteSheet::subject() const
+{
+    return m_query.text().isEmpty() ? nameOf(m_selection) : tr("the results", "to be deleted");
+}
+
 void DeleteSheet::abandon()
 {
     m_preview.reset();
@@ -123,12 +157,12 @@ void DeleteSheet::showTitle()
     if (isUnread())
         title().setText(tr("Delete %1 from %2?").arg(nameOf(m_selection), target().text()));
     else if (m_preview->state() == BulkPreview::State::Failed)
-        title().setText(tr("Delete %1 from %2").arg(nameOf(m_selection), target().text()));
+        title().setText(tr("Delete %1 from %2").arg(subject(), target().text()));
     else if (m_preview->state() == BulkPreview::State::Ready)
         title().setText(tr("Delete %1 from %2?").arg(planText(*m_preview->plan()), target().text()));
     else
-        title().setText(tr("Loading %1 in %2… %3")
-                            .arg(nameOf(m_selection), target().text(), keysText(m_preview->keysRead())));
+        title().setText(
+            tr("Loading %1 in %2… %3").arg(subject(), target().text(), keysText(m_preview->keysRead())));
 }
 
 void DeleteSheet::showProgress()
@@ -187,13 +221,22 @@ QString DeleteSheet::factsText() const
     const auto plan = m_preview->plan();
     const StoreFeatures features = m_runner.features();
     const QString at = positionText(features, plan->position().value);
-    if (plan->size() == 0)
-        return tr("No keys are left at %1.").arg(at);
+    if (m_query.mistake())
+        return queryMistakeSentence(m_query);
     QStringList facts;
+    if (const QString skipped = querySkippedSentence(m_tally); !skipped.isEmpty())
+        facts += skipped;
+    if (plan->size() == 0)
+        return (facts
+                << (plan->isFiltered() ? tr("No key matches at %1.") : tr("No keys are left at %1.")).arg(at))
+            .join(QLatin1Char('\n'));
     if (m_whole->isChecked())
         facts += tr("Everything in the directories is deleted, even if it changed after %1. This includes "
                     "hidden keys (names starting with “_”), which cannot be restored.")
                      .arg(at);
+    else if (plan->isFiltered())
+        facts +=
+            tr("Preview at %1. Keys changed since then are skipped, and later matches are kept.").arg(at);
     else if (features.transactions)
         facts += tr("Preview at %1. Keys changed or created since then are skipped and listed.").arg(at);
     else
@@ -213,7 +256,9 @@ QString DeleteSheet::factsText() const
         if (plan->directories() > 0)
             facts += tr("Directories are deleted last. A directory with hidden keys (names starting with "
                         "“_”) or new keys is kept.");
-    } else if (plan->size() > BulkDelete::mostInRange)
+    } else if (plan->isFiltered())
+        facts += tr("Keys are deleted in batches. Other clients may see a partial result.");
+    else if (plan->size() > BulkDelete::mostInRange)
         facts += tr("This takes several steps. Other clients may see a partial result.");
     else
         facts += tr("All keys are deleted in one step, unless some change in the meantime.");
@@ -224,7 +269,8 @@ QString DeleteSheet::factsText() const
 bool DeleteSheet::isUnread() const
 {
     return m_preview && m_preview->state() == BulkPreview::State::Failed && m_selection.only.isKey() &&
-           m_preview->error() && m_preview->error()->kind == ErrorKind::PermissionDenied;
+           m_query.text().isEmpty() && m_preview->error() &&
+           m_preview->error()->kind == ErrorKind::PermissionDenied;
 }
 
 void DeleteSheet::nameButton()

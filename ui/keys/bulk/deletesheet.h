@@ -3,6 +3,8 @@
 
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/staging.h"
+#include "core/query/query.h"
+#include "core/query/querytally.h"
 #include "ui/keys/tree/selectedkeys.h"
 #include "ui/workspace/sheet.h"
 
@@ -30,8 +32,8 @@ public:
     /// Both are borrowed and outlive this.
     DeleteSheet(KeySpace &keys, WriteTarget &target, QWidget *parent = nullptr);
 
-    /// Reads the preview.
-    void present(const SelectedKeys &selection);
+    /// Reads the preview. With a `query`, only those keys of the selection are deleted that match it then.
+    void present(const SelectedKeys &selection, const QueryText &query = {});
     /// Drops what is being read.
     void abandon();
     void focusFirst();
@@ -51,6 +53,8 @@ protected:
 
 private:
     void read();
+    void filterByQuery();
+    [[nodiscard]] QString subject() const;
     void showTitle();
     void showProgress();
     void showPlan();
@@ -61,6 +65,8 @@ private:
     KeySpace &m_keys;
     BulkRunner &m_runner;
     SelectedKeys m_selection;
+    Query m_query;
+    QueryTally m_tally; // of m_preview
     std::unique_ptr<BulkPreview> m_preview;
     MessageBar *m_message;
     QLabel *m_boundary;
