@@ -39,10 +39,14 @@ KnownHealth healthOfState(const ClusterState &state)
     return health;
 }
 
-KnownHealth healthOfError(const Error &error)
+KnownHealth healthOfError(const Error &error, const Session &session)
 {
     KnownHealth health = KnownHealth::of(error, QDateTime::currentDateTimeUtc());
     health.words = errorSentence(error);
+    if (const TunnelFailure *const failure = tunnelFailure(session)) {
+        health.verdict = failure->mayPass() ? KnownHealth::Verdict::NoAnswer : KnownHealth::Verdict::Refused;
+        health.words = tunnelSentence(*failure);
+    }
     return health;
 }
 
@@ -51,14 +55,8 @@ KnownHealth healthOfTab(SessionView &view)
 {
     using enum KnownHealth::Verdict;
     const Session &session = view.session();
-    if (session.state() == Session::State::Retrying && session.lastError()) {
-        KnownHealth health = healthOfError(*session.lastError());
-        if (const TunnelFailure *const failure = tunnelFailure(session)) {
-            health.verdict = failure->mayPass() ? NoAnswer : Refused;
-            health.words = tunnelSentence(*failure);
-        }
-        return health;
-    }
+    if (session.state() == Session::State::Retrying && session.lastError())
+        return healthOfError(*session.lastError(), session);
     if (isSignedOut(session)) {
         KnownHealth health;
         health.verdict = Warning;
@@ -249,7 +247,7 @@ void HealthChecks::run(const QString &place, const SessionSettings &settings)
         finish(health);
     });
     connect(check, &HealthCheck::failed, this,
-            [finish](const Error &error) { finish(healthOfError(error)); });
+            [finish, check](const Error &error) { finish(healthOfError(error, check->session())); });
     emit changed();
     check->start();
 }

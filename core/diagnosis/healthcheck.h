@@ -29,6 +29,7 @@ public:
     ~HealthCheck() override;
 
     void start();
+    [[nodiscard]] const Session &session() const { return *m_session; }
 
 signals:
     /// If the time ran out, some members may still count as being asked.

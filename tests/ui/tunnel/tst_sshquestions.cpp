@@ -2,6 +2,7 @@
 #include "app/healthchecks.h"
 #include "app/healthstore.h"
 #include "app/workshelf.h"
+#include "core/diagnosis/healthcheck.h"
 #include "core/session/profilesettings.h"
 #include "core/tunnel/askpass.h"
 #include "core/tunnel/sshquestion.h"
@@ -11,6 +12,7 @@
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/connections/testdialog.h"
 #include "ui/keys/keysworkspace.h"
+#include "ui/workspace/tunneltext.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -267,6 +269,12 @@ void TestSshQuestions::theStartPageNamesAChangedHostKey()
     const auto health = [&] { return store.record(shelfName(settings)).health; };
     QTRY_COMPARE_WITH_TIMEOUT(health().verdict, KnownHealth::Verdict::Refused, 20'000);
     QVERIFY(health().words.startsWith(u"The host key"));
+
+    HealthCheck check(settings);
+    QSignalSpy failed(&check, &HealthCheck::failed);
+    check.start();
+    QTRY_COMPARE_WITH_TIMEOUT(failed.size(), 1, 20'000);
+    QVERIFY(tunnelFailure(check.session()) && !tunnelFailure(check.session())->mayPass());
 
     // A tab that is live counts, in whatever order the tabs are read.
     HealthStore later({});
