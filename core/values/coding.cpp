@@ -11,8 +11,11 @@ namespace etcdscope {
 Datum Coding::fail(DecodingProblem problem, qsizetype offset, const QString &detail)
 {
     if (!error)
-        error = DecodingError{
-            .problem = problem, .offset = std::clamp<qsizetype>(offset, 0, source.size()), .detail = detail};
+        error = DecodingError{.problem = problem,
+                              .offset = std::clamp<qsizetype>(offset, 0, source.size()),
+                              .detail = detail,
+                              .mostBytes = limits.bytes,
+                              .mostItems = limits.items};
     return {};
 }
 

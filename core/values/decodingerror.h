@@ -46,8 +46,10 @@ struct DecodingError
     qsizetype offset = 0;
     qsizetype line = 0;
     qsizetype column = 0;
-    QString detail = {}; ///< not translated
-    QString step = {};   ///< the name of the format or compression in whose bytes `offset` counts
+    QString detail = {};     ///< not translated
+    QString step = {};       ///< the name of the format or compression in whose bytes `offset` counts
+    qsizetype mostBytes = 0; ///< with TooLarge: the limits that were in force
+    qsizetype mostItems = 0;
 };
 
 /// An error in a text, with the line and column of `offset`.

@@ -46,6 +46,7 @@ bool JsonRewriter::step(qsizetype budget)
             write();
             if (m_result.size() > m_limit) {
                 m_error = errorInText(DecodingProblem::TooLarge, m_scanner.token().offset, m_scanner.bytes());
+                m_error->mostBytes = m_limit;
                 m_result.clear();
                 return false;
             }

@@ -32,7 +32,10 @@ QString DecodingText::problem(const DecodingError &error)
     case DecodingProblem::TooDeep:
         return tr("nested too deeply to format");
     case DecodingProblem::TooLarge:
-        return tr("too large to format");
+        if (error.mostItems == 0)
+            return tr("too large to format (the limit is %1)").arg(formatSize(error.mostBytes));
+        return tr("too large to format (the limits are %1 and %2 items)")
+            .arg(formatSize(error.mostBytes), formatNumber(error.mostItems));
     case DecodingProblem::Repetitive:
         return tr("repeats its own parts too often");
     case DecodingProblem::UnknownType:
