@@ -8,6 +8,7 @@ namespace etcdscope {
 namespace {
 
 constexpr qsizetype maxStepBytes = 16; // each step takes a round trip
+constexpr qsizetype maxCutLevels = 64; // and so does each part
 
 /// Bytes of one kind are likely neighbours in names; the ends of the kinds are where to cut.
 uchar endOfClass(uchar byte)
@@ -49,6 +50,32 @@ std::vector<KeyRange> cutAtLastByte(const KeyRange &range)
     while (byte < 0xff) {
         byte = endOfClass(byte);
         cutAt(byte);
+    }
+    parts.push_back(range.startingAt(begin));
+    return parts;
+}
+
+std::vector<KeyRange> cutAfterPage(const KeyRange &range, const QByteArray &first, const QByteArray &last)
+{
+    // One part for the later siblings of each prefix of `last`. Most of these parts are empty. One that has
+    // many keys comes here again, and is then cut into the single siblings.
+    const qsizetype depth = std::ranges::mismatch(first, last).in2 - last.begin() + 1;
+    std::vector<QByteArray> ends;
+    for (qsizetype size = std::max<qsizetype>(depth - maxCutLevels, 1); size <= depth; ++size)
+        ends.push_back(prefixSuccessor(last.left(size)));
+    if (!range.begin.isEmpty()) {
+        for (const KeyRange &sibling : cutAtLastByte(range))
+            ends.push_back(sibling.begin);
+    }
+    std::ranges::sort(ends);
+
+    std::vector<KeyRange> parts;
+    QByteArray begin = successorOf(last);
+    for (const QByteArray &end : ends) {
+        if (end > begin && range.contains(end)) {
+            parts.push_back(KeyRange::span(begin, end));
+            begin = end;
+        }
     }
     parts.push_back(range.startingAt(begin));
     return parts;

@@ -75,6 +75,8 @@ public:
     /// Loads `ranges`. Keys that the index holds already are compared, and keys outside of `ranges` are
     /// removed. Another mode than before empties the index first. Without any range the index becomes empty.
     void start(const KeyRanges &ranges, LoadMode mode = LoadMode::Everything);
+    /// Instead of start(), for a reader that needs no index: sets ranges(), and loads and watches nothing.
+    void limitTo(const KeyRanges &ranges) { m_ranges = ranges; }
     /// Reads the directory if its keys were not read yet.
     void openDirectory(const QByteArray &prefix);
     /// Ends reading and watching. Keys that are loaded stay; isComplete() tells whether these are all.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/rangescan.h"
 
+#include "core/keys/keycuts.h"
 #include "core/keys/keyindex.h"
 
 #include <QByteArrayView>
@@ -13,7 +14,8 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t partsAtOnce = 4;
-constexpr qint64 firstPart = 100; // keys
+constexpr size_t maxPartsAhead = 32; // whoever puts the parts in order has to hold them
+constexpr qint64 firstPart = 100;    // keys
 // A server builds its whole answer before it sends the first byte. So large values are read a few at a time.
 constexpr qint64 largestPart = 2'000;
 constexpr qint64 partBytes = 1024 * 1024;
@@ -25,6 +27,7 @@ struct RangeScan::Part
 {
     std::unique_ptr<Listing> listing;
     KeyRange range;
+    QByteArray firstKey;
     QByteArray lastKey; // of those that were taken
     qint64 keys = 0;
     qint64 bytes = 0;
@@ -42,6 +45,7 @@ RangeScan::~RangeScan() = default;
 void RangeScan::start(const KeyRanges &ranges, Position at)
 {
     m_parts.clear();
+    m_ahead.clear();
     m_at = at;
     m_isPaused = false;
     m_partSize = firstPart;
@@ -89,14 +93,20 @@ std::optional<QByteArray> RangeScan::firstMissing() const
 
 void RangeScan::pump()
 {
-    const size_t most = m_wantsOnePosition && !m_at.isValid() ? 1 : partsAtOnce;
+    if (m_ahead.size() > maxPartsAhead) {
+        const std::optional<QByteArray> missing = firstMissing();
+        std::erase_if(m_ahead, [&missing](const QByteArray &key) { return !missing || key < *missing; });
+    }
+    const bool isSerial = m_wantsOnePosition && (!m_at.isValid() || m_ahead.size() > maxPartsAhead);
+    const size_t most = isSerial ? 1 : partsAtOnce;
     while (m_isActive && !m_isPaused && m_parts.size() < most) {
         const std::optional<KeyRange> range = nextRange();
         if (!range)
             break;
         ListQuery query{.range = *range, .at = m_at};
         if (m_store.features().pages) // the range has more only where the index lacks keys
-            query.limit = std::min<qint64>(largestPart, m_store.pageLimit());
+            query.limit =
+                std::min<qint64>(m_index.keyCount() == 0 ? m_partSize : largestPart, m_store.pageLimit());
         Part *const part = m_parts.emplace_back(std::make_unique<Part>()).get();
         part->range = *range;
         part->listing = m_store.list(query);
@@ -135,11 +145,25 @@ std::optional<KeyRange> RangeScan::nextRange()
     return KeyRange::span(range.begin, end);
 }
 
+/// etcd counts all that is left of a range for every page, so a long rest is not paged through.
+void RangeScan::queueRest(const Part &part)
+{
+    if (part.listing->total() <= 3 * part.keys) {
+        m_ranges.push_back(part.range.startingAt(successorOf(part.lastKey)));
+    } else {
+        const std::vector<KeyRange> rest = cutAfterPage(part.range, part.firstKey, part.lastKey);
+        m_ranges.insert(m_ranges.end(), rest.begin(), rest.end());
+    }
+    std::ranges::sort(m_ranges, std::greater(), &KeyRange::begin);
+}
+
 void RangeScan::take(Part &part, qsizetype leastBytes)
 {
     EntryBatch &pending = part.listing->pending();
     if (pending.isEmpty() || pending.byteSize() < leastBytes)
         return;
+    if (part.keys == 0)
+        part.firstKey = pending.key(0).toByteArray();
     part.keys += pending.size();
     part.bytes += pending.byteSize();
     part.lastKey = pending.key(pending.size() - 1).toByteArray();
@@ -158,8 +182,10 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
     if (m_wantsOnePosition && !m_at.isValid())
         m_at = part->listing->position();
     if (part->listing->more() && part->keys > 0)
-        m_ranges.push_back(part->range.startingAt(successorOf(part->lastKey)));
+        queueRest(*part);
     if (part->keys > 0) {
+        if (m_wantsOnePosition)
+            m_ahead.push_back(part->lastKey);
         const qint64 keySize = std::max<qint64>(part->bytes / part->keys, 1);
         m_partSize = std::clamp<qint64>(partBytes / keySize, 4, std::min(2 * m_partSize, largestPart));
     }

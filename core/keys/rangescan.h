@@ -27,7 +27,8 @@ public:
         OnePosition, ///< that of the first part; requires StoreFeatures::history
     };
 
-    /// Both are borrowed. The index only says where to cut the ranges into parts.
+    /// Both are borrowed. The index only says where to cut the ranges into parts. Where it lacks keys, the
+    /// scan guesses the cuts from its pages.
     RangeScan(KeyStore &store, const KeyIndex &index, Consistency consistency);
     ~RangeScan() override;
 
@@ -56,6 +57,7 @@ private:
 
     void pump();
     [[nodiscard]] std::optional<KeyRange> nextRange();
+    void queueRest(const Part &part);
     void take(Part &part, qsizetype leastBytes);
     void drop(Part &part);
     void partFinished(Part *part, const std::optional<Error> &error);
@@ -66,6 +68,7 @@ private:
     Position m_at;
     std::vector<KeyRange> m_ranges;             // still to be cut into parts; the next one is last
     std::vector<std::unique_ptr<Part>> m_parts; // being read
+    std::vector<QByteArray> m_ahead;            // the last keys of parts that came before earlier keys
     qint64 m_partSize = 0;                      // keys
     bool m_isActive = false;
     bool m_isPaused = false;
