@@ -25,6 +25,15 @@ QByteArray bytesOfEntry(const QString &name)
     return QByteArray::fromHex(name.section(QLatin1String("/k"), 1).toLatin1());
 }
 
+QVariantMap entriesIn(const QString &path)
+{
+    const QSettings file(path, QSettings::IniFormat);
+    QVariantMap saved;
+    for (const QString &name : file.allKeys())
+        saved[name] = file.value(name);
+    return saved;
+}
+
 } // namespace
 
 Preferences::Preferences()
@@ -45,15 +54,17 @@ void Preferences::keepIn(const QString &path, bool keepsRecent)
     m_worker.start([this, path, keepsRecent] {
         if (!keepsRecent)
             forgetRecentIn(path);
-        const QSettings file(path, QSettings::IniFormat);
-        QVariantMap saved;
-        for (const QString &name : file.allKeys())
-            saved[name] = file.value(name);
+        const QVariantMap saved = entriesIn(path);
         QMetaObject::invokeMethod(
             this, [this, saved] { take(saved); }, Qt::QueuedConnection);
     });
     for (const auto [name, value] : m_entries.asKeyValueRange())
         save(name, value);
+}
+
+void Preferences::readOnly(const QString &path)
+{
+    take(entriesIn(path));
 }
 
 void Preferences::forgetRecentIn(const QString &path)

@@ -27,6 +27,8 @@ public:
     /// file: each writes only the entries that it has changed. Recent keys are saved at the end, and only
     /// with `keepsRecent`.
     void keepIn(const QString &path, bool keepsRecent);
+    /// Takes the choices in a file of keepIn(), and never writes to it. Blocks.
+    void readOnly(const QString &path);
     /// Deletes the recent keys from a file of keepIn(). Blocks.
     static void forgetRecentIn(const QString &path);
 

@@ -26,19 +26,29 @@ QByteArray hexId(quint64 id)
     return '"' + QByteArray::number(id, 16).rightJustified(16, '0') + '"';
 }
 
-} // namespace
-
-QByteArray headLine(const SourceFacts &facts, const ExportCounts &counts)
+QByteArray startOfHead(const SourceFacts &facts)
 {
     QByteArray text = R"({"format":"etcdscope-export","version":1,"api":")" +
                       QByteArray(facts.api == Api::V2 ? "v2" : "v3") + R"(","cluster":)" +
                       hexId(facts.clusterId) + R"(,"revision":)" + QByteArray::number(facts.position.value) +
                       ',';
     appendBytes(text, "prefix", facts.prefix);
+    return text;
+}
+
+} // namespace
+
+QByteArray openHeadLine(const SourceFacts &facts)
+{
+    return startOfHead(facts) + "}\n";
+}
+
+QByteArray headLine(const SourceFacts &facts, const ExportCounts &counts)
+{
     const QByteArray numbers = R"(,"keys":)" + QByteArray::number(counts.keys) + R"(,"expiring":)" +
                                QByteArray::number(counts.expiring) + R"(,"bytes":)" +
                                QByteArray::number(counts.bytes) + '}';
-    return text + numbers.leftJustified(72) + '\n';
+    return startOfHead(facts) + numbers.leftJustified(72) + '\n';
 }
 
 void appendKeyLine(QByteArray &text, const SourcePart &part, qsizetype i)

@@ -18,6 +18,8 @@ struct ExportCounts
 
 /// Has the same length whatever the counts are, so that it can be written again when they are known.
 [[nodiscard]] QByteArray headLine(const SourceFacts &facts, const ExportCounts &counts);
+/// A head without counts, for lines that go into a pipe.
+[[nodiscard]] QByteArray openHeadLine(const SourceFacts &facts);
 /// Appends the line of one key, with its line end.
 void appendKeyLine(QByteArray &text, const SourcePart &part, qsizetype i);
 
