@@ -5,6 +5,7 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QIODevice>
+#include <QJsonDocument>
 #include <QMetaObject>
 #include <QSettings>
 #include <QStringList>
@@ -145,6 +146,28 @@ bool Preferences::isFavourite(const QByteArray &key) const
 void Preferences::setFavourite(const QByteArray &key, bool isFavourite)
 {
     set(entryName("favourite", key), isFavourite ? QVariant(true) : QVariant());
+}
+
+QStringList Preferences::queryNames() const
+{
+    QStringList names;
+    for (const auto [name, value] : m_entries.asKeyValueRange()) {
+        if (name.startsWith(entryName("keptQuery")) && value.isValid())
+            names += QString::fromUtf8(bytesOfEntry(name));
+    }
+    return names;
+}
+
+QJsonObject Preferences::query(const QString &name) const
+{
+    return QJsonDocument::fromJson(m_entries.value(entryName("keptQuery", name.toUtf8())).toString().toUtf8())
+        .object();
+}
+
+void Preferences::setQuery(const QString &name, const QJsonObject &query)
+{
+    const QString json = QString::fromUtf8(QJsonDocument(query).toJson(QJsonDocument::Compact));
+    set(entryName("keptQuery", name.toUtf8()), query.isEmpty() ? QVariant() : QVariant(json));
 }
 
 void Preferences::noteRecent(const QByteArray &key)

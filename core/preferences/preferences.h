@@ -4,16 +4,18 @@
 #include "core/preferences/formatrules.h"
 
 #include <QByteArrayList>
+#include <QJsonObject>
 #include <QObject>
+#include <QStringList>
 #include <QThreadPool>
 #include <QVariant>
 #include <QVariantMap>
 
 namespace etcdscope {
 
-/// What the person has chosen for the keys of one connection: formats, the layouts of tables, favourites.
-/// Also the keys that were opened last. It holds names of keys and fields, but no values. The key space owns
-/// it.
+/// What the person has chosen for the keys of one connection: formats, the layouts of tables, favourites,
+/// kept queries. Also the keys that were opened last. It holds names of keys and fields, but no values other
+/// than those typed into a kept query. The key space owns it.
 class Preferences final : public QObject
 {
     Q_OBJECT
@@ -45,6 +47,12 @@ public:
     [[nodiscard]] QByteArrayList favourites() const; ///< keys and folders, in byte order
     [[nodiscard]] bool isFavourite(const QByteArray &key) const;
     void setFavourite(const QByteArray &key, bool isFavourite);
+
+    [[nodiscard]] QStringList queryNames() const;
+    /// Empty if no query is kept by this name.
+    [[nodiscard]] QJsonObject query(const QString &name) const;
+    /// An empty object removes the query.
+    void setQuery(const QString &name, const QJsonObject &query);
 
     [[nodiscard]] const QByteArrayList &recent() const { return m_recent; } ///< the newest first
     void noteRecent(const QByteArray &key);

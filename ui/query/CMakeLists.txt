@@ -1,16 +1,3 @@
-etcdscope_room(
-  ui_query
-  SOURCES
-  queryfield.h
-  queryline.h
-  querysentences.h
-  USES
-  base
-  values
-  preferences
-  keys
-  query
-  widgets
-  LIBRARIES
-  Qt6::Gui
-  Qt6::Widgets)
+etcdscope_room(ui_query SOURCES keptqueries.cpp keptqueries.h queryfield.h queryline.cpp queryline
+                   .h querysentences.cpp querysentences.h USES base values preferences keys query widgets
+                       LIBRARIES Qt6::Gui Qt6::Widgets)

@@ -4,10 +4,14 @@
 #include "core/query/query.h"
 #include "core/query/querytally.h"
 
+#include <QHash>
 #include <QString>
+#include <QStringList>
 #include <QWidget>
 
 #include <optional>
+
+class QLabel;
 
 namespace etcdscope {
 
@@ -38,6 +42,20 @@ public:
 signals:
     /// The user has followed a link to this query: the plain text, the nearest field, or word by word.
     void queryProposed(const etcdscope::QueryText &text);
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    void rewrite();
+    [[nodiscard]] QString openingMarkup() const;
+    [[nodiscard]] QStringList tallyMarkup(const QueryTally &tally);
+    [[nodiscard]] QString linkMarkup(const QString &name, const QString &words, const QueryText &target);
+
+    Facts m_facts;
+    QLabel *m_label;
+    QString m_markup;
+    QHash<QString, QueryText> m_links;
 };
 
 } // namespace etcdscope

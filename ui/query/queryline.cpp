@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/query/queryline.h"
+
+#include "core/query/query.h"
+#include "core/query/querytally.h"
+#include "core/query/querytext.h"
+#include "ui/query/querysentences.h"
+#include "ui/widgets/announce.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QColor>
+#include <QEvent>
+#include <QLabel>
+#include <QPalette>
+#include <QString>
+#include <QStringList>
+#include <QTextDocumentFragment>
+#include <QVBoxLayout>
+#include <QWidget>
+
+namespace etcdscope {
+
+namespace {
+
+QString markupInTone(const QWidget &widget, Tone tone, const QString &text)
+{
+    if (text.isEmpty())
+        return {};
+    return QStringLiteral("<span style='color:%1'>%2</span>")
+        .arg(toneText(widget.palette(), tone, QPalette::Window).name(), text.toHtmlEscaped());
+}
+
+} // namespace
+
+QueryLine::QueryLine(QWidget *parent)
+    : QWidget(parent)
+    , m_label(makeSentences(QStringLiteral("queryLineText"), this))
+{
+    setObjectName(QStringLiteral("queryLine"));
+    m_label->setTextFormat(Qt::RichText); // every text that goes into it is escaped
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_label);
+    connect(m_label, &QLabel::linkActivated, this, [this](const QString &name) {
+        if (!m_links.contains(name))
+            return;
+        const QueryText target = m_links.value(name); // a receiver gives new facts, and so new links
+        emit queryProposed(target);
+    });
+    hide();
+}
+
+void QueryLine::setFacts(const Facts &facts)
+{
+    m_facts = facts;
+    rewrite();
+}
+
+QString QueryLine::text() const
+{
+    return m_label->accessibleName();
+}
+
+void QueryLine::changeEvent(QEvent *event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange && !m_markup.isEmpty())
+        rewrite();
+}
+
+void QueryLine::rewrite()
+{
+    const Query &query = m_facts.query;
+    m_links.clear();
+    QStringList parts{openingMarkup(), markupInTone(*this, Tone::Muted, m_facts.scope)};
+    if (m_facts.tally && query.kind() != Query::Kind::Mistaken)
+        parts += tallyMarkup(*m_facts.tally);
+    if (!m_facts.asText.isEmpty()) {
+        QueryText literal = query.text();
+        literal.isLiteral = true;
+        parts += linkMarkup(QStringLiteral("text"), m_facts.asText, literal);
+    }
+    if (QueryText words = query.text(); !query.wordByWord().isEmpty()) {
+        words.pattern.text = query.wordByWord();
+        words.isLiteral = false;
+        parts += linkMarkup(QStringLiteral("words"), tr("Search word by word"), words);
+    }
+    parts.removeAll(QString());
+
+    const QString markup = parts.join(u' ');
+    if (markup != m_markup) { // a label that gets a text forgets which link has the focus
+        m_markup = markup;
+        const QString whole = QStringLiteral("<span style='white-space:pre-wrap'>%1</span>").arg(markup);
+        m_label->setText(markup.isEmpty() ? QString() : whole);
+        m_label->setAccessibleName(QTextDocumentFragment::fromHtml(whole).toPlainText());
+        m_label->setTextInteractionFlags(m_links.isEmpty()
+                                             ? Qt::TextInteractionFlags(Qt::NoTextInteraction)
+                                             : Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
+        m_label->setFocusPolicy(m_links.isEmpty() ? Qt::NoFocus : Qt::TabFocus);
+    }
+    setVisible(!markup.isEmpty());
+    announce(*this, m_facts.isComplete ? text() : QString());
+}
+
+/// The count with the meaning, and the mistake.
+QString QueryLine::openingMarkup() const
+{
+    const Query &query = m_facts.query;
+    if (query.kind() == Query::Kind::Mistaken)
+        return markupInTone(*this, isUnfinished(query) ? Tone::Warning : Tone::Error,
+                            queryMistakeSentence(query));
+    const QString meaning = queryMeaning(query).toHtmlEscaped();
+    const QString count = QStringLiteral("<b>%1</b>").arg(m_facts.count.toHtmlEscaped());
+    QString opening;
+    if (!m_facts.count.isEmpty())
+        opening = meaning.isEmpty() ? tr("%1.", "a count as a sentence").arg(count)
+                                    : tr("%1: %2.", "a count, and what was searched for").arg(count, meaning);
+    else if (query.kind() == Query::Kind::Condition)
+        opening = tr("Understood as: %1.").arg(meaning);
+    if (query.mistake())
+        opening += u' ' + markupInTone(*this, Tone::Muted, tr("The unfinished last part is ignored."));
+    return opening;
+}
+
+QStringList QueryLine::tallyMarkup(const QueryTally &tally)
+{
+    QStringList parts;
+    if (m_facts.isComplete) {
+        if (tally.matches == 0 && m_facts.scope.isEmpty() && m_facts.query.kind() != Query::Kind::Empty)
+            parts +=
+                markupInTone(*this, Tone::Muted, tr("Keys searched: %1.").arg(formatNumber(tally.searched)));
+        for (const MissingField &field : queryMissingFields(m_facts.query, tally)) {
+            QStringList links;
+            for (qsizetype i = 0; i < field.nearest.size(); ++i) {
+                QueryText mended = m_facts.query.text();
+                mended.pattern.text = field.queries[i];
+                links += linkMarkup(QStringLiteral("field%1").arg(m_links.size()), field.nearest[i], mended);
+            }
+            parts << markupInTone(*this, Tone::Warning, field.sentence) << didYouMeanSentence(links);
+        }
+        parts += queryWithoutFieldsSentence(tally).toHtmlEscaped();
+    }
+    return parts << markupInTone(*this, Tone::Warning, querySkippedSentence(tally));
+}
+
+QString QueryLine::linkMarkup(const QString &name, const QString &words, const QueryText &target)
+{
+    m_links.insert(name, target);
+    return QStringLiteral("<a href='%1' style='color:%2'>%3</a>")
+        .arg(name, palette().color(QPalette::Link).name(), words.toHtmlEscaped());
+}
+
+} // namespace etcdscope

@@ -1,0 +1,370 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/query/querysentences.h"
+
+#include "core/query/query.h"
+#include "core/query/querytally.h"
+#include "core/query/querytree.h"
+#include "ui/widgets/format.h"
+
+#include <QCoreApplication>
+#include <QList>
+#include <QLocale>
+#include <QString>
+#include <QStringList>
+#include <QStringView>
+
+#include <algorithm>
+#include <limits>
+#include <string>
+
+namespace etcdscope {
+
+namespace {
+
+struct QueryWords
+{
+    Q_DECLARE_TR_FUNCTIONS(QueryWords)
+};
+
+/// Cuts a long text, and escapes control characters, because the sentences also go to terminals.
+QString shortened(const QString &text, qsizetype maxLength = 80)
+{
+    QString shown;
+    for (const QChar c : text) {
+        if (shown.size() >= maxLength && !c.isLowSurrogate())
+            return shown + QChar(u'…');
+        if (c.category() == QChar::Other_Control)
+            shown += QStringLiteral("\\x%1").arg(int(c.unicode()), 2, 16, QLatin1Char('0'));
+        else
+            shown += c;
+    }
+    return shown;
+}
+
+QString inQuotes(const QString &text)
+{
+    return QueryWords::tr("“%1”", "a text in quotation marks").arg(shortened(text));
+}
+
+QString textAt(const Query &query, QuerySpan span)
+{
+    return query.text().pattern.text.mid(span.begin, span.end - span.begin);
+}
+
+/// Works on the digits, because a double would round them.
+QString groupedNumber(const std::string &number)
+{
+    const QLocale locale;
+    QString text = QString::fromStdString(number);
+    const qsizetype first = text.startsWith(u'-') ? 1 : 0;
+    qsizetype end = first;
+    while (end < text.size() && text[end].isDigit())
+        ++end;
+    text.replace(u'.', locale.decimalPoint());
+    for (end -= 3; end > first; end -= 3)
+        text.insert(end, locale.groupSeparator());
+    return shortened(text);
+}
+
+QString subjectWords(const QuerySubject &subject)
+{
+    using enum QuerySubject::Kind;
+    switch (subject.kind) {
+    case Field:
+        break;
+    case Key:
+        return QueryWords::tr("the key");
+    case Size:
+        return QueryWords::tr("the size");
+    case Version:
+        return QueryWords::tr("the key's version");
+    case Created:
+        return QueryWords::tr("the revision of creation");
+    case Modified:
+        return QueryWords::tr("the revision of the last change");
+    case Lease:
+        return QueryWords::tr("the lease");
+    case TimeToLive:
+        return QueryWords::tr("the time to live");
+    case Format:
+        return QueryWords::tr("the format");
+    case Value:
+        return QueryWords::tr("the value");
+    }
+    return shortened(subject.text(), 200);
+}
+
+bool comparesNumbers(const QueryNode &node)
+{
+    return !node.number.empty() && node.subject.kind != QuerySubject::Kind::Key &&
+           node.subject.kind != QuerySubject::Kind::Format;
+}
+
+QString literalWords(const QueryNode &node)
+{
+    if (!comparesNumbers(node))
+        return inQuotes(node.literal);
+    if (node.subject.kind == QuerySubject::Kind::Lease)
+        return shortened(node.literal);
+    const QString number = groupedNumber(node.number);
+    if (node.subject.kind == QuerySubject::Kind::Size)
+        return QueryWords::tr("%1 B").arg(number);
+    return node.subject.kind == QuerySubject::Kind::TimeToLive ? QueryWords::tr("%1 s").arg(number) : number;
+}
+
+QString meaningOfNode(const QueryNode &node);
+
+QString joinedMeaning(const QueryNode &node, const QString &pattern)
+{
+    QString all;
+    for (const QueryNode &child : node.children) {
+        QString one = meaningOfNode(child);
+        if (child.children.size() > 1)
+            one = u'(' + one + u')';
+        all = all.isEmpty() ? one : pattern.arg(all, one);
+    }
+    return all;
+}
+
+QString meaningOfNode(const QueryNode &node)
+{
+    const auto compared = [&node](const QString &ofNumbers, const QString &ofTexts) {
+        return (comparesNumbers(node) ? ofNumbers : ofTexts)
+            .arg(subjectWords(node.subject), literalWords(node));
+    };
+    const auto searched = [&node](const QString &pattern) {
+        return pattern.arg(subjectWords(node.subject), inQuotes(node.literal));
+    };
+    using enum QueryNode::Kind;
+    switch (node.kind) {
+    case And:
+        return joinedMeaning(node, QueryWords::tr("%1 and %2", "two conditions"));
+    case Or:
+        return joinedMeaning(node, QueryWords::tr("%1 or %2", "two conditions"));
+    case Not:
+        return QueryWords::tr("not (%1)").arg(meaningOfNode(node.children.front()));
+    case Text:
+        return QueryWords::tr("the key or its value contains %1").arg(inQuotes(node.literal));
+    case Has:
+        return QueryWords::tr("%1 is present").arg(subjectWords(node.subject));
+    case Equal:
+        return QueryWords::tr("%1 is %2").arg(subjectWords(node.subject), literalWords(node));
+    case NotEqual:
+        return QueryWords::tr("%1 is not %2").arg(subjectWords(node.subject), literalWords(node));
+    case Less:
+        return compared(QueryWords::tr("%1 is below %2"), QueryWords::tr("%1 sorts before %2"));
+    case LessOrEqual:
+        return compared(QueryWords::tr("%1 is at most %2"), QueryWords::tr("%1 sorts no later than %2"));
+    case Greater:
+        return compared(QueryWords::tr("%1 is above %2"), QueryWords::tr("%1 sorts after %2"));
+    case GreaterOrEqual:
+        return compared(QueryWords::tr("%1 is at least %2"), QueryWords::tr("%1 sorts no earlier than %2"));
+    case Contains:
+        return searched(QueryWords::tr("%1 contains %2"));
+    case Lacks:
+        return searched(QueryWords::tr("%1 does not contain %2"));
+    case Matches:
+        return searched(QueryWords::tr("%1 matches the expression %2"));
+    }
+    return {};
+}
+
+QString meaningOfText(const QueryText &text)
+{
+    const QString typed = inQuotes(text.pattern.text);
+    const QString place = text.inValues ? QueryWords::tr("the key or its value") : QueryWords::tr("the key");
+    if (text.pattern.kind == KeyPattern::Kind::RegularExpression)
+        return QueryWords::tr("%1 matches the expression %2").arg(place, typed);
+    if (text.pattern.kind == KeyPattern::Kind::Substring)
+        return QueryWords::tr("%1 contains %2").arg(place, typed);
+    const QString fuzzy = QueryWords::tr("the key has the letters %1 in this order").arg(typed);
+    if (!text.inValues)
+        return fuzzy;
+    return QueryWords::tr("%1 or %2", "two conditions")
+        .arg(fuzzy, QueryWords::tr("%1 contains %2").arg(QueryWords::tr("the value"), typed));
+}
+
+/// The last word before `position`, in quotation marks.
+QString wordBefore(const Query &query, qsizetype position)
+{
+    QString word = query.text().pattern.text.left(position).trimmed().section(u' ', -1);
+    for (const QueryToken &token : query.tokens()) {
+        if (token.span.end <= position && textAt(query, {token.span.end, position}).trimmed().isEmpty())
+            word = textAt(query, token.span);
+    }
+    return word.isEmpty() ? word : inQuotes(word);
+}
+
+QString withOtherField(const Query &query, const QuerySubject &field, const QString &other)
+{
+    QString text = query.text().pattern.text;
+    qsizetype shift = 0;
+    for (const QueryToken &token : query.tokens()) {
+        if (token.kind != QueryToken::Kind::Field || QuerySubject::read(textAt(query, token.span)) != field)
+            continue;
+        const qsizetype length = token.span.end - token.span.begin;
+        text.replace(token.span.begin + shift, length, other);
+        shift += other.size() - length;
+    }
+    return text;
+}
+
+int pluralCount(qint64 count)
+{
+    return int(std::min<qint64>(count, std::numeric_limits<int>::max()));
+}
+
+} // namespace
+
+QString queryMistakeSentence(const Query &query)
+{
+    const auto &mistake = query.mistake();
+    if (!mistake)
+        return {};
+    const QString at = formatNumber(mistake->span.begin + 1);
+    const QString before = wordBefore(query, mistake->span.begin);
+    const QString marked = inQuotes(textAt(query, mistake->span));
+    using enum QueryMistake::Kind;
+    switch (mistake->kind) {
+    case TooLong:
+        return QueryWords::tr("The query has %1, and the limit is %2.")
+            .arg(formatExactSize(query.text().pattern.text.toUtf8().size()),
+                 formatExactSize(Query::mostBytes));
+    case TooDeep:
+        return QueryWords::tr("The query is nested more than %1 levels deep (at character %2).")
+            .arg(formatNumber(Query::mostDepth), at);
+    case ExpectedCondition:
+        return before.isEmpty()
+                   ? QueryWords::tr("Expected a condition, such as name = ann (at character %1).").arg(at)
+                   : QueryWords::tr("Expected a condition after %1 (at character %2).").arg(before, at);
+    case ExpectedOperator:
+        return QueryWords::tr("Expected an operator, such as =, ~ or >, after %1 (at character %2).")
+            .arg(before, at);
+    case ExpectedValue:
+        return QueryWords::tr("Expected a value after %1 (at character %2).").arg(before, at);
+    case ExpectedJoin:
+        return QueryWords::tr("Expected “and”, “or” or the end after %1 (at character %2).").arg(before, at);
+    case UnclosedQuote:
+        return QueryWords::tr("Expected a closing quotation mark for the one at character %1.").arg(at);
+    case UnclosedBracket:
+        return QueryWords::tr("Expected a closing bracket for the one at character %1.").arg(at);
+    case StrayBracket:
+        return QueryWords::tr("Expected an opening bracket for the one at character %1.").arg(at);
+    case UnknownFact:
+        return QueryWords::tr("%1 is not a fact of a key (at character %2).").arg(marked, at) + u' ' +
+               (mistake->detail.isEmpty()
+                    ? QueryWords::tr("The facts are %1.")
+                          .arg(QLatin1String(
+                              "@key, @size, @version, @created, @modified, @lease, @ttl, @format, @value"))
+                    : didYouMeanSentence({mistake->detail}));
+    case NotANumber:
+        return QueryWords::tr("Expected a number for %1, not %2 (at character %3).")
+            .arg(mistake->detail, marked, at);
+    case NotALease:
+        return QueryWords::tr("Expected the ID of a lease, not %1 (at character %2).").arg(marked, at);
+    case BadExpression:
+        return QueryWords::tr("Not a regular expression: %1 (at character %2).").arg(mistake->detail, at);
+    }
+    return {};
+}
+
+bool isUnfinished(const Query &query)
+{
+    const auto &mistake = query.mistake();
+    if (!mistake)
+        return false;
+    using enum QueryMistake::Kind;
+    if (query.kind() == Query::Kind::Condition || mistake->kind == UnclosedQuote ||
+        mistake->kind == UnclosedBracket)
+        return true;
+    if (mistake->kind == TooLong || mistake->kind == TooDeep || mistake->kind == StrayBracket)
+        return false;
+    return QStringView(query.text().pattern.text).mid(mistake->span.end).trimmed().isEmpty();
+}
+
+QString queryMeaning(const Query &query)
+{
+    if (query.kind() == Query::Kind::Empty || query.kind() == Query::Kind::Mistaken)
+        return {};
+    const QString meaning =
+        query.kind() == Query::Kind::Plain ? meaningOfText(query.text()) : meaningOfNode(query.root());
+    return query.text().pattern.matchCase ? QueryWords::tr("%1, matching case").arg(meaning) : meaning;
+}
+
+QString querySkippedSentence(const QueryTally &tally)
+{
+    QStringList sentences;
+    if (tally.encrypted > 0)
+        sentences += QueryWords::tr("%Ln value(s) are encrypted and were skipped.", nullptr,
+                                    pluralCount(tally.encrypted));
+    if (tally.undecodable > 0)
+        sentences += QueryWords::tr("%Ln value(s) could not be decoded and were skipped.", nullptr,
+                                    pluralCount(tally.undecodable));
+    if (tally.tooCostly > 0)
+        sentences += QueryWords::tr("%Ln key(s) were skipped, because the expression took too long.", nullptr,
+                                    pluralCount(tally.tooCostly));
+    if (tally.lackingFacts > 0)
+        sentences += QueryWords::tr("%Ln key(s) were skipped, because what the query asks is not known here.",
+                                    nullptr, pluralCount(tally.lackingFacts));
+    return sentences.join(u' ');
+}
+
+QString queryWithoutFieldsSentence(const QueryTally &tally)
+{
+    if (tally.withoutFields == 0 || tally.withoutFields < tally.searched - tally.skipped())
+        return {};
+    return QueryWords::tr(
+        "The values are plain text or bytes, which have no fields. @value is the whole value.");
+}
+
+QList<MissingField> queryMissingFields(const Query &query, const QueryTally &tally)
+{
+    QList<MissingField> fields;
+    if (query.kind() != Query::Kind::Condition || tally.searched <= tally.skipped())
+        return fields;
+    for (const QuerySubject &field : tally.missingFields(query)) {
+        MissingField missing{QueryWords::tr("No value has the field %1.").arg(subjectWords(field))};
+        for (const FieldPath &path : tally.seen.nearest(field.path)) {
+            const QuerySubject other{QuerySubject::Kind::Field, path};
+            missing.nearest += subjectWords(other);
+            missing.queries += withOtherField(query, field, other.text());
+        }
+        fields += missing;
+    }
+    return fields;
+}
+
+QString didYouMeanSentence(const QStringList &names)
+{
+    switch (names.size()) {
+    case 0:
+        return {};
+    case 1:
+        return QueryWords::tr("Did you mean %1?").arg(names[0]);
+    case 2:
+        return QueryWords::tr("Did you mean %1 or %2?").arg(names[0], names[1]);
+    default:
+        return QueryWords::tr("Did you mean %1, %2 or %3?").arg(names[0], names[1], names[2]);
+    }
+}
+
+QString queryMissingSentence(const Query &query, const QueryTally &tally)
+{
+    QStringList sentences;
+    for (const MissingField &field : queryMissingFields(query, tally))
+        sentences << field.sentence << didYouMeanSentence(field.nearest);
+    sentences += queryWithoutFieldsSentence(tally);
+    sentences.removeAll(QString());
+    return sentences.join(u' ');
+}
+
+QString queryWithNearestField(const Query &query, const QueryTally &tally)
+{
+    for (const MissingField &field : queryMissingFields(query, tally)) {
+        if (!field.queries.isEmpty())
+            return field.queries.first();
+    }
+    return {};
+}
+
+} // namespace etcdscope
