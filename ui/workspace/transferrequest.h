@@ -29,6 +29,7 @@ struct TransferRequest
     KeyRanges selection = {}; ///< empty = all keys with the prefix
     QueryText query = {};     ///< only the keys of the source that match; empty = all
     QString file = {};        ///< for Import; empty = the user has still to choose it
+    qint64 revision = 0;      ///< of the source; 0 = the newest
 };
 
 } // namespace etcdscope
