@@ -35,7 +35,8 @@ struct QueriedKey
     const DecodedValue *decoded = nullptr;  ///< of `value`, if the caller has decoded it with its tree
     QString shownName = {}; ///< plain text is searched in it instead of `key`, if it is not null
 
-    /// With its value. `secondsLeft` is known unless the key has a lease.
+    /// With its value, unless that is cut or deleted. `secondsLeft` is known unless the key has a lease. A
+    /// version or a revision of 0 is not known.
     [[nodiscard]] static QueriedKey of(const EntryBatch &batch, qsizetype i);
     [[nodiscard]] static QueriedKey of(const Entry &entry);
 };
@@ -78,6 +79,9 @@ public:
     /// Once `isCancelled` is true, a call ends soon, and its result is useless.
     QueryMatcher(const Query &query, FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled = {});
     ~QueryMatcher();
+
+    /// From now on, a Plain query is searched in values only, whatever QueryText::inValues says.
+    void ignoreNames();
 
     /// Counts the key in tally(). With a value, call it on a worker.
     [[nodiscard]] QueryVerdict match(const QueriedKey &key);

@@ -22,7 +22,7 @@ struct QueryTally
     qint64 lackingFacts = 0;  ///< the source does not know a fact or the value
     qint64 withoutFields = 0; ///< no match, and plain text or bytes, while the query names a field
 
-    /// For each of Query::subjects(): whether any key has it. Also true if that was not looked for.
+    /// For each of Query::subjects(): whether any value has it; true for a fact. Empty until a value was read.
     QList<bool> isPresent = {};
     FieldCatalog seen = {};  ///< a sample of the searched values
     FieldCatalog found = {}; ///< a sample of the matching values
