@@ -1,9 +1,14 @@
 etcdscope_room(
   query
   SOURCES
+  batchmatcher.cpp
   batchmatcher.h
   completion.h
   fieldcatalog.h
+  leasedeadlines.cpp
+  leasedeadlines.h
+  matcherpool.cpp
+  matcherpool.h
   query.h
   querymatcher.h
   querysearch.h

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/leasedeadlines.h"
+
+#include "core/base/foreachcall.h"
+#include "core/base/steadytime.h"
+#include "core/store/entry.h"
+#include "core/store/leases.h"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr size_t leaseQuestionsAtOnce = 16;
+constexpr qsizetype maxKeptDeadlines = 200'000;
+
+Error leasesGone()
+{
+    return {.kind = ErrorKind::Unavailable, .detail = QStringLiteral("the connection was closed")};
+}
+
+} // namespace
+
+LeaseDeadlines::LeaseDeadlines(Leases *leases)
+    : m_leases(leases)
+    , m_hadLeases(leases != nullptr)
+    , m_countsDown(leases && leases->countsDown())
+{
+    if (!leases)
+        return;
+    connect(leases, &Leases::renewed, this, [this](const LeaseState &state) { note(state.id, state); });
+    connect(leases, &QObject::destroyed, this, &LeaseDeadlines::askNext);
+}
+
+Call<LeaseSeconds> LeaseDeadlines::ask(const EntryBatch &batch)
+{
+    std::vector<qint64> ids;
+    for (qsizetype i = 0; m_hadLeases && i < batch.size(); ++i) {
+        if (const qint64 id = batch.at(i).lease.idIfKnown(); id != 0)
+            ids.push_back(id);
+    }
+    if (ids.empty())
+        return answered<LeaseSeconds>(LeaseSeconds());
+    std::ranges::sort(ids);
+    ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
+    const Promise<LeaseSeconds> promise;
+    m_questions.push_back({std::move(ids), promise});
+    if (!m_asking.isActive())
+        askNext();
+    return promise.call();
+}
+
+void LeaseDeadlines::askNext()
+{
+    m_asking.cancel();
+    while (!m_questions.empty() && m_questions.front().promise.ended())
+        m_questions.pop_front();
+    if (m_questions.empty())
+        return;
+    if (m_deadlines.size() > maxKeptDeadlines)
+        m_deadlines.clear();
+    std::vector<qint64> due = m_questions.front().ids;
+    std::erase_if(due, [this, now = steadyNow()](qint64 id) { return m_deadlines.value(id).due > now; });
+    const auto askOne = [this, due](size_t i) {
+        if (m_questions.front().promise.ended())
+            return answered<void>(leasesGone()); // nobody hears it
+        return withoutValue(m_leases->state(due[i], false),
+                            [this, id = due[i]](const LeaseState &state) { note(id, state); });
+    };
+    m_asking =
+        m_leases ? forEachCall(due.size(), leaseQuestionsAtOnce, this, askOne) : answered<void>(leasesGone());
+    m_asking.then(this, [this](const Result<void> &asked) { answer(asked); });
+}
+
+void LeaseDeadlines::note(qint64 id, const LeaseState &state)
+{
+    const qint64 now = steadyNow();
+    const qint64 left = std::max<qint64>(std::min(state.left, state.granted), 0);
+    if (m_countsDown)
+        m_deadlines[id] = {left, now,
+                           now + std::clamp<qint64>(std::min(state.granted / 4, left), 2, 60) * 1'000};
+    else
+        m_deadlines[id] = {state.exists() ? left : -1, now, std::numeric_limits<qint64>::max()};
+}
+
+void LeaseDeadlines::answer(const Result<void> &asked)
+{
+    const Question question = std::move(m_questions.front());
+    m_questions.pop_front();
+    LeaseSeconds seconds;
+    const qint64 now = steadyNow();
+    for (const qint64 id : question.ids) {
+        const Deadline deadline = m_deadlines.value(id);
+        const qint64 passed = m_countsDown ? (now - deadline.heard) / 1'000 : 0;
+        if (deadline.seconds >= 0)
+            seconds.insert(id, std::max<qint64>(deadline.seconds - passed, 0));
+    }
+    askNext();
+    question.promise.finish(asked ? Result<LeaseSeconds>(seconds) : asked.error());
+}
+
+} // namespace etcdscope

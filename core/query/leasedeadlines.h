@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+
+#include <QHash>
+#include <QObject>
+#include <QPointer>
+
+#include <deque>
+#include <vector>
+
+namespace etcdscope {
+
+class EntryBatch;
+class Leases;
+struct LeaseState;
+
+/// The seconds that are left, by the id of the lease.
+using LeaseSeconds = QHash<qint64, qint64>;
+
+/// Tells the time that is left for the leases of many keys, with one question for each lease. A client can
+/// renew a lease silently, so an answer serves for a quarter of the lease's time, between 2 s and a minute.
+class LeaseDeadlines final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(LeaseDeadlines)
+
+public:
+    /// `leases` may be destroyed at any time; null = the store has none, and no time is known.
+    explicit LeaseDeadlines(Leases *leases);
+
+    /// Several calls may be under way. They take turns.
+    [[nodiscard]] Call<LeaseSeconds> ask(const EntryBatch &batch);
+
+private:
+    struct Deadline
+    {
+        qint64 seconds = -1; ///< -1 = not known
+        qint64 heard = 0;    ///< as steadyNow()
+        qint64 due = 0;      ///< when to ask again
+    };
+    struct Question
+    {
+        std::vector<qint64> ids;
+        Promise<LeaseSeconds> promise;
+    };
+
+    void askNext();
+    void note(qint64 id, const LeaseState &state);
+    void answer(const Result<void> &asked);
+
+    const QPointer<Leases> m_leases;
+    const bool m_hadLeases;
+    const bool m_countsDown;
+    QHash<qint64, Deadline> m_deadlines;
+    std::deque<Question> m_questions; // the first is under way
+    Call<void> m_asking;
+};
+
+} // namespace etcdscope
