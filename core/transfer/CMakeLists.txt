@@ -65,6 +65,8 @@ etcdscope_room(
   keypair.h
   keysource.cpp
   keysource.h
+  matchingsource.cpp
+  matchingsource.h
   pairing.cpp
   pairing.h
   readableexport.cpp

@@ -4,6 +4,7 @@
 #include <QCryptographicHash>
 #include <QDataStream>
 #include <QIODevice>
+#include <QJsonDocument>
 
 #include <vector>
 
@@ -11,9 +12,10 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int jobVersion = 2; // 1 had no ImportChoice
+constexpr int jobVersion = 3; // 2 has no query, and 1 no ImportChoice either
 
-/// The one list of the fields, for writing and for reading. The ImportChoice and the ranges follow them.
+/// The one list of the fields, for writing and for reading. The ImportChoice, the query and the ranges
+/// follow.
 template<class Job, class Each> void forEachField(Job &job, Each each)
 {
     each(job.source.file, job.source.stamp, job.source.at.value, job.source.hidden, job.sourceName,
@@ -60,6 +62,27 @@ bool readImportChoice(QDataStream &in, ImportChoice &choice)
     return format <= int(ImportFormat::Folder) && (choice.charset || charset.isEmpty());
 }
 
+void writeJobQuery(QDataStream &out, const CopyJob &job)
+{
+    const QBitArray picks = job.source.picks.value_or(QBitArray());
+    out << QJsonDocument(job.source.query.toJson()).toJson(QJsonDocument::Compact) << job.isQueryOfDestination
+        << qint64(job.source.picks ? picks.size() : -1) << QByteArray(picks.bits(), (picks.size() + 7) / 8);
+}
+
+bool readJobQuery(QDataStream &in, CopyJob &job)
+{
+    QByteArray query;
+    qint64 count = -1;
+    QByteArray bits;
+    in >> query >> job.isQueryOfDestination >> count >> bits;
+    job.source.query = QueryText::fromJson(QJsonDocument::fromJson(query).object());
+    if (job.source.query.isEmpty() || count < -1 || count > bits.size() * 8)
+        return false;
+    if (count >= 0)
+        job.source.picks = QBitArray::fromBits(bits.constData(), count);
+    return true;
+}
+
 QByteArray headOf(int version, const QByteArray &body)
 {
     return "etcdscope copy " + QByteArray::number(version) + '\n' +
@@ -75,22 +98,28 @@ QByteArray CopyJob::toBytes() const
     out.setVersion(QDataStream::Qt_6_4);
     forEachField(*this, [&out](const auto &...fields) { (out << ... << fields); });
     writeImportChoice(out, source.import);
+    const bool hasQuery = !source.query.isEmpty(); // without one, an earlier release can resume the copy
+    if (hasQuery)
+        writeJobQuery(out, *this);
     for (const KeyRange &range : source.ranges)
         out << range.begin << range.end << range.extent;
-    return headOf(jobVersion, body) + body;
+    return headOf(hasQuery ? jobVersion : 2, body) + body;
 }
 
 std::optional<CopyJob> CopyJob::fromBytes(const QByteArray &bytes)
 {
     const QByteArray body = bytes.mid(headOf(jobVersion, {}).size());
-    const bool hasImportChoice = bytes.startsWith(headOf(jobVersion, body));
-    if (!hasImportChoice && !bytes.startsWith(headOf(1, body)))
+    int version = jobVersion;
+    while (version > 0 && !bytes.startsWith(headOf(version, body)))
+        --version;
+    if (version == 0)
         return std::nullopt;
     CopyJob job;
     QDataStream in(body);
     in.setVersion(QDataStream::Qt_6_4);
     forEachField(job, [&in](auto &...fields) { (readJobField(in, fields), ...); });
-    if (hasImportChoice && !readImportChoice(in, job.source.import))
+    if ((version >= 2 && !readImportChoice(in, job.source.import)) ||
+        (version >= 3 && !readJobQuery(in, job)))
         return std::nullopt;
     std::vector<KeyRange> ranges;
     while (!in.atEnd() && in.status() == QDataStream::Ok) {

@@ -12,15 +12,17 @@ namespace etcdscope {
 /// A copy, with all that is needed to go on with it in another run of the program. It has no values.
 struct CopyJob
 {
+    /// With a query, its picks say which keys are copied, so that these are the keys of the preview.
     SourceChoice source = {};
     QString sourceName = {}; ///< of the source's connection
     Api sourceApi = Api::V3;
     quint64 sourceCluster = 0; ///< see identityOf()
     Mapping mapping = {};
     CopyChoices choices = {};
-    Position previewedAt = {}; ///< of the destination
-    qint64 total = 0;          ///< keys of the source
-    quint64 run = 0;           ///< in the journal; 0 = the copy has not begun
+    Position previewedAt = {};         ///< of the destination
+    qint64 total = 0;                  ///< keys of the source
+    quint64 run = 0;                   ///< in the journal; 0 = the copy has not begun
+    bool isQueryOfDestination = false; ///< the query has chosen the keys there; see Survey
     /// The destination had none of the keys in the preview. It only saves reads, and is not stored.
     bool wereAllNew = false;
 

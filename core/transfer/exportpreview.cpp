@@ -19,7 +19,8 @@ ExportPreview::ExportPreview(QObject *parent)
     m_pause.setInterval(300);
     m_follow.setSingleShot(true);
     m_follow.setInterval(1'000);
-    connect(&m_pause, &QTimer::timeout, this, &ExportPreview::askServer);
+    connect(&m_pause, &QTimer::timeout, this,
+            [this] { m_choice.isFiltered() ? readMatches() : askServer(); });
     connect(&m_walk, &Slicer::finished, this, &ExportPreview::finish);
     connect(&m_follow, &QTimer::timeout, this, [this] {
         if (isIndexCurrent() && m_keySet != m_keys->index().keySet())
@@ -31,12 +32,12 @@ ExportPreview::ExportPreview(QObject *parent)
 
 ExportPreview::~ExportPreview() = default;
 
-void ExportPreview::start(KeySpace &keys, const Query &query)
+void ExportPreview::start(KeySpace &keys, const SourceChoice &choice)
 {
     cancel();
     m_keys = &keys;
-    m_query = query;
-    m_matcher = KeyMatcher(query.search);
+    m_choice = choice;
+    m_choice.namesOnly = true;
     m_outcome.reset();
     connect(&keys, &KeySpace::closing, this, &ExportPreview::cancel);
     count();
@@ -51,12 +52,14 @@ void ExportPreview::cancel()
     m_follow.stop();
     m_walk.cancel();
     m_listing.reset();
+    m_reading.cancel();
+    m_matches.reset();
 }
 
 bool ExportPreview::isIndexCurrent() const
 {
     const LiveFeed &feed = m_keys->feed();
-    return !m_query.choice.at.isValid() && feed.isComplete() &&
+    return !m_choice.at.isValid() && feed.isComplete() &&
            (feed.state() == LiveFeed::State::Live || !m_keys->store().features().changes);
 }
 
@@ -64,12 +67,15 @@ void ExportPreview::count()
 {
     const StoreFeatures features = m_keys->store().features();
     const KeyIndex &index = m_keys->index();
-    m_ranges = m_query.choice.ranges.within(m_keys->feed().ranges());
+    m_ranges = m_choice.ranges.within(m_keys->feed().ranges());
     m_range = 0;
     m_nextKey.clear();
     m_total.reset();
-    m_seen = 0;
     m_found = {.certainty = Certainty::Exact};
+    if (m_choice.isFiltered()) {
+        m_pause.start();
+        return;
+    }
     m_keySet = isIndexCurrent() ? std::optional(index.keySet()) : std::nullopt;
     if (!m_keySet && features.pages) {
         m_total = 0;
@@ -78,10 +84,10 @@ void ExportPreview::count()
     }
     // No listing has the hidden keys of v2, so the index lacks them.
     const auto isHidden = [](const KeyRange &range) { return range.begin.contains("/_"); };
-    if (!m_keySet || !m_query.choice.hidden.isEmpty() ||
+    if (!m_keySet || !m_choice.hidden.isEmpty() ||
         (features.hiddenKeys && std::ranges::any_of(m_ranges, isHidden)))
         m_found.certainty = Certainty::Unknown;
-    if (m_matcher.isEmpty() && !m_ranges.isEmpty()) {
+    if (!m_ranges.isEmpty()) {
         const QByteArray &prefix = m_ranges.front().begin;
         const std::optional<DirectoryId> directory = index.findDirectory(prefix);
         if (directory && m_ranges == KeyRanges(KeyRange::prefix(prefix)))
@@ -95,7 +101,7 @@ bool ExportPreview::walkSome()
     if (m_range == m_ranges.size() || (m_total && m_found.names.size() == maxNames))
         return false;
     const KeyRange &range = m_ranges[m_range];
-    int left = m_matcher.isEmpty() ? 1'000 : 20; // an expression may take a millisecond for one key
+    int left = 1'000;
     const QByteArray from = std::max(range.begin, std::exchange(m_nextKey, {}));
     m_keys->index().visit(from, [&](QByteArrayView key, const KeyIndex::Row &) {
         if (!range.contains(key))
@@ -112,7 +118,6 @@ bool ExportPreview::walkSome()
 
 void ExportPreview::askServer()
 {
-    constexpr qsizetype searchedNames = 1'000;
     constexpr std::size_t maxRequests = 20; // a selection can have thousands of ranges
     if (m_range < m_ranges.size() && m_range == maxRequests)
         m_found.certainty = Certainty::Unknown;
@@ -120,10 +125,8 @@ void ExportPreview::askServer()
         finish();
         return;
     }
-    m_listing = m_keys->store().list({.range = m_ranges[m_range++],
-                                      .limit = m_matcher.isEmpty() ? maxNames : searchedNames,
-                                      .at = m_query.choice.at,
-                                      .keysOnly = true});
+    m_listing = m_keys->store().list(
+        {.range = m_ranges[m_range++], .limit = maxNames, .at = m_choice.at, .keysOnly = true});
     connect(m_listing.get(), &Listing::finished, this, &ExportPreview::takeAnswer);
 }
 
@@ -143,11 +146,27 @@ void ExportPreview::takeAnswer(const std::optional<Error> &error)
     askServer();
 }
 
+void ExportPreview::readMatches()
+{
+    if (!m_matches)
+        m_matches = KeySource::open(m_choice, m_keys);
+    m_reading = m_matches->next();
+    m_reading.then(this, [this](const Result<SharedPart> &part) {
+        if (part && *part) {
+            for (qsizetype i = 0; i < (*part)->keys.size(); ++i)
+                take((*part)->keys.key(i));
+            return readMatches();
+        }
+        if (part)
+            m_found.tally = m_matches->facts().tally;
+        else
+            m_found = {.error = part.error()};
+        finish();
+    });
+}
+
 void ExportPreview::take(QByteArrayView key)
 {
-    ++m_seen;
-    if (!m_matcher.isEmpty() && m_matcher.match(key) == KeyMatcher::Answer::No)
-        return;
     ++m_found.keys;
     if (m_found.names.size() < maxNames)
         m_found.names += key.toByteArray();
@@ -155,14 +174,9 @@ void ExportPreview::take(QByteArrayView key)
 
 void ExportPreview::finish()
 {
-    const qint64 total = m_total.value_or(m_seen);
-    // A search can still match the keys whose names were not seen, and those whose values it reads.
-    const qint64 undecided = total - (m_query.searchesValues ? m_found.keys : m_seen);
-    m_found.keys = m_matcher.isEmpty() ? total : m_found.keys + undecided;
-    if (!m_matcher.isEmpty() && undecided > 0 && m_found.certainty == Certainty::Exact)
-        m_found.certainty = Certainty::AtMost;
+    m_found.keys = m_total.value_or(m_found.keys);
     m_outcome = std::exchange(m_found, {});
-    if (!m_query.choice.at.isValid())
+    if (!m_choice.at.isValid() && !m_choice.isFiltered())
         m_follow.start();
     emit changed();
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/base/error.h"
 #include "core/base/slicer.h"
-#include "core/keys/keymatcher.h"
 #include "core/store/keyranges.h"
 #include "core/transfer/keysource.h"
 
@@ -22,12 +22,13 @@ namespace etcdscope {
 class KeySpace;
 class Listing;
 
-/// Finds out how many keys an export will have, and the names of the first ones. It reads no values.
+/// Finds out how many keys an export will have, and the names of the first ones.
 ///
-/// Where the index has all keys, the server is not asked, and the result follows the keys as they come and
-/// go. Otherwise the server gets one request for each range, after a pause that lets the user finish typing.
-/// A server without pages would have to send everything, so it is never asked. Destroying the object cancels
-/// its work.
+/// With a query, it reads the source as the export will, after a pause that lets the user finish typing.
+/// Without one, it reads no values. Where the index has all keys, the server is not asked, and the result
+/// follows the keys as they come and go. Otherwise the server gets one request for each range, after the same
+/// pause. A server without pages would have to send everything, so it is never asked. Destroying the object
+/// cancels its work.
 class ExportPreview final : public QObject
 {
     Q_OBJECT
@@ -36,14 +37,7 @@ class ExportPreview final : public QObject
 public:
     static constexpr qsizetype maxNames = 5;
 
-    struct Query
-    {
-        SourceChoice choice = {}; ///< of a key space
-        KeyPattern search = {};   ///< empty = all keys
-        bool searchesValues = false;
-    };
-
-    enum class Certainty { Exact, AtMost, Unknown };
+    enum class Certainty { Exact, Unknown };
 
     struct Outcome
     {
@@ -52,13 +46,14 @@ public:
         /// In byte order, at most maxNames. Unless the count is Exact, others may come between them.
         QByteArrayList names = {};
         std::optional<Error> error = {};
+        std::optional<QueryTally> tally = {}; ///< of a query
     };
 
     explicit ExportPreview(QObject *parent = nullptr);
     ~ExportPreview() override;
 
     /// Forgets the former outcome and counts anew. `keys` may be closed at any time, which cancels.
-    void start(KeySpace &keys, const Query &query);
+    void start(KeySpace &keys, const SourceChoice &choice);
     /// Ends all work and keeps outcome(). changed() is not emitted.
     void cancel();
 
@@ -77,25 +72,26 @@ private:
     [[nodiscard]] bool walkSome();
     void askServer();
     void takeAnswer(const std::optional<Error> &error);
+    void readMatches();
     void take(QByteArrayView key);
     void finish();
 
     KeySpace *m_keys = nullptr; // null unless started
-    Query m_query;
-    KeyMatcher m_matcher;
+    SourceChoice m_choice;
     std::optional<Outcome> m_outcome;
     std::optional<quint64> m_keySet; // of the index, if that was current when it was counted
     QTimer m_pause;                  // before the server is asked
     QTimer m_follow;
     Slicer m_walk;
     std::unique_ptr<Listing> m_listing;
+    std::unique_ptr<KeySource> m_matches;
+    Call<SharedPart> m_reading;
 
     // The count under way.
     KeyRanges m_ranges;
     std::size_t m_range = 0;
     QByteArray m_nextKey;
     std::optional<qint64> m_total; // of all ranges, if it is known without looking at each key
-    qint64 m_seen = 0;
     Outcome m_found;
 };
 

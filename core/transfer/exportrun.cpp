@@ -23,8 +23,6 @@ struct ExportRun::Writing
             text = order.format->head(facts, {});
         }
         for (qsizetype i = 0; part && i < part->keys.size() && !isDecided; ++i) {
-            if (order.filter && !order.filter(part->keys.key(i), part->keys.value(i)))
-                continue;
             order.format->append(text, *part, i);
             ++counts.keys;
             counts.expiring += part->seconds[size_t(i)] != 0;

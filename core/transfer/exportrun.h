@@ -4,7 +4,6 @@
 #include "core/base/job.h"
 #include "core/transfer/exportformat.h"
 
-#include <functional>
 #include <memory>
 
 namespace etcdscope {
@@ -22,8 +21,6 @@ public:
         QString path;
         QByteArray prefix; ///< for the head
         std::shared_ptr<ExportFormat> format;
-        /// Which keys are written; null = all. Runs on workers, one at a time.
-        std::function<bool(QByteArrayView key, QByteArrayView value)> filter = {};
         qint64 expectedKeys = 0; ///< for total()
     };
 
@@ -35,7 +32,7 @@ public:
     void stop() override;
 
     [[nodiscard]] const ExportCounts &counts() const { return m_counts; } ///< of what was written so far
-    [[nodiscard]] qint64 progress() const override { return m_keysRead; }
+    [[nodiscard]] qint64 progress() const override { return facts().lookedAt(m_keysRead); }
     [[nodiscard]] qint64 total() const override { return m_expectedKeys; }
     [[nodiscard]] const SourceFacts &facts() const { return m_source->facts(); }
     [[nodiscard]] const TransferFailure &failure() const { return m_failure; }

@@ -37,7 +37,7 @@ public:
     [[nodiscard]] const FolderPlan &plan() const { return m_writer->plan(); } ///< once the job is not active
     [[nodiscard]] const SourceFacts &facts() const { return m_source->facts(); } ///< requires a source
     [[nodiscard]] const TransferFailure &failure() const { return m_failure; }
-    [[nodiscard]] qint64 progress() const override { return m_keysRead; }
+    [[nodiscard]] qint64 progress() const override { return m_source ? facts().lookedAt(m_keysRead) : 0; }
     [[nodiscard]] qint64 total() const override { return m_expectedKeys; }
 
 private:

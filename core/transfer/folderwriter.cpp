@@ -48,6 +48,10 @@ FolderWriter::Failure FolderWriter::compare(const SourcePart *part, const std::a
         return failureOfFolder(*m_listing->fault);
     if (!part)
         return finishPlan();
+    for (const QByteArray &key : part->leftOut) {
+        if (key.startsWith(m_order.prefix))
+            noteKey(key.sliced(m_order.prefix.size()));
+    }
     for (qsizetype i = 0; i < part->keys.size() && !isStopped; ++i) {
         if (Failure failure = compareKey(*part, i))
             return failure;
@@ -55,27 +59,30 @@ FolderWriter::Failure FolderWriter::compare(const SourcePart *part, const std::a
     return std::nullopt;
 }
 
+const FolderListing::Item *FolderWriter::noteKey(const QByteArray &key)
+{
+    const auto file = std::ranges::lower_bound(m_listing->files, key, {}, &FolderListing::Item::key);
+    if (file == m_listing->files.end() || file->key != key)
+        return nullptr;
+    m_hasKey[size_t(file - m_listing->files.begin())] = true;
+    return &*file;
+}
+
 FolderWriter::Failure FolderWriter::compareKey(const SourcePart &part, qsizetype i)
 {
     const QByteArrayView value = part.keys.value(i);
     if (!part.keys.key(i).startsWith(m_order.prefix))
         return std::nullopt;
-    const bool isWanted = !m_order.filter || m_order.filter(part.keys.key(i), value);
     if (part.keys.at(i).kind == Entry::Kind::Directory) {
-        m_plan.directories += isWanted;
+        ++m_plan.directories;
         return std::nullopt;
     }
     const QByteArray key = part.keys.key(i).sliced(m_order.prefix.size()).toByteArray();
-    const auto file = std::ranges::lower_bound(m_listing->files, key, {}, &FolderListing::Item::key);
-    const bool hasFile = file != m_listing->files.end() && file->key == key;
-    if (hasFile)
-        m_hasKey[size_t(file - m_listing->files.begin())] = true;
-    if (!isWanted)
-        return std::nullopt;
+    const FolderListing::Item *const file = noteKey(key);
     m_plan.expiring += part.seconds[size_t(i)] != 0;
     if (++m_plan.keys > FolderListing::maxEntries)
         return tooManyForFolder(-1);
-    if (!hasFile) {
+    if (!file) {
         m_newKeys += key;
         return std::nullopt;
     }

@@ -43,7 +43,6 @@ class FolderWriter final
 {
 public:
     using Failure = std::optional<TransferFailure>;
-    using Filter = std::function<bool(QByteArrayView key, QByteArrayView value)>;
 
     struct Order
     {
@@ -52,12 +51,12 @@ public:
         /// Whether the source would give this key if it existed. Otherwise its file is not unmatched. Null =
         /// yes.
         std::function<bool(const QByteArray &key)> isListed = {};
-        Filter filter = {}; ///< which keys are written; null = all
     };
 
     explicit FolderWriter(Order order);
 
-    // With `isStopped` set, these end soon. A null part is the end of the keys.
+    // With `isStopped` set, these end soon. A null part is the end of the keys. The file of a key in
+    // SourcePart::leftOut is left alone.
 
     [[nodiscard]] Failure compare(const SourcePart *part, const std::atomic<bool> &isStopped);
     [[nodiscard]] Failure write(const SourcePart &part, const std::atomic<bool> &isStopped);
@@ -72,6 +71,8 @@ private:
         DiskFolder::Existing existing = DiskFolder::Existing::Refuse;
     };
 
+    /// Notes that the key exists, and returns its file; null if it has none. `key` is without the prefix.
+    const FolderListing::Item *noteKey(const QByteArray &key);
     [[nodiscard]] Failure compareKey(const SourcePart &part, qsizetype i);
     [[nodiscard]] Failure finishPlan();
 

@@ -2,16 +2,27 @@
 #include "core/transfer/keysource.h"
 
 #include "core/edit/keyspace.h"
+#include "core/query/query.h"
 #include "core/transfer/filesource.h"
+#include "core/transfer/matchingsource.h"
 #include "core/transfer/storesource.h"
 
 namespace etcdscope {
 
 std::unique_ptr<KeySource> KeySource::open(const SourceChoice &choice, KeySpace *keys)
 {
+    if (choice.isFiltered())
+        return std::make_unique<MatchingSource>(choice, keys);
     if (!choice.file.isEmpty())
         return std::make_unique<FileSource>(choice);
     return std::make_unique<StoreSource>(choice, keys);
+}
+
+bool readsValues(const Query &query, const StoreFeatures &features)
+{
+    const bool needsLeases =
+        query.uses(QuerySubject::Kind::Lease) || query.uses(QuerySubject::Kind::TimeToLive);
+    return !features.pages || query.needsValues() || (needsLeases && !features.leasesWithoutValues);
 }
 
 quint64 identityOf(KeySpace &keys)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/preferences/formatrules.h"
 #include "core/query/querytally.h"
 #include "core/query/querytext.h"
 #include "core/store/api.h"
@@ -9,16 +10,21 @@
 #include "core/store/keyranges.h"
 #include "core/transfer/import/importchoice.h"
 
+#include <QBitArray>
 #include <QByteArrayList>
 #include <QObject>
 #include <QString>
 
 #include <memory>
+#include <optional>
+#include <set>
 #include <vector>
 
 namespace etcdscope {
 
 class KeySpace;
+class Query;
+struct StoreFeatures;
 
 /// Which keys are to be read: those of an exported file, or some of a key space.
 struct SourceChoice
@@ -30,6 +36,16 @@ struct SourceChoice
     QByteArrayList hidden = {}; ///< keys and directories that no listing has, see StoreFeatures::hiddenKeys
     ImportChoice import = {};   ///< of a file, which may also be a folder
     QueryText query = {};       ///< only the keys that match; one with a mistake is an error
+    /// How the query reads values; std::nullopt = by the rules of the key space, or by none in a file.
+    std::optional<FormatRules> rules = {};
+    /// In place of the query: the keys that an earlier reading has found, see SourceFacts::picks. It needs
+    /// the same position or stamp.
+    std::optional<QBitArray> picks = {};
+    std::shared_ptr<const std::set<QByteArray>> names = {}; ///< in place of the query: only these keys
+    bool namesOnly = false;    ///< the values, leases and seconds of the parts need not be right
+    bool listsLeftOut = false; ///< see SourcePart::leftOut
+
+    [[nodiscard]] bool isFiltered() const { return !query.isEmpty() || picks || names; }
 };
 
 /// Where and when the keys of a source were read.
@@ -44,6 +60,11 @@ struct SourceFacts
     QByteArrayList notFound = {}; ///< those of SourceChoice::hidden that do not exist
     ImportFacts import = {};      ///< of a file
     QueryTally tally = {};        ///< of SourceChoice::query, as far as the source was read
+    /// Of a source that isFiltered(): a bit for each key that was looked at, set if it is wanted.
+    std::optional<QBitArray> picks = {};
+
+    /// For a progress bar: the keys that were looked at, when `given` were handed out.
+    [[nodiscard]] qint64 lookedAt(qint64 given) const { return picks ? picks->size() : given; }
 };
 
 /// Some keys of a source. The only directories among them are empty ones. A key in a directory with a time
@@ -57,6 +78,7 @@ struct SourcePart
     std::vector<qint64> seconds;
     /// The places of the keys whose values the source does not know, ascending. Their values are empty.
     std::vector<qsizetype> withoutValue = {};
+    QByteArrayList leftOut = {}; ///< with SourceChoice::listsLeftOut: keys that exist, but do not match
 };
 
 using SharedPart = std::shared_ptr<const SourcePart>;
@@ -96,8 +118,8 @@ public:
     /// `keys` may be closed at any time; null for a file. Keys that its session does not show are left out.
     [[nodiscard]] static std::unique_ptr<KeySource> open(const SourceChoice &choice, KeySpace *keys);
 
-    /// Answers null after the last part. After an error see failure(); the source cannot go on. Only one
-    /// call at a time.
+    /// Answers null after the last part; a part may be empty. After an error see failure(); the source cannot
+    /// go on. Only one call at a time.
     [[nodiscard]] virtual Call<SharedPart> next() = 0;
     /// Valid after the first answer; SourceFacts::import also after a failure.
     [[nodiscard]] const SourceFacts &facts() const { return m_facts; }
@@ -110,6 +132,8 @@ protected:
     TransferFailure m_failure;
 };
 
+/// Whether a key space has to send its values so that `query` can be judged.
+[[nodiscard]] bool readsValues(const Query &query, const StoreFeatures &features);
 /// How many keys the index counts in the directory `prefix`; 0 if that is no directory. For a progress bar.
 [[nodiscard]] qint64 estimatedKeys(KeySpace &keys, const QByteArray &prefix);
 /// The cluster id. A snapshot has none, so its revision and its number of keys stand for it.

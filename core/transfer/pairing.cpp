@@ -118,6 +118,7 @@ void Pairing::pair(const SourcePart &part)
     const StoreFeatures features = m_destination->store().features();
     const auto pairs = std::make_shared<std::vector<KeyPair>>();
     std::vector<QByteArray> names;
+    m_leftOut = part.leftOut;
     pairs->reserve(size_t(part.keys.size()));
     for (qsizetype i = 0; i < part.keys.size(); ++i) {
         const bool wasPassed = m_passed++ < m_skipped;

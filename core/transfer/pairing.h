@@ -39,6 +39,8 @@ public:
     [[nodiscard]] const SourceFacts &sourceFacts() const { return m_source->facts(); }
     [[nodiscard]] const Mapping &mapping() const { return m_mapping; } ///< with a valid position
     [[nodiscard]] Position startedAt() const { return m_startedAt; }   ///< of the destination
+    /// Of the last part, see SourcePart::leftOut.
+    [[nodiscard]] const QByteArrayList &leftOut() const { return m_leftOut; }
     /// How many keys of the source have passed, with those that were skipped or lie outside of the mapping.
     [[nodiscard]] qint64 passed() const { return m_passed; }
 
@@ -64,6 +66,7 @@ private:
     const Position m_at;
     Position m_startedAt;
     qint64 m_passed = 0;
+    QByteArrayList m_leftOut;
     bool m_pairsSkipped = false;
     bool m_ignoresSourceExpiry = false;
     std::map<qint64, qint64> m_granted; // by the leases of the destination, as SourcePart::seconds

@@ -5,6 +5,7 @@
 #include "core/base/onworker.h"
 #include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
+#include "core/query/query.h"
 #include "core/store/leases.h"
 
 #include <QCryptographicHash>
@@ -76,6 +77,7 @@ QByteArray stampOfNames(const Parts &parts)
 StoreSource::StoreSource(const SourceChoice &choice, KeySpace *keys)
     : m_keys(keys)
     , m_stamp(choice.stamp)
+    , m_asksLeases(!choice.namesOnly)
 {
     const auto close = [this] {
         m_keys = nullptr;
@@ -87,6 +89,7 @@ StoreSource::StoreSource(const SourceChoice &choice, KeySpace *keys)
     }
     connect(keys, &KeySpace::closing, this, close);
     m_facts = {.api = keys->store().api(), .clusterId = keys->feed().clusterId(), .notFound = choice.hidden};
+    m_readsValues = !choice.namesOnly || readsValues(Query(choice.query), keys->store().features());
     const KeyRanges ranges = choice.ranges.within(keys->feed().ranges());
     if (!keys->store().features().pages) {
         std::vector<KeyRange> listed(ranges.begin(), ranges.end());
@@ -116,6 +119,7 @@ void StoreSource::scan(const KeyRanges &ranges, Position at)
     m_facts.position = at;
     m_scan =
         std::make_unique<RangeScan>(m_keys->store(), m_keys->index(), RangeScan::Consistency::OnePosition);
+    m_scan->setKeysOnly(!m_readsValues);
     // The consumer may destroy this source, so it is never answered inside a signal of the scan.
     const auto answerSoon = [this] {
         QMetaObject::invokeMethod(this, &StoreSource::answer, Qt::QueuedConnection);
@@ -199,7 +203,7 @@ void StoreSource::answer()
     const std::shared_ptr<SourcePart> part = m_ready.front();
     std::vector<qint64> unknown;
     part->seconds.resize(size_t(part->keys.size()));
-    for (qsizetype i = 0; i < part->keys.size(); ++i) {
+    for (qsizetype i = 0; m_asksLeases && i < part->keys.size(); ++i) {
         const qint64 lease = part->keys.at(i).lease.stored();
         if (lease != 0 && !m_leases.contains(lease)) {
             m_leases[lease] = SourcePart::ended;

@@ -20,7 +20,7 @@ class StoreSource final : public KeySource
     Q_OBJECT
 
 public:
-    /// With `keys` null, the source counts as closed.
+    /// With `keys` null, the source counts as closed. It gives all keys, with what the query needs of them.
     StoreSource(const SourceChoice &choice, KeySpace *keys);
     ~StoreSource() override;
 
@@ -35,6 +35,8 @@ private:
 
     KeySpace *m_keys; // null once it is closed
     const QByteArray m_stamp;
+    const bool m_asksLeases;
+    bool m_readsValues = true;
     std::unique_ptr<RangeScan> m_scan;
     std::unique_ptr<Listing> m_listing;
     std::vector<EntryBatch> m_listed; // without pages

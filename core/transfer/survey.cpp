@@ -2,6 +2,7 @@
 #include "core/transfer/survey.h"
 
 #include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
 
 #include <QThreadPool>
 
@@ -33,6 +34,20 @@ Write writeOfDifference(const KeyPair &pair, bool isForSource)
     return write;
 }
 
+/// The pair of a key that both sides have, as if it had been found from the other side.
+KeyPair turnedPair(const KeyPair &pair)
+{
+    return {.source = *pair.there,
+            .seconds = pair.thereSeconds,
+            .name = pair.source.key,
+            .there = pair.source,
+            .standing = pair.there->value == pair.source.value && !pair.hasOtherExpiry
+                            ? KeyPair::Standing::Same
+                            : KeyPair::Standing::Changed,
+            .thereSeconds = pair.seconds,
+            .hasOtherExpiry = pair.hasOtherExpiry};
+}
+
 } // namespace
 
 Survey::Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const Mapping &mapping,
@@ -48,13 +63,59 @@ Survey::Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const M
 {
     if (from) // its session may show other keys when the copy is resumed
         m_choice.ranges = choice.ranges.within(from->feed().ranges());
-    follow(std::make_unique<Pairing>(KeySource::open(choice, from), to, mapping, 0, ofDestination.at));
+    // Nobody has told a file or a snapshot the formats of its values. They are those of the cluster.
+    if (!choice.rules &&
+        (!from || (!from->store().features().changes && from->preferences().rules().all().isEmpty())))
+        m_choice.rules = to.preferences().rules();
+    m_choice.listsLeftOut = comparesFolder();
+    if (!isQueryOfDestination()) {
+        readSource();
+        return;
+    }
+    m_pass = Pass::Names;
+    m_destination = KeySource::open(
+        {.ranges = KeyRange::prefix(mapping.to), .query = ofDestination.query, .namesOnly = true}, &to);
+    readNames(std::make_shared<std::set<QByteArray>>());
+}
+
+void Survey::readNames(const std::shared_ptr<std::set<QByteArray>> &names)
+{
+    m_reading = m_destination->next();
+    m_reading.then(this, [this, names](const Result<SharedPart> &part) {
+        if (!part)
+            return end(m_destination->failure());
+        if (!m_to)
+            return end(TransferFailure{TransferFailure::Cause::Closed});
+        if (!*part) {
+            m_tally = m_destination->facts().tally;
+            m_choice.query = m_ofDestination.query;
+            m_choice.names = names;
+            return readSource();
+        }
+        for (qsizetype i = 0; i < (*part)->keys.size(); ++i) {
+            const QByteArray name =
+                m_mapping.from + (*part)->keys.key(i).toByteArray().mid(m_mapping.to.size());
+            if (!m_choice.file.isEmpty() || m_choice.ranges.contains(name))
+                names->insert(names->end(), name);
+        }
+        m_lookedAt = m_destination->facts().lookedAt(0);
+        readNames(names);
+    });
+}
+
+void Survey::readSource()
+{
+    m_pass = Pass::Source;
+    follow(std::make_unique<Pairing>(KeySource::open(m_choice, m_from), *m_to, m_mapping, 0,
+                                     m_ofDestination.at));
 }
 
 Survey::~Survey()
 {
     // 100,000 take some 20 ms to free.
-    QThreadPool::globalInstance()->start([rows = std::move(m_rows), names = std::move(m_folderNames)] {});
+    QThreadPool::globalInstance()->start([rows = std::move(m_rows), names = std::move(m_sourceNames),
+                                          files = std::move(m_leftOutFiles),
+                                          chosen = std::move(m_choice.names)] {});
 }
 
 qint64 Survey::madePermanent(const CopyChoices &choices) const
@@ -68,28 +129,37 @@ void Survey::follow(std::unique_ptr<Pairing> pairing)
 {
     m_pairing = std::move(pairing);
     connect(m_pairing.get(), &Pairing::paired, this, &Survey::take);
-    connect(m_pairing.get(), &Pairing::ended, this, &Survey::turnRound);
+    connect(m_pairing.get(), &Pairing::ended, this, &Survey::endPass);
     connect(m_pairing.get(), &Pairing::failed, this, &Survey::end);
     m_pairing->next();
 }
 
 void Survey::take(std::vector<KeyPair> &pairs)
 {
-    const bool isReversed = m_forwardRows >= 0;
-    if (!isReversed)
+    if (m_pass == Pass::Source) {
         m_keysRead = m_pairing->passed();
+        m_lookedAt = m_pairing->sourceFacts().lookedAt(m_keysRead);
+    }
+    for (const QByteArray &file : m_pairing->leftOut())
+        m_leftOutFiles.insert(m_mapping.to + file.mid(m_mapping.from.size()));
+    const bool keepsNames = m_pass == Pass::Source &&
+                            (comparesFolder() || (m_extent == Extent::BothWays && m_choice.isFiltered()));
     for (KeyPair &pair : pairs) {
-        pair.isReversed = isReversed;
-        if (isReversed && pair.there)
+        if (!isCounted(pair))
             continue;
+        if (m_pass == Pass::Destination && pair.there)
+            pair = turnedPair(pair);
+        else
+            pair.isReversed = m_pass == Pass::Destination;
+        if (keepsNames)
+            m_sourceNames.insert(m_sourceNames.end(), pair.name);
         if (comparesFolder()) {
-            m_folderNames.insert(m_folderNames.end(), pair.name);
             pair.hasOtherExpiry = false;
             if (pair.there && pair.there->value == pair.source.value)
                 pair.standing = KeyPair::Standing::Same;
         }
-        m_onlyInDestination += isReversed;
-        if (!isReversed)
+        m_onlyInDestination += pair.isReversed;
+        if (!pair.isReversed)
             m_counts.add(pair);
         if (pair.seconds > 0 && pair.there && pair.there->lease == 0 && !pair.there->timeToLive)
             m_madeExpiring.add(pair);
@@ -106,6 +176,15 @@ void Survey::take(std::vector<KeyPair> &pairs)
     m_pairing->next();
 }
 
+/// False for a pair that an earlier pass has counted, or that the query matches on neither side.
+bool Survey::isCounted(const KeyPair &pair) const
+{
+    if (m_pass == Pass::Files)
+        return m_wantedFiles.contains(pair.name);
+    return m_pass == Pass::Source || !pair.there ||
+           (m_choice.isFiltered() && !m_sourceNames.contains(pair.source.key));
+}
+
 void Survey::keepRow(KeyPair pair)
 {
     m_rowBytes += pair.name.size() + (pair.there ? pair.there->value.size() : 0) + pair.source.value.size();
@@ -114,27 +193,44 @@ void Survey::keepRow(KeyPair pair)
         m_rows += std::make_shared<const KeyPair>(std::move(pair));
 }
 
+void Survey::endPass()
+{
+    std::ranges::inplace_merge(m_rows, m_rows.begin() + m_earlierRows, {},
+                               [](const SharedPair &row) -> const QByteArray & {
+                                   return row->isReversed ? row->source.key : row->name;
+                               });
+    m_earlierRows = m_rows.size();
+    m_tally.merge(m_pairing ? m_pairing->sourceFacts().tally : m_destination->facts().tally);
+    if (m_pass == Pass::Source)
+        return turnRound();
+    if (m_pass == Pass::Files || m_wantedFiles.empty())
+        return end(std::nullopt);
+    if (!m_to)
+        return end(TransferFailure{TransferFailure::Cause::Closed});
+    m_pass = Pass::Files;
+    const SourceChoice files{.file = m_choice.file, .stamp = m_choice.stamp, .import = m_choice.import};
+    follow(
+        std::make_unique<Pairing>(KeySource::open(files, nullptr), *m_to, m_mapping, 0, m_ofDestination.at));
+}
+
 void Survey::turnRound()
 {
-    if (m_forwardRows >= 0) {
-        std::ranges::inplace_merge(m_rows, m_rows.begin() + m_forwardRows, {},
-                                   [](const SharedPair &row) -> const QByteArray & {
-                                       return row->isReversed ? row->source.key : row->name;
-                                   });
-        return end(std::nullopt);
-    }
-    m_forwardRows = m_rows.size();
     m_facts = m_pairing->sourceFacts();
     m_mapping = m_pairing->mapping();
     m_startedAt = m_pairing->startedAt();
     m_choice.stamp = m_facts.stamp;
+    m_choice.picks = m_facts.picks;
+    if (m_choice.names)
+        m_notInSource = qint64(m_choice.names->size()) - m_keysRead;
+    QThreadPool::globalInstance()->start([names = std::exchange(m_choice.names, nullptr)] {});
     if (m_choice.file.isEmpty() && (!m_from || !m_to))
         return end(TransferFailure{TransferFailure::Cause::Closed});
     if (m_from && m_from->store().features().history)
         m_choice.at = m_facts.position;
     if (m_extent == Extent::Source)
         return end(std::nullopt);
-    SourceChoice back{.ranges = KeyRange::prefix(m_mapping.to)};
+    m_pass = Pass::Destination;
+    SourceChoice back{.ranges = KeyRange::prefix(m_mapping.to), .query = m_choice.query};
     if (comparesFolder()) {
         for (const SkippedFile &file : std::as_const(m_facts.import.skipped))
             m_skippedNames.insert(file.key);
@@ -162,7 +258,7 @@ void Survey::readDestination()
         if (!part)
             return end(m_destination->failure());
         if (!*part)
-            return turnRound();
+            return endPass();
         takeDestination(**part);
         readDestination();
     });
@@ -173,8 +269,12 @@ void Survey::takeDestination(const SourcePart &part)
     for (qsizetype i = 0; i < part.keys.size(); ++i) {
         const QByteArray key = part.keys.key(i).toByteArray();
         if (part.keys.at(i).kind == Entry::Kind::Directory || !key.startsWith(m_mapping.to) ||
-            m_folderNames.contains(key))
+            m_sourceNames.contains(key))
             continue;
+        if (m_leftOutFiles.contains(key)) {
+            m_wantedFiles.insert(key);
+            continue;
+        }
         const QByteArray name = m_mapping.from + key.sliced(m_mapping.to.size());
         if (mayBeSkipped(name)) {
             ++m_notCompared;
@@ -202,7 +302,8 @@ bool Survey::mayBeSkipped(const QByteArray &key) const
 void Survey::end(std::optional<TransferFailure> failure)
 {
     using enum TransferFailure::Cause;
-    if (failure && m_forwardRows >= 0 && failure->cause <= Destination) // the sides were exchanged
+    const bool areSidesExchanged = m_pass == Pass::Names || m_pass == Pass::Destination;
+    if (failure && areSidesExchanged && failure->cause <= Destination)
         failure->cause = failure->cause == Source ? Destination : Source;
     m_pairing.reset();
     m_failure = std::move(failure);

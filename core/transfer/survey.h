@@ -18,6 +18,9 @@ using SharedPair = std::shared_ptr<const KeyPair>;
 
 /// Compares a source with a destination, and writes nothing: the preview of a copy, or the differences of
 /// two places. It counts all keys, and keeps those that differ up to a limit. Destroying it cancels its work.
+///
+/// Compared both ways, a key counts if the source's query matches it on either side. Its counterpart is the
+/// real one, whether that matches or not.
 class Survey final : public Job
 {
     Q_OBJECT
@@ -36,6 +39,8 @@ public:
 
     /// Starts at once. `from` is null for a file. Both key spaces may be closed at any time.
     /// `expectedKeys` is for total(). Beside a folder, `ofDestination` may have a position and hidden paths.
+    /// If it has a query, that chooses the keys: those of the source whose counterparts match. This is only
+    /// for Extent::Source.
     Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const Mapping &mapping, Extent extent,
            qint64 expectedKeys = 0, const SourceChoice &ofDestination = {});
     ~Survey() override;
@@ -45,8 +50,12 @@ public:
     /// Keys of the destination for which a folder may have a file among those that it has skipped. They are
     /// in no row and no other count, so that nobody takes them for deleted.
     [[nodiscard]] qint64 notCompared() const { return m_notCompared; }
-    /// Keys of the source that were read, also outside of the mapping.
-    [[nodiscard]] qint64 progress() const override { return m_keysRead; }
+    /// Keys that match the destination's query, and that the source lacks.
+    [[nodiscard]] qint64 notInSource() const { return m_notInSource; }
+    /// Keys that the source has given, also outside of the mapping.
+    [[nodiscard]] qint64 keysRead() const { return m_keysRead; }
+    /// The same with those that do not match.
+    [[nodiscard]] qint64 progress() const override { return m_lookedAt; }
     [[nodiscard]] qint64 total() const override { return m_expectedKeys; }
     [[nodiscard]] const std::optional<TransferFailure> &failure() const { return m_failure; }
     /// Values from the v2 API with U+FFFD. The server sends that in place of bytes that are not UTF-8.
@@ -66,15 +75,29 @@ public:
 
     // After finished() without a failure.
     [[nodiscard]] const SourceFacts &sourceFacts() const { return m_facts; }
-    /// The source as it was read: at the same position, or the very same file.
+    /// Of the query, on all sides to which it was applied.
+    [[nodiscard]] const QueryTally &tally() const { return m_tally; }
+    [[nodiscard]] bool isQueryOfDestination() const { return !m_ofDestination.query.isEmpty(); }
+    /// The source as it was read: the same keys, at the same position or of the very same file.
     [[nodiscard]] const SourceChoice &choice() const { return m_choice; }
     [[nodiscard]] const Mapping &mapping() const { return m_mapping; }
     [[nodiscard]] Position startedAt() const { return m_startedAt; } ///< of the destination
 
 private:
+    enum class Pass {
+        Names, ///< the destination's query chooses the keys
+        Source,
+        Destination,
+        Files, ///< those that do not match, while their keys do
+    };
+
+    void readNames(const std::shared_ptr<std::set<QByteArray>> &names);
+    void readSource();
     void follow(std::unique_ptr<Pairing> pairing);
     void take(std::vector<KeyPair> &pairs);
+    [[nodiscard]] bool isCounted(const KeyPair &pair) const;
     void keepRow(KeyPair pair);
+    void endPass();
     void turnRound();
     [[nodiscard]] bool comparesFolder() const;
     void readDestination();
@@ -92,21 +115,28 @@ private:
     std::optional<TransferFailure> m_failure;
     std::unique_ptr<Pairing> m_pairing;
     // Keys cannot be looked up in a folder. So its names are kept, and the destination is read beside them.
-    std::set<QByteArray> m_folderNames;  // as in the destination
+    // With a query, the names tell which keys were compared already. All are as in the destination.
+    std::set<QByteArray> m_sourceNames;
+    std::set<QByteArray> m_leftOutFiles;
+    std::set<QByteArray> m_wantedFiles;  // of m_leftOutFiles
     std::set<QByteArray> m_skippedNames; // as in the folder
     std::unique_ptr<KeySource> m_destination;
     Call<SharedPart> m_reading;
     SourceFacts m_facts;
+    QueryTally m_tally;
     Position m_startedAt;
     PairCounts m_counts;
     PairCounts m_madeExpiring;
     PairCounts m_expiringThere;
     QList<SharedPair> m_rows;
-    qsizetype m_forwardRows = -1; // -1 = the source is still being read
+    Pass m_pass = Pass::Source;
+    qsizetype m_earlierRows = 0; // of the passes before
     qint64 m_rowBytes = 0;
     qint64 m_onlyInDestination = 0;
     qint64 m_notCompared = 0;
+    qint64 m_notInSource = 0;
     qint64 m_keysRead = 0;
+    qint64 m_lookedAt = 0;
     qint64 m_suspectValues = 0;
     qint64 m_journalBytes = 0;
     bool m_hasAllRows = true;

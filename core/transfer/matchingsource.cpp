@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/matchingsource.h"
+
+#include "core/base/onworker.h"
+#include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
+#include "core/query/querymatcher.h"
+#include "core/transfer/filesource.h"
+#include "core/transfer/storesource.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr std::size_t maxWaitingParts = 4;
+constexpr qsizetype maxStretchGap = 500; // unwanted keys that cost less than another request
+
+/// No file has revisions, and only a dump of etcd says that a key does not expire.
+QueriedKey queriedKeyOfFile(const SourcePart &part, qsizetype i, std::optional<ImportFormat> format)
+{
+    const bool isDump = format == ImportFormat::Export || format == ImportFormat::EtcdctlJson ||
+                        format == ImportFormat::V2Dump;
+    const qint64 seconds = part.seconds[std::size_t(i)];
+    QueriedKey key{.key = part.keys.key(i)};
+    if (!std::ranges::binary_search(part.withoutValue, i))
+        key.value = part.keys.value(i);
+    if (isDump || part.keys.at(i).lease != 0)
+        key.lease = part.keys.at(i).lease;
+    if (seconds > 0)
+        key.secondsLeft = seconds;
+    else if (seconds == 0 && isDump)
+        key.secondsLeft = QueriedKey::never;
+    return key;
+}
+
+MatchedBatch matchPartOfFile(const Query &query, const FormatRules &rules, const SourcePart &part,
+                             std::optional<ImportFormat> format)
+{
+    QueryMatcher matcher(query, rules);
+    MatchedBatch matched;
+    for (qsizetype i = 0; i < part.keys.size(); ++i) {
+        matched.verdicts.push_back(part.keys.at(i).kind == Entry::Kind::Directory
+                                       ? QueryVerdict::No
+                                       : matcher.match(queriedKeyOfFile(part, i, format)));
+    }
+    matched.tally = matcher.takeTally();
+    return matched;
+}
+
+} // namespace
+
+MatchingSource::MatchingSource(const SourceChoice &choice, KeySpace *keys)
+    : m_choice(choice)
+    , m_query(choice.picks || choice.names ? QueryText() : choice.query)
+    , m_keys(choice.file.isEmpty() ? keys : nullptr)
+{
+    m_facts.picks.emplace();
+    if (m_query.mistake()) {
+        fail({TransferFailure::Cause::Source, Error::local(QStringLiteral("the query has a mistake"))});
+        return;
+    }
+    if (!choice.file.isEmpty()) {
+        m_all = std::make_unique<FileSource>(choice);
+        return;
+    }
+    SourceChoice all = choice;
+    all.query = m_query.text();
+    if (keys) {
+        connect(keys, &KeySpace::closing, this, [this] { fail({TransferFailure::Cause::Closed}); });
+        if (!choice.picks && !choice.names)
+            m_matcher = std::make_unique<BatchMatcher>(
+                m_query, choice.rules.value_or(keys->preferences().rules()), keys->leases());
+        const StoreFeatures features = keys->store().features();
+        const bool wantsMany = choice.picks && choice.picks->count(true) > choice.picks->size() / 4;
+        if (!choice.namesOnly && !wantsMany && features.history && !readsValues(m_query, features)) {
+            m_pass = Pass::Names;
+            all.namesOnly = true;
+        }
+    }
+    m_all = std::make_unique<StoreSource>(all, keys);
+}
+
+MatchingSource::~MatchingSource() = default;
+
+Call<SharedPart> MatchingSource::next()
+{
+    Call<SharedPart> call = m_asked.emplace().call();
+    readAhead();
+    answer();
+    return call;
+}
+
+void MatchingSource::readAhead()
+{
+    if (m_isRead || m_hasFailed || m_reading.isActive() || m_waiting.size() >= maxWaitingParts)
+        return;
+    m_reading = m_all->next();
+    m_reading.then(this, [this](const Result<SharedPart> &part) {
+        if (m_pass != Pass::Values) {
+            SourceFacts facts = m_all->facts();
+            facts.tally = std::move(m_facts.tally);
+            facts.picks = std::move(m_facts.picks);
+            m_facts = std::move(facts);
+        }
+        if (!part)
+            return fail(m_all->failure());
+        if (*part)
+            take(*part);
+        else
+            m_isRead = true;
+        if (m_choice.picks &&
+            (m_isRead ? m_picked != m_choice.picks->size() : m_picked > m_choice.picks->size()))
+            return fail({TransferFailure::Cause::Changed});
+        readAhead();
+        answer();
+    });
+}
+
+void MatchingSource::take(const SharedPart &part)
+{
+    Waiting &one = m_waiting.emplace_back(Waiting{part});
+    if (m_choice.picks || m_choice.names) {
+        one.judged = pick(*part);
+        return;
+    }
+    if (m_matcher) {
+        one.judging = m_matcher->match(std::shared_ptr<const EntryBatch>(part, &part->keys));
+    } else {
+        one.judging =
+            onWorker<MatchedBatch>(this, [query = m_query, rules = m_choice.rules.value_or(FormatRules()),
+                                          part, format = m_facts.import.used.format] {
+                return matchPartOfFile(query, rules, *part, format);
+            });
+    }
+    one.judging.then(this, [this, &one](Result<MatchedBatch> judged) {
+        if (!judged)
+            return fail({TransferFailure::Cause::Source, judged.error()});
+        one.judged = std::move(*judged);
+        answer();
+    });
+}
+
+MatchedBatch MatchingSource::pick(const SourcePart &part)
+{
+    MatchedBatch picked;
+    for (qsizetype i = 0; i < part.keys.size(); ++i, ++m_picked) {
+        const QByteArrayView key = part.keys.key(i);
+        const bool isWanted = m_choice.picks
+                                  ? m_picked < m_choice.picks->size() && m_choice.picks->testBit(m_picked)
+                                  : m_choice.names->contains(QByteArray::fromRawData(key.data(), key.size()));
+        picked.verdicts.push_back(isWanted ? QueryVerdict::Yes : QueryVerdict::No);
+    }
+    return picked;
+}
+
+void MatchingSource::answer()
+{
+    if (!m_asked)
+        return;
+    if (m_hasFailed)
+        return std::exchange(m_asked, std::nullopt)->finish(m_failure.error);
+    if (m_waiting.empty() && m_isRead) {
+        if (m_pass == Pass::Names && !m_stretches.empty())
+            return readStretches();
+        return std::exchange(m_asked, std::nullopt)->finish(SharedPart());
+    }
+    if (m_waiting.empty() || !m_waiting.front().judged)
+        return;
+    if (m_pass != Pass::Values)
+        record(m_waiting.front());
+    if (m_pass == Pass::Names)
+        extendStretches(m_waiting.front());
+    const SharedPart wanted = wantedOf(m_waiting.front());
+    m_waiting.pop_front();
+    readAhead();
+    std::exchange(m_asked, std::nullopt)->finish(wanted);
+}
+
+void MatchingSource::record(const Waiting &one)
+{
+    m_facts.tally.merge(one.judged->tally);
+    QBitArray &picks = *m_facts.picks;
+    const qsizetype first = picks.size();
+    picks.resize(first + one.part->keys.size());
+    for (qsizetype i = 0; i < one.part->keys.size(); ++i)
+        picks.setBit(first + i, one.judged->verdicts[std::size_t(i)] == QueryVerdict::Yes);
+}
+
+void MatchingSource::extendStretches(const Waiting &one)
+{
+    for (qsizetype i = 0; i < one.part->keys.size(); ++i) {
+        if (one.judged->verdicts[std::size_t(i)] != QueryVerdict::Yes) {
+            ++m_gap;
+            continue;
+        }
+        const QByteArray key = one.part->keys.key(i).toByteArray();
+        if (m_stretches.empty() || m_gap > maxStretchGap) {
+            m_stretches.push_back(KeyRange::span(key, successorOf(key)));
+            m_gap = 0;
+        } else {
+            m_stretches.back() = KeyRange::span(m_stretches.back().begin, successorOf(key));
+        }
+        m_picksOfStretches.resize(m_picksOfStretches.size() + std::exchange(m_gap, 0) + 1);
+        m_picksOfStretches.setBit(m_picksOfStretches.size() - 1);
+    }
+}
+
+SharedPart MatchingSource::wantedOf(const Waiting &one) const
+{
+    const SourcePart &all = *one.part;
+    const std::vector<QueryVerdict> &verdicts = one.judged->verdicts;
+    if (m_pass != Pass::Names && std::ranges::count(verdicts, QueryVerdict::Yes) == all.keys.size())
+        return one.part;
+    const auto wanted = std::make_shared<SourcePart>();
+    for (qsizetype i = 0; i < all.keys.size(); ++i) {
+        if (verdicts[std::size_t(i)] != QueryVerdict::Yes) {
+            if (m_choice.listsLeftOut && m_pass != Pass::Values)
+                wanted->leftOut += all.keys.key(i).toByteArray();
+        } else if (m_pass != Pass::Names) {
+            if (std::ranges::binary_search(all.withoutValue, i))
+                wanted->withoutValue.push_back(wanted->keys.size());
+            wanted->keys.append(all.keys.key(i), all.keys.value(i), all.keys.at(i));
+            wanted->seconds.push_back(all.seconds[std::size_t(i)]);
+        }
+    }
+    return wanted;
+}
+
+void MatchingSource::readStretches()
+{
+    m_pass = Pass::Values;
+    m_choice.picks = std::move(m_picksOfStretches);
+    m_picked = 0;
+    m_isRead = false;
+    m_all = std::make_unique<StoreSource>(
+        SourceChoice{.ranges = KeyRanges(std::move(m_stretches)).within(m_choice.ranges),
+                     .at = m_facts.position},
+        m_keys.data());
+    readAhead();
+}
+
+void MatchingSource::fail(const TransferFailure &failure)
+{
+    if (std::exchange(m_hasFailed, true))
+        return;
+    m_failure = failure;
+    m_reading.cancel();
+    m_waiting.clear();
+    QMetaObject::invokeMethod(this, &MatchingSource::answer, Qt::QueuedConnection);
+}
+
+} // namespace etcdscope
