@@ -103,7 +103,7 @@ void RangeScan::pump()
         const std::optional<KeyRange> range = nextRange();
         if (!range)
             break;
-        ListQuery query{.range = *range, .at = m_at};
+        ListQuery query{.range = *range, .at = m_at, .keysOnly = m_keysOnly};
         if (m_store.features().pages) // the range has more only where the index lacks keys
             query.limit =
                 std::min<qint64>(m_index.keyCount() == 0 ? m_partSize : largestPart, m_store.pageLimit());

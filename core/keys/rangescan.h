@@ -40,6 +40,8 @@ public:
     void resume();
     /// While paused, the server is held back.
     void setPaused(bool paused);
+    /// The parts have no values, see ListQuery::keysOnly. Call it before start().
+    void setKeysOnly(bool keysOnly) { m_keysOnly = keysOnly; }
 
     [[nodiscard]] bool isActive() const { return m_isActive; }
     [[nodiscard]] Position position() const { return m_at; } ///< only with OnePosition
@@ -72,6 +74,7 @@ private:
     qint64 m_partSize = 0;                      // keys
     bool m_isActive = false;
     bool m_isPaused = false;
+    bool m_keysOnly = false;
 };
 
 } // namespace etcdscope
