@@ -3,17 +3,27 @@ etcdscope_room(
   SOURCES
   batchmatcher.cpp
   batchmatcher.h
+  completion.cpp
   completion.h
   fieldcatalog.h
   leasedeadlines.cpp
   leasedeadlines.h
   matcherpool.cpp
   matcherpool.h
+  query.cpp
   query.h
   querymatcher.h
+  querynumber.cpp
+  querynumber.h
+  queryparser.cpp
+  queryparser.h
   querysearch.h
+  querysyntax.cpp
+  querysyntax.h
   querytally.h
+  querytext.cpp
   querytext.h
+  querytree.cpp
   querytree.h
   USES
   base

@@ -5,6 +5,7 @@
 #include "core/query/querytree.h"
 
 #include <QList>
+#include <QLocale>
 #include <QString>
 
 #include <memory>
@@ -28,8 +29,8 @@ struct QueryMistake
         TooDeep,
         ExpectedCondition,
         ExpectedOperator,
-        ExpectedValue,
-        ExpectedJoin, ///< `and`, `or` or the end
+        ExpectedValue, ///< `detail` is the operator
+        ExpectedJoin,  ///< `and`, `or` or the end
         UnclosedQuote,
         UnclosedBracket,
         StrayBracket,
@@ -40,7 +41,7 @@ struct QueryMistake
     };
 
     Kind kind = Kind::ExpectedCondition;
-    QuerySpan span = {};
+    QuerySpan span = {}; ///< empty where the text ends too early
     QString detail = {};
 };
 
@@ -82,6 +83,8 @@ public:
     [[nodiscard]] bool uses(QuerySubject::Kind kind) const;
     /// The same query with its numbers in the English form.
     [[nodiscard]] QueryText inEnglish() const;
+    /// The same query for another language. Only the numbers that would be misread there are rewritten.
+    [[nodiscard]] QueryText inLanguage(const QLocale &language) const;
 
 private:
     struct Parsed;

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/query.h"
+
+#include "core/query/querynumber.h"
+#include "core/query/queryparser.h"
+#include "core/query/querysyntax.h"
+
+#include <QStringList>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+struct Query::Parsed
+{
+    QueryText text = {};
+    Kind kind = Kind::Empty;
+    querysyntax::ParsedCondition condition = {};
+    bool hasStrings = false;
+
+    void read()
+    {
+        const QString &typed = text.pattern.text;
+        kind = typed.isEmpty() ? Kind::Empty : Kind::Plain;
+        if (text.pattern.kind == KeyPattern::Kind::RegularExpression)
+            condition.mistake = querysyntax::expressionMistake(typed);
+        else if (mayBeCondition() && querysyntax::readsAsCondition(typed))
+            condition = typed.toUtf8().size() > mostBytes ? tooLong() : querysyntax::parseCondition(text);
+        if (condition.root) {
+            kind = Kind::Condition;
+            condition.subjects.clear(); // those of an unfinished last part do not count
+            collect(*condition.root);
+        } else if (condition.mistake) {
+            kind = Kind::Mistaken;
+        }
+    }
+
+    [[nodiscard]] bool mayBeCondition() const
+    {
+        return text.pattern.kind == KeyPattern::Kind::Substring && !text.isLiteral;
+    }
+
+    [[nodiscard]] querysyntax::ParsedCondition tooLong() const
+    {
+        const qsizetype size = text.pattern.text.size();
+        const qsizetype fits = QString::fromUtf8(text.pattern.text.toUtf8().first(mostBytes)).size();
+        return {.mistake = QueryMistake{QueryMistake::Kind::TooLong, {std::min(fits, size - 1), size}}};
+    }
+
+    void collect(const QueryNode &node)
+    {
+        if (node.kind == QueryNode::Kind::Text)
+            hasStrings = true;
+        else if (node.children.empty() && !condition.subjects.contains(node.subject))
+            condition.subjects += node.subject;
+        for (const QueryNode &child : node.children)
+            collect(child);
+    }
+};
+
+Query::Query()
+    : Query(QueryText())
+{
+}
+
+Query::Query(const QueryText &text)
+{
+    auto parsed = std::make_shared<Parsed>();
+    parsed->text = text;
+    parsed->read();
+    m_parsed = std::move(parsed);
+}
+
+const QueryText &Query::text() const
+{
+    return m_parsed->text;
+}
+
+Query::Kind Query::kind() const
+{
+    return m_parsed->kind;
+}
+
+const QueryNode &Query::root() const
+{
+    static const QueryNode none;
+    return m_parsed->condition.root ? *m_parsed->condition.root : none;
+}
+
+const std::optional<QueryMistake> &Query::mistake() const
+{
+    return m_parsed->condition.mistake;
+}
+
+const std::vector<QueryToken> &Query::tokens() const
+{
+    return m_parsed->condition.tokens;
+}
+
+const QList<QuerySubject> &Query::subjects() const
+{
+    return m_parsed->condition.subjects;
+}
+
+bool Query::couldBeText() const
+{
+    if (kind() == Kind::Empty || kind() == Kind::Plain || !m_parsed->mayBeCondition())
+        return false;
+    // A fact by itself is a word like any other: logs in JSON have a member "@version".
+    return std::ranges::none_of(tokens(), [this](const QueryToken &token) {
+        return token.kind == QueryToken::Kind::Bracket ||
+               (token.kind == QueryToken::Kind::Fact &&
+                (tokens().size() > 1 || mistake()->kind == QueryMistake::Kind::UnknownFact));
+    });
+}
+
+QString Query::wordByWord() const
+{
+    using namespace querysyntax;
+    const QString &typed = text().pattern.text;
+    if (kind() != Kind::Plain || !m_parsed->mayBeCondition() || typed.size() > mostBytes)
+        return {};
+    QStringList words;
+    qsizetype begin = 0;
+    for (qsizetype at = 1; at <= typed.size(); ++at) {
+        const ScannedKeyword join = keywordAt(typed, at);
+        if (at < typed.size() && !(join.isJoin() && typed[at - 1].isSpace()))
+            continue;
+        QString part = typed.sliced(begin, at - begin).trimmed();
+        if (isNegationAt(part, 0) && keywordAt(part, 0).end < part.size()) {
+            words += part.first(keywordAt(part, 0).end);
+            part = part.sliced(words.last().size()).trimmed();
+        }
+        if (part.isEmpty() || (begin == 0 && at == typed.size()))
+            return {};
+        words += beginsPart(part, 0) ? part : inQuotes(part);
+        if (at == typed.size())
+            break;
+        words += typed.sliced(at, join.end - at);
+        begin = join.end;
+        at = begin - 1;
+    }
+    const Query proposed(QueryText{.pattern = {words.join(u' ')}, .numbers = text().numbers});
+    return proposed.kind() == Kind::Condition && !proposed.mistake() ? proposed.text().pattern.text
+                                                                     : QString();
+}
+
+bool Query::needsValues() const
+{
+    if (kind() != Kind::Condition)
+        return kind() == Kind::Plain && text().inValues;
+    return m_parsed->hasStrings || std::ranges::any_of(subjects(), &QuerySubject::needsValue);
+}
+
+bool Query::uses(QuerySubject::Kind kind) const
+{
+    return std::ranges::any_of(subjects(), [kind](const QuerySubject &one) { return one.kind == kind; });
+}
+
+QueryText Query::inEnglish() const
+{
+    return inLanguage(QLocale::c());
+}
+
+QueryText Query::inLanguage(const QLocale &language) const
+{
+    QueryText result = text();
+    result.numbers = language;
+    const std::vector<QuerySpan> &numbers = m_parsed->condition.numbers;
+    for (auto span = numbers.rbegin(); span != numbers.rend(); ++span) {
+        const QString typed = result.pattern.text.sliced(span->begin, span->end - span->begin);
+        auto meant = querysyntax::readTypedNumber(typed, text().numbers);
+        const auto read = querysyntax::readTypedNumber(typed, language);
+        if (meant && (!read || read->exact != meant->exact))
+            result.pattern.text.replace(span->begin, typed.size(),
+                                        meant->english.replace(u'.', language.decimalPoint()));
+    }
+    return result;
+}
+
+QString queryLiteral(const QString &text)
+{
+    using namespace querysyntax;
+    bool isBare = !text.isEmpty() && text == text.simplified() && !isQuoteAt(text, 0) &&
+                  !operatorAt(text, 0) && !text.endsWith(u'\\');
+    for (qsizetype at = 0; isBare && at < text.size(); ++at) {
+        isBare = text[at] != u'(' && text[at] != u')' &&
+                 !((at == 0 || text[at - 1].isSpace()) && keywordAt(text, at).isJoin());
+    }
+    // "5 s" would also find 5, and "1.500" is another number in German.
+    const auto english = readTypedNumber(text, QLocale::c());
+    const auto german = readTypedNumber(text, QLocale(QLocale::German));
+    if (german && (!english || english->exact != german->exact || english->english != text ||
+                   english->unit != TypedNumber::Unit::None))
+        isBare = false;
+    return isBare ? text : inQuotes(text);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/querynumber.h"
+
+#include "core/query/querysyntax.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <limits>
+#include <utility>
+
+namespace etcdscope::querysyntax {
+
+namespace {
+
+/// Beyond it a number keeps its exponent, so that "1e999999999" takes no memory.
+constexpr qint64 maxZeros = 40;
+
+/// digits * 10^exponent
+struct Amount
+{
+    std::string digits = {};
+    qint64 exponent = 0;
+
+    void multiply(quint64 factor)
+    {
+        quint64 carry = 0;
+        for (auto digit = digits.rbegin(); digit != digits.rend(); ++digit) {
+            carry += quint64(*digit - '0') * factor;
+            *digit = char('0' + carry % 10);
+            carry /= 10;
+        }
+        digits.insert(0, std::to_string(carry));
+    }
+
+    [[nodiscard]] bool add(Amount other)
+    {
+        if (std::abs(exponent - other.exponent) > maxZeros)
+            return false;
+        if (exponent < other.exponent)
+            std::swap(*this, other);
+        digits.append(size_t(exponent - other.exponent), '0');
+        exponent = other.exponent;
+        const size_t size = std::max(digits.size(), other.digits.size()) + 1;
+        digits.insert(0, size - digits.size(), '0');
+        other.digits.insert(0, size - other.digits.size(), '0');
+        int carry = 0;
+        for (size_t i = size; i-- > 0; carry /= 10) {
+            carry += digits[i] - '0' + other.digits[i] - '0';
+            digits[i] = char('0' + carry % 10);
+        }
+        return true;
+    }
+
+    [[nodiscard]] std::string text(bool isNegative) const
+    {
+        const size_t first = digits.find_first_not_of('0');
+        if (first == std::string::npos)
+            return "0";
+        const size_t end = digits.find_last_not_of('0') + 1;
+        std::string result = digits.substr(first, end - first);
+        const qint64 power = exponent + qint64(digits.size() - end);
+        const qint64 point = qint64(result.size()) + power;
+        if (power > maxZeros || point < -maxZeros)
+            result += 'e' + std::to_string(power);
+        else if (power >= 0)
+            result.append(size_t(power), '0');
+        else if (point > 0)
+            result.insert(size_t(point), 1, '.');
+        else
+            result.insert(0, "0." + std::string(size_t(-point), '0'));
+        return isNegative ? '-' + result : result;
+    }
+};
+
+struct NamedUnit
+{
+    QStringView name;
+    TypedNumber::Unit unit;
+    quint64 factor; ///< bytes or milliseconds
+};
+
+const NamedUnit *unitNamed(QStringView name)
+{
+    using enum TypedNumber::Unit;
+    static constexpr std::array<NamedUnit, 17> units{{{u"B", Size, 1},
+                                                      {u"byte", Size, 1},
+                                                      {u"bytes", Size, 1},
+                                                      {u"字节", Size, 1},
+                                                      {u"KiB", Size, 1ULL << 10},
+                                                      {u"MiB", Size, 1ULL << 20},
+                                                      {u"GiB", Size, 1ULL << 30},
+                                                      {u"TiB", Size, 1ULL << 40},
+                                                      {u"kB", Size, 1'000},
+                                                      {u"MB", Size, 1'000'000},
+                                                      {u"GB", Size, 1'000'000'000},
+                                                      {u"TB", Size, 1'000'000'000'000},
+                                                      {u"ms", Time, 1},
+                                                      {u"s", Time, 1'000},
+                                                      {u"min", Time, 60'000},
+                                                      {u"h", Time, 3'600'000},
+                                                      {u"d", Time, 86'400'000}}};
+    for (const NamedUnit &unit : units) {
+        if (unit.name.compare(name, Qt::CaseInsensitive) == 0)
+            return &unit;
+    }
+    return nullptr;
+}
+
+/// ASCII for the digits of any script, for no-break spaces and for the forms of full width.
+QChar plainCharacter(QChar c)
+{
+    if (c.isDigit())
+        return QChar(u'0' + c.digitValue());
+    if (c.isSpace())
+        return u' ';
+    if (c.unicode() >= 0xff01 && c.unicode() <= 0xff5e)
+        return QChar(c.unicode() - 0xfee0);
+    return c == u'\u2212' ? QChar(u'-') : c == u'’' ? QChar(u'\'') : c;
+}
+
+class NumberReader
+{
+public:
+    NumberReader(QStringView text, const QLocale &language)
+        : m_point(plainCharacter(language.decimalPoint().front()).unicode())
+        , m_group(plainCharacter((language.groupSeparator() + u',').front()).unicode())
+        , m_hasPairs(language.toString(100'000).indexOf(language.groupSeparator()) == 1)
+    {
+        for (const QChar c : text)
+            m_text += plainCharacter(c);
+    }
+
+    std::optional<TypedNumber> read()
+    {
+        const bool isNegative = take(u'-');
+        if (!isNegative)
+            take(u'+');
+        std::optional<Amount> sum;
+        TypedNumber::Unit kind = TypedNumber::Unit::None;
+        quint64 lastFactor = std::numeric_limits<quint64>::max();
+        do {
+            std::optional<Amount> part = amount();
+            if (!part)
+                return std::nullopt;
+            if (!sum && m_at == m_text.size())
+                return TypedNumber{part->text(isNegative), kind, m_english};
+            const NamedUnit *const named = unit();
+            if (!named || named->factor >= lastFactor)
+                return std::nullopt;
+            part->multiply(named->factor);
+            part->exponent -= named->unit == TypedNumber::Unit::Time ? 3 : 0;
+            if (sum && (kind != TypedNumber::Unit::Time || named->unit != kind || !part->add(*sum)))
+                return std::nullopt;
+            sum = std::move(part);
+            kind = named->unit;
+            lastFactor = named->factor;
+        } while (m_at < m_text.size());
+        return TypedNumber{sum->text(isNegative), kind, m_english};
+    }
+
+private:
+    bool take(char16_t c)
+    {
+        if (!isAt(m_text, m_at, c))
+            return false;
+        m_english += m_text[m_at++];
+        return true;
+    }
+
+    [[nodiscard]] qsizetype digitsAt(qsizetype at) const
+    {
+        qsizetype end = at;
+        while (end < m_text.size() && m_text[end].isDigit())
+            ++end;
+        return end - at;
+    }
+
+    std::string takeDigits()
+    {
+        const QString digits = m_text.sliced(m_at, digitsAt(m_at));
+        m_at += digits.size();
+        m_english += digits;
+        return digits.toStdString();
+    }
+
+    std::optional<Amount> amount()
+    {
+        Amount result{takeDigits()};
+        if (!result.digits.empty() && result.digits.size() <= 3 && result.digits.front() != '0') {
+            qsizetype size = 3;
+            while (isAt(m_text, m_at, m_group) &&
+                   (digitsAt(m_at + 1) == 3 || (m_hasPairs && digitsAt(m_at + 1) == 2))) {
+                size = digitsAt(++m_at);
+                result.digits += takeDigits();
+            }
+            if (size != 3)
+                return std::nullopt;
+        }
+        if (isAt(m_text, m_at, m_point)) {
+            ++m_at;
+            m_english += u'.';
+            const std::string fraction = takeDigits();
+            result.digits += fraction;
+            result.exponent = -qint64(fraction.size());
+        }
+        if (result.digits.empty())
+            return std::nullopt;
+        if (take(u'e') || take(u'E')) {
+            const bool isNegative = take(u'-');
+            if (!isNegative)
+                take(u'+');
+            const std::string power = takeDigits();
+            if (power.empty() || power.size() > 9)
+                return std::nullopt;
+            result.exponent += isNegative ? -std::stoll(power) : std::stoll(power);
+        }
+        return result;
+    }
+
+    const NamedUnit *unit()
+    {
+        const qsizetype before = m_at;
+        const qsizetype begin = skipBlanks(m_text, m_at);
+        qsizetype end = begin;
+        while (end < m_text.size() && m_text[end].isLetter())
+            ++end;
+        m_at = skipBlanks(m_text, end);
+        m_english += m_text.sliced(before, m_at - before);
+        return unitNamed(QStringView(m_text).sliced(begin, end - begin));
+    }
+
+    char16_t m_point;
+    char16_t m_group;
+    bool m_hasPairs; // India writes 1,00,000
+    QString m_text;
+    qsizetype m_at = 0;
+    QString m_english;
+};
+
+} // namespace
+
+std::optional<TypedNumber> readTypedNumber(QStringView text, const QLocale &language)
+{
+    const std::optional<TypedNumber> number = NumberReader(text.trimmed(), language).read();
+    return number ? number : NumberReader(text.trimmed(), QLocale::c()).read();
+}
+
+} // namespace etcdscope::querysyntax

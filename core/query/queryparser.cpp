@@ -1,0 +1,341 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/queryparser.h"
+
+#include "core/keys/keymatcher.h"
+#include "core/query/querynumber.h"
+#include "core/query/querysyntax.h"
+#include "core/text/typednumbers.h"
+
+#include <algorithm>
+#include <numeric>
+#include <string>
+#include <utility>
+
+namespace etcdscope::querysyntax {
+
+namespace {
+
+/// The Levenshtein distance.
+qsizetype editsBetween(QStringView one, QStringView other)
+{
+    std::vector<qsizetype> row(size_t(other.size()) + 1);
+    std::iota(row.begin(), row.end(), 0);
+    for (const QChar c : one) {
+        qsizetype diagonal = row[0]++;
+        for (size_t i = 1; i < row.size(); ++i) {
+            const qsizetype replaced = diagonal + (c == other[qsizetype(i) - 1] ? 0 : 1);
+            diagonal = std::exchange(row[i], std::min({replaced, row[i] + 1, row[i - 1] + 1}));
+        }
+    }
+    return row.back();
+}
+
+QString factNear(const QString &typed)
+{
+    QString nearest;
+    qsizetype fewest = typed.size() > 4 ? 3 : 2;
+    for (const QString &fact : factNames()) {
+        // etcdctl calls them mod_revision and create_revision.
+        const qsizetype edits = typed.size() > 2 && (fact.startsWith(typed) || typed.startsWith(fact.left(4)))
+                                    ? 1
+                                    : editsBetween(typed, fact);
+        if (edits < fewest) {
+            fewest = edits;
+            nearest = fact;
+        }
+    }
+    return nearest;
+}
+
+/// Recursive descent. Each function returns std::nullopt or false after the first mistake.
+class ConditionParser
+{
+public:
+    explicit ConditionParser(const QueryText &text)
+        : m_text(text.pattern.text)
+        , m_language(text.numbers)
+    {
+    }
+
+    ParsedCondition parse()
+    {
+        m_result.root = joined(Keyword::Or);
+        if (!m_result.mistake && next() < m_text.size()) {
+            failAtWord(m_text[next()] == u')' ? Mistake::StrayBracket : Mistake::ExpectedJoin);
+            m_result.root.reset();
+        }
+        return std::move(m_result);
+    }
+
+private:
+    using Mistake = QueryMistake::Kind;
+    using Node = std::optional<QueryNode>;
+    using Subject = QuerySubject::Kind;
+    using Token = QueryToken::Kind;
+
+    [[nodiscard]] qsizetype next() const { return skipBlanks(m_text, m_at); }
+    [[nodiscard]] bool isEnd(qsizetype at) const { return skipBlanks(m_text, at) == m_text.size(); }
+    [[nodiscard]] QString textOf(QuerySpan span) const
+    {
+        return m_text.sliced(span.begin, span.end - span.begin).toString();
+    }
+
+    void take(Token kind, qsizetype end)
+    {
+        m_result.tokens.push_back({kind, {next(), end}});
+        m_at = end;
+    }
+
+    bool fail(QueryMistake mistake, bool isUnfinished = false)
+    {
+        m_result.mistake = std::move(mistake);
+        m_isUnfinished = isUnfinished;
+        return false;
+    }
+
+    bool failAtWord(Mistake kind, const QString &detail = {})
+    {
+        qsizetype end = std::min(next() + 1, m_text.size());
+        while (end < m_text.size() && isNameCharacter(m_text[end - 1]) && isNameCharacter(m_text[end]))
+            ++end;
+        return fail({kind, {next(), end}, detail}, isEnd(m_at));
+    }
+
+    Node joined(Keyword join)
+    {
+        QueryNode node{.kind = join == Keyword::Or ? QueryNode::Kind::Or : QueryNode::Kind::And,
+                       .span = {next(), next()}};
+        for (;;) {
+            Node child = join == Keyword::Or ? joined(Keyword::And) : one();
+            if (!child && (!m_isUnfinished || m_depth > 0 || node.children.empty()))
+                return std::nullopt;
+            if (!child)
+                break;
+            node.span.end = m_result.mistake ? child->span.end : m_at;
+            node.children.push_back(std::move(*child));
+            const ScannedKeyword word = keywordAt(m_text, next());
+            if (m_result.mistake || word.keyword != join)
+                break;
+            take(Token::Keyword, word.end);
+        }
+        return std::move(node.children.size() == 1 ? node.children.front() : node);
+    }
+
+    Node one()
+    {
+        const qsizetype begin = next();
+        noteSubject();
+        const bool isBracket = isAt(m_text, begin, u'(');
+        if (!isBracket && !isNegationAt(m_text, begin))
+            return test();
+        const qsizetype end = isBracket ? begin + 1 : keywordAt(m_text, begin).end;
+        take(isBracket ? Token::Bracket : Token::Keyword, end);
+        if (m_depth == Query::mostDepth) {
+            fail({Mistake::TooDeep, {begin, end}});
+            return std::nullopt;
+        }
+        ++m_depth;
+        Node node = isBracket ? inBrackets(begin) : one();
+        --m_depth;
+        if (!node || isBracket)
+            return node;
+        QueryNode negation{.kind = QueryNode::Kind::Not, .span = {begin, m_at}};
+        negation.children.push_back(std::move(*node));
+        return negation;
+    }
+
+    Node inBrackets(qsizetype begin)
+    {
+        ++m_brackets;
+        Node node = joined(Keyword::Or);
+        --m_brackets;
+        if (!node)
+            return node;
+        if (isAt(m_text, next(), u')')) {
+            take(Token::Bracket, next() + 1);
+            return node;
+        }
+        if (isEnd(m_at))
+            fail({Mistake::UnclosedBracket, {begin, begin + 1}}, true);
+        else
+            failAtWord(Mistake::ExpectedJoin);
+        return std::nullopt;
+    }
+
+    /// `has` and a subject, a comparison, or a string.
+    Node test()
+    {
+        QueryNode node{.span = {next(), next()}};
+        const ScannedSubject found = subjectAt(m_text, next());
+        const ScannedKeyword word = keywordAt(m_text, next());
+        const bool isCompared = operatorAt(m_text, skipBlanks(m_text, found.end)).has_value();
+        if (!isCompared && word.keyword == Keyword::Has) {
+            take(Token::Keyword, word.end);
+            noteSubject();
+            if (!subject(node, subjectAt(m_text, next())))
+                return std::nullopt;
+        } else if (!isCompared && found.state == ScannedSubject::State::Whole && isQuoteAt(m_text, next()) &&
+                   found.subject.path.size() == 1) {
+            node.kind = QueryNode::Kind::Text;
+            node.literal = stringAt(m_text, next()).text;
+            take(Token::Literal, found.end);
+        } else if (!subject(node, found) || !comparison(node)) {
+            return std::nullopt;
+        }
+        node.span.end = m_at;
+        return node;
+    }
+
+    /// A keyword at the very end may be the beginning of a name, such as `not` of `notes`.
+    void noteSubject()
+    {
+        if (next() < m_text.size() || m_text.isEmpty() || m_text.back().isSpace() || m_text.back() == u'(')
+            m_result.lastSubject = next();
+    }
+
+    bool subject(QueryNode &node, const ScannedSubject &found)
+    {
+        const QuerySpan span{next(), found.end};
+        switch (found.state) {
+        case ScannedSubject::State::None:
+            return failAtWord(Mistake::ExpectedCondition);
+        case ScannedSubject::State::Unfinished:
+            if (isQuoteAt(m_text, found.lastName))
+                return fail({Mistake::UnclosedQuote, {found.lastName, found.end}}, true);
+            return fail({Mistake::ExpectedCondition, span}, isEnd(found.end));
+        case ScannedSubject::State::UnknownFact:
+            take(Token::Fact, found.end);
+            return fail({Mistake::UnknownFact, span, factNear(textOf(span).toLower())}, isEnd(found.end));
+        case ScannedSubject::State::Whole:
+            break;
+        }
+        node.subject = found.subject;
+        take(found.subject.kind == Subject::Field ? Token::Field : Token::Fact, found.end);
+        if (!m_result.subjects.contains(found.subject))
+            m_result.subjects += found.subject;
+        return true;
+    }
+
+    bool comparison(QueryNode &node)
+    {
+        const std::optional<ScannedOperator> relation = operatorAt(m_text, next());
+        if (!relation)
+            return failAtWord(Mistake::ExpectedOperator);
+        node.kind = relation->kind;
+        const QString symbol = textOf({next(), relation->end});
+        take(Token::Operator, relation->end);
+
+        const qsizetype begin = next();
+        const bool isQuoted = isQuoteAt(m_text, begin);
+        const ScannedString string = isQuoted ? stringAt(m_text, begin) : bareLiteral(node.subject.kind);
+        node.literal = string.text;
+        if (isEnd(string.end) && !(isQuoted && string.isClosed)) {
+            m_result.openLiteral = node;
+            m_result.openLiteral->span = {begin, m_text.size()};
+        }
+        if (string.end == begin)
+            return failAtWord(Mistake::ExpectedValue, symbol);
+        take(Token::Literal, string.end);
+        if (!string.isClosed)
+            return fail({Mistake::UnclosedQuote, {begin, string.end}}, true);
+
+        if (node.kind == QueryNode::Kind::Contains || node.kind == QueryNode::Kind::Lacks)
+            return true;
+        if (node.kind != QueryNode::Kind::Matches)
+            return number(node, {begin, string.end}, isQuoted);
+        std::optional<QueryMistake> mistake = expressionMistake(node.literal);
+        if (!mistake)
+            return true;
+        mistake->span = {string.places[size_t(mistake->span.begin)],
+                         string.places[size_t(mistake->span.end - 1)] + 1};
+        return fail(*mistake);
+    }
+
+    ScannedString bareLiteral(Subject kind)
+    {
+        const bool mayHaveJoins = kind == Subject::Field || kind == Subject::Key || kind == Subject::Value;
+        const qsizetype begin = next();
+        qsizetype end = begin;
+        int brackets = 0;
+        for (qsizetype at = begin; at < m_text.size(); ++at) {
+            const ScannedKeyword word = keywordAt(m_text, at);
+            if (word.isJoin() && (at == begin || m_text[at - 1].isSpace())) {
+                // The first word is a value unless a condition follows: `state = OR`.
+                if (beginsPart(m_text, word.end) ||
+                    (at > begin && (!mayHaveJoins || isUnfinishedPart(m_text, word.end))))
+                    break;
+                if (at > begin)
+                    m_result.lastSubject = skipOpeners(m_text, word.end);
+            }
+            if (m_text[at] == u')' && brackets == 0 && m_brackets > 0)
+                break;
+            if (m_text[at] == u'\\' && at + 1 < m_text.size() && !m_text[at + 1].isSpace())
+                ++at; // an escaped bracket of an expression
+            else if (m_text[at] == u'(')
+                ++brackets;
+            else if (m_text[at] == u')' && brackets > 0)
+                --brackets;
+            if (!m_text[at].isSpace())
+                end = at + 1;
+        }
+        ScannedString literal{textOf({begin, end}), std::vector<qsizetype>(size_t(end - begin)), end, true};
+        std::iota(literal.places.begin(), literal.places.end(), begin);
+        return literal;
+    }
+
+    bool number(QueryNode &node, QuerySpan literal, bool isQuoted)
+    {
+        const Subject kind = node.subject.kind;
+        if (kind == Subject::Lease) {
+            const std::optional<qint64> id = readLeaseId(node.literal);
+            node.number = id ? std::to_string(*id) : std::string();
+            return id || fail({Mistake::NotALease, literal});
+        }
+        const bool isRevision = kind == Subject::Created || kind == Subject::Modified;
+        const bool needsNumber =
+            isRevision || kind == Subject::Version || kind == Subject::Size || kind == Subject::TimeToLive;
+        if (isQuoted && !needsNumber)
+            return true;
+        QuerySpan span = isQuoted ? QuerySpan{literal.begin + 1, literal.end - 1} : literal;
+        // The window writes "r 57" for a revision, and "i 57" for an index of v2.
+        if (isRevision && QStringView(u"rRiI").contains(m_text[span.begin]))
+            span.begin = skipBlanks(m_text.first(span.end), span.begin + 1);
+        const std::optional<TypedNumber> typed = readTypedNumber(textOf(span), m_language);
+        const TypedNumber::Unit unit = kind == Subject::Size         ? TypedNumber::Unit::Size
+                                       : kind == Subject::TimeToLive ? TypedNumber::Unit::Time
+                                                                     : TypedNumber::Unit::None;
+        if (needsNumber && (!typed || (typed->unit != TypedNumber::Unit::None && typed->unit != unit)))
+            return fail({Mistake::NotANumber, literal, node.subject.text()});
+        if (typed) {
+            node.number = typed->exact;
+            m_result.numbers.push_back(span);
+        }
+        return true;
+    }
+
+    QStringView m_text;
+    QLocale m_language;
+    qsizetype m_at = 0; // after the last token
+    int m_depth = 0;
+    int m_brackets = 0;
+    bool m_isUnfinished = false; // more text at the end could mend the mistake
+    ParsedCondition m_result;
+};
+
+} // namespace
+
+ParsedCondition parseCondition(const QueryText &text)
+{
+    return ConditionParser(text).parse();
+}
+
+std::optional<QueryMistake> expressionMistake(const QString &pattern)
+{
+    const KeyMatcher matcher({pattern, KeyPattern::Kind::RegularExpression});
+    if (!matcher.fault())
+        return std::nullopt;
+    const qsizetype at = std::min(matcher.fault()->position, pattern.size() - 1);
+    return QueryMistake{QueryMistake::Kind::BadExpression, {at, at + 1}, matcher.fault()->detail};
+}
+
+} // namespace etcdscope::querysyntax

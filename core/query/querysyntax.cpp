@@ -1,0 +1,312 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/querysyntax.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace etcdscope::querysyntax {
+
+namespace {
+
+using State = ScannedSubject::State;
+
+/// Empty if `c` is no quote. Languages pair the curly ones in different ways.
+QStringView closingQuotes(QChar c)
+{
+    switch (c.unicode()) {
+    case u'"':
+        return u"\"";
+    case u'\'':
+        return u"'";
+    case u'“':
+    case u'”':
+    case u'„':
+        return u"“”";
+    case u'‘':
+    case u'’':
+    case u'‚':
+        return u"‘’";
+    default:
+        return {};
+    }
+}
+
+std::optional<ScannedOperator> symbolAt(QStringView text, qsizetype at)
+{
+    using enum QueryNode::Kind;
+    static constexpr std::array<std::pair<QStringView, QueryNode::Kind>, 10> symbols{{{u"==", Equal},
+                                                                                      {u"!=", NotEqual},
+                                                                                      {u"<>", NotEqual},
+                                                                                      {u"<=", LessOrEqual},
+                                                                                      {u">=", GreaterOrEqual},
+                                                                                      {u"!~", Lacks},
+                                                                                      {u"=", Equal},
+                                                                                      {u"<", Less},
+                                                                                      {u">", Greater},
+                                                                                      {u"~", Contains}}};
+    for (const auto &[symbol, kind] : symbols) {
+        if (text.sliced(at).startsWith(symbol))
+            return ScannedOperator{kind, at + symbol.size()};
+    }
+    return std::nullopt;
+}
+
+/// Like operatorAt() after blanks, but `matches` needs an expression. Else it is a word of a name.
+bool followsOperator(QStringView text, qsizetype at)
+{
+    const std::optional<ScannedOperator> found = operatorAt(text, skipBlanks(text, at));
+    if (!found || found->kind != QueryNode::Kind::Matches)
+        return found.has_value();
+    const qsizetype next = skipBlanks(text, found->end);
+    return next < text.size() && text[next] != u')' && !symbolAt(text, next) &&
+           !keywordAt(text, next).isJoin();
+}
+
+bool isJoinAt(QStringView text, qsizetype at)
+{
+    const ScannedKeyword word = keywordAt(text, at);
+    return word.isJoin() && !followsOperator(text, word.end);
+}
+
+qsizetype skipNameCharacters(QStringView text, qsizetype at)
+{
+    while (at < text.size() && isNameCharacter(text[at]))
+        ++at;
+    return at;
+}
+
+/// A word with its apostrophes and brackets, such as `owner's` or `size(kB)`.
+qsizetype skipWord(QStringView text, qsizetype at)
+{
+    const qsizetype begin = at;
+    for (;;) {
+        at = skipNameCharacters(text, at);
+        const bool isApostrophe = at > begin && (isAt(text, at, u'\'') || isAt(text, at, u'’'));
+        if (!isApostrophe && !isAt(text, at, u'('))
+            return at;
+        const qsizetype end = skipNameCharacters(text, at + 1);
+        if (end == at + 1 || (!isApostrophe && !isAt(text, end, u')')))
+            return at;
+        at = isApostrophe ? end : end + 1;
+    }
+}
+
+qsizetype skipBareName(QStringView text, qsizetype at)
+{
+    if (at == text.size() || !isNameCharacter(text[at]))
+        return at;
+    at = skipWord(text, at);
+    while (isAt(text, at, u' ') && !isAt(text, at + 1, u'@') && !isJoinAt(text, at + 1) &&
+           !followsOperator(text, at)) {
+        const qsizetype end = skipWord(text, at + 1);
+        if (end == at + 1)
+            break;
+        at = end;
+    }
+    return at;
+}
+
+ScannedSubject pathAt(QStringView text, qsizetype at)
+{
+    ScannedSubject found{.end = at};
+    do {
+        const bool isAfterDot = found.state == State::Whole && text[at] == u'.';
+        at += isAfterDot ? 1 : 0;
+        const qsizetype begin = at;
+        QString name;
+        bool isWhole = false;
+        if (isAt(text, at, u'[')) {
+            for (++at; at < text.size() && text[at] >= u'0' && text[at] <= u'9'; ++at)
+                name += text[at];
+            isWhole = !name.isEmpty() && isAt(text, at, u']');
+            if (!isWhole && at < text.size())
+                return found;
+            at += isWhole ? 1 : 0;
+        } else if (isQuoteAt(text, at)) {
+            ScannedString string = stringAt(text, at);
+            name = std::move(string.text);
+            isWhole = string.isClosed;
+            at = string.end;
+        } else {
+            at = skipBareName(text, at);
+            name = text.sliced(begin, at - begin).toString();
+            isWhole = at > begin;
+            if (!isWhole && !isAfterDot)
+                return found;
+        }
+        found.subject.path += name.toUtf8();
+        found.state = isWhole ? State::Whole : State::Unfinished;
+        found.lastName = begin;
+        found.end = at;
+    } while (found.state == State::Whole && (isAt(text, at, u'.') || isAt(text, at, u'[')));
+    return found;
+}
+
+/// A known fact, `has` and a subject, or a subject and an operator.
+bool beginsTest(QStringView text, qsizetype at)
+{
+    const ScannedSubject found = subjectAt(text, at);
+    if (found.state == State::Whole && found.subject.kind != QuerySubject::Kind::Field)
+        return true;
+    if ((found.state == State::Whole || found.state == State::UnknownFact) &&
+        operatorAt(text, skipBlanks(text, found.end)))
+        return true;
+    const ScannedKeyword word = keywordAt(text, at);
+    return word.keyword == Keyword::Has && subjectAt(text, skipBlanks(text, word.end)).state != State::None;
+}
+
+} // namespace
+
+bool isNameCharacter(QChar c)
+{
+    if (c.unicode() >= 0x80)
+        return !c.isSpace() && closingQuotes(c).isEmpty();
+    return c.isLetterOrNumber() || QStringView(u"_-$/:@#%+*?&").contains(c);
+}
+
+bool isQuoteAt(QStringView text, qsizetype at)
+{
+    return at < text.size() && !closingQuotes(text[at]).isEmpty();
+}
+
+bool isAt(QStringView text, qsizetype at, char16_t c)
+{
+    return at < text.size() && text[at] == c;
+}
+
+qsizetype skipBlanks(QStringView text, qsizetype at)
+{
+    while (at < text.size() && text[at].isSpace())
+        ++at;
+    return at;
+}
+
+ScannedKeyword keywordAt(QStringView text, qsizetype at)
+{
+    using enum Keyword;
+    static constexpr std::array<std::pair<QStringView, Keyword>, 7> words{{{u"and", And},
+                                                                           {u"&&", And},
+                                                                           {u"or", Or},
+                                                                           {u"||", Or},
+                                                                           {u"not", Not},
+                                                                           {u"has", Has},
+                                                                           {u"matches", Matches}}};
+    for (const auto &[word, keyword] : words) {
+        const qsizetype end = at + word.size();
+        if (text.sliced(at).startsWith(word, Qt::CaseInsensitive) &&
+            (end == text.size() || text[end].isSpace() || text[end] == u'(' || isQuoteAt(text, end)))
+            return {keyword, end};
+    }
+    return {None, at};
+}
+
+std::optional<ScannedOperator> operatorAt(QStringView text, qsizetype at)
+{
+    if (const ScannedKeyword word = keywordAt(text, at); word.keyword == Keyword::Matches)
+        return ScannedOperator{QueryNode::Kind::Matches, word.end};
+    return symbolAt(text, at);
+}
+
+bool isNegationAt(QStringView text, qsizetype at)
+{
+    const ScannedKeyword word = keywordAt(text, at);
+    return word.keyword == Keyword::Not && !followsOperator(text, word.end);
+}
+
+ScannedString stringAt(QStringView text, qsizetype at)
+{
+    const QStringView closing = closingQuotes(text[at]);
+    ScannedString found;
+    for (++at; at < text.size() && !closing.contains(text[at]); ++at) {
+        if (text[at] == u'\\' && at + 1 < text.size() &&
+            (text[at + 1] == u'\\' || closing.contains(text[at + 1])))
+            ++at;
+        found.text += text[at];
+        found.places.push_back(at);
+    }
+    found.isClosed = at < text.size();
+    found.end = found.isClosed ? at + 1 : at;
+    return found;
+}
+
+ScannedSubject subjectAt(QStringView text, qsizetype at)
+{
+    if (isAt(text, at, u'/') || isJoinAt(text, at))
+        return {.end = at};
+    if (!isAt(text, at, u'@'))
+        return pathAt(text, at);
+    static constexpr std::array<QStringView, 5> fields{u"@type", u"@id", u"@context", u"@class",
+                                                       u"@timestamp"};
+    const qsizetype end = skipNameCharacters(text, at);
+    const QString word = text.sliced(at, end - at).toString().toLower();
+    if (std::ranges::find(fields, QStringView(word)) != fields.end())
+        return pathAt(text, at);
+    const qsizetype fact = factNames().indexOf(word);
+    if (fact < 0)
+        return {State::UnknownFact, {}, end, at};
+    return {State::Whole, {QuerySubject::Kind(fact + 1)}, end, at};
+}
+
+qsizetype skipOpeners(QStringView text, qsizetype at)
+{
+    for (at = skipBlanks(text, at); isAt(text, at, u'(') || isNegationAt(text, at);)
+        at = skipBlanks(text, text[at] == u'(' ? at + 1 : keywordAt(text, at).end);
+    return at;
+}
+
+bool beginsPart(QStringView text, qsizetype at)
+{
+    at = skipOpeners(text, at);
+    return isQuoteAt(text, at) || beginsTest(text, at);
+}
+
+bool isUnfinishedPart(QStringView text, qsizetype at)
+{
+    const qsizetype begin = skipOpeners(text, at);
+    const ScannedSubject found = subjectAt(text, begin);
+    if (skipBlanks(text, found.end) < text.size())
+        return false;
+    // A name by itself may be the last word of a literal: `band = rock and roll`.
+    return found.state != State::Whole || keywordAt(text, begin).keyword == Keyword::Has ||
+           text.sliced(at, begin - at).contains(u'(');
+}
+
+bool readsAsCondition(QStringView text)
+{
+    const qsizetype begin = skipOpeners(text, 0);
+    if (beginsTest(text, begin))
+        return true;
+    if (!isQuoteAt(text, begin))
+        return false;
+    const ScannedString string = stringAt(text, begin);
+    qsizetype at = skipBlanks(text, string.end);
+    while (isAt(text, at, u')'))
+        at = skipBlanks(text, at + 1);
+    const ScannedKeyword word = keywordAt(text, at);
+    const bool isNegated = text.first(begin).contains(u"not", Qt::CaseInsensitive);
+    if (word.isJoin())
+        return isNegated || beginsPart(text, word.end);
+    return isNegated && string.isClosed && at == text.size();
+}
+
+const QStringList &factNames()
+{
+    static const QStringList names =
+        QStringLiteral("@key @size @version @created @modified @lease @ttl @format @value").split(u' ');
+    return names;
+}
+
+QString inQuotes(QStringView text)
+{
+    QString quoted(u'"');
+    for (qsizetype i = 0; i < text.size(); ++i) {
+        const bool wouldEscape = i + 1 == text.size() || text[i + 1] == u'"' || text[i + 1] == u'\\';
+        if (text[i] == u'"' || (text[i] == u'\\' && wouldEscape))
+            quoted += u'\\';
+        quoted += text[i];
+    }
+    return quoted + u'"';
+}
+
+} // namespace etcdscope::querysyntax
