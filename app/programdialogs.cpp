@@ -15,6 +15,7 @@
 #include <QDir>
 #include <QNetworkProxy>
 #include <QSettings>
+#include <QWhatsThisClickedEvent>
 
 namespace etcdscope {
 
@@ -78,6 +79,7 @@ ProgramDialogs::ProgramDialogs(MainWindow &window, QSettings &store, const QStri
     , m_settings(m_atStart)
 {
     useProxy(m_settings.proxy);
+    window.installEventFilter(this);
     const auto add = [this](ActionRegistry::Spec spec, void (ProgramDialogs::*open)()) {
         spec.context = Qt::WindowShortcut;
         QAction *const action = m_window.actions().add(&m_window, spec);
@@ -158,6 +160,15 @@ void ProgramDialogs::openManual()
     m_manual->show();
     m_manual->raise();
     m_manual->activateWindow();
+}
+
+bool ProgramDialogs::eventFilter(QObject *, QEvent *event)
+{
+    if (event->type() != QEvent::WhatsThisClicked)
+        return false;
+    openManual();
+    m_manual->turnTo(static_cast<QWhatsThisClickedEvent *>(event)->href());
+    return true;
 }
 
 void ProgramDialogs::openReport()

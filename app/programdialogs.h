@@ -6,11 +6,10 @@
 #include <QObject>
 #include <QPointer>
 
-class QDialog;
-
 namespace etcdscope {
 
 class MainWindow;
+class ManualDialog;
 class SettingsDialog;
 
 /// Gives the window the dialogs that are about the program itself: Settings, Manual and Report a Problem.
@@ -31,6 +30,10 @@ signals:
     /// `text` is for the user.
     void problemFound(const QString &text, const QString &details);
 
+protected:
+    /// A QWhatsThisClickedEvent for the window opens the manual at that anchor.
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
     void openSettings();
     void save(const ProgramSettings &settings);
@@ -43,7 +46,7 @@ private:
     const QString m_stateFolder;
     const ProgramSettings m_atStart;
     ProgramSettings m_settings;
-    QPointer<QDialog> m_manual;
+    QPointer<ManualDialog> m_manual;
 };
 
 } // namespace etcdscope

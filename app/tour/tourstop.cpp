@@ -35,7 +35,10 @@ TourStop keysStop()
     return {.workspace = "keys",
             .title = Tour::tr("Keys"),
             .hint = Tour::tr("Open /config/payments/limits.json. Change a number and\n"
-                             "press Ctrl+S. Ctrl+H shows the older versions."),
+                             "press Ctrl+S. Ctrl+H shows the older versions.") +
+                    u'\n' +
+                    Tour::tr("Press Ctrl+F, type this query, and press Enter:\n%1")
+                        .arg(QLatin1String("  zone = north and weight >= 50")),
             .keys = std::move(keys),
             .v2Keys = {{"/old-shop/motto", "Tea first"},
                        {"/old-shop/database/host", "db.shop.example"},

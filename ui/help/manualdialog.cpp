@@ -19,12 +19,26 @@
 
 namespace etcdscope {
 
+namespace {
+
+/// Each begins with its title.
+QStringList manualChapters(const QString &path)
+{
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly | QIODevice::Text))
+        return {};
+    return QString::fromUtf8(file.readAll()).split(QLatin1String("\n## ")).mid(1);
+}
+
+} // namespace
+
 ManualDialog::ManualDialog(const QString &path, QWidget *parent)
     : QDialog(parent)
+    , m_folder(QFileInfo(path).path())
     , m_search(new FilterField(this))
     , m_chapters(new QListWidget(this))
     , m_nothing(makeSentences(QStringLiteral("manual.nothing"), this))
-    , m_page(new ManualPage(QFileInfo(path).path(), this))
+    , m_page(new ManualPage(m_folder, this))
 {
     setObjectName(QStringLiteral("manual"));
     setWindowTitle(tr("Manual"));
@@ -64,13 +78,19 @@ ManualDialog::ManualDialog(const QString &path, QWidget *parent)
 
 void ManualDialog::readChapters(const QString &path)
 {
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly | QIODevice::Text))
-        return;
-    const QStringList chapters = QString::fromUtf8(file.readAll()).split(QLatin1String("\n## "));
-    for (const QString &chapter : chapters.mid(1)) {
+    for (const QString &chapter : manualChapters(path)) {
         auto *const item = new QListWidgetItem(chapter.section(u'\n', 0, 0), m_chapters);
         item->setData(Qt::UserRole, QString(QLatin1String("## ") + chapter));
+    }
+}
+
+void ManualDialog::turnTo(const QString &anchor)
+{
+    const QStringList chapters = manualChapters(m_folder + QLatin1String("/en.md"));
+    m_search->clear();
+    for (int row = 0; row < chapters.size(); ++row) {
+        if (anchor.mid(1) == chapters[row].section(u'\n', 0, 0).toLower().replace(u' ', u'-'))
+            m_chapters->setCurrentRow(row);
     }
 }
 

@@ -22,6 +22,10 @@ public:
     /// `path` is a Markdown file of the program's own. Each heading of the second level begins a chapter.
     ManualDialog(const QString &path, QWidget *parent);
 
+    /// Turns to the chapter with this anchor in the English manual, such as "#finding-keys". All languages
+    /// have the same chapters in the same order.
+    void turnTo(const QString &anchor);
+
 protected:
     void keyPressEvent(QKeyEvent *event) override;
 
@@ -32,6 +36,7 @@ private:
     void showChapter();
     void goToNextMatch();
 
+    const QString m_folder;
     FilterField *m_search;
     QListWidget *m_chapters;
     QLabel *m_nothing;

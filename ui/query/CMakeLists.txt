@@ -1,3 +1,25 @@
-etcdscope_room(ui_query SOURCES keptqueries.cpp keptqueries.h queryfield.h queryline.cpp queryline
-                   .h querysentences.cpp querysentences.h USES base values preferences keys query widgets
-                       LIBRARIES Qt6::Gui Qt6::Widgets)
+etcdscope_room(
+  ui_query
+  SOURCES
+  completionpopup.cpp
+  completionpopup.h
+  keptqueries.cpp
+  keptqueries.h
+  queryfield.cpp
+  queryfield.h
+  queryline.cpp
+  queryline.h
+  querysentences.cpp
+  querysentences.h
+  querystar.cpp
+  querystar.h
+  USES
+  base
+  values
+  preferences
+  keys
+  query
+  widgets
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Widgets)

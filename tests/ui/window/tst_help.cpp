@@ -13,6 +13,7 @@
 #include <QScrollBar>
 #include <QSysInfo>
 #include <QTextBrowser>
+#include <QWhatsThisClickedEvent>
 
 using namespace etcdscope;
 
@@ -59,6 +60,9 @@ private slots:
             QVERIFY2(!page->toPlainText().contains(u"**"), qPrintable(page->toPlainText()));
             QTRY_COMPARE(page->horizontalScrollBar()->maximum(), 0);
         }
+        QWhatsThisClickedEvent link(QStringLiteral("#finding-keys"));
+        QCoreApplication::sendEvent(run.window, &link);
+        QVERIFY(page->toPlainText().contains(u"@modified"));
         auto pictures =
             QRegularExpression(QStringLiteral(R"(!\[.+\]\((.+)\))")).globalMatch(manualIn(language));
         QVERIFY(pictures.hasNext());

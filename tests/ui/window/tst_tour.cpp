@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tour/tourstop.h"
 #include "core/preferences/preferences.h"
+#include "core/query/querymatcher.h"
 #include "core/session/session.h"
 #include "core/tables/slots.h"
 #include "tests/support/etcdserver.h"
@@ -89,6 +90,14 @@ private slots:
         QVERIFY(indexes->size() == 1 && indexes->first().field);
         if (EtcdServer::hasV2())
             QTRY_VERIFY(m_view->session().links().back()->keys().index().find("/old-shop/motto"));
+    }
+
+    void theQueryOfTheHintFindsAService()
+    {
+        const QString text = tourStops({}).front().hint.section(u'\n', -1).trimmed();
+        QueryMatcher matcher(Query({.pattern = {text}}), {});
+        const Entry service = read("/services/catalog/catalog-1");
+        QVERIFY(matcher.match(QueriedKey::of(service)) == QueryVerdict::Yes);
     }
 
     void preparingLeavesTheKeyboardInKeys()

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/query/completion.h"
+
+#include <QList>
+#include <QWidget>
+
+class QKeyEvent;
+class QLineEdit;
+class QListWidget;
+
+namespace etcdscope {
+
+/// The list of completions below a field. It lies in the field's window and never takes the focus, so input
+/// methods and shortcuts work as without it. While it is shown, it gets the field's keys before all others.
+class CompletionPopup final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(CompletionPopup)
+
+public:
+    /// `field` must outlive the popup.
+    explicit CompletionPopup(QLineEdit &field);
+
+    /// Shows `completions`, which is not empty, with its left edge near `x` of the field. `sampled` is the
+    /// number of values in which the fields were counted. With `keepsChoice`, a row that the user has moved
+    /// to stays chosen.
+    void offer(const QList<QueryCompletion> &completions, qint64 sampled, int x, bool keepsChoice);
+
+signals:
+    void chosen(const etcdscope::QueryCompletion &completion);
+    /// The user wants none of them.
+    void dismissed();
+
+protected:
+    bool event(QEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+
+private:
+    [[nodiscard]] bool takes(const QKeyEvent &key) const;
+    void press(int key);
+    void choose(int row);
+    void place(int x, int wantedWidth);
+
+    QLineEdit &m_field;
+    QListWidget *m_list;
+    QWidget *m_foot;
+    QList<QueryCompletion> m_completions;
+    bool m_isEntered = false; // the user has moved into the list, so Enter chooses
+};
+
+} // namespace etcdscope

@@ -1,0 +1,389 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/query/queryfield.h"
+
+#include "core/query/completion.h"
+#include "core/query/fieldcatalog.h"
+#include "core/query/query.h"
+#include "core/query/querytext.h"
+#include "core/query/querytree.h"
+#include "ui/query/completionpopup.h"
+#include "ui/query/querysentences.h"
+#include "ui/query/querystar.h"
+#include "ui/widgets/filterfield.h"
+#include "ui/widgets/palette.h"
+
+#include <QEvent>
+#include <QFont>
+#include <QFontMetrics>
+#include <QInputMethodEvent>
+#include <QKeyEvent>
+#include <QList>
+#include <QLocale>
+#include <QString>
+#include <QTextCharFormat>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+void addComparisons(const QueryNode &node, std::vector<QueryNode> &comparisons)
+{
+    using enum QueryNode::Kind;
+    for (const QueryNode &child : node.children)
+        addComparisons(child, comparisons);
+    if (QList{Equal, NotEqual, Less, LessOrEqual, Greater, GreaterOrEqual}.contains(node.kind))
+        comparisons.push_back(node);
+}
+
+/// The comparisons that take a literal as a number if it is one, in their order.
+std::vector<QueryNode> comparisonsOf(const QueryText &text)
+{
+    std::vector<QueryNode> comparisons;
+    if (const Query query(text); query.kind() == Query::Kind::Condition)
+        addComparisons(query.root(), comparisons);
+    return comparisons;
+}
+
+/// Returns `text` with the same meaning in the language of the window: `a > 9,000` becomes `a > 9.000` in
+/// German. A field that is compared with `=` also equals the literal as a text, so that literal cannot be
+/// respelled. Then the query keeps its own language.
+QueryText inWindowLanguage(const QueryText &text)
+{
+    QueryText local = text;
+    local.numbers = QLocale();
+    if (local == text)
+        return local;
+    const std::vector<QueryNode> meant = comparisonsOf(text);
+    const auto meansTheSame = [&] {
+        return std::ranges::equal(meant, comparisonsOf(local), {}, &QueryNode::number, &QueryNode::number);
+    };
+    if (meansTheSame())
+        return local;
+    for (auto node = meant.rbegin(); node != meant.rend(); ++node) {
+        const bool isEquality =
+            node->kind == QueryNode::Kind::Equal || node->kind == QueryNode::Kind::NotEqual;
+        const bool hasText = node->subject.kind == QuerySubject::Kind::Field ||
+                             node->subject.kind == QuerySubject::Kind::Value;
+        const qsizetype at = text.pattern.text.left(node->span.end).lastIndexOf(node->literal);
+        if (node->number.empty() || at < 0 || (isEquality && hasText) ||
+            node->subject.kind == QuerySubject::Kind::Key)
+            continue;
+        QString literal;
+        for (const QChar c : node->literal)
+            literal += c == text.numbers.decimalPoint()     ? local.numbers.decimalPoint()
+                       : c == text.numbers.groupSeparator() ? local.numbers.groupSeparator()
+                                                            : QString(c);
+        local.pattern.text.replace(at, node->literal.size(), literal);
+    }
+    return meansTheSame() ? local : text;
+}
+
+Syntax syntaxOfToken(QueryToken::Kind kind)
+{
+    switch (kind) {
+    case QueryToken::Kind::Field:
+    case QueryToken::Kind::Fact:
+        return Syntax::Name;
+    case QueryToken::Kind::Keyword:
+        return Syntax::Literal;
+    case QueryToken::Kind::Literal:
+        return Syntax::String;
+    case QueryToken::Kind::Operator:
+    case QueryToken::Kind::Bracket:
+        break;
+    }
+    return Syntax::Punctuation;
+}
+
+bool isParsed(const Query &query)
+{
+    return query.kind() == Query::Kind::Condition || query.kind() == Query::Kind::Mistaken;
+}
+
+} // namespace
+
+QueryField::QueryField(QWidget *parent)
+    : FilterField(parent)
+    , m_query(QueryText{.numbers = QLocale()})
+{
+    setObjectName(QStringLiteral("queryField"));
+    // textEdited() comes before textChanged(), and query() must be current for the receivers of both.
+    connect(this, &QLineEdit::textEdited, this, [this] {
+        m_isTyping = true;
+        readText();
+        startCompleting(Completing::ByItself);
+    });
+    connect(this, &QLineEdit::textChanged, this, [this] {
+        if (text() == m_query.text().pattern.text)
+            return;
+        m_isTyping = false;
+        stopCompleting();
+        readText();
+    });
+    connect(this, &QLineEdit::cursorPositionChanged, this, [this] {
+        if (cursorPosition() != m_completesAt)
+            stopCompleting();
+        if (m_query.mistake())
+            recolour();
+    });
+}
+
+QueryField::~QueryField()
+{
+    disconnect(this, nullptr, this, nullptr);
+    delete m_popup.data();
+}
+
+void QueryField::setQuery(const QueryText &text)
+{
+    m_isTyping = false;
+    stopCompleting();
+    const Query old = std::exchange(m_query, Query(inWindowLanguage(text)));
+    const QString shown = m_query.text().pattern.text;
+    setMaxLength(std::max(maxLength(), int(shown.size())));
+    if (shown != this->text())
+        setText(shown);
+    recolour();
+    if (m_query.text() != old.text())
+        emit queryChanged();
+}
+
+void QueryField::setOptions(const QueryText &options)
+{
+    QueryText text = options;
+    text.pattern.text = m_query.text().pattern.text;
+    text.numbers = m_query.text().numbers;
+    if (text == m_query.text())
+        return;
+    stopCompleting();
+    take(text);
+}
+
+void QueryField::readText()
+{
+    QueryText typed = m_query.text();
+    if (typed.pattern.text == text())
+        return;
+    typed.pattern.text = text();
+    typed.isLiteral = false;
+    if (!isParsed(Query(typed))) { // the old query is gone, and with it the language that it came in
+        typed.numbers = QLocale();
+        m_hasAskedForCatalog = false;
+    }
+    take(typed);
+}
+
+void QueryField::take(const QueryText &text)
+{
+    m_query = Query(text);
+    recolour();
+    emit queryChanged();
+}
+
+QWidget *QueryField::makeStar(Preferences &preferences, QWidget *parent)
+{
+    m_star = new QueryStar(*this, preferences, parent);
+    connect(m_star, &QueryStar::chosen, this, [this](const QueryText &text) {
+        setFocus(Qt::OtherFocusReason);
+        setQuery(text);
+        emit keptChosen();
+    });
+    return m_star;
+}
+
+// --- colours ---
+
+std::optional<QuerySpan> QueryField::underlined() const
+{
+    const auto &mistake = m_query.mistake();
+    if (!mistake || (m_isTyping && cursorPosition() == text().size() && isUnfinished(m_query)))
+        return std::nullopt;
+    QuerySpan span = mistake->span;
+    if (text().mid(span.begin, span.end - span.begin).trimmed().isEmpty()) {
+        // Something is lacking here, so the word before it carries the line.
+        const QString before = text().left(span.begin);
+        for (span.begin = before.size(); span.begin > 0 && before[span.begin - 1].isSpace();)
+            --span.begin;
+        while (span.begin > 0 && !before[span.begin - 1].isSpace())
+            --span.begin;
+        span.end = std::max(span.end, span.begin + 1);
+    }
+    return span;
+}
+
+QFont QueryField::conditionFont() const
+{
+    QFont fixed = font();
+    fixed.setFamilies({monospaceFont().family()});
+    return fixed;
+}
+
+/// A QLineEdit takes formats only from an input method. Their positions count from the cursor, and `composed`
+/// characters stand there that are not in the text yet.
+QList<QInputMethodEvent::Attribute> QueryField::formats(qsizetype composed) const
+{
+    QList<QInputMethodEvent::Attribute> attributes;
+    const auto add = [&](QuerySpan span, const QTextCharFormat &format) {
+        const qsizetype begin = span.begin - cursorPosition();
+        const qsizetype end = span.end - cursorPosition();
+        attributes.append({QInputMethodEvent::TextFormat, int(begin > 0 ? begin + composed : begin),
+                           int(end - begin + (begin <= 0 && end >= 0 ? composed : 0)), format});
+    };
+    if (!isParsed(m_query))
+        return attributes;
+    QTextCharFormat fixed;
+    fixed.setFontFamilies(conditionFont().families());
+    add({0, text().size()}, fixed);
+    for (const QueryToken &token : m_query.tokens()) {
+        QTextCharFormat coloured;
+        coloured.setForeground(syntaxText(palette(), syntaxOfToken(token.kind)));
+        add(token.span, coloured);
+    }
+    if (const auto span = underlined()) {
+        QTextCharFormat wave;
+        wave.setUnderlineStyle(QTextCharFormat::WaveUnderline);
+        wave.setUnderlineColor(syntaxText(palette(), Syntax::Invalid));
+        wave.setForeground(syntaxText(palette(), Syntax::Invalid));
+        add(*span, wave);
+    }
+    return attributes;
+}
+
+void QueryField::recolour()
+{
+    if (m_isComposing || (!isParsed(m_query) && !m_isColoured)) // our event would end a composition
+        return;
+    m_isColoured = isParsed(m_query);
+    QInputMethodEvent event({}, formats(0));
+    FilterField::inputMethodEvent(&event);
+}
+
+void QueryField::inputMethodEvent(QInputMethodEvent *event)
+{
+    m_isComposing = !event->preeditString().isEmpty();
+    if (m_isComposing)
+        stopCompleting();
+    if (m_isComposing && isParsed(m_query) && event->commitString().isEmpty() &&
+        event->replacementLength() == 0 && !hasSelectedText()) {
+        QInputMethodEvent coloured(event->preeditString(),
+                                   formats(event->preeditString().size()) + event->attributes());
+        FilterField::inputMethodEvent(&coloured);
+        return;
+    }
+    FilterField::inputMethodEvent(event);
+    recolour();
+}
+
+// --- completion ---
+
+void QueryField::setCatalog(const FieldCatalog &catalog)
+{
+    m_catalog = catalog;
+    if (m_completing != Completing::No)
+        complete(true);
+}
+
+void QueryField::startCompleting(Completing how)
+{
+    // An ordinary word or key must leave Tab, Down and Enter to the page.
+    const bool isCondition = isParsed(m_query) || text().startsWith(u'@');
+    const bool isAsked = how == Completing::OnRequest || m_completing == Completing::OnRequest;
+    if (m_isComposing || m_query.text().pattern.kind != KeyPattern::Kind::Substring ||
+        (how == Completing::ByItself && (text().isEmpty() || (!isCondition && !isAsked)))) {
+        stopCompleting();
+        return;
+    }
+    m_completing = isAsked ? Completing::OnRequest : Completing::ByItself;
+    m_completesAt = cursorPosition();
+    if (m_catalog.sampled() == 0 &&
+        (how == Completing::OnRequest || (isParsed(m_query) && !std::exchange(m_hasAskedForCatalog, true))))
+        emit catalogWanted();
+    complete(false);
+    if (how == Completing::ByItself && (!m_popup || !m_popup->isVisible()))
+        m_completing = isCondition ? Completing::ByItself : Completing::No;
+}
+
+void QueryField::complete(bool keepsChoice)
+{
+    QList<QueryCompletion> completions = completionsAt(m_query.text(), cursorPosition(), m_catalog);
+    const auto isTyped = [this](const QueryCompletion &one) {
+        return one.text.compare(text().mid(one.replaces.begin, one.replaces.end - one.replaces.begin),
+                                Qt::CaseInsensitive) == 0;
+    };
+    if (std::ranges::all_of(completions, isTyped) || !isVisible() || isWindow()) {
+        if (m_popup)
+            m_popup->hide();
+        return;
+    }
+    if (m_popup && m_popup->parentWidget() != window())
+        delete m_popup.data();
+    if (!m_popup) {
+        m_popup = new CompletionPopup(*this);
+        connect(m_popup, &CompletionPopup::dismissed, this, &QueryField::stopCompleting);
+        connect(m_popup, &CompletionPopup::chosen, this, [this](const QueryCompletion &completion) {
+            setSelection(int(completion.replaces.begin),
+                         int(completion.replaces.end - completion.replaces.begin));
+            insert(completion.text);
+            stopCompleting();
+        });
+    }
+    const QString typed = text().left(cursorPosition()).mid(completions.first().replaces.begin);
+    const int begin = cursorRect().center().x() -
+                      QFontMetrics(isParsed(m_query) ? conditionFont() : font()).horizontalAdvance(typed);
+    m_popup->offer(completions, m_catalog.sampled(), std::min(begin, width()), keepsChoice);
+}
+
+void QueryField::stopCompleting()
+{
+    m_completing = Completing::No;
+    if (m_popup)
+        m_popup->hide();
+}
+
+// --- keys ---
+
+void QueryField::endTyping()
+{
+    m_isTyping = false;
+    stopCompleting();
+    recolour();
+}
+
+bool QueryField::event(QEvent *event)
+{
+    const QEvent::Type type = event->type();
+    if (type == QEvent::KeyPress || type == QEvent::KeyRelease || type == QEvent::ShortcutOverride) {
+        const auto &key = *static_cast<QKeyEvent *>(event);
+        const bool asks = key.keyCombination() == (Qt::CTRL | Qt::Key_Space);
+        const bool opensStar =
+            key.key() == Qt::Key_Down && key.modifiers().testFlag(Qt::AltModifier) && m_star;
+        if ((asks || opensStar) && type != QEvent::KeyRelease) {
+            if (type == QEvent::KeyPress && asks)
+                startCompleting(Completing::OnRequest);
+            else if (type == QEvent::KeyPress)
+                m_star->click();
+            event->accept();
+            return true;
+        }
+        // A page may filter the press of Enter, but the events before and after it get here.
+        if (key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter)
+            endTyping();
+    }
+    const bool isHandled = FilterField::event(event);
+    if (type == QEvent::FocusOut) {
+        m_isComposing = false;
+        endTyping();
+    } else if (type == QEvent::Hide) {
+        stopCompleting();
+    } else if (type == QEvent::PaletteChange) {
+        recolour();
+    }
+    return isHandled;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/query/querystar.h"
+
+#include "core/preferences/preferences.h"
+#include "core/query/query.h"
+#include "core/query/querytext.h"
+#include "ui/query/keptqueries.h"
+#include "ui/query/queryfield.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/formlayout.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QAction>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QJsonObject>
+#include <QKeySequence>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
+#include <QString>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int maxQueryNameLength = 60;
+
+} // namespace
+
+QueryStar::QueryStar(QueryField &field, Preferences &preferences, QWidget *parent)
+    : QToolButton(parent)
+    , m_field(field)
+    , m_preferences(&preferences)
+{
+    setObjectName(field.objectName() + QLatin1String("Star"));
+    setAccessibleName(tr("Kept queries"));
+    setAutoRaise(true);
+    setFocusPolicy(Qt::TabFocus);
+    setIconSize({14, 14});
+    setCursor(Qt::ArrowCursor);
+    connect(this, &QToolButton::clicked, this, &QueryStar::showChoices);
+    connect(&field, &QueryField::queryChanged, this, &QueryStar::updateLook);
+    connect(&preferences, &Preferences::changed, this, &QueryStar::readKept);
+    readKept();
+}
+
+void QueryStar::readKept()
+{
+    m_kept = keptQueries(*m_preferences);
+    updateLook();
+}
+
+/// Empty if the field's query is not kept.
+QString QueryStar::currentName() const
+{
+    if (m_kept.isEmpty())
+        return {};
+    const QJsonObject current = m_field.query().text().toJson();
+    for (const KeptQuery &kept : m_kept) {
+        if (kept.text.toJson() == current)
+            return kept.name;
+    }
+    return {};
+}
+
+void QueryStar::updateLook()
+{
+    const QString name = currentName();
+    const QString state = name.isEmpty() ? QString() : tr("Kept as “%1”").arg(name);
+    setIcon(glyphIcon(Glyph::Star, name.isEmpty() ? Tone::Muted : Tone::Warning));
+    setAccessibleDescription(state);
+    setToolTip(
+        plainToolTip(tr("%1 (%2)", "a button, and its shortcut")
+                         .arg(state.isEmpty() ? accessibleName() : state,
+                              QKeySequence(Qt::ALT | Qt::Key_Down).toString(QKeySequence::NativeText))));
+}
+
+void QueryStar::showChoices()
+{
+    if (!m_preferences)
+        return;
+    auto *const menu = new QMenu(this);
+    menu->setObjectName(QStringLiteral("keptQueries"));
+    menu->setAccessibleName(accessibleName());
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setToolTipsVisible(true);
+    const Query query = m_field.query();
+    const QString current = currentName();
+    if (current.isEmpty()) {
+        QAction *const keep = menu->addAction(tr("&Keep This Query…"), this, [this, query] {
+            askForName(query.text().toJson(), {}, query.text().pattern.text.simplified());
+        });
+        keep->setObjectName(QStringLiteral("keepQuery"));
+        keep->setEnabled(query.kind() != Query::Kind::Empty && !query.mistake());
+        if (!keep->isEnabled())
+            keep->setToolTip(tr("Type a complete query first."));
+        menu->addSeparator();
+    }
+    for (const KeptQuery &kept : std::as_const(m_kept)) {
+        QAction *const run =
+            menu->addAction(withPlainAmpersands(kept.name), this, [this, kept] { emit chosen(kept.text); });
+        run->setToolTip(plainToolTip(kept.text.pattern.text));
+        run->setCheckable(kept.name == current);
+        run->setChecked(kept.name == current);
+    }
+    menu->addSeparator();
+    addEditing(*menu);
+    const QWidget &anchor = isVisible() ? static_cast<QWidget &>(*this) : m_field;
+    menu->popup(anchor.mapToGlobal(QPoint(0, anchor.height())));
+}
+
+void QueryStar::addEditing(QMenu &menu)
+{
+    if (!m_kept.isEmpty()) {
+        QMenu *const rename = menu.addMenu(tr("Re&name"));
+        QMenu *const remove = menu.addMenu(tr("&Remove"));
+        rename->setObjectName(QStringLiteral("renameQuery"));
+        remove->setObjectName(QStringLiteral("removeQuery"));
+        for (const KeptQuery &kept : std::as_const(m_kept)) {
+            const QJsonObject stored = m_preferences->query(kept.name); // with what a later release has added
+            rename->addAction(withPlainAmpersands(kept.name), this,
+                              [this, stored, name = kept.name] { askForName(stored, name, name); });
+            remove->addAction(withPlainAmpersands(kept.name), m_preferences.data(),
+                              [this, stored, name = kept.name] {
+                                  m_removedName = name;
+                                  m_removed = stored;
+                                  m_preferences->setQuery(name, {});
+                              });
+        }
+    }
+    if (!m_removedName.isEmpty() && m_preferences->query(m_removedName).isEmpty()) {
+        menu.addAction(tr("&Undo Removing “%1”").arg(withPlainAmpersands(m_removedName)),
+                       m_preferences.data(),
+                       [this] { m_preferences->setQuery(std::exchange(m_removedName, {}), m_removed); })
+            ->setObjectName(QStringLiteral("undoRemoveQuery"));
+    }
+}
+
+/// `oldName` is empty for a query that is not kept yet.
+void QueryStar::askForName(const QJsonObject &query, const QString &oldName, const QString &proposal)
+{
+    auto *const dialog = new QDialog(this);
+    dialog->setObjectName(QStringLiteral("queryNaming"));
+    dialog->setWindowTitle(oldName.isEmpty() ? tr("Keep Query") : tr("Rename Query"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto *const name = new QLineEdit(dialog);
+    name->setObjectName(QStringLiteral("queryName"));
+    name->setAccessibleName(withoutMnemonic(tr("&Name")));
+    name->setMaxLength(maxQueryNameLength);
+    name->setMinimumWidth(340);
+    auto *const note = new FieldNote(name);
+    auto *const buttons = new QDialogButtonBox(dialog);
+    QPushButton *const confirm = buttons->addButton(QString(), QDialogButtonBox::AcceptRole);
+    confirm->setObjectName(QStringLiteral("queryNameConfirm"));
+    confirm->setDefault(true);
+    setButtonRole(*confirm, ButtonRole::Main);
+    buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole)
+        ->setObjectName(QStringLiteral("queryNameCancel"));
+    auto *const form = new FormLayout;
+    auto *const layout = new QVBoxLayout(dialog);
+    layout->addLayout(form);
+    form->addRow(tr("&Name"), name);
+    form->addRow(QString(), note);
+    layout->addWidget(buttons);
+
+    const auto check = [this, name, note, confirm, oldName] {
+        const QString typed = name->text().simplified();
+        const bool replaces = typed != oldName && m_preferences && !m_preferences->query(typed).isEmpty();
+        confirm->setEnabled(!typed.isEmpty());
+        confirm->setText(replaces ? tr("Replace") : oldName.isEmpty() ? tr("Keep") : tr("Rename"));
+        if (replaces)
+            note->warn(tr("Another query has this name, and will be replaced."));
+        else
+            note->explain(tr("The query is saved on this computer, for this connection."));
+    };
+    connect(name, &QLineEdit::textChanged, dialog, check);
+    connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    connect(dialog, &QDialog::accepted, this, [this, name, query, oldName] {
+        const QString typed = name->text().simplified();
+        if (!m_preferences || typed == oldName)
+            return;
+        m_preferences->setQuery(typed, query);
+        if (!oldName.isEmpty())
+            m_preferences->setQuery(oldName, {});
+    });
+    name->setText(proposal);
+    name->selectAll();
+    name->setFocus();
+    check();
+    dialog->open();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/query/querytext.h"
+#include "ui/query/keptqueries.h"
+
+#include <QJsonObject>
+#include <QPointer>
+#include <QString>
+#include <QToolButton>
+
+class QMenu;
+
+namespace etcdscope {
+
+class Preferences;
+class QueryField;
+
+/// The star of a QueryField. Its menu keeps the query by name, and runs, renames or removes the kept ones. It
+/// is lit while the field has one of them.
+class QueryStar final : public QToolButton
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(QueryStar)
+
+public:
+    /// `field` and `preferences` are borrowed.
+    QueryStar(QueryField &field, Preferences &preferences, QWidget *parent);
+
+signals:
+    void chosen(const etcdscope::QueryText &text);
+
+private:
+    void readKept();
+    void updateLook();
+    [[nodiscard]] QString currentName() const;
+    void showChoices();
+    void addEditing(QMenu &menu);
+    void askForName(const QJsonObject &query, const QString &oldName, const QString &proposal);
+
+    QueryField &m_field;
+    QPointer<Preferences> m_preferences;
+    QList<KeptQuery> m_kept;
+    QString m_removedName; // of the last removed query, for Undo
+    QJsonObject m_removed;
+};
+
+} // namespace etcdscope
