@@ -28,28 +28,27 @@ ClusterStream::ClusterStream(ClusterChannel &channel, const Method &method,
                              const CallOptions &options)
     : m_channel(&channel)
     , m_method(method)
-    , m_request(request.New())
+    , m_requestBytes(request.SerializeAsString())
+    , m_emptyRequest(request.New())
     , m_sink(sink)
     , m_options(options)
 {
-    m_request->CopyFrom(request);
     m_clock.start();
     m_later.setSingleShot(true);
     connect(&m_later, &QTimer::timeout, this, [this] {
         disconnect(m_waiting);
         end(std::exchange(m_end, std::nullopt));
     });
+    m_original = &request;
     begin();
+    m_original = nullptr;
 }
 
 ClusterStream::~ClusterStream()
 {
     cancel();
-    if (!isAuthenticated()) {
-        std::string &password =
-            *static_cast<etcdserverpb::AuthenticateRequest &>(*m_request).mutable_password();
-        std::fill(password.begin(), password.end(), '\0');
-    }
+    if (!isAuthenticated())
+        std::fill(m_requestBytes.begin(), m_requestBytes.end(), '\0');
 }
 
 bool ClusterStream::isAuthenticated() const
@@ -123,7 +122,14 @@ void ClusterStream::attempt()
     m_first.clear();
     m_endpoint = m_options.member.isEmpty() ? m_channel->endpoint() : m_options.member;
     m_token = m_channel->authenticator().credentials().token();
-    m_attempt = m_channel->channelTo(m_endpoint).open(m_method, *m_request, *this, options);
+    const std::unique_ptr<google::protobuf::Message> again(m_original ? nullptr : m_emptyRequest->New());
+    if (again)
+        again->ParseFromString(m_requestBytes);
+    m_attempt = m_channel->channelTo(m_endpoint).open(m_method, again ? *again : *m_original, *this, options);
+    if (again && !isAuthenticated()) {
+        std::string &password = *static_cast<etcdserverpb::AuthenticateRequest &>(*again).mutable_password();
+        std::fill(password.begin(), password.end(), '\0');
+    }
     connect(m_attempt.get(), &ServerStream::received, this, &ServerStream::received);
     connect(m_attempt.get(), &ServerStream::finished, this, &ClusterStream::attemptFinished);
     if (m_paused)

@@ -10,6 +10,7 @@
 
 #include <memory>
 #include <optional>
+#include <string>
 
 namespace etcdscope {
 
@@ -50,7 +51,10 @@ private:
 
     QPointer<ClusterChannel> m_channel;
     const Method &m_method;
-    std::unique_ptr<google::protobuf::Message> m_request;
+    // For later attempts. As a message, a large transaction would hold a thousand small blocks of memory.
+    std::string m_requestBytes;
+    std::unique_ptr<google::protobuf::Message> m_emptyRequest;
+    const google::protobuf::Message *m_original = nullptr; // only within the constructor
     MessageSink &m_sink;
     CallOptions m_options;
     QElapsedTimer m_clock;
