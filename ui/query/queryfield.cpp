@@ -25,63 +25,10 @@
 #include <algorithm>
 #include <optional>
 #include <utility>
-#include <vector>
 
 namespace etcdscope {
 
 namespace {
-
-void addComparisons(const QueryNode &node, std::vector<QueryNode> &comparisons)
-{
-    using enum QueryNode::Kind;
-    for (const QueryNode &child : node.children)
-        addComparisons(child, comparisons);
-    if (QList{Equal, NotEqual, Less, LessOrEqual, Greater, GreaterOrEqual}.contains(node.kind))
-        comparisons.push_back(node);
-}
-
-/// The comparisons that take a literal as a number if it is one, in their order.
-std::vector<QueryNode> comparisonsOf(const QueryText &text)
-{
-    std::vector<QueryNode> comparisons;
-    if (const Query query(text); query.kind() == Query::Kind::Condition)
-        addComparisons(query.root(), comparisons);
-    return comparisons;
-}
-
-/// Returns `text` with the same meaning in the language of the window: `a > 9,000` becomes `a > 9.000` in
-/// German. A field that is compared with `=` also equals the literal as a text, so that literal cannot be
-/// respelled. Then the query keeps its own language.
-QueryText inWindowLanguage(const QueryText &text)
-{
-    QueryText local = text;
-    local.numbers = QLocale();
-    if (local == text)
-        return local;
-    const std::vector<QueryNode> meant = comparisonsOf(text);
-    const auto meansTheSame = [&] {
-        return std::ranges::equal(meant, comparisonsOf(local), {}, &QueryNode::number, &QueryNode::number);
-    };
-    if (meansTheSame())
-        return local;
-    for (auto node = meant.rbegin(); node != meant.rend(); ++node) {
-        const bool isEquality =
-            node->kind == QueryNode::Kind::Equal || node->kind == QueryNode::Kind::NotEqual;
-        const bool hasText = node->subject.kind == QuerySubject::Kind::Field ||
-                             node->subject.kind == QuerySubject::Kind::Value;
-        const qsizetype at = text.pattern.text.left(node->span.end).lastIndexOf(node->literal);
-        if (node->number.empty() || at < 0 || (isEquality && hasText) ||
-            node->subject.kind == QuerySubject::Kind::Key)
-            continue;
-        QString literal;
-        for (const QChar c : node->literal)
-            literal += c == text.numbers.decimalPoint()     ? local.numbers.decimalPoint()
-                       : c == text.numbers.groupSeparator() ? local.numbers.groupSeparator()
-                                                            : QString(c);
-        local.pattern.text.replace(at, node->literal.size(), literal);
-    }
-    return meansTheSame() ? local : text;
-}
 
 Syntax syntaxOfToken(QueryToken::Kind kind)
 {
@@ -143,7 +90,7 @@ void QueryField::setQuery(const QueryText &text)
 {
     m_isTyping = false;
     stopCompleting();
-    const Query old = std::exchange(m_query, Query(inWindowLanguage(text)));
+    const Query old = std::exchange(m_query, Query(Query(text).inLanguage(QLocale())));
     const QString shown = m_query.text().pattern.text;
     setMaxLength(std::max(maxLength(), int(shown.size())));
     if (shown != this->text())
@@ -171,11 +118,8 @@ void QueryField::readText()
         return;
     typed.pattern.text = text();
     typed.isLiteral = false;
-    if (!isParsed(Query(typed))) { // the old query is gone, and with it the language that it came in
-        typed.numbers = QLocale();
-        m_hasAskedForCatalog = false;
-    }
     take(typed);
+    m_hasAskedForCatalog = m_hasAskedForCatalog && isParsed(m_query);
 }
 
 void QueryField::take(const QueryText &text)

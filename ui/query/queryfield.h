@@ -35,8 +35,8 @@ public:
     [[nodiscard]] const Query &query() const { return m_query; }
     /// The place of the mistake. None while the user is only typing on at the end.
     [[nodiscard]] std::optional<QuerySpan> underlined() const;
-    /// Takes the text and the options. QueryText::isLiteral holds until the user edits the text. Numbers of
-    /// another language are respelled, or else that language holds as long as the text is a condition.
+    /// Takes the text and the options. QueryText::isLiteral holds until the user edits the text. Numbers that
+    /// the language of the window would misread are respelled.
     void setQuery(const QueryText &text);
     /// Takes all but the text and the language of numbers.
     void setOptions(const QueryText &options);

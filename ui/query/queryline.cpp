@@ -109,8 +109,8 @@ QString QueryLine::openingMarkup() const
 {
     const Query &query = m_facts.query;
     if (query.kind() == Query::Kind::Mistaken)
-        return markupInTone(*this, isUnfinished(query) ? Tone::Warning : Tone::Error,
-                            queryMistakeSentence(query));
+        return isUnfinished(query) ? queryMistakeSentence(query).toHtmlEscaped()
+                                   : markupInTone(*this, Tone::Error, queryMistakeSentence(query));
     const QString meaning = queryMeaning(query).toHtmlEscaped();
     const QString count = QStringLiteral("<b>%1</b>").arg(m_facts.count.toHtmlEscaped());
     QString opening;

@@ -18,6 +18,7 @@
 #include <QJsonObject>
 #include <QKeySequence>
 #include <QLineEdit>
+#include <QLocale>
 #include <QMenu>
 #include <QPushButton>
 #include <QString>
@@ -64,7 +65,7 @@ QString QueryStar::currentName() const
         return {};
     const QJsonObject current = m_field.query().text().toJson();
     for (const KeptQuery &kept : m_kept) {
-        if (kept.text.toJson() == current)
+        if (kept.text.toJson() == current || Query(kept.text).inLanguage(QLocale()).toJson() == current)
             return kept.name;
     }
     return {};

@@ -402,7 +402,7 @@ private slots:
     {
         QLocale::setDefault(QLocale(QLocale::German));
         field().setQuery({.pattern = {u"a > 9,000 and b ~ 1.500 and c < 1.500"_s}});
-        QCOMPARE(field().text(), u"a > 9.000 and b ~ 1.500 and c < 1,500"_s);
+        QCOMPARE(field().text(), u"a > 9000 and b ~ 1.500 and c < 1,500"_s);
         QVERIFY(queryMeaning(field().query()).startsWith(u"a is above 9.000"));
         field().setQuery({.pattern = {u"a = 9,000"_s}});
         type(u" and b = x"_s);
