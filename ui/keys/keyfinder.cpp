@@ -3,16 +3,21 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
+#include "core/store/keystore.h"
+#include "ui/query/keptqueries.h"
+#include "ui/workspace/workspace.h"
 
 #include <algorithm>
+#include <memory>
 #include <tuple>
 #include <utility>
 #include <vector>
 
 namespace etcdscope {
 
-KeyFinder::KeyFinder(KeySpace &keys, std::function<void(const QByteArray &key)> open, QObject *parent)
+KeyFinder::KeyFinder(KeySpace &keys, std::function<void(const QByteArray &key)> open, QWidget *parent)
     : Finder(parent)
+    , m_keys(keys)
     , m_search(keys.index())
     , m_separator(keys.index().separator())
     , m_open(std::move(open))
@@ -28,6 +33,25 @@ QString KeyFinder::title() const
 void KeyFinder::search(const QString &text)
 {
     m_search.start(text.isEmpty() ? KeyMatcher() : KeyMatcher({.text = text}));
+}
+
+QList<Finder::Found> KeyFinder::foundQueries(const QString &typed) const
+{
+    QList<Found> queries;
+    for (const KeptQuery &kept : keptQueries(m_keys.preferences())) {
+        const int rank = matchRank(kept.name, typed);
+        if (typed.isEmpty() || rank > 3)
+            continue;
+        const Destination destination{.workspace = "keys",
+                                      .item = {},
+                                      .api = m_keys.store().api(),
+                                      .query = std::make_shared<QueryText>(kept.text)};
+        queries.append(
+            {.name = kept.name, .place = tr("Kept query"), .rank = rank, .open = [this, destination] {
+                 Workspace::lead(static_cast<QWidget *>(parent()), destination);
+             }});
+    }
+    return queries;
 }
 
 /// The last part of a key says most: "limits" means /config/limits more than /limits/eu/1.
@@ -47,7 +71,7 @@ QList<Finder::Found> KeyFinder::found() const
         return std::tuple(one.first, one.second->size(), *one.second) <
                std::tuple(other.first, other.second->size(), *other.second);
     });
-    QList<Found> best;
+    QList<Found> best = foundQueries(typed);
     for (qsizetype i = 0; i < shown; ++i) {
         const QByteArray key = *ranked[size_t(i)].second;
         best.append(
@@ -55,7 +79,8 @@ QList<Finder::Found> KeyFinder::found() const
                  m_open(key);
              }});
     }
-    return best;
+    std::ranges::stable_sort(best, {}, &Found::rank);
+    return best.mid(0, most);
 }
 
 } // namespace etcdscope

@@ -4,25 +4,30 @@
 #include "core/keys/keysearch.h"
 #include "ui/workspace/finder.h"
 
+class QWidget;
+
 namespace etcdscope {
 
 class KeySpace;
 
-/// Finds the loaded keys of one key space, for the command palette.
+/// Finds the kept queries and the loaded keys of one key space, for the command palette.
 class KeyFinder final : public Finder
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(KeyFinder)
 
 public:
-    /// `keys` is borrowed. `open` opens a key.
-    KeyFinder(KeySpace &keys, std::function<void(const QByteArray &key)> open, QObject *parent = nullptr);
+    /// `keys` is borrowed. `open` opens a key. `parent` is a part of the workspace that runs a query.
+    KeyFinder(KeySpace &keys, std::function<void(const QByteArray &key)> open, QWidget *parent);
 
     [[nodiscard]] QString title() const override;
     void search(const QString &text) override;
     [[nodiscard]] QList<Found> found() const override;
 
 private:
+    [[nodiscard]] QList<Found> foundQueries(const QString &typed) const;
+
+    KeySpace &m_keys;
     KeySearch m_search;
     const char m_separator;
     const std::function<void(const QByteArray &key)> m_open;

@@ -9,6 +9,7 @@
 #include "tests/ui/window/programrun.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/window/sessionview.h"
+#include "ui/workspace/finder.h"
 
 #include <QAbstractButton>
 #include <QAction>
@@ -112,6 +113,20 @@ private slots:
         const auto *const status = m_view->findChild<QLabel *>(u"copyStatus"_s);
         QTRY_VERIFY_WITH_TIMEOUT(status->text().startsWith(u"1 new · 1 same · 1 changed"), patience);
         QVERIFY(m_view->showWorkspace("keys"));
+    }
+
+    void thePaletteRunsAKeptQuery()
+    {
+        keys().preferences().setQuery(u"Big ones"_s, QueryText{.pattern = {u"@version > 2"_s}}.toJson());
+        Finder *const finder = m_view->workspace("keys")->finder();
+        finder->search(u"big on"_s);
+        QCOMPARE(finder->found().value(0).name, u"Big ones"_s);
+        finder->found().first().open();
+        finder->search({});
+        auto *const field = m_view->findChild<QLineEdit *>(u"keyFilter"_s);
+        QTRY_COMPARE(field->text(), u"@version > 2"_s);
+        field->clear();
+        keys().preferences().setQuery(u"Big ones"_s, {});
     }
 
     void anotherServerTakesOverARevokedLease()
