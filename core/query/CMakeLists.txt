@@ -6,6 +6,8 @@ etcdscope_room(
   completion.cpp
   completion.h
   fieldcatalog.h
+  filtermatcher.cpp
+  filtermatcher.h
   leasedeadlines.cpp
   leasedeadlines.h
   matcherpool.cpp

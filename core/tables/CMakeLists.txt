@@ -13,6 +13,10 @@ etcdscope_room(
   slots.h
   tablecontents.cpp
   tablecontents.h
+  tableexpiries.cpp
+  tableexpiries.h
+  tablefilter.cpp
+  tablefilter.h
   tablelayout.cpp
   tablelayout.h
   tabletext.cpp
@@ -23,4 +27,5 @@ etcdscope_room(
   preferences
   store
   keys
+  query
   edit)

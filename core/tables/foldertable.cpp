@@ -32,10 +32,12 @@ SharedContents shareContents(TableContents contents)
 
 FolderTable::FolderTable(KeySpace &keys)
     : m_keys(keys)
+    , m_expiries(keys)
     , m_contents(shareContents({}))
 {
     m_update.setSingleShot(true);
     connect(&m_update, &QTimer::timeout, this, &FolderTable::update);
+    connect(&m_expiries, &TableExpiryReader::changed, this, &FolderTable::schedule);
     connect(&keys.stage(), &Stage::changed, this, &FolderTable::schedule);
     connect(&keys.preferences(), &Preferences::changed, this, &FolderTable::schedule);
 }
@@ -52,6 +54,7 @@ void FolderTable::open(const TableScope &scope)
         *std::exchange(m_isCancelled, nullptr) = true;
     m_read.clear();
     m_query = {};
+    m_expiries.forget();
     m_reader = std::make_unique<FolderReader>(m_keys, scope);
     connect(m_reader.get(), &FolderReader::stateChanged, this, &FolderTable::schedule);
     connect(m_reader.get(), &FolderReader::received, this, [this](const RangeContents &contents) {
@@ -169,12 +172,13 @@ void FolderTable::update()
         return;
     m_isStale = false;
     m_isCancelled = std::make_shared<std::atomic<bool>>(false);
-    const auto news = std::make_shared<TableContents::Update>(TableContents::Update{
-        std::exchange(m_read, {}), m_keys.stage().changes(), choices(), m_query, m_keys.index().separator()});
+    const auto news = std::make_shared<TableContents::Update>(
+        TableContents::Update{std::exchange(m_read, {}), m_keys.stage().changes(), choices(), m_query,
+                              m_keys.index().separator(), m_expiries.expiries()});
     inBackground(
         this,
         [before = m_contents, news, isCancelled = m_isCancelled] {
-            return shareContents(before->updated(*news, *isCancelled));
+            return shareContents(before->updated(*news, isCancelled));
         },
         [this, news, isCancelled = m_isCancelled,
          wasReading = m_reader->isReading()](const SharedContents &contents) {
@@ -187,6 +191,10 @@ void FolderTable::update()
                 return schedule();
             }
             m_contents = contents;
+            if (contents->outcome.query.uses(QuerySubject::Kind::TimeToLive))
+                m_expiries.refresh(scope().prefix, contents->leases);
+            else
+                m_expiries.forget();
             m_isReading = wasReading || m_reader->isReading();
             if (m_isStale)
                 schedule();

@@ -68,6 +68,7 @@ private:
 
     KeySpace &m_keys;
     std::unique_ptr<FolderReader> m_reader;
+    TableExpiryReader m_expiries;
     FolderReader::Limit m_limit;
     SharedContents m_contents;
     TableQuery m_query;

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/tables/tablecontents.h"
 
+#include "core/tables/tablefilter.h"
 #include "core/values/notation.h"
 #include "core/values/secret.h"
 #include "core/values/valueline.h"
-
-#include <QLocale>
-#include <QRegularExpression>
-#include <QRegularExpressionMatch>
 
 #include <algorithm>
 #include <cmath>
@@ -23,68 +20,34 @@ const QByteArray &keyOfRow(const SharedRow &row)
     return row->entry.key;
 }
 
-/// See TableQuery::filter.
-class RowFilter
+FilterVerdict verdictOfRow(const TableRow &row, const DecodedValue &value, const TableContents &table,
+                           FilterMatcher &matcher)
 {
-public:
-    RowFilter(const QString &text, const TableLayout &layout)
-        : m_text(text.trimmed())
-    {
-        static const QRegularExpression comparison(QStringLiteral("^(.+?)\\s*(!=|<=|>=|[=<>~])\\s*(.*)$"));
-        const QRegularExpressionMatch parts = comparison.match(m_text);
-        for (const FieldPath &path : layout.offered + layout.fields) {
-            if (parts.hasMatch() && path.join('.') == parts.captured(1).toUtf8()) {
-                m_field = path;
-                m_relation = parts.captured(2);
-                m_text = parts.captured(3);
-                m_number = QString(m_text).replace(QLocale().decimalPoint(), QStringLiteral("."));
-            }
-        }
+    QueriedKey key = row.isFolder() ? QueriedKey{.key = row.entry.key} : QueriedKey::of(row.entry);
+    key.shownName = table.layout.nameOf(row.entry.key);
+    if (key.shownName.isNull())
+        key.shownName = QLatin1String("");
+    if (row.isFolder())
+        return matcher.matchFolder(key);
+    key.value = QByteArrayView(row.value());
+    key.decoded = &value;
+    key.secondsLeft = table.expiries ? table.expiries->secondsLeft(row.entry) : std::nullopt;
+    if (row.entry.modRevision == 0) // it is only staged
+        key.version = key.created = key.modified = std::nullopt;
+    return matcher.match(key);
+}
+
+std::vector<qint64> leasesOfRows(const Rows &rows)
+{
+    std::vector<qint64> leases;
+    for (const SharedRow &row : rows) {
+        if (row->entry.lease.idIfKnown() != 0)
+            leases.push_back(row->entry.lease.idIfKnown());
     }
-
-    [[nodiscard]] bool isEmpty() const { return m_text.isEmpty(); }
-
-    [[nodiscard]] bool matches(const QString &name, const DecodedValue &value) const
-    {
-        if (m_field.isEmpty())
-            return has(name) || isIn(value.datum) ||
-                   (!value.layers.isEmpty() && (value.error || decoderOf(value.encoding.format).isText) &&
-                    has(QString::fromUtf8(value.layers.last())));
-        const Datum *const field = findField(value.datum, m_field);
-        if (!field || m_relation == u'~')
-            return field && isIn(*field);
-        const QString text =
-            meaningOf(*field).isEmpty() ? QString::fromUtf8(fieldText(*field)) : meaningOf(*field);
-        bool isNumber = false;
-        bool wantsNumber = false;
-        const double number = text.toDouble(&isNumber);
-        const double wanted = m_number.toDouble(&wantsNumber);
-        if (wantsNumber != isNumber && text != m_text)
-            return m_relation.contains(u'!');
-        const bool isRounded = number == wanted && std::abs(number) > 1e15;
-        const std::partial_ordering order =
-            wantsNumber && !isRounded ? number <=> wanted : text.compare(m_text, Qt::CaseInsensitive) <=> 0;
-        return m_relation.contains(u'!') ? order != 0
-                                         : m_relation.contains(order < 0   ? u'<'
-                                                               : order > 0 ? u'>'
-                                                                           : u'=');
-    }
-
-private:
-    [[nodiscard]] bool has(const QString &text) const { return text.contains(m_text, Qt::CaseInsensitive); }
-
-    [[nodiscard]] bool isIn(const Datum &datum) const
-    {
-        return has(QString::fromStdString(datum.text)) || has(meaningOf(datum)) ||
-               (datum.kind == Datum::Kind::Bytes && has(QString::fromLatin1(datum.bytes().toHex()))) ||
-               std::ranges::any_of(datum.items, [this](const Datum &item) { return isIn(item); });
-    }
-
-    QString m_text;
-    QString m_number; // m_text, with a point for the decimal comma of German
-    FieldPath m_field;
-    QString m_relation;
-};
+    std::ranges::sort(leases);
+    leases.erase(std::unique(leases.begin(), leases.end()), leases.end());
+    return leases;
+}
 
 /// Puts masks into the cells of a Secret. A table may read it in another format, with other fields.
 void coverCells(TableRow &row, const TableLayout &layout, const Datum &value, const Datum &covered)
@@ -102,11 +65,13 @@ void coverCells(TableRow &row, const TableLayout &layout, const Datum &value, co
     }
 }
 
-SharedRow decodedRow(TableRow row, const TableLayout &layout, const RowFilter &filter)
+SharedRow decodedRow(TableRow row, const TableContents &table, FilterMatcher &matcher)
 {
+    const TableLayout &layout = table.layout;
     const QByteArray &key = row.entry.key;
     const DecodedValue value = row.isFolder() ? DecodedValue() : layout.decode(key, row.value());
-    row.matches = filter.isEmpty() || filter.matches(layout.nameOf(key), value);
+    if (table.outcome.query.kind() != Query::Kind::Empty)
+        row.verdict = verdictOfRow(row, value, table, matcher);
     if (value.error) {
         row.problem = value.error->problem;
         row.problemDetail =
@@ -176,6 +141,9 @@ void proposeLayout(TableContents &table, const StagedChanges &staged, const std:
         table.isSettled = samples.size() >= TableLayout::sampleSize || bytes > sampleBytes;
     }
     table.layout = TableLayout::propose(table.layout.scope, table.choices, samples, isCancelled);
+    table.catalog = {};
+    for (size_t i = 0; i < samples.size() && !isCancelled; ++i)
+        addCoveredValue(table.catalog, table.layout.decode(samples[i].key, samples[i].value));
 }
 
 /// Subfolders, numbers, texts, and last the rows without the field.
@@ -235,36 +203,54 @@ QString cellMeaning(const TableCell &cell)
     return QString::fromStdString(cell.text);
 }
 
-TableContents TableContents::updated(const Update &update, const std::atomic<bool> &isCancelled) const
+TableContents TableContents::updated(const Update &update,
+                                     const std::shared_ptr<std::atomic<bool>> &isCancelled) const
 {
     TableContents next{.layout = layout,
                        .choices = update.choices,
                        .query = update.query,
                        .rows = rows,
-                       .isSettled = isSettled};
+                       .isSettled = isSettled,
+                       .catalog = catalog};
     for (const RangeContents &contents : update.read)
         replaceRange(next.rows, contents);
     std::erase_if(next.rows,
                   [](const SharedRow &row) { return !row->isFolder() && row->entry.modRevision == 0; });
     addStagedKeys(next.rows, layout.scope, update);
     if (!isSettled || next.choices != choices || next.rows.empty())
-        proposeLayout(next, update.staged, isCancelled);
+        proposeLayout(next, update.staged, *isCancelled);
 
-    const bool isAllNew = next.layout != layout || next.query.filter != query.filter;
-    const RowFilter filter(next.query.filter, next.layout);
-    for (size_t i = 0; i < next.rows.size() && !isCancelled; ++i) {
+    const Query filter = queryOfTable(next.query.filter, next.layout);
+    const bool isAllNew = next.layout != layout || filter.text() != outcome.query.text();
+    next.outcome = isAllNew ? FilterOutcome{filter} : outcome.withoutCounts();
+    if (filter.uses(QuerySubject::Kind::TimeToLive)) {
+        next.leases = leasesOfRows(next.rows);
+        next.expiries = update.expiries;
+    }
+    const auto hasAged = [&](const Entry &entry) {
+        return next.expiries != expiries &&
+               (!expiries || !next.expiries ||
+                expiries->secondsLeft(entry) != next.expiries->secondsLeft(entry));
+    };
+    FilterMatcher matcher(filter, next.layout.rules, isCancelled);
+    for (size_t i = 0; i < next.rows.size() && !*isCancelled; ++i) {
         SharedRow &row = next.rows[i];
         const SharedChange staged = changeOf(update.staged, row->entry.key);
-        if (isAllNew || staged != row->staged || (row->cells.empty() && !row->problem))
-            row = decodedRow({row->entry, staged}, next.layout, filter);
-        if (row->matches)
-            next.shown.push_back(int(i));
+        if (isAllNew || staged != row->staged || (row->cells.empty() && !row->problem) || hasAged(row->entry))
+            row = decodedRow({row->entry, staged}, next, matcher);
+        next.outcome.count(row->verdict);
         next.keys += row->entry.modRevision > 0;
         next.folders += row->isFolder();
         next.bytes += row->entry.value.size();
         next.leased += row->entry.lease != 0;
         next.newest = std::max(next.newest, row->entry.modRevision);
         next.stagedRows += bool(staged);
+    }
+    next.outcome.noteFields(matcher.takeTally());
+    const auto reading = next.outcome.showsText() ? &FilterVerdict::byText : &FilterVerdict::byQuery;
+    for (size_t i = 0; i < next.rows.size() && !*isCancelled; ++i) {
+        if (next.rows[i]->verdict.*reading == QueryVerdict::Yes)
+            next.shown.push_back(int(i));
     }
     sortRows(next);
     next.keepsPlaces =

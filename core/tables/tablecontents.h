@@ -2,6 +2,8 @@
 #pragma once
 
 #include "core/edit/stage/stagedchange.h"
+#include "core/query/filtermatcher.h"
+#include "core/tables/tableexpiries.h"
 #include "core/tables/tablelayout.h"
 
 #include <atomic>
@@ -33,7 +35,7 @@ struct TableRow
     std::vector<TableCell> cells = {}; ///< for TableLayout::fields; none for a folder, or after a problem
     std::optional<DecodingProblem> problem = {};
     QString problemDetail = {}; ///< as DecodingError::step; for Encrypted as DecodingError::detail
-    bool matches = true;
+    FilterVerdict verdict = {QueryVerdict::Yes};
 
     [[nodiscard]] bool isFolder() const { return entry.kind == Entry::Kind::Directory; }
     [[nodiscard]] bool isDeleted() const { return staged && staged->write.wanted == Write::Wanted::Gone; }
@@ -49,9 +51,7 @@ using SharedRow = std::shared_ptr<const TableRow>;
 /// Which rows are shown, and in what order.
 struct TableQuery
 {
-    /// A text in the name or anywhere in the decoded value, in any case. Or a field, one of = != < > ~
-    /// (contains), and a value: "total > 100".
-    QString filter = {};
+    QueryText filter = {}; ///< as typed; see queryOfTable()
     TableColumn sorted = {};
     bool isDescending = false;
 
@@ -69,6 +69,7 @@ struct TableContents
         TableChoices choices = {};
         TableQuery query = {};
         char separator = '/';
+        std::shared_ptr<const TableExpiries> expiries = {};
     };
 
     TableLayout layout = {};
@@ -79,6 +80,11 @@ struct TableContents
     std::vector<int> places = {};     ///< for each of `rows` its index in `shown`; -1 = it does not match
     bool keepsPlaces = true;          ///< all rows that were shown before stand where they stood
     bool isSettled = false;           ///< the layout comes from a full sample
+    FieldCatalog catalog = {};        ///< of that sample
+    FilterOutcome outcome = {};
+    // Only for a filter on @ttl.
+    std::vector<qint64> leases = {};                    ///< of the rows, ascending
+    std::shared_ptr<const TableExpiries> expiries = {}; ///< by which the rows were judged
 
     // Of the keys that were read.
     qint64 keys = 0;
@@ -90,7 +96,8 @@ struct TableContents
 
     /// Decodes only the rows that have changed, unless layout or filter have. The result is useless once
     /// `isCancelled` is true.
-    [[nodiscard]] TableContents updated(const Update &update, const std::atomic<bool> &isCancelled) const;
+    [[nodiscard]] TableContents updated(const Update &update,
+                                        const std::shared_ptr<std::atomic<bool>> &isCancelled) const;
     /// The index in `shown`; -1 if the key is not shown.
     [[nodiscard]] int placeOf(const QByteArray &key) const;
 };

@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   completionpopup.cpp
   completionpopup.h
+  filterfacts.cpp
+  filterfacts.h
   keptqueries.cpp
   keptqueries.h
   queryfield.cpp

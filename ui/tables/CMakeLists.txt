@@ -9,6 +9,8 @@ etcdscope_room(
   tablemodel.h
   tablepanel.cpp
   tablepanel.h
+  tablequeryline.cpp
+  tablequeryline.h
   tabletools.cpp
   tabletools.h
   tableview.cpp
@@ -19,10 +21,12 @@ etcdscope_room(
   preferences
   store
   keys
+  query
   edit
   tables
   widgets
   ui_workspace
+  ui_query
   ui_values
   LIBRARIES
   Qt6::Gui

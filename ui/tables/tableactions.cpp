@@ -218,6 +218,8 @@ void TableActions::copy(TableFormat format)
 {
     std::vector<int> places = m_parts.view.selectedPlaces();
     if (places.empty()) {
+        if (m_parts.model.contents()->outcome.shownQuery().mistake())
+            return warn(tr("Nothing was copied. The filter has a mistake."));
         places.resize(m_parts.model.rowCount());
         std::iota(places.begin(), places.end(), 0);
     }

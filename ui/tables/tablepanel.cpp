@@ -4,8 +4,10 @@
 #include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
 #include "core/values/secret.h"
+#include "ui/query/queryfield.h"
 #include "ui/tables/tableactions.h"
 #include "ui/tables/tablemodel.h"
+#include "ui/tables/tablequeryline.h"
 #include "ui/tables/tabletools.h"
 #include "ui/tables/tableview.h"
 #include "ui/values/decodingtext.h"
@@ -27,6 +29,7 @@
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/sheet.h"
 #include "ui/workspace/sheetstack.h"
+#include "ui/workspace/transferrequest.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
@@ -56,6 +59,7 @@ TablePanel::TablePanel(KeySpace &keys, WriteTarget &target, ActionRegistry &regi
     , m_table(keys)
     , m_sheets(new SheetStack(QStringLiteral("table"), this))
     , m_tools(new TableTools(m_table, keys.preferences(), this))
+    , m_line(new TableQueryLine(m_table, m_tools->filter(), this))
     , m_progress(new NoteLine(Glyph::Information, QStringLiteral("tableProgress"), this))
     , m_indexNote(new NoteLine(Glyph::GoTo, QStringLiteral("tableIndex"), this))
     , m_staged(new NoteLine(Glyph::Changes, QStringLiteral("tableStaged"), this))
@@ -93,6 +97,7 @@ void TablePanel::buildLayout()
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addWidget(m_tools);
+    column->addWidget(m_line);
     column->addWidget(halves, 1);
     for (NoteLine *const note :
          {m_indexNote, m_progress, m_staged}) { // below, so that no row moves under the pointer
@@ -152,6 +157,10 @@ void TablePanel::connectParts()
     for (const auto signal : {&FilterField::listRequested, &FilterField::left})
         connect(&m_tools->filter(), signal, this, focusRows);
     connect(&m_tools->filter(), &QLineEdit::returnPressed, this, focusRows);
+    connect(m_line, &TableQueryLine::allKeysRequested, this, [this] {
+        const auto query = std::make_shared<QueryText>(m_table.contents()->outcome.shownQuery().text());
+        Workspace::lead(this, {.workspace = "keys", .item = {}, .api = m_keys.store().api(), .query = query});
+    });
     connect(m_sheets, &SheetStack::sheetLeft, this, focusRows);
     for (const auto signal : {&SheetStack::sheetShown, &SheetStack::sheetLeft})
         connect(m_sheets, signal, m_actions, &TableActions::refresh);
@@ -200,6 +209,39 @@ void TablePanel::focusFilter()
 {
     m_tools->filter().setFocus(Qt::ShortcutFocusReason);
     m_tools->filter().selectAll();
+}
+
+/// Transfer knows neither the table's names of keys nor its staged values. So it gets the very rows, where
+/// these are all matches and not too many.
+bool TablePanel::exportMatches()
+{
+    constexpr size_t maxSingleKeys = 10'000;
+    const TableContents &contents = *m_table.contents();
+    const Query query = contents.outcome.shownQuery();
+    if (!isVisible() || query.kind() == Query::Kind::Empty)
+        return false;
+    const auto request = std::make_shared<TransferRequest>(
+        TransferRequest{TransferRequest::Kind::Export, &m_keys, m_table.scope().prefix});
+    if (m_table.isComplete() && contents.shown.size() <= maxSingleKeys) {
+        std::vector<KeyRange> ranges;
+        for (const int index : contents.shown) {
+            const TableRow &row = *contents.rows[index];
+            ranges.push_back(row.isFolder() ? KeyRange::prefix(row.entry.key)
+                                            : KeyRange::single(row.entry.key));
+        }
+        request->selection = KeyRanges(std::move(ranges));
+    } else {
+        request->query = query.text();
+    }
+    if (!query.mistake() && !(request->selection.isEmpty() && request->query.isEmpty()))
+        Workspace::lead(
+            this, {.workspace = "transfer", .item = {}, .api = m_keys.store().api(), .transfer = request});
+    else
+        m_sheets->message().showMessage(MessageBar::Severity::Warning,
+                                        query.mistake()
+                                            ? tr("Nothing was exported. The filter has a mistake.")
+                                            : tr("Nothing was exported. No row matches."));
+    return true;
 }
 
 void TablePanel::showEvent(QShowEvent *)
@@ -251,10 +293,10 @@ void TablePanel::sayProgress()
             tr("Try Again"), [this] { m_table.retry(); });
     else if (m_table.isReading())
         say(count < 1'000 ? QString() : read, tr("Stop"), [this] { m_table.stopReading(); });
-    else if (m_table.canReadMore())
+    else if (m_table.canReadMore() && contents.query.filter.isEmpty()) // else m_line says it
         say(tr("%1 Search and sorting cover only these rows.").arg(read), tr("Read All"),
             [this] { m_table.readAll(); });
-    else if (!m_table.isComplete())
+    else if (!m_table.isComplete() && !m_table.canReadMore())
         say(tr("%1 A table holds at most %2 rows and %3. Search and sorting cover only these rows.")
                 .arg(read, formatNumber(FolderTable::most.rows), formatSize(FolderTable::most.bytes)));
     else if (!contents.query.filter.isEmpty() && contents.folders > 0)

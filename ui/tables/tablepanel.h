@@ -23,6 +23,7 @@ class SecretButton;
 class SheetStack;
 class TableActions;
 class TableModel;
+class TableQueryLine;
 class TableTools;
 class TableView;
 class ValueReader;
@@ -42,6 +43,9 @@ public:
     /// The table that is open already stays as it is.
     void open(const TableScope &scope);
     void focusFilter();
+    /// Leads to the export of the rows that match the filter, or says why it cannot. Returns false and does
+    /// nothing while the table is hidden or has no filter.
+    [[nodiscard]] bool exportMatches();
     [[nodiscard]] const FolderTable &table() const { return m_table; }
     [[nodiscard]] TableActions &rowActions() const { return *m_actions; }
 
@@ -69,6 +73,7 @@ private:
     FolderTable m_table;
     SheetStack *m_sheets;
     TableTools *m_tools;
+    TableQueryLine *m_line;
     NoteLine *m_progress;
     NoteLine *m_indexNote;
     NoteLine *m_staged;

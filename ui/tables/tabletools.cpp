@@ -3,14 +3,13 @@
 
 #include "core/preferences/preferences.h"
 #include "core/tables/foldertable.h"
+#include "ui/query/queryfield.h"
 #include "ui/values/formatdialog.h"
 #include "ui/values/formatmenu.h"
-#include "ui/widgets/filterfield.h"
 #include "ui/widgets/formatname.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/workspace/keytext.h"
 
-#include <QLineEdit>
 #include <QList>
 
 namespace etcdscope {
@@ -19,7 +18,7 @@ TableTools::TableTools(FolderTable &table, Preferences &preferences, QWidget *pa
     : FrameRow(Kind::Tools, parent)
     , m_table(table)
     , m_preferences(preferences)
-    , m_filter(new FilterField(this))
+    , m_filter(new QueryField(this))
     , m_keyType(new MenuButton(
           QStringLiteral("tableKeyType"), [this](QMenu &menu) { fillKeyTypes(menu); }, this))
     , m_format(new MenuButton(
@@ -28,20 +27,22 @@ TableTools::TableTools(FolderTable &table, Preferences &preferences, QWidget *pa
     m_filter->setObjectName(QStringLiteral("tableFilter"));
     m_filter->setAccessibleName(tr("Search rows"));
     m_filter->setPlaceholderText(tr("Text, or field > 5"));
-    m_filter->setToolTip(
-        tr("Searches names and decoded values. A field can be compared with =, !=, >, < and ~ (contains)."));
+    m_filter->setToolTip(tr("Searches names and decoded values. Conditions work as in Keys."));
     m_filter->setMinimumWidth(100);
-    m_filter->setMaximumWidth(280);
+    m_filter->setMaximumWidth(560);
     auto *const columns = new MenuButton(
         QStringLiteral("tableColumns"), [this](QMenu &menu) { fillColumns(menu); }, this);
     columns->setWords(tr("Columns"));
     parts().addWidget(m_filter, 100);
+    parts().addWidget(m_filter->makeStar(preferences, this));
     parts().addStretch(1);
     for (QWidget *const button : {m_keyType, m_format, columns})
         parts().addWidget(button);
-    connect(m_filter, &QLineEdit::textChanged, this, [this](const QString &text) {
-        m_table.setQuery({text, m_table.query().sorted, m_table.query().isDescending});
+    connect(m_filter, &QueryField::queryChanged, this, [this] {
+        m_table.setQuery({m_filter->query().text(), m_table.query().sorted, m_table.query().isDescending});
     });
+    connect(m_filter, &QueryField::catalogWanted, this,
+            [this] { m_filter->setCatalog(m_table.contents()->catalog); });
     connect(&table, &FolderTable::changed, this, &TableTools::refresh);
 }
 
@@ -52,8 +53,10 @@ void TableTools::refresh()
     m_format->setWords(layout.encoding.isAutomatic()
                            ? tr("Values: as detected")
                            : tr("Values: %1").arg(formatName(encodingName(layout.encoding))));
-    if (m_filter->text() != m_table.query().filter)
-        m_filter->setText(m_table.query().filter);
+    if (!m_filter->hasFocus() || m_table.contents()->rows.empty()) // the offers stay while the user types
+        m_filter->setCatalog(m_table.contents()->catalog);
+    if (m_filter->text() != m_table.query().filter.pattern.text)
+        m_filter->setQuery(QueryText(m_table.query().filter));
 }
 
 void TableTools::fillKeyTypes(QMenu &menu)

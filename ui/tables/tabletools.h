@@ -9,10 +9,10 @@
 namespace etcdscope {
 
 class CutLabel;
-class FilterField;
 class FolderTable;
 class MenuButton;
 class Preferences;
+class QueryField;
 
 /// The row above a table: the search field, and the choices of key type, format and columns.
 class TableTools final : public FrameRow
@@ -24,7 +24,7 @@ public:
     /// Both are borrowed.
     TableTools(FolderTable &table, Preferences &preferences, QWidget *parent);
 
-    [[nodiscard]] FilterField &filter() const { return *m_filter; }
+    [[nodiscard]] QueryField &filter() const { return *m_filter; }
 
 private:
     void refresh();
@@ -34,7 +34,7 @@ private:
 
     FolderTable &m_table;
     Preferences &m_preferences;
-    FilterField *m_filter;
+    QueryField *m_filter;
     MenuButton *m_keyType;
     MenuButton *m_format;
 };

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/filtermatcher.h"
+
+#include "core/values/datum.h"
+#include "core/values/secret.h"
+#include "core/values/valuedecoder.h"
+#include "core/values/valueline.h"
+
+#include <atomic>
+#include <memory>
+#include <optional>
+
+namespace etcdscope {
+
+namespace {
+
+void countFiltered(QueryTally &tally, QueryVerdict verdict)
+{
+    ++tally.searched;
+    tally.matches += verdict == QueryVerdict::Yes ? 1 : 0;
+    tally.encrypted += verdict == QueryVerdict::Encrypted ? 1 : 0;
+    tally.undecodable += verdict == QueryVerdict::Undecodable ? 1 : 0;
+    tally.tooCostly += verdict == QueryVerdict::TooCostly ? 1 : 0;
+    tally.lackingFacts += verdict == QueryVerdict::LacksFact ? 1 : 0;
+}
+
+QueryTally onlyFieldsOf(const QueryTally &tally)
+{
+    QueryTally fields;
+    fields.isPresent = tally.isPresent;
+    fields.seen = tally.seen;
+    return fields;
+}
+
+} // namespace
+
+void FilterOutcome::count(FilterVerdict verdict)
+{
+    countFiltered(byQuery, verdict.byQuery);
+    countFiltered(byText, verdict.byText);
+}
+
+void FilterOutcome::noteFields(const QueryTally &tally)
+{
+    if (tally.searched > 0)
+        byQuery.merge(onlyFieldsOf(tally));
+}
+
+FilterOutcome FilterOutcome::withoutCounts() const
+{
+    return {.query = query, .byQuery = onlyFieldsOf(byQuery)};
+}
+
+bool FilterOutcome::triesText() const
+{
+    if (!query.couldBeText())
+        return false;
+    return query.kind() == Query::Kind::Mistaken ||
+           (!query.subjects().isEmpty() && !byQuery.isPresent.contains(true));
+}
+
+Query FilterOutcome::shownQuery() const
+{
+    return showsText() ? Query(asPlainText(query.text())) : query;
+}
+
+FilterMatcher::FilterMatcher(const Query &query, const FormatRules &rules,
+                             const std::shared_ptr<std::atomic<bool>> &isCancelled)
+    : m_query(query, rules, isCancelled)
+{
+    if (query.couldBeText())
+        m_text.emplace(Query(asPlainText(query.text())), rules, isCancelled);
+}
+
+FilterMatcher::~FilterMatcher() = default;
+
+FilterVerdict FilterMatcher::match(const QueriedKey &key)
+{
+    return {m_query.match(key), m_text ? m_text->peek(key) : QueryVerdict::No};
+}
+
+FilterVerdict FilterMatcher::matchFolder(const QueriedKey &folder)
+{
+    const auto judge = [&folder](QueryMatcher &matcher) {
+        return matcher.peek(folder) == QueryVerdict::Yes ? QueryVerdict::Yes : QueryVerdict::No;
+    };
+    return {judge(m_query), m_text ? judge(*m_text) : QueryVerdict::No};
+}
+
+QueryText asPlainText(QueryText text)
+{
+    text.isLiteral = true;
+    return text;
+}
+
+void addCoveredValue(FieldCatalog &catalog, const DecodedValue &value)
+{
+    if (value.error || value.layers.isEmpty())
+        return;
+    const std::optional<Datum> secret = coveredSecret(value.layers.last(), {}, lineLimits());
+    catalog.add(secret ? *secret : value.datum);
+}
+
+} // namespace etcdscope

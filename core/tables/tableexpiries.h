@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/store/entry.h"
+
+#include <QByteArray>
+#include <QHash>
+#include <QObject>
+#include <QTimer>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+class KeySpace;
+
+/// The seconds that the keys of a table had left at one moment.
+struct TableExpiries
+{
+    std::vector<qint64> leases = {};                  ///< ascending
+    std::vector<std::optional<qint64>> ofLeases = {}; ///< for each of `leases`
+    QHash<QByteArray, qint64> ofKeys = {};            ///< in a store without leases
+
+    /// As QueriedKey::secondsLeft.
+    [[nodiscard]] std::optional<qint64> secondsLeft(const Entry &entry) const;
+};
+
+/// Finds out how long the keys of a table have left, for a filter on @ttl.
+class TableExpiryReader final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(TableExpiryReader)
+
+public:
+    /// `keys` is borrowed.
+    explicit TableExpiryReader(KeySpace &keys);
+    ~TableExpiryReader() override;
+
+    /// Reads, unless the last answer is still fresh. `leases` are ascending.
+    void refresh(const QByteArray &prefix, const std::vector<qint64> &leases);
+    void forget();
+    /// Null before the first answer.
+    [[nodiscard]] const std::shared_ptr<const TableExpiries> &expiries() const { return m_expiries; }
+
+signals:
+    /// There is a new answer, or the last one has become old.
+    void changed();
+
+private:
+    KeySpace &m_keys;
+    std::shared_ptr<const TableExpiries> m_expiries;
+    Call<void> m_asking;
+    QTimer m_fresh;
+};
+
+} // namespace etcdscope

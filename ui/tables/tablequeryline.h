@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QWidget>
+
+class QPushButton;
+
+namespace etcdscope {
+
+class FolderTable;
+class QueryField;
+class QueryLine;
+
+/// The line below the filter of a table. If only a part of the table was searched, it offers the rest.
+class TableQueryLine final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(TableQueryLine)
+
+public:
+    /// Both are borrowed.
+    TableQueryLine(FolderTable &table, QueryField &field, QWidget *parent);
+
+signals:
+    void allKeysRequested();
+
+private:
+    void refresh();
+
+    FolderTable &m_table;
+    QueryLine *m_line;
+    QPushButton *m_readAll;
+    QPushButton *m_allKeys;
+};
+
+} // namespace etcdscope
