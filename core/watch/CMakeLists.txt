@@ -1,8 +1,12 @@
 etcdscope_room(
   watch
   SOURCES
+  changejudge.cpp
+  changejudge.h
   eventlog.cpp
   eventlog.h
+  eventmatcher.cpp
+  eventmatcher.h
   eventsource.h
   recorder.cpp
   recorder.h
@@ -17,6 +21,9 @@ etcdscope_room(
   USES
   base
   text
+  values
+  preferences
   store
+  query
   edit
   history)

@@ -52,6 +52,8 @@ QJsonObject SavedWatch::toJson() const
         if (range.extent == KeyRange::Extent::Span)
             object[u"to"] = QString::fromLatin1(range.end.toBase64());
     }
+    if (!options.query.isEmpty())
+        object[u"query"] = options.query.toJson();
     return object;
 }
 
@@ -69,6 +71,8 @@ std::optional<SavedWatch> SavedWatch::fromJson(const QJsonObject &object)
     watch.options.once = object.value(u"once").toBool();
     watch.options.timeout =
         std::clamp<qint64>(object.value(u"timeout").toInteger(), 0, std::numeric_limits<int>::max());
+    if (object.value(u"query").isObject())
+        watch.options.query = QueryText::fromJson(object.value(u"query").toObject());
     return watch;
 }
 

@@ -10,8 +10,8 @@
 
 namespace etcdscope {
 
-/// A watch as it is kept with its tab: names of keys and choices, but no events. docs/file-formats.md has the
-/// members.
+/// A watch as it is kept with its tab: names of keys, its query and choices, but no events.
+/// docs/file-formats.md has the members.
 struct SavedWatch
 {
     Api api = Api::V3;

@@ -3,6 +3,7 @@
 
 #include "core/base/foreachcall.h"
 #include "core/base/steadytime.h"
+#include "core/watch/changejudge.h"
 
 #include <QDateTime>
 
@@ -31,11 +32,31 @@ Watcher::Watcher(KeyStore &store, EventLog &log, int id, const Options &options)
     connect(&m_probe, &QTimer::timeout, this, &Watcher::probe);
     connect(&m_timeout, &QTimer::timeout, this, [this] { rest(State::TimedOut); });
     connect(&m_slicer, &Slicer::finished, this, &Watcher::take);
+    if (!options.query.isEmpty())
+        connectJudge();
     resume();
+}
+
+Watcher::~Watcher() = default;
+
+void Watcher::connectJudge()
+{
+    m_judge = std::make_unique<ChangeJudge>(Query(m_options.query), m_options.keys);
+    connect(m_judge.get(), &ChangeJudge::troubled, this, [this](const Error &error) {
+        if (state() == State::Running)
+            setState(State::Running, error);
+    });
+    connect(m_judge.get(), &ChangeJudge::finished, this, [this] {
+        m_slicer.start([this] { return addNext(); });
+        if (state() == State::Running && error())
+            setState(State::Running);
+    });
 }
 
 void Watcher::resume()
 {
+    if (m_judge && Query(m_options.query).mistake())
+        return rest(State::Failed, Error::local(QStringLiteral("the query has a mistake")));
     if (m_options.timeout > 0)
         m_timeout.start(int(m_options.timeout));
     m_wasDenied = false;
@@ -47,13 +68,15 @@ void Watcher::resume()
 void Watcher::restart()
 {
     m_slicer.cancel();
-    while (m_next < m_end)
+    m_owesRestart = m_judge && m_judge->isBusy();
+    while (m_next < m_end && !m_owesRestart)
         (void)addNext();
     m_recent.clear();
     m_missedStart = !isActive();
     m_position = {};
     m_heard.clear();
-    add({.kind = WatchEvent::Kind::Restarted, .time = QDateTime::currentMSecsSinceEpoch()});
+    if (!m_owesRestart)
+        add({.kind = WatchEvent::Kind::Restarted, .time = QDateTime::currentMSecsSinceEpoch()});
     if (isActive())
         open();
 }
@@ -114,21 +137,32 @@ void Watcher::take()
     m_backoff.reset();
     if (m_next < m_end)
         return; // the stream holds the server back when too much is pending
-    m_batch = std::exchange(m_stream->pending(), {});
+    m_batch = std::make_shared<EntryBatch>(std::exchange(m_stream->pending(), {}));
     m_next = 0;
-    m_end = m_batch.size();
+    m_end = m_batch->size();
+    m_isLastBatch = false;
     m_position = m_stream->resumePosition();
+    if (m_judge)
+        return m_judge->start(m_batch);
     if (m_options.once) {
-        m_position = {m_batch.at(m_batch.at(0).isPrevious ? 1 : 0).modRevision};
-        while (m_batch.at(m_end - 1).isPrevious || m_batch.at(m_end - 1).modRevision > m_position.value)
-            --m_end;
-        rest(State::Ended);
+        endAfter(m_batch->at(m_batch->at(0).isPrevious ? 1 : 0).modRevision);
     } else if (!m_isFlooded && fallsBehind()) {
         m_isFlooded = true;
         m_countAtProbe = count();
         open();
     }
     m_slicer.start([this] { return addNext(); });
+}
+
+/// Drops the later changes of the batch. resume() asks for them again.
+void Watcher::endAfter(qint64 revision)
+{
+    m_isLastBatch = true;
+    if (!m_owesRestart)
+        m_position = {revision};
+    while (m_batch->at(m_end - 1).isPrevious || m_batch->at(m_end - 1).modRevision > revision)
+        --m_end;
+    rest(State::Ended);
 }
 
 bool Watcher::fallsBehind()
@@ -156,29 +190,55 @@ void Watcher::recall(WatchEvent &event)
 
 bool Watcher::addNext()
 {
+    const qsizetype change = m_next + (m_batch->at(m_next).isPrevious ? 1 : 0);
+    if (isWanted(change))
+        addChange(change);
+    m_next = change + 1;
+    if (m_next == m_end && std::exchange(m_owesRestart, false))
+        add({.kind = WatchEvent::Kind::Restarted, .time = QDateTime::currentMSecsSinceEpoch()});
+    return m_next < m_end;
+}
+
+bool Watcher::isWanted(qsizetype change)
+{
+    if (!m_judge)
+        return true;
+    const QueryVerdict verdict = m_judge->verdictOf(change);
+    m_skipped += verdict != QueryVerdict::Yes && verdict != QueryVerdict::No;
+    if (verdict == QueryVerdict::Yes && m_options.once && !m_isLastBatch)
+        endAfter(m_batch->at(change).modRevision);
+    return verdict == QueryVerdict::Yes;
+}
+
+void Watcher::addChange(qsizetype change)
+{
     using enum WatchEvent::Kind;
+    const auto factsOf = [](const EntryBatch::Item &one) {
+        return WatchEvent::KeyFacts{one.version, one.createRevision, one.modRevision, one.lease};
+    };
     WatchEvent event{.time = QDateTime::currentMSecsSinceEpoch()};
-    if (m_batch.at(m_next).isPrevious) {
-        event.lease = m_batch.at(m_next).lease.stored();
-        event.previous = m_batch.value(m_next++).toByteArray();
+    if (change > m_next) {
+        event.lease = m_batch->at(m_next).lease.stored();
+        event.previous = m_batch->value(m_next).toByteArray();
+        event.before = factsOf(m_batch->at(m_next));
     }
-    const EntryBatch::Item &item = m_batch.at(m_next);
+    const EntryBatch::Item &item = m_batch->at(change);
     if (item.isDelete) {
         event.kind = item.isExpired ? Expired : item.isCompared ? ComparedAndDeleted : Deleted;
     } else {
         event.kind = item.isCompared ? Swapped : event.previous || item.version > 1 ? Changed : Created;
         event.lease = item.lease.stored();
+        event.after = factsOf(item);
         event.timeToLive =
             item.expires == 0 ? 0 : std::max<qint64>((item.expires - steadyNow() + 999) / 1'000, 1);
     }
     event.isDirectory = item.kind == Entry::Kind::Directory;
     event.isOfV2 = m_store.api() == Api::V2;
     event.revision = item.modRevision;
-    event.key = m_batch.key(m_next).toByteArray();
-    event.value = m_batch.value(m_next).toByteArray();
+    event.key = m_batch->key(change).toByteArray();
+    event.value = m_batch->value(change).toByteArray();
     recall(event);
     add(std::move(event));
-    return ++m_next < m_end;
 }
 
 void Watcher::lose(const Error &error)

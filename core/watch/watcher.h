@@ -4,6 +4,7 @@
 #include "core/base/backoff.h"
 #include "core/base/slicer.h"
 #include "core/history/historyspan.h"
+#include "core/query/querytext.h"
 #include "core/watch/eventsource.h"
 
 #include <QCache>
@@ -15,6 +16,9 @@
 
 namespace etcdscope {
 
+class ChangeJudge;
+class KeySpace;
+
 /// A watch that the person has asked for, on a stream of its own. After a loss or a pause it goes on behind
 /// its last event. If the store has forgotten that position, it adds a marker and goes on with what is left.
 ///
@@ -23,7 +27,7 @@ namespace etcdscope {
 ///
 /// etcd 3.4 reads the value before each event so slowly that a watch falls behind a flood. Such a watch stops
 /// asking for these values until the flood is over, and takes them from its own recent events where it has
-/// them.
+/// them. A watch with a query always asks for them, or it would miss keys that stop matching.
 class Watcher final : public EventSource
 {
     Q_OBJECT
@@ -42,13 +46,19 @@ public:
         /// Up to where another watch of this store has really got changes. A proxy may accept watches and
         /// deliver nothing.
         std::function<Position()> delivered = [] { return Position(); };
+        /// Only changes of keys that match before or after count, also for `once`. Empty = all.
+        QueryText query = {};
+        KeySpace *keys = nullptr; ///< borrowed; it has the formats and the leases for `query`
     };
 
     /// `store` and `log` are borrowed.
     Watcher(KeyStore &store, EventLog &log, int id, const Options &options);
+    ~Watcher() override;
 
     [[nodiscard]] const Options &options() const { return m_options; }
     [[nodiscard]] KeyStore &store() const { return m_store; }
+    /// How many changes the query could not judge. They are no events.
+    [[nodiscard]] qint64 skipped() const { return m_skipped; }
     void pause() override { rest(State::Paused); }
     void resume() override;
     /// Call this when the store has another history. The watch goes on from now.
@@ -59,7 +69,11 @@ private:
     void close();
     void rest(State state, const std::optional<Error> &error = {});
     void take();
+    void connectJudge();
+    void endAfter(qint64 revision);
     [[nodiscard]] bool addNext();
+    [[nodiscard]] bool isWanted(qsizetype change);
+    void addChange(qsizetype change);
     [[nodiscard]] bool fallsBehind();
     void recall(WatchEvent &event);
     void lose(const Error &error);
@@ -78,9 +92,13 @@ private:
     bool m_isFlooded = false;
     qint64 m_countAtProbe = 0;
     QCache<QByteArray, Entry> m_recent{16 * 1024 * 1024}; // in a flood; the cost is in bytes
-    EntryBatch m_batch;
+    std::unique_ptr<ChangeJudge> m_judge;                 // null without a query
+    qint64 m_skipped = 0;
+    std::shared_ptr<const EntryBatch> m_batch;
     qsizetype m_next = 0;
     qsizetype m_end = 0;
+    bool m_isLastBatch = false; // endAfter() has cut it
+    bool m_owesRestart = false; // the marker follows m_batch
     bool m_missedStart = false; // of another history, while it was not active
     bool m_wasDenied = false;   // by the last attempt
     bool m_isSilent = false;

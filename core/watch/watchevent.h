@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/store/entry.h"
+
 #include <QByteArray>
 
 #include <optional>
@@ -21,6 +23,15 @@ struct WatchEvent
         Restarted,          ///< a marker: the cluster has another history, for example from a backup
     };
 
+    /// For queries. A recording does not have them. 0 = not known.
+    struct KeyFacts
+    {
+        qint64 version = 0;
+        qint64 created = 0;
+        qint64 modified = 0;
+        KeyLease lease = KeyLease::unknown();
+    };
+
     Kind kind = Kind::Changed;
     bool isDirectory = false;
     bool isOfV2 = false;
@@ -34,6 +45,8 @@ struct WatchEvent
     QByteArray key = {};
     QByteArray value = {};
     std::optional<QByteArray> previous = {}; ///< empty = there was no value, or the store no longer has it
+    KeyFacts before = {};
+    KeyFacts after = {};
 
     [[nodiscard]] bool isMarker() const { return kind >= Kind::Missed; }
     [[nodiscard]] bool isDeletion() const { return kind >= Kind::Deleted && !isMarker(); }

@@ -22,12 +22,14 @@ etcdscope_room(
   preferences
   store
   keys
+  query
   edit
   history
   watch
   session
   widgets
   ui_workspace
+  ui_query
   ui_values
   LIBRARIES
   Qt6::Gui

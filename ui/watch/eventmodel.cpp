@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/watch/eventmodel.h"
 
+#include "core/base/onworker.h"
 #include "core/values/valueline.h"
-#include "core/values/valuetext.h"
 #include "ui/values/linecache.h"
 #include "ui/values/linetext.h"
 #include "ui/widgets/format.h"
@@ -17,8 +17,15 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype matchedBytes = 2 * 1024 * 1024; // at a time, as WatchEvent::bytes()
+
+} // namespace
 
 EventModel::EventModel(const EventLog &log, QObject *parent)
     : QAbstractTableModel(parent)
@@ -33,49 +40,128 @@ EventModel::EventModel(const EventLog &log, QObject *parent)
     connect(&m_slicer, &Slicer::finished, this, &EventModel::publish);
 }
 
+EventModel::~EventModel()
+{
+    *m_isCancelled = true;
+}
+
+Encoding EventModel::encodingOf(const WatchEvent &event) const
+{
+    return m_rules().of(event).ruleOf(event.key).encoding;
+}
+
 void EventModel::setFilter(const Filter &filter)
 {
     if (filter == m_filter)
         return;
+    m_slicer.cancel();
+    m_matching.cancel();
+    *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>(false)) = true;
+    QueryText text = filter.query;
+    text.inValues = true;
     beginResetModel();
     m_filter = filter;
+    m_outcome = {Query(text)};
+    m_isSearching = m_outcome.query.kind() != Query::Kind::Empty;
+    m_matcher =
+        m_isSearching ? std::make_shared<EventMatcher>(m_outcome.query, m_rules(), m_isCancelled) : nullptr;
     m_rows.clear();
+    m_otherRows.clear();
     m_found.clear();
     m_next = filter.from;
     endResetModel();
     scan();
 }
 
-bool EventModel::fits(const WatchEvent &event) const
+bool EventModel::isOfSource(const WatchEvent &event) const
 {
-    if (m_filter.source == 0 ? event.isReplayed : event.source != m_filter.source)
-        return false;
-    const auto has = [text = m_filter.text.toLower()](const QByteArray &bytes) {
-        return bytes.toLower().contains(text);
-    };
-    // Kubernetes objects have their texts in their bytes, and are too many to decode.
-    const auto shows = [&](const QByteArray &value) {
-        if (has(value))
-            return true;
-        if (value.startsWith("k8s") || value.isValidUtf8())
-            return false;
-        const Encoding encoding = encodingOf(event);
-        return isQuickToDecode(value, encoding) && has(searchText(value, encoding));
-    };
-    return m_filter.text.isEmpty() || event.isMarker() || has(event.key) || shows(event.value) ||
-           (event.previous && shows(*event.previous));
+    return m_filter.source == 0 ? !event.isReplayed : event.source == m_filter.source;
+}
+
+Call<FieldCatalog> EventModel::sampleFields()
+{
+    constexpr size_t sampleSize = 200;
+    std::vector<WatchEvent> events;
+    qsizetype bytes = 0;
+    for (qint64 number = m_log.end() - 1;
+         number >= m_log.first() && events.size() < sampleSize && bytes < matchedBytes; --number) {
+        if (const WatchEvent &event = *m_log.find(number); isOfSource(event))
+            bytes += events.emplace_back(event).bytes();
+    }
+    return onWorker<FieldCatalog>(
+        this, [events = std::move(events), rules = m_rules()] { return catalogOfEvents(events, rules); });
 }
 
 void EventModel::scan()
 {
+    if (m_matcher)
+        return matchNext();
     m_slicer.start([this] {
         m_next = std::max(m_next, m_log.first());
         if (m_next == m_log.end())
             return false;
-        if (fits(*m_log.find(m_next++)))
+        if (isOfSource(*m_log.find(m_next++)))
             m_found.push_back(m_next - 1);
         return true;
     });
+}
+
+/// The worker gets copies, which share their bytes with the log.
+void EventModel::matchNext()
+{
+    if (m_matching.isActive())
+        return;
+    m_next = std::max(m_next, m_log.first());
+    std::vector<WatchEvent> events;
+    std::vector<qint64> numbers;
+    for (qsizetype bytes = 0; m_next < m_log.end() && bytes < matchedBytes; ++m_next) {
+        if (const WatchEvent &event = *m_log.find(m_next); isOfSource(event)) {
+            bytes += events.emplace_back(event).bytes();
+            numbers.push_back(m_next);
+        }
+    }
+    m_matching = onWorker(
+        this,
+        [events = std::move(events), matcher = m_matcher, isCancelled = m_isCancelled] {
+            Judged judged;
+            for (size_t i = 0; i < events.size() && !*isCancelled; ++i)
+                judged.verdicts.push_back(events[i].isMarker() ? std::nullopt
+                                                               : std::optional(matcher->match(events[i])));
+            judged.tally = matcher->takeTally();
+            return judged;
+        },
+        [this, numbers = std::move(numbers), isLast = m_next == m_log.end()](const Judged &judged) {
+            m_isSearching = m_isSearching && !isLast;
+            take(numbers, judged);
+        });
+}
+
+void EventModel::take(const std::vector<qint64> &numbers, const Judged &judged)
+{
+    const bool showedText = m_outcome.showsText();
+    m_outcome.noteFields(judged.tally);
+    for (const std::optional<FilterVerdict> &verdict : judged.verdicts) {
+        if (verdict)
+            m_outcome.count(*verdict);
+    }
+    const bool showsText = m_outcome.showsText();
+    if (showsText != showedText) {
+        beginResetModel();
+        m_rows.swap(m_otherRows);
+        endResetModel();
+    }
+    for (size_t i = 0; i < judged.verdicts.size(); ++i) {
+        const FilterVerdict verdict =
+            judged.verdicts[i].value_or(FilterVerdict{QueryVerdict::Yes, QueryVerdict::Yes});
+        if ((showsText ? verdict.byText : verdict.byQuery) == QueryVerdict::Yes)
+            m_found.push_back(numbers[i]);
+        if ((showsText ? verdict.byQuery : verdict.byText) == QueryVerdict::Yes)
+            m_otherRows.push_back(numbers[i]);
+    }
+    m_otherRows.erase(m_otherRows.begin(), std::ranges::lower_bound(m_otherRows, m_log.first()));
+    if (m_next < m_log.end())
+        matchNext();
+    publish();
 }
 
 void EventModel::publish()

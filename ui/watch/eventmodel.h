@@ -1,24 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/base/slicer.h"
 #include "core/values/encoding.h"
 #include "core/watch/eventlog.h"
+#include "core/watch/eventmatcher.h"
 
 #include <QAbstractTableModel>
 #include <QModelIndex>
 #include <QObject>
 #include <QVariant>
 
+#include <atomic>
 #include <deque>
 #include <functional>
+#include <memory>
+#include <optional>
 #include <vector>
 
 namespace etcdscope {
 
 class LineCache;
 
-/// The events of a log that fit a filter, oldest first. A marker is shown whatever the text of the filter is.
+/// The events of a log that fit a filter, oldest first. A marker is shown whatever the query is. A worker
+/// matches.
 class EventModel final : public QAbstractTableModel
 {
     Q_OBJECT
@@ -29,27 +35,31 @@ public:
     struct Filter
     {
         int source = 0;       ///< 0 = all watches, without replays
-        QByteArray text = {}; ///< in key or values; the case of ASCII letters does not matter
+        QueryText query = {}; ///< see EventMatcher; plain text is searched in values too
         qint64 from = 0;      ///< the number of the first event
 
         bool operator==(const Filter &) const = default;
     };
 
-    /// Returns the format that the user chose for the key of an event.
-    using EncodingOf = std::function<Encoding(const WatchEvent &)>;
+    /// Returns the formats that the user has chosen.
+    using Rules = std::function<EventRules()>;
 
     /// `log` is borrowed.
     EventModel(const EventLog &log, QObject *parent);
+    ~EventModel() override;
 
-    void setEncodings(EncodingOf encodings) { m_encodingOf = std::move(encodings); }
-    [[nodiscard]] Encoding encodingOf(const WatchEvent &event) const
-    {
-        return m_encodingOf ? m_encodingOf(event) : Encoding();
-    }
+    void setRules(Rules rules) { m_rules = std::move(rules); }
+    [[nodiscard]] Encoding encodingOf(const WatchEvent &event) const;
 
     [[nodiscard]] const Filter &filter() const { return m_filter; }
     /// The rows come in slices. caughtUp() follows.
     void setFilter(const Filter &filter);
+    /// What the query has found since it was set.
+    [[nodiscard]] const FilterOutcome &outcome() const { return m_outcome; }
+    /// Whether the query has not yet reached the newest event for the first time.
+    [[nodiscard]] bool isSearching() const { return m_isSearching; }
+    /// The fields of the newest values of the source.
+    [[nodiscard]] Call<FieldCatalog> sampleFields();
     /// Null if the log has just forgotten it.
     [[nodiscard]] const WatchEvent *eventAt(int row) const { return m_log.find(numberAt(row)); }
     [[nodiscard]] qint64 numberAt(int row) const
@@ -80,20 +90,35 @@ signals:
     void caughtUp();
 
 private:
+    struct Judged
+    {
+        std::vector<std::optional<FilterVerdict>> verdicts = {}; ///< for each event; none for a marker
+        QueryTally tally = {};
+    };
+
     void scan();
+    void matchNext();
+    void take(const std::vector<qint64> &numbers, const Judged &judged);
     void publish();
-    [[nodiscard]] bool fits(const WatchEvent &event) const;
+    [[nodiscard]] bool isOfSource(const WatchEvent &event) const;
     [[nodiscard]] QString cellText(const WatchEvent &event, const QModelIndex &index) const;
     [[nodiscard]] QString valueText(const WatchEvent &event, qint64 number) const;
 
     const EventLog &m_log;
-    EncodingOf m_encodingOf;
+    Rules m_rules = [] { return EventRules(); };
     LineCache *m_lines;
     Filter m_filter;
     std::deque<qint64> m_rows; // numbers of events
     std::vector<qint64> m_found;
     qint64 m_next = 0;
     Slicer m_slicer;
+    // With a query.
+    FilterOutcome m_outcome;
+    std::deque<qint64> m_otherRows; // of the reading that is not shown
+    bool m_isSearching = false;
+    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+    std::shared_ptr<EventMatcher> m_matcher;
+    Call<void> m_matching;
 };
 
 } // namespace etcdscope

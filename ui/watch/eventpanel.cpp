@@ -2,7 +2,9 @@
 #include "ui/watch/eventpanel.h"
 
 #include "core/base/background.h"
-#include "core/base/printable.h"
+#include "ui/query/filterfacts.h"
+#include "ui/query/queryfield.h"
+#include "ui/query/queryline.h"
 #include "ui/values/valuechangeview.h"
 #include "ui/watch/eventmodel.h"
 #include "ui/widgets/cutlabel.h"
@@ -21,7 +23,6 @@
 #include <QItemSelection>
 #include <QItemSelectionModel>
 #include <QItemSelectionRange>
-#include <QLineEdit>
 #include <QList>
 #include <QModelIndex>
 #include <QScrollBar>
@@ -40,9 +41,10 @@ EventPanel::EventPanel(const EventLog &log, QWidget *parent)
     , m_log(log)
     , m_model(new EventModel(log, this))
     , m_head(new FrameRow(FrameRow::Kind::Head, this))
-    , m_filter(new FilterField(this))
+    , m_filter(new QueryField(this))
     , m_count(new CutLabel(this))
     , m_follow(new QCheckBox(tr("Follow"), this))
+    , m_line(new QueryLine(this))
     , m_table(new RowTable(*m_model, {13, 11, 0, 17, 0}, this))
     , m_nothing(new EmptyView(this))
     , m_view(new ValueChangeView(QStringLiteral("event"), this))
@@ -51,6 +53,8 @@ EventPanel::EventPanel(const EventLog &log, QWidget *parent)
     m_filter->setPlaceholderText(tr("Search keys and values"));
     m_filter->showFindShortcut();
     m_filter->setAccessibleName(m_filter->placeholderText());
+    m_line->setObjectName(QStringLiteral("eventQueryLine"));
+    m_line->setContentsMargins(12, 4, 12, 4);
     m_count->setObjectName(QStringLiteral("eventCount"));
     m_follow->setObjectName(QStringLiteral("eventFollow"));
     m_follow->setToolTip(tr("Keeps the newest event in view"));
@@ -60,7 +64,7 @@ EventPanel::EventPanel(const EventLog &log, QWidget *parent)
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_nothing->setObjectName(QStringLiteral("eventsNothing"));
     m_head->parts().setContentsMargins(8, 0, 8, 1);
-    m_head->parts().addWidget(m_filter, 1);
+    m_head->parts().addWidget(m_filter, 2);
     m_head->parts().addWidget(m_count, 1);
     m_head->parts().addWidget(m_follow);
     auto *const parts = new QSplitter(Qt::Vertical, this);
@@ -72,18 +76,48 @@ EventPanel::EventPanel(const EventLog &log, QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_head);
+    layout->addWidget(m_line);
     layout->addWidget(parts, 1);
     layout->addWidget(m_nothing, 1);
 
-    connect(m_filter, &QLineEdit::textChanged, this, [this](const QString &text) {
-        m_model->setFilter({m_model->filter().source, fromPrintable(text), firstShown()});
-    });
-    for (const auto signal : {&FilterField::listRequested, &FilterField::left})
-        connect(m_filter, signal, m_table, qOverload<>(&QWidget::setFocus));
+    connectFilter();
     connect(m_follow, &QCheckBox::toggled, this, &EventPanel::showState);
     connectTable();
     choose(-1);
     showState();
+}
+
+void EventPanel::connectFilter()
+{
+    connect(m_filter, &QueryField::queryChanged, this, [this] {
+        const bool isEmpty = m_filter->text().isEmpty();
+        m_model->setFilter(
+            {m_model->filter().source, isEmpty ? QueryText() : m_filter->query().text(), firstShown()});
+        if (isEmpty)
+            m_filter->setCatalog({}); // the next query gets the fields of newer events
+    });
+    connect(m_filter, &QueryField::catalogWanted, this, [this] {
+        m_sampling = m_model->sampleFields();
+        m_sampling.then(this, [this](const Result<FieldCatalog> &catalog) {
+            if (catalog && catalog->sampled() > 0)
+                m_filter->setCatalog(*catalog);
+        });
+    });
+    connect(m_line, &QueryLine::queryProposed, this, [this](const QueryText &text) {
+        m_filter->setFocus(Qt::OtherFocusReason);
+        m_filter->setQuery(text);
+    });
+    for (const auto signal : {&FilterField::listRequested, &FilterField::left})
+        connect(m_filter, signal, m_table, qOverload<>(&QWidget::setFocus));
+}
+
+void EventPanel::keepQueriesIn(Preferences &preferences)
+{
+    if (m_star)
+        return;
+    m_star = m_filter->makeStar(preferences, m_head);
+    m_head->parts().insertWidget(m_head->parts().indexOf(m_filter) + 1, m_star);
+    setTabOrder(m_filter, m_star);
 }
 
 void EventPanel::connectTable()
@@ -153,17 +187,31 @@ void EventPanel::showState()
     m_table->parentWidget()->setVisible(rows > 0);
     m_nothing->setVisible(rows == 0);
     if (rows == 0)
-        m_filter->text().isEmpty() ? m_nothing->setContent(m_waiting.first, m_waiting.second)
-                                   : m_nothing->setContent(tr("No matching events"), {});
+        m_filter->text().isEmpty()
+            ? m_nothing->setContent(m_waiting.first, m_waiting.second)
+            : m_nothing->setContent(m_model->isSearching() ? tr("Searching…") : tr("No matching events"), {});
+    showOutcome();
     if (m_follow->isChecked())
         m_table->verticalScrollBar()->setValue(m_table->verticalScrollBar()->maximum());
 }
 
+void EventPanel::showOutcome()
+{
+    const FilterOutcome &outcome = m_model->outcome();
+    const int searched = int(outcome.byQuery.searched);
+    const QString scope = m_model->isSearching()
+                              ? tr("Searched %Ln event(s) so far.", nullptr, searched)
+                              : tr("Searched %Ln event(s), with new and former values.", nullptr, searched);
+    m_line->setFacts(FilterFacts::of(outcome, scope, !m_model->isSearching() && searched > 0));
+}
+
 void EventPanel::setSource(int source)
 {
+    if (source != m_model->filter().source)
+        m_filter->setCatalog({});
     if (m_chosen && (source == 0 ? m_chosen->isReplayed : m_chosen->source != source))
         choose(-1);
-    m_model->setFilter({source, m_model->filter().text, firstShown()});
+    m_model->setFilter({source, m_model->filter().query, firstShown()});
 }
 
 void EventPanel::setWaitingText(const QString &title, const QString &explanation)
@@ -175,7 +223,7 @@ void EventPanel::setWaitingText(const QString &title, const QString &explanation
 void EventPanel::clear()
 {
     choose(-1);
-    m_model->setFilter({m_model->filter().source, m_model->filter().text, m_log.end()});
+    m_model->setFilter({m_model->filter().source, m_model->filter().query, m_log.end()});
     m_follow->setChecked(true);
 }
 

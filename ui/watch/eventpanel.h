@@ -14,8 +14,10 @@ namespace etcdscope {
 
 class CutLabel;
 class EmptyView;
-class FilterField;
 class FrameRow;
+class Preferences;
+class QueryField;
+class QueryLine;
 class RowTable;
 class ValueChangeView;
 
@@ -29,7 +31,9 @@ public:
     /// `log` is borrowed and outlives the panel.
     EventPanel(const EventLog &log, QWidget *parent);
 
-    void setEncodings(const EventModel::EncodingOf &encodings) { m_model->setEncodings(encodings); }
+    void setRules(const EventModel::Rules &rules) { m_model->setRules(rules); }
+    /// Gives the filter its star, once. `preferences` is borrowed.
+    void keepQueriesIn(Preferences &preferences);
     /// Shows only the events of one source; 0 = all.
     void setSource(int source);
     /// What the panel says while no event has come.
@@ -50,22 +54,27 @@ signals:
     void chosenChanged();
 
 private:
+    void connectFilter();
     void connectTable();
     void choose(int row);
     void showState();
+    void showOutcome();
 
     const EventLog &m_log;
     EventModel *m_model;
     FrameRow *m_head;
-    FilterField *m_filter;
+    QueryField *m_filter;
+    QWidget *m_star = nullptr;
     CutLabel *m_count;
     QCheckBox *m_follow;
+    QueryLine *m_line;
     RowTable *m_table;
     EmptyView *m_nothing;
     ValueChangeView *m_view;
     std::optional<WatchEvent> m_chosen;
     qint64 m_chosenNumber = -1;
     std::pair<QString, QString> m_waiting;
+    Call<FieldCatalog> m_sampling;
 };
 
 } // namespace etcdscope

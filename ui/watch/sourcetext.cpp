@@ -17,7 +17,13 @@ QString SourceText::name(const EventSource &source)
 {
     if (const auto *const replay = qobject_cast<const Replay *>(&source))
         return QFileInfo(replay->path()).fileName();
-    const KeyRange &range = static_cast<const Watcher &>(source).options().range;
+    const Watcher::Options &options = static_cast<const Watcher &>(source).options();
+    return options.query.isEmpty() ? rangeName(options.range)
+                                   : options.query.pattern.text.simplified().left(200);
+}
+
+QString SourceText::rangeName(const KeyRange &range)
+{
     if (range.extent == KeyRange::Extent::Single)
         return shortName(range.begin);
     if (range == KeyRange::prefix(range.begin))
@@ -42,7 +48,9 @@ ListCell SourceText::cell(const EventSource &source, bool notifies)
     if (watcher) {
         const Watcher::Options &options = watcher->options();
         for (const auto &[holds, words] :
-             {std::pair{watcher->store().api() == Api::V2, tr("v2")},
+             {std::pair{watcher->skipped() > 0, tr("%1 skipped").arg(formatNumber(watcher->skipped()))},
+              {!options.query.isEmpty(), rangeName(options.range)},
+              {watcher->store().api() == Api::V2, tr("v2")},
               {options.since.isValid(), tr("after %1").arg(formatNumber(options.since.value))},
               {options.once, tr("once")},
               {!options.deletes, tr("only puts")},
@@ -52,7 +60,7 @@ ListCell SourceText::cell(const EventSource &source, bool notifies)
                 parts += words;
         }
     }
-    const bool warns = source.error() || source.markers() > 0;
+    const bool warns = source.error() || source.markers() > 0 || (watcher && watcher->skipped() > 0);
     return {.text = name(source),
             .second = parts.join(QStringLiteral(" · ")),
             .glyph = warns      ? Glyph::Warning
@@ -73,6 +81,11 @@ QString SourceText::problem(const EventSource &source)
     if (source.error() && replay)
         return tr("%1 was not read to its end: %2. Click Resume to try again.")
             .arg(name(source), source.error()->detail);
+    const auto *const watcher = qobject_cast<const Watcher *>(&source);
+    if (!source.error() && watcher && watcher->skipped() > 0)
+        return tr("%1: %Ln change(s) could not be judged. A value was encrypted, damaged or not known.",
+                  nullptr, int(watcher->skipped()))
+            .arg(name(source));
     return source.error() ? tr("%1: %2").arg(name(source), errorText(*source.error())) : QString();
 }
 

@@ -8,6 +8,7 @@
 namespace etcdscope {
 
 class EventSource;
+struct KeyRange;
 
 /// A watch or a replay in words.
 struct SourceText
@@ -16,11 +17,12 @@ struct SourceText
 
 public:
     [[nodiscard]] static ListCell cell(const EventSource &source, bool notifies);
-    /// Why it brings no events now; empty if nothing is wrong.
+    /// Why it brings no events now, or not all; empty if nothing is wrong.
     [[nodiscard]] static QString problem(const EventSource &source);
 
 private:
     [[nodiscard]] static QString name(const EventSource &source);
+    [[nodiscard]] static QString rangeName(const KeyRange &range);
 };
 
 } // namespace etcdscope

@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/watch/watchsheet.h"
 
+#include "core/base/onworker.h"
+#include "core/preferences/preferences.h"
 #include "core/session/session.h"
+#include "core/watch/eventmatcher.h"
+#include "ui/query/queryfield.h"
+#include "ui/query/querysentences.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/apiswitch.h"
@@ -22,6 +27,7 @@ WatchSheet::WatchSheet(WriteTarget &target, Session &session)
     , m_extent(addChoice(tr("&Watch"), "watchExtent",
                          {tr("All keys with this prefix"), tr("Only this key"), tr("A range from this key")}))
     , m_end(addLine(tr("En&d (excluded)"), "watchEnd", {}, tr("empty = no end")))
+    , m_query(addQuery())
     , m_from(addLine(tr("Sta&rt at"), "watchFrom", {}, tr("now")))
     , m_kinds(addChoice(tr("Event&s"), "watchKinds",
                         {tr("Puts and deletes"), tr("Only puts"), tr("Only deletes")}))
@@ -49,6 +55,45 @@ ApiSwitch *WatchSheet::addApiSwitch(Session &session)
     auto *const api = new ApiSwitch(session, QStringLiteral("watchApi"), this);
     addField({}, api);
     return api;
+}
+
+QueryField *WatchSheet::addQuery()
+{
+    auto *const field = new QueryField(this);
+    field->setAccessibleName(tr("Query"));
+    field->setPlaceholderText(tr("none, or such as status = down"));
+    addRow(tr("&Query"), "watchQuery", field);
+    connect(field, &QueryField::queryChanged, this, &WatchSheet::follow);
+    connect(field, &QueryField::catalogWanted, this, &WatchSheet::sampleFields);
+    for (QLineEdit *const line : {m_key, m_end}) {
+        connect(line, &QLineEdit::textChanged, field, [this, field] {
+            m_sample.reset();
+            m_sampled.clear();
+            m_cataloguing.cancel();
+            field->setCatalog({});
+        });
+    }
+    return field;
+}
+
+/// Offers the fields of the first values of the range. If they cannot be read, nothing is offered.
+void WatchSheet::sampleFields()
+{
+    constexpr qint64 sampleSize = 20;
+    if (m_sample || options().range.isEmpty() || !link().keys().store().features().pages)
+        return;
+    m_sample = link().keys().store().list({.range = ranges().front(), .limit = sampleSize});
+    connect(m_sample.get(), &Listing::received, this, [this] {
+        const EntryBatch batch = std::exchange(m_sample->pending(), {});
+        for (qsizetype i = 0; i < batch.size(); ++i)
+            m_sampled.push_back({.key = batch.key(i).toByteArray(), .value = batch.value(i).toByteArray()});
+        m_cataloguing = onWorker(
+            this,
+            [values = m_sampled, rules = link().keys().preferences().rules()] {
+                return catalogOfEvents(values, {rules});
+            },
+            [this](const FieldCatalog &catalog) { m_query->setCatalog(catalog); });
+    });
 }
 
 Link &WatchSheet::link() const
@@ -80,6 +125,8 @@ Watcher::Options WatchSheet::options() const
         key.prepend('/');
     const QByteArray end = readTypedKey(m_end->text()).bytes;
     const qint64 from = readPosition(m_from->text());
+    QueryText query = m_query->text().trimmed().isEmpty() ? QueryText() : m_query->query().text();
+    query.inValues = true;
     return {.range = std::array{KeyRange::prefix(key), KeyRange::single(key),
                                 end.isEmpty() ? KeyRange::from(key)
                                               : KeyRange::span(key, end)}[size_t(m_extent->currentIndex())],
@@ -87,7 +134,8 @@ Watcher::Options WatchSheet::options() const
             .puts = m_kinds->currentIndex() != 2,
             .deletes = m_kinds->currentIndex() != 1,
             .once = m_once->isChecked(),
-            .timeout = readDuration(m_timeout->text()).value_or(0) * 1'000};
+            .timeout = readDuration(m_timeout->text()).value_or(0) * 1'000,
+            .query = query};
 }
 
 KeyRanges WatchSheet::ranges() const
@@ -109,7 +157,14 @@ EffectSheet::Effect WatchSheet::effect()
             QString(tr("You may read only some of these keys. Each readable range gets its own watch.") +
                     u' ' + now.warning)
                 .trimmed();
-    if (m_extent->currentIndex() == Single && m_key->text().trimmed().isEmpty())
+    const Query query(typed.query);
+    if (!typed.query.isEmpty() && !query.mistake())
+        now.text = QString(tr("Only keys that match before or after a change: %1.").arg(queryMeaning(query)) +
+                           u' ' + now.text)
+                       .trimmed();
+    if (query.mistake())
+        now.problem = queryMistakeSentence(query);
+    else if (m_extent->currentIndex() == Single && m_key->text().trimmed().isEmpty())
         now.problem = tr("Enter a key.");
     else if (typed.range.isEmpty())
         now.problem = tr("The end of a range must come after its first key.");

@@ -7,6 +7,9 @@
 
 #include <QTimer>
 
+#include <memory>
+#include <vector>
+
 class QCheckBox;
 class QComboBox;
 class QLineEdit;
@@ -15,6 +18,7 @@ namespace etcdscope {
 
 class ApiSwitch;
 class Link;
+class QueryField;
 class Session;
 
 /// Asks what a new watch shall report. It says which revisions are possible, and refuses the others.
@@ -37,6 +41,8 @@ private:
     enum Extent { Prefix, Single, Span };
 
     [[nodiscard]] ApiSwitch *addApiSwitch(Session &session);
+    [[nodiscard]] QueryField *addQuery();
+    void sampleFields();
     void readSpan();
     [[nodiscard]] Effect effect();
     [[nodiscard]] Effect effectOfStart() const;
@@ -45,6 +51,7 @@ private:
     QLineEdit *m_key;
     QComboBox *m_extent;
     QLineEdit *m_end;
+    QueryField *m_query;
     QLineEdit *m_from;
     QComboBox *m_kinds;
     QLineEdit *m_timeout;
@@ -53,6 +60,9 @@ private:
     HistorySpan m_span;
     QString m_spanProblem;
     Call<HistorySpan> m_spanning;
+    std::unique_ptr<Listing> m_sample;
+    std::vector<WatchEvent> m_sampled;
+    Call<void> m_cataloguing;
     QTimer m_again;
 };
 

@@ -4,6 +4,7 @@
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
 #include "core/watch/recorder.h"
+#include "ui/query/querysentences.h"
 #include "ui/watch/eventmodel.h"
 #include "ui/watch/eventpanel.h"
 #include "ui/watch/notifier.h"
@@ -75,12 +76,11 @@ WatchWorkspace::WatchWorkspace(Session &session, ActionRegistry &registry, QWidg
             m_sheets->sheet()->putAside();
         follow();
     });
-    m_events->setEncodings([&session](const WatchEvent &event) {
-        for (Link *const link : session.links()) {
-            if ((link->keys().store().api() == Api::V2) == event.isOfV2)
-                return link->keys().preferences().rules().ruleOf(event.key).encoding;
-        }
-        return Encoding();
+    m_events->setRules([&session] {
+        EventRules rules;
+        for (Link *const link : session.links())
+            (link->api() == Api::V2 ? rules.ofV2 : rules.ofV3) = link->keys().preferences().rules();
+        return rules;
     });
     connect(m_events, &EventPanel::chosenChanged, this, &WatchWorkspace::follow);
     connect(m_sheets, &SheetStack::sheetLeft, this, &WatchWorkspace::focusFirst);
@@ -221,6 +221,7 @@ void WatchWorkspace::askForFile(bool records)
 Watcher &WatchWorkspace::watch(Link &link, Watcher::Options options)
 {
     options.delivered = [&link] { return link.keys().feed().position(); };
+    options.keys = &link.keys();
     auto owned = std::make_unique<Watcher>(link.keys().store(), *m_log, ++m_lastId, options);
     Watcher &watcher = *owned;
     connect(&link.keys().feed(), &LiveFeed::historyReplaced, &watcher, &Watcher::restart);
@@ -230,8 +231,12 @@ Watcher &WatchWorkspace::watch(Link &link, Watcher::Options options)
 
 void WatchWorkspace::showItem(const Destination &destination)
 {
-    const KeyRange range =
-        destination.isFolder ? KeyRange::prefix(destination.item) : KeyRange::single(destination.item);
+    const QueryText query = destination.query ? *destination.query : QueryText();
+    if (const Query parsed(query); parsed.mistake())
+        return m_sheets->message().showMessage(MessageBar::Severity::Warning, queryMistakeSentence(parsed));
+    const QByteArray item =
+        destination.item.isEmpty() && destination.api == Api::V2 ? QByteArray("/") : destination.item;
+    const KeyRange range = destination.isFolder ? KeyRange::prefix(item) : KeyRange::single(item);
     for (Link *const link : m_session.links()) {
         if (link->api() != destination.api)
             continue;
@@ -239,7 +244,7 @@ void WatchWorkspace::showItem(const Destination &destination)
         const KeyRanges loaded = link->keys().feed().ranges();
         for (const KeyRange &part :
              destination.isFolder && !loaded.covers(range) ? loaded.within(range) : KeyRanges(range))
-            watch(*link, {.range = part});
+            watch(*link, {.range = part, .query = query});
     }
     focusFirst();
 }
@@ -367,7 +372,7 @@ void WatchWorkspace::follow()
                           : QString());
     m_replayBar->setReplay(qobject_cast<Replay *>(source));
     const auto troubled = std::ranges::find_if(m_sources, [source](const auto &one) {
-        return one.second->error() && (!source || source == one.second.get());
+        return (!source || source == one.second.get()) && !SourceText::problem(*one.second).isEmpty();
     });
     m_problem->setText(troubled == m_sources.end() ? QString() : SourceText::problem(*troubled->second));
     m_recording->setText(
@@ -408,6 +413,8 @@ void WatchWorkspace::focusFirst()
 
 void WatchWorkspace::showEvent(QShowEvent *)
 {
+    if (Link *const link = m_session.firstLink())
+        m_events->keepQueriesIn(link->keys().preferences());
     m_clock.start();
     follow();
 }

@@ -46,7 +46,7 @@ public:
     [[nodiscard]] QString title() const override { return tr("Watch"); }
     [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
-    /// Watches the key or the folder from now on.
+    /// Watches the key or the folder from now on; with a query, only the keys that match.
     void showItem(const Destination &destination) override;
     /// The watches that have not ended, without their events.
     [[nodiscard]] QJsonObject saveState() const override;

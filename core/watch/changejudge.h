@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/base/error.h"
+#include "core/query/batchmatcher.h"
+#include "core/query/query.h"
+#include "core/query/querymatcher.h"
+#include "core/store/entry.h"
+
+#include <QObject>
+#include <QTimer>
+
+#include <memory>
+#include <vector>
+
+namespace etcdscope {
+
+class KeySpace;
+
+/// Judges the changes that a watch receives by its query, one batch at a time, on a worker.
+class ChangeJudge final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ChangeJudge)
+
+public:
+    /// `keys` is borrowed, and has the formats and the leases. Null = there are none.
+    ChangeJudge(const Query &query, KeySpace *keys);
+    ~ChangeJudge() override;
+
+    /// finished() follows. If the time of a lease cannot be had, it tries again until it can.
+    void start(std::shared_ptr<const EntryBatch> batch);
+    [[nodiscard]] bool isBusy() const { return m_isBusy; }
+    /// After finished(): whether the key matches before or after the change at `i` of the batch.
+    [[nodiscard]] QueryVerdict verdictOf(qsizetype i);
+
+signals:
+    void finished();
+    void troubled(const etcdscope::Error &error);
+
+private:
+    void ask();
+
+    const Query m_query;
+    KeySpace *const m_keys;
+    QueryMatcher m_names;
+    std::unique_ptr<BatchMatcher> m_matcher;
+    std::shared_ptr<const EntryBatch> m_batch;
+    std::vector<QueryVerdict> m_verdicts;
+    bool m_isBusy = false;
+    Call<MatchedBatch> m_matching;
+    QTimer m_again;
+};
+
+} // namespace etcdscope
