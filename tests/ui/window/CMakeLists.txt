@@ -85,6 +85,7 @@ etcdscope_test_classes(
   integration)
 etcdscope_test_classes(ui_window CLASSES tour LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES startlist LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES filterwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES folderwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES importwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES frame LABELS ui integration)

@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/querytext.h"
+#include "core/tables/foldertable.h"
+#include "core/watch/eventlog.h"
+#include "core/watch/watcher.h"
+#include "core/watch/watchevent.h"
+#include "tests/support/otherclient.h"
+#include "tests/support/shareddata.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/changesfixture.h"
+#include "ui/query/queryline.h"
+#include "ui/tables/tablepanel.h"
+#include "ui/transfer/transferworkspace.h"
+#include "ui/watch/watchworkspace.h"
+
+#include <QAbstractItemView>
+#include <QApplication>
+#include <QByteArray>
+#include <QByteArrayList>
+#include <QClipboard>
+#include <QFile>
+#include <QGuiApplication>
+#include <QIODevice>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLabel>
+#include <QLineEdit>
+#include <QObject>
+#include <QString>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <memory>
+#include <utility>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// The query in tables and in Watch.
+class TestFilterWindow : public QObject, ChangesFixture
+{
+    Q_OBJECT
+
+private slots:
+    void init() { begin(); }
+    void cleanup() { end(); }
+
+    void conditionsAsPeopleTypeThem()
+    {
+        QFile file(sharedPath(u"inputs/table/rows.jsonl"_s));
+        if (file.fileName().isEmpty())
+            QSKIP(noSharedData);
+        QVERIFY(file.open(QIODevice::ReadOnly) && file.readLine().contains("etcdscope-export"));
+        while (!file.atEnd()) {
+            const QJsonObject line = QJsonDocument::fromJson(file.readLine()).object();
+            server->etcdctl({"put", line[u"key"].toString().toUtf8(), line[u"value"].toString().toUtf8()});
+        }
+        open();
+        QVERIFY(goTo("/rows/"));
+        for (const auto &[typed, names] : {std::pair{"status = \"active\"", "0 2"},
+                                           {"status = 'active'", "0 2"},
+                                           {"status == active", "0 2"},
+                                           {"status != \"active\"", "1 3"},
+                                           {"status <> active", "1 3"},
+                                           {"last > 9,000", "0 2"},
+                                           {"Last > 9000", "0 2"},
+                                           {"last > 9000 and on = true", "0 2"},
+                                           {"name = Cy D", "2"},
+                                           {"<b>", "3"}})
+            QVERIFY2(finds(typed, names), typed);
+    }
+
+    void aTableSaysHowItWasSearched()
+    {
+        leaseWithKeys(*server, 600, {"/f/leased"});
+        ctl(R"(put /f/a {"status":"up","note":"env=prod"})");
+        ctl(R"(put /f/b {"status":"down","note":"status=up"})");
+        ctl(R"(put /f/sub/c {"status":"up"})");
+        open({transferWorkspace()});
+        QVERIFY(goTo("/f/") && finds("not status = up", "b leased"));
+        QVERIFY(finds("env=prod", "a") && tableSays("searched as text"));
+        QVERIFY(finds("statu = down", "") && tableSays("Did you mean status"));
+        followLink("tableQueryLine", "field0");
+        ETCDSCOPE_SOON(column("tableRows", 0) == "b");
+        QVERIFY(finds("status=up", "a") && tableSays("1 match"));
+        followLink("tableQueryLine", "text");
+        ETCDSCOPE_SOON(column("tableRows", 0) == "b");
+        QVERIFY(finds("@ttl > 5 min", "leased") && finds("@ttl < 5 min", "") &&
+                finds("has @lease", "leased"));
+        QVERIFY(finds("@size > many", "") && tableSays("number"));
+
+        QVERIFY(finds("status = up", "a") && w->trigger("table.copyCsv"));
+        ETCDSCOPE_SOON(QGuiApplication::clipboard()->text().contains(u"env=prod"));
+        QVERIFY(!QGuiApplication::clipboard()->text().contains(u"down"));
+        QVERIFY(w->trigger("keys.export"));
+        ETCDSCOPE_SOON(w->says("exportCount", "1 key"));
+
+        QVERIFY(edit("/f/b", R"({"status":"up"})") && w->trigger("keys.stage"));
+        ETCDSCOPE_SOON(keys().stage().find("/f/b"));
+        QVERIFY(goTo("/f/") && finds("status = up", "a b"));
+    }
+
+    void aPartOfATableOffersTheRest()
+    {
+        fill(10'100);
+        open();
+        ETCDSCOPE_SOON(keys().index().keyCount() == 10'100);
+        QVERIFY(goTo("/many/") && finds("9999", "") && tableSays("only 1,000 of 10,100"));
+        QVERIFY(w->click("tableSearchAllKeys"));
+        ETCDSCOPE_SOON(w->part<QLineEdit>("keyFilter") && w->part<QLineEdit>("keyFilter")->text() == u"9999");
+        open();
+        QVERIFY(goTo("/many/") && finds("9999", "") && w->click("tableReadAll"));
+        ETCDSCOPE_SOON(column("tableRows", 0) == "9999" && !w->part("tableSearchAllKeys"));
+    }
+
+    void eventsAreFilteredBeforeAndAfter()
+    {
+        write();
+        showWatch().watch(link(), {.since = {1}});
+        QVERIFY(lists("s = up", "2 4 7 8") && lists("@version = 2 and @key = /a", "4 5"));
+        QVERIFY(lists("env=prod", "6") && lineSays("eventQueryLine", "searched as text"));
+        ctl(R"(put /e {"env":"prod"})");
+        ETCDSCOPE_SOON(column("eventTable", 1) == "9");
+        QVERIFY(lists("@size > many", "") && lineSays("eventQueryLine", "number"));
+
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(u"events.jsonl"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(WatchEvent{.revision = 20, .key = "/k", .value = R"({"s":"down"})"}.toLine());
+        file.write(WatchEvent{.kind = WatchEvent::Kind::Missed, .revision = 21}.toLine());
+        for (int i = 0; i < 20'000; ++i) { // several batches
+            file.write(WatchEvent{.kind = WatchEvent::Kind::Created,
+                                  .revision = 100 + i,
+                                  .key = "/k",
+                                  .value = i == 0 || i == 800 ? R"({"s":"up"})" : R"({"s":"down"})"}
+                           .toLine());
+        }
+        file.write(WatchEvent{.revision = 30, .key = "/k", .value = R"({"s":"up"})"}.toLine());
+        file.close();
+        showWatch().replay(file.fileName(), 0);
+        QVERIFY(lists("s = up", " 100 900 30") && lineSays("eventQueryLine", "skipped"));
+    }
+
+    void aWatchFollowsAQuery()
+    {
+        showWatch().showItem({.workspace = "watch",
+                              .item = "/",
+                              .isFolder = true,
+                              .query = std::make_shared<QueryText>(QueryText{{u"s = up"_s}})});
+        QVERIFY(w->select("watchList", "watching"));
+        write();
+        ETCDSCOPE_SOON(column("eventTable", 1) == "2 4 7 8" &&
+                       w->row("watchList", "s = up").contains("4 event"));
+        QCOMPARE(showWatch().log().end(), 4); // recordings and notifications read the log
+
+        QVERIFY(w->trigger("watch.pause"));
+        ctl(R"(put /c {"s":"up"})");
+        ctl("put /d k8s:enc:aescbc:v1:key1:0123456789abcdef0123456789abcdef");
+        QVERIFY(w->trigger("watch.pause"));
+        ETCDSCOPE_SOON(column("eventTable", 1) == "2 4 7 8 9" &&
+                       w->says("watchProblem", "could not be judged"));
+
+        const QJsonObject states = w->view->workspaceStates();
+        w.reset();
+        showWatch();
+        w->view->restoreWorkspaces(states);
+        ETCDSCOPE_SOON(w->row("watchList", "s = up").contains("watching"));
+        ctl("put /x 1");
+        ctl("del /c");
+        ETCDSCOPE_SOON(column("eventTable", 1) == "12");
+    }
+
+    void onceWaitsForAMatchAndSkipsNothing()
+    {
+        write();
+        showWatch();
+        QVERIFY(w->trigger("watch.new") && w->type("watchQuery", "s = down and n >"));
+        QVERIFY(!w->part("newWatchConfirm")->isEnabled());
+        QVERIFY(w->type("watchQuery", "s = down") && w->type("watchFrom", "1") && w->click("watchOnce") &&
+                w->confirm("newWatch"));
+        for (const char *revisions : {"3", "3 4", "3 4 5", "3 4 5 7"}) {
+            ETCDSCOPE_SOON(column("eventTable", 1) == revisions && !w->row("watchList", "ended").isEmpty());
+            QVERIFY(w->trigger("watch.pause")); // it reads Resume now
+        }
+    }
+
+    void aWatchAsksForTheTimeOfLeases()
+    {
+        const Watcher &watcher = showWatch().watch(link(), {.since = {1}, .query = {{u"@ttl < 5 min"_s}}});
+        leaseWithKeys(*server, 600, {"/long"});
+        ctl("put /never 1");
+        leaseWithKeys(*server, 200, {"/short"});
+        ETCDSCOPE_SOON(column("eventTable", 2) == "/short");
+        QCOMPARE(watcher.skipped(), 0);
+    }
+
+private:
+    /// Revisions 2 to 8.
+    void write() const
+    {
+        for (const char *words :
+             {R"(put /a {"s":"up"})", R"(put /b {"s":"down"})", R"(put /a {"s":"down"})",
+              R"(put /a {"s":"off"})", "put /t env=prod", R"(put /b {"s":"up"})", "del /b"})
+            ctl(words);
+    }
+    WatchWorkspace &showWatch()
+    {
+        if (!w)
+            open({watchWorkspace()});
+        w->view->showWorkspace("watch");
+        return *w->view->findChild<WatchWorkspace *>();
+    }
+    [[nodiscard]] Link &link() const { return *w->view->session().firstLink(); }
+    [[nodiscard]] QByteArray column(const char *list, int column) const
+    {
+        const auto *const view = w->part<QAbstractItemView>(list);
+        QByteArrayList cells;
+        for (int row = 0; view && row < view->model()->rowCount() && row < 10; ++row)
+            cells += view->model()->index(row, column).data().toString().toUtf8();
+        return cells.join(' ');
+    }
+    /// Types into the filter of the table, and waits until the rows of this very text are there.
+    [[nodiscard]] bool finds(const QByteArray &typed, const QByteArray &names) const
+    {
+        const auto isShown = [&] {
+            const FolderTable &table = w->view->findChild<TablePanel *>()->table();
+            return table.contents()->query == table.query() && !table.isReading() &&
+                   !table.contents()->rows.empty() && column("tableRows", 0) == names;
+        };
+        return w->type("tableFilter", typed) && QTest::qWaitFor(isShown, 30'000);
+    }
+    [[nodiscard]] bool lists(const QByteArray &typed, const QByteArray &revisions) const
+    {
+        return w->type("eventFilter", typed) &&
+               QTest::qWaitFor([&] { return column("eventTable", 1) == revisions; }, 30'000);
+    }
+    [[nodiscard]] bool lineSays(const char *name, const char *text) const
+    {
+        const auto says = [&] {
+            const auto *const line = w->part<QueryLine>(name);
+            return line && line->text().contains(QString::fromUtf8(text));
+        };
+        return QTest::qWaitFor(says, 30'000);
+    }
+    [[nodiscard]] bool tableSays(const char *text) const { return lineSays("tableQueryLine", text); }
+    void followLink(const char *line, const char *link) const
+    {
+        emit w->part(line)->findChild<QLabel *>()->linkActivated(QString::fromUtf8(link));
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestFilterWindow, QApplication)
+#include "tst_filterwindow.moc"

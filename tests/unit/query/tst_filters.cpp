@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/query.h"
+#include "core/query/querymatcher.h"
+#include "core/query/querytext.h"
+#include "core/store/entry.h"
+#include "core/store/keyrange.h"
+#include "core/tables/tablecontents.h"
+#include "core/tables/tableexpiries.h"
+#include "core/watch/eventmatcher.h"
+#include "core/watch/savedwatch.h"
+#include "core/watch/watchevent.h"
+#include "tests/support/testclass.h"
+
+#include <QByteArray>
+#include <QByteArrayList>
+#include <QCoreApplication>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QObject>
+#include <QString>
+#include <QTest>
+
+#include <atomic>
+#include <memory>
+#include <vector>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// The query in the rows of a table and in the events of a watch.
+class TestFilters : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void rowsMatch_data()
+    {
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QByteArray>("names");
+        QTest::addColumn<bool>("isText");
+        const auto row = [](const char *typed, const char *names, bool isText = false) {
+            QTest::newRow(typed) << QString::fromUtf8(typed) << QByteArray(names) << isText;
+        };
+        row("  ANN ", "a");
+        row("/t/", ""); // the prefix is no part of a shown name
+        row("zone", "zone=eu/");
+        row("n > 1", "b");
+        row("not n > 1", "a c");
+        row("@key ~ zone", "zone=eu/");
+        row("@lease = 0", "a c");
+        row("env=prod", "c", true);
+        row("zone=eu", "zone=eu/", true);
+        row("env=", "c", true);
+        row("nmae = ann", "");
+        row("n >", "");
+        row("size (kB) >= 5", "b");
+        row("@type = user", "a");
+        row("not now = yes", "a");
+        row("a.b = 7", "b");
+    }
+    void rowsMatch()
+    {
+        QFETCH(const QString, typed);
+        QFETCH(const QByteArray, names);
+        QFETCH(const bool, isText);
+        const TableContents table = filtered(sampleTable(), typed);
+        QCOMPARE(namesOf(table), names);
+        QCOMPARE(table.outcome.showsText(), isText);
+    }
+
+    void aTextBecomesAConditionWhenARowGetsTheField()
+    {
+        TableContents table = filtered(sampleTable(), u"env=prod"_s);
+        const Entry added{.key = "/t/d", .value = R"({"env":"prod"})", .modRevision = 9};
+        table = table.updated({.read = {{KeyRange::single(added.key), {added}}}, .query = table.query},
+                              m_isCancelled);
+        QCOMPARE(namesOf(table), "d");
+        QCOMPARE(table.outcome.byText.matches, 1);
+        QCOMPARE(table.outcome.byQuery.searched, 5);
+    }
+
+    void rowsFollowTheTimeThatIsLeft()
+    {
+        TableContents table = filtered(sampleTable(), u"@ttl < 1 min"_s);
+        QVERIFY(table.shown.empty() && table.outcome.byQuery.skipped() > 0);
+        QCOMPARE(table.leases, std::vector<qint64>{7});
+        for (const qint64 left : {61, 59}) {
+            const auto expiries = std::make_shared<TableExpiries>(TableExpiries{{7}, {left}});
+            table = table.updated({.query = table.query, .expiries = expiries}, m_isCancelled);
+            QCOMPARE(namesOf(table), QByteArray(left < 60 ? "b" : ""));
+            QCOMPARE(table.outcome.byQuery.skipped(), 0);
+        }
+    }
+
+    void anEventMatchesBeforeOrAfter()
+    {
+        using enum WatchEvent::Kind;
+        const QByteArray up = R"({"s":"up"})";
+        const QByteArray down = R"({"s":"down"})";
+        const auto verdict = [this](const QString &typed, const WatchEvent &event) {
+            return EventMatcher(Query(QueryText{{typed}, true}), {}, m_isCancelled).match(event).byQuery;
+        };
+        const QString isUp = u"s = up"_s;
+        QCOMPARE(verdict(isUp, {.kind = Created, .key = "k", .value = up}), QueryVerdict::Yes);
+        QCOMPARE(verdict(isUp, {.kind = Created, .key = "k", .value = down}), QueryVerdict::No);
+        QCOMPARE(verdict(isUp, {.key = "k", .value = down, .previous = up}), QueryVerdict::Yes);
+        QCOMPARE(verdict(isUp, {.key = "k", .value = down, .previous = down}), QueryVerdict::No);
+        QCOMPARE(verdict(isUp, {.kind = Deleted, .key = "k", .previous = up}), QueryVerdict::Yes);
+        QCOMPARE(verdict(u"not s = up"_s, {.kind = Deleted, .key = "k", .previous = up}), QueryVerdict::No);
+        // The former value is not known.
+        QCOMPARE(verdict(isUp, {.key = "k", .value = up}), QueryVerdict::Yes);
+        QCOMPARE(verdict(isUp, {.key = "k", .value = down}), QueryVerdict::LacksFact);
+        QCOMPARE(verdict(isUp, {.kind = Deleted, .key = "k"}), QueryVerdict::LacksFact);
+        QCOMPARE(verdict(u"@key = k"_s, {.kind = Deleted, .key = "k"}), QueryVerdict::Yes);
+    }
+
+    void aWatchIsSavedWithItsQuery()
+    {
+        const SavedWatch saved{.options = {.query = {{u"n > 9,000"_s}}}};
+        const SavedWatch read = SavedWatch::fromJson(saved.toJson()).value_or(SavedWatch());
+        QCOMPARE(Query(read.options.query).root().number, "9000");
+
+        const QByteArray old = R"({"api":3,"deletes":true,"notifies":true,"once":false,"paused":false,)"
+                               R"("prefix":"L2Ev","puts":true,"timeout":0})";
+        const QJsonObject object = QJsonDocument::fromJson(old).object();
+        QCOMPARE(SavedWatch::fromJson(object).value_or(SavedWatch()).toJson(), object);
+    }
+
+private:
+    [[nodiscard]] TableContents sampleTable() const
+    {
+        const std::vector<Entry> entries{
+            {.key = "/t/a",
+             .value = R"({"name":"ann","n":1,"@type":"user","not now":"yes"})",
+             .modRevision = 2},
+            {.key = "/t/b", .value = "{\"n\":2,\"size (kB)\":5,\"a.b\":7}", .modRevision = 3, .lease = 7},
+            {.key = "/t/c", .value = "run with env=prod", .modRevision = 4},
+            {.key = "/t/zone=eu/", .kind = Entry::Kind::Directory}};
+        const TableContents empty{.layout = {.scope = {"/t/"}}};
+        return empty.updated({.read = {{KeyRange::prefix("/t/"), entries}}}, m_isCancelled);
+    }
+    [[nodiscard]] TableContents filtered(const TableContents &table, const QString &typed) const
+    {
+        return table.updated({.query = {.filter = {{typed}}}}, m_isCancelled);
+    }
+    static QByteArray namesOf(const TableContents &table)
+    {
+        QByteArrayList names;
+        for (const int index : table.shown)
+            names += table.rows[index]->entry.key.mid(3);
+        return names.join(' ');
+    }
+
+    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+};
+
+ETCDSCOPE_TEST_MAIN(TestFilters, QCoreApplication)
+#include "tst_filters.moc"
