@@ -3,10 +3,13 @@ etcdscope_room(
   SOURCES
   copypage.cpp
   copypage.h
+  copypagerestore.cpp
+  copypagerun.cpp
   differencespage.cpp
   differencespage.h
   exportpage.cpp
   exportpage.h
+  exportpagefolder.cpp
   folderplanview.cpp
   folderplanview.h
   importfaulttext.cpp
@@ -21,6 +24,8 @@ etcdscope_room(
   pairlist.h
   placeform.cpp
   placeform.h
+  queryrows.cpp
+  queryrows.h
   skippedfilelist.cpp
   skippedfilelist.h
   surveypage.cpp
@@ -38,12 +43,14 @@ etcdscope_room(
   preferences
   store
   keys
+  query
   edit
   tables
   transfer
   session
   commands
   widgets
+  ui_query
   ui_workspace
   ui_values
   LIBRARIES

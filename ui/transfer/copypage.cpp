@@ -2,6 +2,7 @@
 #include "ui/transfer/copypage.h"
 
 #include "core/edit/keyspace.h"
+#include "ui/query/querysentences.h"
 #include "ui/transfer/importoptions.h"
 #include "ui/transfer/importtext.h"
 #include "ui/transfer/pairlist.h"
@@ -14,7 +15,6 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/effectsheet.h"
-#include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/transferrequest.h"
 #include "ui/workspace/undonote.h"
@@ -40,6 +40,7 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
     , m_existing(new QComboBox(this))
     , m_expiring(new QComboBox(this))
     , m_directories(new QCheckBox(tr("Empty &directories become keys"), this))
+    , m_querySide(new NoteLine(Glyph::Information, QStringLiteral("copyQuerySide"), this))
     , m_effect(new NoteLine(Glyph::Information, QStringLiteral("copyEffect"), this))
     , m_warning(new NoteLine(Glyph::Warning, QStringLiteral("copyWarning"), this))
     , m_preview(addButton(tr("Preview"), "Preview"))
@@ -50,9 +51,16 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
     setSides(
         new PlaceForm(QStringLiteral("from"), tr("F&rom"), tr("&Prefix"), places,
                       {.isSource = true, .hasFile = true, .hasFolder = true}, this),
-        new PlaceForm(QStringLiteral("to"), tr("&To"), tr("New prefi&x"), places, {.only = &session}, this));
+        new PlaceForm(QStringLiteral("to"), tr("&To"), tr("New prefi&x"), places, {.only = &session}, this),
+        session);
     addChoices();
-    addBelowForms(m_source->options());
+    addBelowForms(m_querySide);
+    connect(m_querySide, &NoteLine::linkClicked, this, [this] {
+        m_prefersDestination = !m_prefersDestination;
+        forgetSurvey();
+        preview();
+    });
+    connect(&places, &OpenPlaces::changed, this, &CopyPage::takeOpenedSnapshot, Qt::QueuedConnection);
     auto *const notes = new QVBoxLayout;
     notes->setSpacing(0);
     notes->addWidget(m_warning);
@@ -112,8 +120,11 @@ void CopyPage::present(const TransferRequest &request, const KeySpace &to)
     if (m_run)
         return;
     message().dismiss();
-    m_source->choose(request.kind == TransferRequest::Kind::Import ? nullptr : request.keys, request.prefix,
-                     request.selection);
+    m_prefersDestination = m_awaitsSnapshot = false;
+    if (request.kind == TransferRequest::Kind::Restore)
+        presentRestore(request);
+    else
+        m_source->present(request);
     m_destination->choose(&to, request.prefix);
     if (!request.file.isEmpty())
         m_source->setFile(request.file);
@@ -222,6 +233,7 @@ void CopyPage::refresh()
     const qint64 taken = found ? found->counts().taken(choices()) : 0;
     const CopyChoices everything{CopyChoices::Existing::Overwrite, {}, true};
     m_directories->setVisible(found && found->counts().taken(everything, KeyPair::Sort::Directory) > 0);
+    showQuerySide();
     m_preview->setVisible(!m_run && !isWorking());
     setButtonRole(*m_preview, taken > 0 ? ButtonRole::Ordinary : ButtonRole::Main);
     setObjection(*m_preview, problem());
@@ -238,7 +250,7 @@ void CopyPage::refresh()
                          : m_run ? TransferText::mapping(m_run->job().mapping)
                                  : problem());
     // In a low window the card scrolls, rather than leaving no room for the result.
-    const bool hasPath = (m_source->isFile() || m_source->isFolder()) && m_source->problem().isEmpty();
+    const bool hasPath = (m_source->isFile() || m_source->isFolder()) && m_source->problemOfPlace().isEmpty();
     const int lines = !found ? 0 : found->rows().isEmpty() ? 5 : 7;
     m_list->setMinimumHeight(std::max(lines * fontMetrics().height(), hasPath ? 1 : 0));
     m_showsEndOfCard = m_showsEndOfCard && found;
@@ -255,12 +267,17 @@ void CopyPage::refresh()
     m_copy->setText(tr("Copy %Ln Key(s)…", nullptr, int(taken)));
     if (!found->rows().isEmpty() || !found->hasAllRows())
         m_list->showCopy(found->rows(), choices());
+    else if (found->counts().all() == 0 && found->choice().isFiltered())
+        m_list->showNothing(tr("No keys"),
+                            found->notInSource() > 0 ? QString() : tr("No key matches the query."));
     else if (found->counts().all() == 0)
         m_list->showNothing(tr("No keys"), found->mapping().from.isEmpty()
                                                ? tr("The source is empty.")
                                                : tr("The source has no key with this prefix."));
     else if (found->counts().keptValues() > 0)
         m_list->showNothing(tr("No new keys"), {});
+    else if (found->choice().isFiltered())
+        m_list->showNothing(tr("No differences"), tr("The keys that match are the same on both sides."));
     else
         m_list->showNothing(tr("No differences"),
                             tr("The destination has every key of the source, with the same value."));
@@ -292,6 +309,10 @@ void CopyPage::ask()
     QString sourceText = TransferText::mapping(survey()->mapping());
     if (const Position at = m_source->choice().at; at.isValid())
         sourceText += u' ' + tr("The values are those of revision %1.").arg(formatNumber(at.value));
+    if (survey()->choice().isFiltered())
+        sourceText += u' ' + tr("Only the keys that match the query are copied.");
+    if (const QString skipped = querySkippedSentence(survey()->tally()); !skipped.isEmpty())
+        sourceText += u' ' + skipped;
     const EffectSheet::Effect said{
         .text = sourceText + u'\n' + effect() + u'\n' +
                 (m_destination->keys()->workPath().isEmpty()
@@ -318,156 +339,6 @@ void CopyPage::ask()
         start();
     });
     emit sheetMade(sheet);
-}
-
-CopyJob CopyPage::plannedJob() const
-{
-    const Survey &found = *survey();
-    return {.source = found.choice(),
-            .sourceName = m_source->place() ? m_source->place()->target->name() : QString(),
-            .sourceApi = found.sourceFacts().api,
-            .sourceCluster = m_source->keys() ? identityOf(*m_source->keys()) : 0,
-            .mapping = found.mapping(),
-            .choices = choices(),
-            .previewedAt = found.startedAt(),
-            .total = found.progress(),
-            .wereAllNew = found.counts().of(KeyPair::Standing::New) == found.counts().all()};
-}
-
-void CopyPage::start()
-{
-    if (!survey()) // the source was closed while the question stood
-        return message().showMessage(MessageBar::Severity::Error,
-                                     TransferText::failure({TransferFailure::Cause::Closed}));
-    adopt(*m_destination->keys(), std::make_unique<CopyRun>(plannedJob(), *m_destination->keys()));
-    m_run->readFrom(m_source->keys());
-    m_run->resume();
-}
-
-void CopyPage::adopt(KeySpace &to, std::unique_ptr<CopyRun> run)
-{
-    forgetSurvey();
-    m_run = to.jobs().adopt(std::move(run), &to);
-    connect(m_run, &CopyRun::stateChanged, this, &CopyPage::followRun, Qt::QueuedConnection);
-    setFormsLocked(true);
-    refresh();
-}
-
-void CopyPage::takeLeftOver(KeySpace &to, std::unique_ptr<CopyRun> run)
-{
-    if (m_run)
-        return;
-    showJob(run->job(), to);
-    adopt(to, std::move(run));
-    followRun();
-}
-
-void CopyPage::showJob(const CopyJob &job, const KeySpace &to)
-{
-    m_source->restore(job.source.file.isEmpty() ? sourceOf(job) : nullptr, job.mapping.from, job.source);
-    m_destination->choose(&to, job.mapping.to);
-    m_existing->setCurrentIndex(int(job.choices.existing));
-    m_expiring->setCurrentIndex(int(job.choices.expiring));
-    m_directories->setChecked(job.choices.keepsDirectories);
-}
-
-/// Clusters that were set up alike have the same id, so the name has to agree too.
-KeySpace *CopyPage::sourceOf(const CopyJob &job) const
-{
-    for (const Place &place : m_places.all()) {
-        if (place.target->name() == job.sourceName && place.keys->store().api() == job.sourceApi &&
-            identityOf(*place.keys) == job.sourceCluster &&
-            job.source.ranges.within(place.keys->feed().ranges()) == job.source.ranges)
-            return place.keys;
-    }
-    return nullptr;
-}
-
-void CopyPage::resume()
-{
-    if (!m_run || m_run->isActive())
-        return;
-    const CopyJob &job = m_run->job();
-    WriteTarget &target = *m_destination->place()->target;
-    if (job.source.file.isEmpty() && !sourceOf(job))
-        return sayUnfinished(tr("Open %1 in another tab first.").arg(job.sourceName));
-    if (!target.refusal().isEmpty()) {
-        sayUnfinished(m_run->failure().error.kind == ErrorKind::ReadOnly ? QString() : target.refusal());
-        return target.requestUnlock();
-    }
-    if (!m_source->problem().isEmpty() || m_source->keys() != sourceOf(job))
-        showJob(job, *m_destination->keys());
-    m_run->readFrom(sourceOf(job));
-    m_run->resume();
-}
-
-void CopyPage::discard()
-{
-    if (!m_run || m_run->isActive())
-        return;
-    m_run->discard();
-    m_run->deleteLater();
-    message().setClosable(true);
-    QString text = tr("The copy was given up. The keys that it has written stay.");
-    if (m_run->unknown() > 0)
-        text += u' ' + tr("It is unknown whether %1 more were written.").arg(formatNumber(m_run->unknown()));
-    message().showMessage(MessageBar::Severity::Information, text);
-    addUndoButton(*std::exchange(m_run, nullptr));
-    endWork();
-    refresh();
-}
-
-void CopyPage::addUndoButton(const CopyRun &run)
-{
-    KeySpace &keys = *m_destination->keys();
-    if (!keys.journal().find(run.job().run))
-        return;
-    const Destination undo{
-        .workspace = "changes", .item = {}, .api = keys.store().api(), .undoes = run.job().run};
-    connect(message().addButton(tr("Undo…"), QStringLiteral("copyUndo")), &QPushButton::clicked, this,
-            [this, undo] { Workspace::lead(this, undo); });
-}
-
-void CopyPage::sayUnfinished(const QString &obstacle)
-{
-    message().showMessage(m_run->state() == CopyRun::State::Failed ? severityOf(m_run->failure().error)
-                                                                   : MessageBar::Severity::Warning,
-                          QString(TransferText::outcome(*m_run) + u' ' + obstacle).trimmed());
-    if (m_run->canResume())
-        connect(message().addButton(tr("Resume"), QStringLiteral("copyResume")), &QPushButton::clicked, this,
-                &CopyPage::resume, Qt::QueuedConnection);
-    connect(message().addButton(tr("Give Up"), QStringLiteral("copyDiscard")), &QPushButton::clicked, this,
-            &CopyPage::discard, Qt::QueuedConnection);
-}
-
-void CopyPage::followRun()
-{
-    if (!m_run)
-        return;
-    const bool isFinished = m_run->state() == CopyRun::State::Finished;
-    message().setClosable(isFinished);
-    if (m_run->isActive()) {
-        message().dismiss();
-        if (!isWorking())
-            beginWork(*m_run, tr("Copying: %1"));
-    } else if (!isFinished) {
-        endWork();
-        setFormsLocked(true);
-        sayUnfinished({});
-    } else {
-        CopyRun *const run = std::exchange(m_run, nullptr);
-        run->deleteLater();
-        const bool isWhole = run->job().leftAlone + run->job().refused == 0;
-        message().showMessage(isWhole ? MessageBar::Severity::Information : MessageBar::Severity::Warning,
-                              TransferText::outcome(*run));
-        addUndoButton(*run);
-        endWork();
-        // The comparison afterwards. A copy into its own source would find what it has just written.
-        if (m_source->keys() != m_destination->keys() ||
-            !run->job().mapping.to.startsWith(run->job().mapping.from) || m_source->choice().at.isValid())
-            startSurvey(Survey::Extent::Source, run->job().mapping.unchangedSince);
-    }
-    refresh();
 }
 
 } // namespace etcdscope

@@ -36,6 +36,8 @@ public:
 signals:
     /// The receiver takes the sheet and shows it. It is cancelled() when it has done its work.
     void sheetMade(etcdscope::Sheet *sheet);
+    /// See Workspace::snapshotRequested().
+    void snapshotRequested(const QString &path);
 
 private:
     void addChoices();
@@ -50,6 +52,8 @@ private:
     void offerAnswers(const ImportFault &fault);
     [[nodiscard]] QString question() const;
     void ask();
+
+    // copypagerun.cpp
     [[nodiscard]] CopyJob plannedJob() const;
     void start();
     void showJob(const CopyJob &job, const KeySpace &to);
@@ -61,9 +65,18 @@ private:
     void addUndoButton(const CopyRun &run);
     [[nodiscard]] KeySpace *sourceOf(const CopyJob &job) const;
 
+    // copypagerestore.cpp
+    void presentRestore(const TransferRequest &request);
+    void askForSnapshot();
+    void takeOpenedSnapshot();
+    [[nodiscard]] bool hasQueryForSnapshot() const;
+    [[nodiscard]] bool isQueryOfDestination() const override;
+    void showQuerySide();
+
     QComboBox *m_existing;
     QComboBox *m_expiring;
     QCheckBox *m_directories;
+    NoteLine *m_querySide;
     NoteLine *m_effect;
     NoteLine *m_warning;
     QPushButton *m_preview;
@@ -71,6 +84,8 @@ private:
     QPushButton *m_copy;
     QScrollArea *m_cardArea;
     CopyRun *m_run = nullptr;
+    bool m_prefersDestination = false; // as the side for a query, if the source is a snapshot
+    bool m_awaitsSnapshot = false;
     bool m_showsEndOfCard = false; // from a preview until the user scrolls
 };
 

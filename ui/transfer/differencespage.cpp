@@ -4,6 +4,7 @@
 #include "core/edit/keyspace.h"
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
+#include "ui/transfer/queryrows.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
@@ -21,7 +22,7 @@
 
 namespace etcdscope {
 
-DifferencesPage::DifferencesPage(OpenPlaces &places, QWidget *parent)
+DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *parent)
     : SurveyPage(QStringLiteral("differences"), places, parent)
     , m_deletes(new QCheckBox(tr("Also stage the &deletion of selected keys that have no file"), this))
     , m_toLeft(addButton(tr("Stage Copy to Left"), "ToLeft"))
@@ -31,7 +32,9 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, QWidget *parent)
     setSides(new PlaceForm(QStringLiteral("left"), tr("&Left"), tr("Left &prefix"), places,
                            {.isSource = true, .hasFolder = true}, this),
              new PlaceForm(QStringLiteral("right"), tr("&Right"), tr("Right prefi&x"), places,
-                           {.hasFolder = true}, this));
+                           {.hasFolder = true}, this),
+             session);
+    m_source->queryRows()->setRemark(tr("A key is compared if it matches on either side."));
     m_deletes->setObjectName(QStringLiteral("differencesDelete"));
     card().add(m_deletes);
     setButtonRole(*m_compare, ButtonRole::Main);
@@ -59,7 +62,9 @@ void DifferencesPage::present(const TransferRequest &request)
     const Workspace *const own = m_places.find(request.keys)->workspace;
     const auto other =
         std::ranges::find_if(all, [own](const Place &place) { return place.workspace != own; });
-    m_source->choose(request.keys, request.prefix);
+    TransferRequest whole = request;
+    whole.selection = {}; // the other side has no such selection
+    m_source->present(whole);
     m_destination->choose(other == all.end() ? request.keys : other->keys, request.prefix);
 }
 
@@ -107,9 +112,14 @@ void DifferencesPage::refresh()
         facts += tr("%1 are listed").arg(formatNumber(found->rows().size()));
     status().setText(facts.join(QStringLiteral(" · ")));
     const bool isSame = found->rows().isEmpty() && found->hasAllRows();
+    const bool hasQuery = found->choice().isFiltered();
     if (isSame && found->notCompared() > 0)
         m_list->showNothing(tr("No differences found"),
                             tr("Keys that a skipped file may stand for were not compared."));
+    else if (isSame && hasQuery && counts.all() == 0)
+        m_list->showNothing(tr("No keys"), tr("No key matches the query on either side."));
+    else if (isSame && hasQuery)
+        m_list->showNothing(tr("No differences"), tr("The keys that match are the same on both sides."));
     else if (isSame && hasFolder() && counts.all() > 0)
         m_list->showNothing(tr("No differences"),
                             tr("Both sides have the same names and values. Files have no TTL to compare."));

@@ -11,12 +11,13 @@ struct TransferRequest;
 
 /// Compares the keys below two prefixes, of one cluster or of two. Values can be staged for either side.
 /// One side may be a folder of files. It is never changed, and on request the keys that it lacks are deleted.
+/// With a query, it compares the keys that match on either side.
 class DifferencesPage final : public SurveyPage
 {
     Q_OBJECT
 
 public:
-    DifferencesPage(OpenPlaces &places, QWidget *parent);
+    DifferencesPage(OpenPlaces &places, Session &session, QWidget *parent);
 
     /// The left side is that of the request. The right side is another connection, if one is open.
     void present(const TransferRequest &request);

@@ -4,12 +4,14 @@
 #include "core/commands/scriptformat.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
+#include "core/query/query.h"
+#include "core/session/session.h"
 #include "core/tables/slots.h"
 #include "core/transfer/import/filenames.h"
 #include "core/values/safefilename.h"
-#include "core/values/valuetext.h"
 #include "ui/transfer/folderplanview.h"
 #include "ui/transfer/placeform.h"
+#include "ui/transfer/queryrows.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
@@ -23,7 +25,6 @@
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 
-#include <QApplication>
 #include <QComboBox>
 #include <QDir>
 #include <QFileDialog>
@@ -32,7 +33,6 @@
 #include <QLabel>
 #include <QPalette>
 #include <QPushButton>
-#include <QThreadPool>
 #include <QVBoxLayout>
 
 #include <utility>
@@ -78,23 +78,6 @@ QStringList exportedFiles(QByteArrayList keys, const QByteArray &prefix)
     return files;
 }
 
-/// Null if the request has no search.
-FolderWriter::Filter filterOfSearch(const TransferRequest &request, const FormatRules &rules)
-{
-    const KeyMatcher matcher(request.search);
-    if (matcher.isEmpty())
-        return {};
-    return [matcher, rules, inValues = request.searchesValues](QByteArrayView key, QByteArrayView value) {
-        const auto matches = [&matcher](QByteArrayView text) {
-            return matcher.match(text) != KeyMatcher::Answer::No; // rather a key too many
-        };
-        if (matches(key) || !inValues)
-            return matches(key);
-        const QByteArray decoded = searchText(value, rules.ruleOf(key).encoding);
-        return matches(value) || (!decoded.isEmpty() && matches(decoded));
-    };
-}
-
 QList<OfferedFormat> offeredFormats()
 {
     return {
@@ -124,7 +107,6 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
     , m_source(new PlaceForm(QStringLiteral("export"), tr("F&rom"), tr("&Prefix"), places,
                              {.only = &session, .isSource = true}, this))
     , m_format(new QComboBox(this))
-    , m_searchNote(new NoteLine(Glyph::Search, QStringLiteral("exportSearch"), this))
     , m_about(makeSentences(QStringLiteral("exportAbout"), this))
     , m_count(new NoteLine(Glyph::Information, QStringLiteral("exportCount"), this))
     , m_names(new GroupedList({{tr("Key")}}, GroupedList::Lines::One,
@@ -139,6 +121,7 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
     for (const OfferedFormat &format : offeredFormats())
         m_format->addItem(format.name);
     m_source->addRow(tr("F&ormat"), m_format);
+    m_source->queryRows()->keepQueriesIn(session.firstLink()->keys().preferences());
     addForm(m_source);
     m_about->setForegroundRole(QPalette::PlaceholderText);
     m_names->setObjectName(QStringLiteral("exportKeys"));
@@ -149,18 +132,22 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
     auto *const preview = new QVBoxLayout(m_previewParts);
     preview->setContentsMargins(0, 0, 0, 0);
     preview->setSpacing(4);
-    for (QWidget *const part : QList<QWidget *>{m_searchNote, m_count, m_names, m_about})
+    for (QWidget *const part : QList<QWidget *>{m_count, m_names, m_about})
         preview->addWidget(part);
     card().add(m_previewParts);
     card().add(m_plan);
     setButtonRole(*m_proceed, ButtonRole::Main);
     setButtonRole(*m_export, ButtonRole::Main);
     connect(m_source, &PlaceForm::changed, this, &ExportPage::refresh);
-    connect(m_source, &PlaceForm::changed, this, &ExportPage::startPreview);
+    connect(m_source, &PlaceForm::changed, this, [this] {
+        m_mayReadValues = false;
+        startPreview();
+    });
+    connect(m_source->queryRows(), &QueryRows::entered, this, &ExportPage::count);
     connect(&m_preview, &ExportPreview::changed, this, &ExportPage::showPreview);
     connect(m_count, &NoteLine::linkClicked, this, [this] {
         if (!m_preview.isCounting())
-            return startPreview();
+            return count();
         m_preview.cancel();
         showPreview();
     });
@@ -174,11 +161,6 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
     connect(m_source, &PlaceForm::entered, m_export, &QPushButton::click);
     connect(m_export, &QPushButton::clicked, this, &ExportPage::askForFile);
     connect(this, &TransferPage::stateChanged, this, &ExportPage::refresh);
-    connect(m_searchNote, &NoteLine::linkClicked, this, [this] {
-        m_request = {};
-        refresh();
-        startPreview();
-    });
     refresh();
 }
 
@@ -187,9 +169,9 @@ void ExportPage::present(const TransferRequest &request)
     if (isWorking())
         return;
     dropFolder();
-    m_request = request;
     message().dismiss();
-    m_source->choose(request.keys, request.prefix, request.selection);
+    m_source->present(request);
+    count();
 }
 
 void ExportPage::showEvent(QShowEvent *)
@@ -211,20 +193,38 @@ void ExportPage::keyPressEvent(QKeyEvent *event)
         TransferPage::keyPressEvent(event);
 }
 
+void ExportPage::count()
+{
+    m_mayReadValues = true;
+    startPreview();
+}
+
+/// All values are not read at each keystroke.
+bool ExportPage::waitsForEnter() const
+{
+    const Query &query = m_source->queryRows()->query();
+    return !m_mayReadValues && !query.text().isEmpty() && m_source->keys() &&
+           readsValues(query, m_source->keys()->store().features());
+}
+
 void ExportPage::startPreview()
 {
     m_preview.cancel();
-    if (isVisible() && m_source->problem().isEmpty())
-        m_preview.start(*m_source->keys(), {m_source->choice(), m_request.search, m_request.searchesValues});
+    if (isVisible() && m_source->problem().isEmpty() && !waitsForEnter())
+        m_preview.start(*m_source->keys(), m_source->choice());
     showPreview();
 }
 
 void ExportPage::showPreview()
 {
-    const bool isChosen = m_source->problem().isEmpty();
+    const bool isChosen = m_source->problem().isEmpty() && !waitsForEnter();
     const std::optional<ExportPreview::Outcome> &outcome = m_preview.outcome();
-    if (!isChosen)
+    m_source->queryRows()->showTally(isChosen && outcome ? outcome->tally : std::nullopt);
+    if (!m_source->problem().isEmpty())
         m_count->setText({});
+    else if (waitsForEnter())
+        m_count->setText(tr("To count the keys that match, the values have to be read."),
+                         tr("Count the Keys"));
     else if (outcome)
         m_count->setText(TransferText::count(*outcome), outcome->error ? tr("Count Again") : QString());
     else if (m_preview.isCounting())
@@ -260,14 +260,6 @@ ListCell ExportPage::cell(const QByteArray &row, int) const
 
 void ExportPage::refresh()
 {
-    const QString &search = m_request.search.text;
-    m_searchNote->setText(search.isEmpty()
-                              ? QString()
-                              : (m_request.searchesValues ? tr("Only keys whose name or value matches “%1”.")
-                                                          : tr("Only keys whose name matches “%1”."))
-                                    .arg(search),
-                          tr("Ignore the Search"));
-    m_searchNote->setEnabled(!isWorking());
     m_count->setEnabled(!isWorking());
     QStringList about{
         offeredFormats()[m_format->currentIndex()].about,
@@ -337,7 +329,6 @@ void ExportPage::start(const QString &path)
     const FormatRules rules = keys.preferences().rules();
     const SourceChoice choice = m_source->choice();
     ExportRun::Order order{path, m_source->prefix(), offeredFormats()[m_format->currentIndex()].make(rules)};
-    order.filter = filterOfSearch(m_request, rules);
     order.expectedKeys = expectedKeys();
     m_path = path;
     ExportRun *const run =
@@ -353,6 +344,8 @@ void ExportPage::finish(const ExportRun &run)
     const Position position = run.facts().position;
     const QString path = QDir::toNativeSeparators(m_path);
     const QString missing = TransferText::notFound(run.facts());
+    if (run.state() == Job::State::Finished)
+        m_source->queryRows()->showTally(run.facts().tally);
     if (run.state() == Job::State::Stopped)
         message().showMessage(MessageBar::Severity::Information,
                               tr("The export was stopped. No file was written."));
@@ -368,90 +361,6 @@ void ExportPage::finish(const ExportRun &run)
                                        path, formatSize(QFileInfo(m_path).size()), missing)
                                   .trimmed());
     endWork();
-}
-
-void ExportPage::compareFolder(const QString &path)
-{
-    KeySpace &keys = *m_source->keys();
-    const auto isListed = [ranges = m_source->choice().ranges.within(keys.feed().ranges()),
-                           hides = keys.store().features().hiddenKeys](const QByteArray &key) {
-        return ranges.contains(key) && !(hides && key.contains("/_"));
-    };
-    m_path = path;
-    m_folder = std::make_shared<FolderWriter>(FolderWriter::Order{
-        path, m_source->prefix(), isListed, filterOfSearch(m_request, keys.preferences().rules())});
-    message().dismiss();
-    runFolder(FolderExport::Step::Compare);
-}
-
-void ExportPage::runFolder(FolderExport::Step step)
-{
-    KeySpace &keys = *m_source->keys();
-    const bool compares = step == FolderExport::Step::Compare;
-    SourceChoice choice = m_source->choice();
-    if (!compares && keys.store().features().history)
-        choice.at = m_compared.position;
-    FolderExport *const run = keys.jobs().adopt(std::make_unique<FolderExport>(
-        step, compares || m_folder->plan().writes() > 0 ? KeySource::open(choice, &keys) : nullptr, m_folder,
-        expectedKeys()));
-    connect(run, &Job::finished, this, [this, run, step] { finishFolder(*run, step); });
-    connect(run, &Job::finished, run, &QObject::deleteLater);
-    beginWork(*run, compares ? tr("Comparing with the folder: %1") : tr("Exporting: %1"));
-}
-
-void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
-{
-    using Severity = MessageBar::Severity;
-    const FolderPlan &plan = run.plan();
-    const QString path = QDir::toNativeSeparators(m_path);
-    if (run.state() == Job::State::Finished && step == FolderExport::Step::Compare) {
-        m_compared = run.facts();
-        if (plan.replaced.isEmpty() && plan.unmatched.isEmpty())
-            return runFolder(FolderExport::Step::Write);
-        m_plan->present(plan, path);
-        endWork();
-        setFormsLocked(true);
-        if (isVisible()) // the focus may still be on its way back from the file dialog
-            m_cancel->setFocus(Qt::OtherFocusReason);
-        return;
-    }
-    if (run.state() == Job::State::Stopped) {
-        message().showMessage(
-            plan.written + plan.deleted > 0 ? Severity::Warning : Severity::Information,
-            tr("The export to %1 was stopped. %2").arg(path, FolderPlanView::unfinished(plan)));
-    } else if (run.state() == Job::State::Failed) {
-        const TransferFailure &failure = run.failure();
-        const QString cause = failure.import.cause == ImportFault::Cause::TooManyFiles
-                                  ? tr("The folder would have more than the limit of %1 files and folders.")
-                                        .arg(formatNumber(failure.import.limit))
-                                  : TransferText::failure(failure);
-        message().showMessage(
-            Severity::Error,
-            tr("The export to %1 has failed. %2 %3").arg(path, cause, FolderPlanView::unfinished(plan)));
-    } else {
-        const QString missing = TransferText::notFound(m_compared);
-        message().showMessage(
-            missing.isEmpty() ? Severity::Information : Severity::Warning,
-            tr("Exported %1 at %2 to %3. %4 %5")
-                .arg(keysText(plan.keys - plan.writes() + plan.written),
-                     positionText(m_source->keys()->store().features(), m_compared.position.value), path,
-                     FolderPlanView::outcome(plan), missing)
-                .trimmed());
-    }
-    m_folder.reset(); // the job still has it, and frees it on a worker
-    endWork();
-}
-
-void ExportPage::dropFolder()
-{
-    if (!m_folder)
-        return;
-    const bool hadFocus = isAncestorOf(QApplication::focusWidget());
-    QThreadPool::globalInstance()->start([last = std::exchange(m_folder, nullptr)] {}); // freeing takes long
-    setFormsLocked(false);
-    refresh();
-    if (hadFocus)
-        m_export->setFocus(Qt::OtherFocusReason);
 }
 
 } // namespace etcdscope

@@ -39,6 +39,8 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    void count();
+    [[nodiscard]] bool waitsForEnter() const;
     void startPreview();
     void showPreview();
     [[nodiscard]] ListCell cell(const QByteArray &row, int column) const;
@@ -47,15 +49,16 @@ private:
     void finish(const ExportRun &run);
     [[nodiscard]] bool isToFolder() const;
     [[nodiscard]] qint64 expectedKeys() const;
+    void refresh();
+
+    // exportpagefolder.cpp
     void compareFolder(const QString &path);
     void runFolder(FolderExport::Step step);
     void finishFolder(const FolderExport &run, FolderExport::Step step);
     void dropFolder();
-    void refresh();
 
     PlaceForm *m_source;
     QComboBox *m_format;
-    NoteLine *m_searchNote;
     QLabel *m_about;
     NoteLine *m_count;
     GroupedList *m_names;
@@ -64,10 +67,10 @@ private:
     QPushButton *m_cancel;
     QPushButton *m_proceed;
     QPushButton *m_export;
-    TransferRequest m_request; // for its search
     QString m_path;
     ExportPreview m_preview;
-    QStringList m_firstNames; // of keys or of files
+    bool m_mayReadValues = false; // for the preview, until the source changes
+    QStringList m_firstNames;     // of keys or of files
     // From the comparison with a folder until it is written. While no job runs, the user is being asked.
     std::shared_ptr<FolderWriter> m_folder;
     SourceFacts m_compared;

@@ -3,9 +3,11 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
+#include "core/query/query.h"
 #include "core/session/session.h"
 #include "core/transfer/survey.h"
 #include "ui/transfer/importoptions.h"
+#include "ui/transfer/queryrows.h"
 #include "ui/transfer/skippedfilelist.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/filefield.h"
@@ -18,6 +20,7 @@
 #include "ui/workspace/apiswitch.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/transferrequest.h"
 #include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 
@@ -102,6 +105,7 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
                            tr("none; for example /app/_secrets"));
         m_hidden->setToolTip(tr("The v2 API does not list names that begin with “_”. Enter their full paths, "
                                 "with spaces or commas between them."));
+        addQuery(name);
     }
     if (offer.hasFolder) {
         m_skipped = new SkippedFileList(this);
@@ -145,6 +149,23 @@ QLineEdit *PlaceForm::addLine(const QString &label, const QString &name, const Q
     connect(line, &QLineEdit::textChanged, this, &PlaceForm::changed);
     connect(line, &QLineEdit::returnPressed, this, &PlaceForm::enter);
     return line;
+}
+
+void PlaceForm::addQuery(const QString &name)
+{
+    FormLayout *form = m_form;
+    if (!m_offer.only) {
+        m_queryForm = new QWidget(this);
+        form = new FormLayout(m_queryForm);
+        form->setContentsMargins(0, 0, 0, 0);
+    }
+    m_query = new QueryRows(name, *form, m_queryForm ? m_queryForm : this);
+    connect(m_query, &QueryRows::changed, this, &PlaceForm::changed);
+    connect(m_query, &QueryRows::sampleWanted, this, [this] {
+        if (problemOfPlace().isEmpty())
+            m_query->sample(choiceOfPlace(), keys());
+    });
+    connect(m_prefix, &QLineEdit::textChanged, m_query, &QueryRows::forgetSample);
 }
 
 FileField *PlaceForm::addPath(const QString &label, const QString &name, bool isForFolder)
@@ -195,9 +216,15 @@ void PlaceForm::takePlace()
     arrange();
 }
 
-void PlaceForm::choose(const KeySpace *keys, const QByteArray &prefix, const KeyRanges &selection)
+void PlaceForm::choose(const KeySpace *keys, const QByteArray &prefix)
 {
-    restore(keys, prefix, {.ranges = selection});
+    restore(keys, prefix, {});
+}
+
+void PlaceForm::present(const TransferRequest &request)
+{
+    restore(request.kind == TransferRequest::Kind::Import ? nullptr : request.keys, request.prefix,
+            {.ranges = request.selection, .at = {request.revision}, .query = request.query});
 }
 
 void PlaceForm::setFile(const QString &path)
@@ -239,6 +266,7 @@ void PlaceForm::restore(const KeySpace *keys, const QByteArray &prefix, const So
             paths +=
                 printable(path).replace(u' ', QLatin1String("\\x20")).replace(u',', QLatin1String("\\x2c"));
         m_hidden->setText(paths.join(u' '));
+        m_query->setQuery(choice.query);
     }
     m_selection = choice.ranges == KeyRanges(KeyRange::prefix(prefix)) ? KeyRanges() : choice.ranges;
     arrange();
@@ -252,6 +280,7 @@ void PlaceForm::propose(const QByteArray &prefix)
 
 void PlaceForm::takeFile()
 {
+    m_query->forgetSample();
     emit changed();
     m_awaitsPrefix = true;
     readHead();
@@ -263,9 +292,9 @@ void PlaceForm::readHead()
 {
     m_head.cancel();
     m_headSource.reset();
-    if (!isFile() || !problem().isEmpty())
+    if (!isFile() || !problemOfPlace().isEmpty())
         return;
-    m_headSource = KeySource::open(choice(), nullptr);
+    m_headSource = KeySource::open(choiceOfPlace(), nullptr);
     m_head = m_headSource->next();
     m_head.then(this, [this](const Result<SharedPart> &head) {
         m_options->showFacts(m_headSource->facts().import, false);
@@ -312,6 +341,7 @@ void PlaceForm::arrange()
     if (m_offer.isSource) {
         m_revision->setVisible(features && features->history);
         m_hidden->setVisible(features && features->hiddenKeys);
+        m_query->forgetSample();
     }
     // The page that offers a file is that of a copy, whose preview warns of hidden keys.
     const bool hidesKeys = m_hidden && !m_offer.hasFile && features && features->hiddenKeys;
@@ -346,6 +376,14 @@ QByteArray PlaceForm::prefix() const
 
 SourceChoice PlaceForm::choice() const
 {
+    SourceChoice chosen = choiceOfPlace();
+    if (m_query && !m_query->query().text().isEmpty())
+        chosen.query = m_query->query().text();
+    return chosen;
+}
+
+SourceChoice PlaceForm::choiceOfPlace() const
+{
     if (isFile())
         return {.file = m_file->path(), .import = m_options->choice()};
     if (isFolder())
@@ -361,6 +399,11 @@ SourceChoice PlaceForm::choice() const
 }
 
 QString PlaceForm::problem() const
+{
+    return m_query && problemOfPlace().isEmpty() ? m_query->problem() : problemOfPlace();
+}
+
+QString PlaceForm::problemOfPlace() const
 {
     if (isFile() && m_file->path().isEmpty())
         return tr("Choose a file.");

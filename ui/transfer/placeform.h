@@ -19,9 +19,11 @@ class FileField;
 class FormLayout;
 class ImportOptions;
 class NoteLine;
+class QueryRows;
 class Session;
 class SkippedFileList;
 class Survey;
+struct TransferRequest;
 
 /// The fields for one side of a transfer: a key space, a file or a folder, a prefix, and a revision where
 /// that can be had. Only fields that apply are shown.
@@ -34,7 +36,7 @@ public:
     struct Offer
     {
         Session *only = nullptr; ///< offers only the APIs of this session; null = all open places
-        bool isSource = false;   ///< with a revision, or the hidden paths of v2
+        bool isSource = false;   ///< with a query, and a revision or the hidden paths of v2
         bool hasFile = false;
         bool hasFolder = false; ///< with a file for each key
     };
@@ -48,9 +50,11 @@ public:
     /// Adds a field below the others.
     void addRow(const QString &label, QWidget *field);
 
-    /// `keys` null = a file. Keys outside of a `selection` that is not empty are left out, until the user
-    /// changes the key space or the prefix.
-    void choose(const KeySpace *keys, const QByteArray &prefix, const KeyRanges &selection = {});
+    /// `keys` null = a file.
+    void choose(const KeySpace *keys, const QByteArray &prefix);
+    /// Shows the source of a request. Keys outside of its selection are left out, until the user changes the
+    /// key space or the prefix.
+    void present(const TransferRequest &request);
     /// Enters the path, as if the user had chosen it. Only for a form that offers files and folders.
     void setFile(const QString &path);
     /// Emits entered(), as soon as isReading() is false.
@@ -69,6 +73,12 @@ public:
     /// Null unless the form offers a file. The page gives them a place; the form shows and hides them.
     [[nodiscard]] ImportOptions *options() const { return m_options; }
 
+    /// Null unless the form is a source.
+    [[nodiscard]] QueryRows *queryRows() const { return m_query; }
+    /// The widget with queryRows(), to which the page gives a place. Null if they stand in the form itself,
+    /// as they do with Offer::only.
+    [[nodiscard]] QWidget *queryForm() const { return m_queryForm; }
+
     [[nodiscard]] bool isFile() const;
     [[nodiscard]] bool isFolder() const;
     /// Empty for a file or a folder, and when the session was closed.
@@ -78,16 +88,20 @@ public:
     [[nodiscard]] SourceChoice choice() const;
     /// Why the fields name no keys, as a sentence; empty when they do.
     [[nodiscard]] QString problem() const;
+    /// The same without a look at the query.
+    [[nodiscard]] QString problemOfPlace() const;
 
 signals:
     void changed();
     /// See isReading().
     void readingChanged();
-    /// Enter in a field.
+    /// Enter in a field other than that of the query.
     void entered();
 
 private:
     QLineEdit *addLine(const QString &label, const QString &name, const QString &example);
+    void addQuery(const QString &name);
+    [[nodiscard]] SourceChoice choiceOfPlace() const;
     void fillPlaces();
     FileField *addPath(const QString &label, const QString &name, bool isForFolder);
     void takePlace();
@@ -107,6 +121,8 @@ private:
     QLineEdit *m_prefix = nullptr;
     QLineEdit *m_revision = nullptr;
     QLineEdit *m_hidden = nullptr;
+    QueryRows *m_query = nullptr;
+    QWidget *m_queryForm = nullptr;
     NoteLine *m_note;
     KeyRanges m_selection;
     std::unique_ptr<KeySource> m_headSource;

@@ -4,8 +4,11 @@
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
+#include "core/session/session.h"
+#include "ui/transfer/importoptions.h"
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
+#include "ui/transfer/queryrows.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/messagebar.h"
 
@@ -27,10 +30,15 @@ SurveyPage::SurveyPage(const QString &name, OpenPlaces &places, QWidget *parent)
 
 SurveyPage::~SurveyPage() = default;
 
-void SurveyPage::setSides(PlaceForm *source, PlaceForm *destination)
+void SurveyPage::setSides(PlaceForm *source, PlaceForm *destination, Session &session)
 {
     addForm(m_source = source);
     addForm(m_destination = destination);
+    if (source->options())
+        addBelowForms(source->options());
+    addBelowForms(source->queryForm());
+    source->queryRows()->keepQueriesIn(session.firstLink()->keys().preferences());
+    connect(source->queryRows(), &QueryRows::entered, source, &PlaceForm::enter);
     connect(source, &PlaceForm::changed, this, [this] {
         if (sharesPrefix())
             m_destination->propose(m_source->prefix());
@@ -55,14 +63,17 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
     const PlaceForm &destination = isSwapped ? *m_source : *m_destination;
     KeySpace *const from = source.keys();
     KeySpace *const to = destination.keys();
-    const SourceChoice choice = source.choice();
+    SourceChoice choice = source.choice();
+    SourceChoice ofDestination = destination.choice();
+    choice.query = ofDestination.query = {};
+    (isQueryOfDestination() ? ofDestination : choice).query = m_source->choice().query;
     m_isSurveyed = false;
     const qint64 expected = from && choice.ranges == KeyRanges(KeyRange::prefix(source.prefix()))
                                 ? estimatedKeys(*from, source.prefix())
                                 : 0;
     m_survey = std::make_unique<Survey>(choice, from, *to,
                                         Mapping{source.prefix(), destination.prefix(), unchangedSince},
-                                        extent, expected, destination.choice());
+                                        extent, expected, ofDestination);
     m_list->setFormats(from ? from->preferences().rules() : FormatRules(), to->preferences().rules());
     m_extent = extent;
     m_isOutdated = false;
@@ -98,6 +109,7 @@ void SurveyPage::takeSurvey()
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
     m_isSurveyed = !failure;
     (m_destination->isFolder() ? m_destination : m_source)->takeSurvey(*m_survey);
+    m_source->queryRows()->showTally(failure ? std::nullopt : std::optional(m_survey->tally()));
     m_list->setLeasesUnknown(m_survey->sourceFacts().import.unknownTtls > 0);
     if (failure && message().isHidden()) // the outcome of a copy matters more
         message().showMessage(MessageBar::Severity::Error, TransferText::failure(*failure));
@@ -118,6 +130,7 @@ void SurveyPage::forgetSurvey()
     if (wasUnderWay)
         endWork();
     m_survey.reset();
+    m_source->queryRows()->showTally(std::nullopt);
     refresh();
 }
 

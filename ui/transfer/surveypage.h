@@ -11,6 +11,7 @@
 namespace etcdscope {
 
 class PairList;
+class Session;
 
 /// A page with two sides, which it compares on request. A change of either side forgets the result. After a
 /// write of this program on either side, the page compares again.
@@ -23,7 +24,10 @@ protected:
     ~SurveyPage() override;
 
     /// Takes both forms. The prefix of the second follows that of the first, until the user types one.
-    void setSides(PlaceForm *source, PlaceForm *destination);
+    /// Queries are kept with the connection of `session`.
+    void setSides(PlaceForm *source, PlaceForm *destination, Session &session);
+    /// Whether the query is applied to the second side, and so chooses the keys of the first.
+    [[nodiscard]] virtual bool isQueryOfDestination() const { return false; }
     /// Whether the second prefix follows the first at present.
     [[nodiscard]] virtual bool sharesPrefix() const { return true; }
     /// Why the sides cannot be compared; empty when they can.

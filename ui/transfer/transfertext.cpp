@@ -71,7 +71,7 @@ QString TransferText::counts(const Survey &survey)
         facts += tr("%1 left unchanged").arg(formatNumber(counts.keptValues()));
     if (counts.of(Unfit) > 0)
         facts += tr("%1 cannot be stored").arg(formatNumber(counts.of(Unfit)));
-    if (const qint64 outside = survey.progress() - counts.all(); outside > 0)
+    if (const qint64 outside = survey.keysRead() - counts.all(); outside > 0)
         facts += tr("%1 without this prefix").arg(formatNumber(outside));
     if (!survey.hasAllRows())
         facts += tr("the first %1 are listed").arg(formatNumber(survey.rows().size()));
@@ -139,6 +139,9 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
         sentences +=
             tr("The file was exported with %1, but now has %2. It was filtered, edited or cut short.")
                 .arg(keysText(announced), formatNumber(survey.progress()));
+    if (survey.notInSource() > 0)
+        sentences += tr("The snapshot lacks %Ln key(s) of those that match. A copy never deletes keys.",
+                        nullptr, int(survey.notInSource()));
     if (survey.choice().file.isEmpty() && survey.sourceFacts().api == Api::V2)
         sentences += hiddenKeys();
     if (const QString missing = notFound(survey.sourceFacts()); !missing.isEmpty())
@@ -170,9 +173,6 @@ QString TransferText::count(const ExportPreview::Outcome &outcome)
     case ExportPreview::Certainty::Exact:
         return outcome.keys == 0 ? tr("There are no such keys.")
                                  : tr("%Ln key(s) will be exported.", nullptr, int(outcome.keys));
-    case ExportPreview::Certainty::AtMost:
-        return tr("At most %Ln key(s) will be exported. How many match is not known yet.", nullptr,
-                  int(outcome.keys));
     case ExportPreview::Certainty::Unknown:
         break;
     }

@@ -93,9 +93,10 @@ QWidget *TransferWorkspace::turnTo(Page page)
     } else if (page == Copy && !m_copy) {
         m_copy = new CopyPage(*m_places, m_session, this);
         connect(m_copy, &CopyPage::sheetMade, m_sheets, &SheetStack::present);
+        connect(m_copy, &CopyPage::snapshotRequested, this, &Workspace::snapshotRequested);
         connect(m_copy, &TransferPage::stateChanged, this, &Workspace::badgeChanged);
     } else if (page == Differences && !m_differences) {
-        m_differences = new DifferencesPage(*m_places, this);
+        m_differences = new DifferencesPage(*m_places, m_session, this);
         m_differences->present({.keys = &m_session.firstLink()->keys()});
     }
     QWidget *const shown = QList<QWidget *>{m_export, m_copy, m_differences}[page];

@@ -96,7 +96,7 @@ etcdscope_test_classes(ui_window CLASSES snapshotwindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow watchwindow transactionwindow stagewindow undowindow exportwindow copywindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES clusteralerts clusterupkeep jobswindow keptwork kubernetesguard leasedifferences unlistedleases
                        LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_window CLASSES copiedcommands copysources releaseflags stayingcurrent storedfiles
+etcdscope_test_classes(ui_window CLASSES copiedcommands copysources querytransfer releaseflags stayingcurrent storedfiles
                        LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES help settings languages LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES accessibility LABELS ui integration TIMEOUT 400)

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/transfer/exportpreview.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/fulldisk.h"
 #include "tests/ui/window/transferfixture.h"
@@ -142,11 +141,9 @@ private slots:
         QVERIFY(w->trigger("view.keys") && w->type("keyFilter", "needle") && w->trigger("keys.export") &&
                 tells("exportCount", "1 key(s) will"));
         QCOMPARE(firstKeys(), "/b/needle");
-        ExportPreview inValues;
-        inValues.start(keys(), {{.ranges = KeyRange::all()}, {u"needle"_s}, true});
-        ETCDSCOPE_SOON(inValues.outcome().has_value());
-        QCOMPARE(inValues.outcome()->certainty, ExportPreview::Certainty::AtMost);
-        QCOMPARE(inValues.outcome()->keys, 705);
+        QVERIFY(w->click("exportQueryOptionsLink") && w->click("exportCountLink") &&
+                tells("exportCount", "2 key(s) will"));
+        QCOMPARE(firstKeys(), "/ab /b/needle");
     }
 
     void theServerCountsWhatIsNotLoaded()

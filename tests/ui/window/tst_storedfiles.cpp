@@ -16,6 +16,7 @@
 #include "ui/settings/programsettings.h"
 #include "ui/window/sessionview.h"
 
+#include <QCryptographicHash>
 #include <QHeaderView>
 #include <QTemporaryFile>
 
@@ -190,6 +191,15 @@ private slots:
         QVERIFY(job->total == 100 && job->run == 4 && job->passed == 50 && job->written == 47 &&
                 job->leftAlone == 2 && job->refused == 1);
         QVERIFY(job->source.import == ImportChoice());
+
+        // Version 2 has the ImportChoice before the ranges. A job without a query is still written so.
+        QByteArray body = bytesOf(storedPath(u"1e44c42/copy.job"_s)).mid(17 + 32);
+        body.insert(body.size() - 24, QByteArray::fromHex("ffffffff ffffffff 01 2f 00 ffffffffffffffff "
+                                                          "ffffffff ffffffff 00 00 00 00"));
+        const QByteArray second =
+            "etcdscope copy 2\n" + QCryptographicHash::hash(body, QCryptographicHash::Sha256) + body;
+        QCOMPARE(job->toBytes(), second);
+        QCOMPARE(CopyJob::fromBytes(second).value_or(CopyJob()).toBytes(), second);
     }
 
     void exportedKeys()

@@ -74,13 +74,14 @@ class TestFolders : public QObject
     }
 
     /// Compares, and changes nothing.
-    [[nodiscard]] std::unique_ptr<FolderWriter> planned(const Keys &keys,
-                                                        FolderWriter::Order order = {}) const
+    [[nodiscard]] std::unique_ptr<FolderWriter> planned(const Keys &keys, FolderWriter::Order order = {},
+                                                        const QByteArrayList &leftOut = {}) const
     {
         order.path = at();
         order.prefix = "/p/";
         auto writer = std::make_unique<FolderWriter>(order);
-        const SourcePart part = partOf(keys);
+        SourcePart part = partOf(keys);
+        part.leftOut = leftOut;
         if (writer->compare(&part, m_never) || writer->compare(nullptr, m_never))
             qFatal("the comparison has failed");
         return writer;
@@ -266,10 +267,9 @@ private slots:
         for (const char *path : {"deep/er/gone", "filtered", "unlisted", "same"})
             put(path, "1");
         const std::unique_ptr<FolderWriter> writer =
-            planned({{"filtered", "2"}, {"same", "1"}},
-                    {.path = {},
-                     .isListed = [](const QByteArray &key) { return key != "/p/unlisted"; },
-                     .filter = [](QByteArrayView key, QByteArrayView) { return key != "/p/filtered"; }});
+            planned({{"same", "1"}},
+                    {.path = {}, .isListed = [](const QByteArray &key) { return key != "/p/unlisted"; }},
+                    {"/p/filtered"});
         QCOMPARE(writer->plan().unmatched, QByteArrayList{"deep/er/gone"});
         QVERIFY(writer->plan().keys == 1 && writer->plan().writes() == 0 &&
                 !writer->deleteUnmatched(m_never));

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// The part of CopyPage that restores the results of a query from a snapshot.
+#include "core/edit/keyspace.h"
+#include "core/query/query.h"
+#include "core/query/querytree.h"
+#include "ui/transfer/copypage.h"
+#include "ui/transfer/openplaces.h"
+#include "ui/transfer/placeform.h"
+#include "ui/transfer/queryrows.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/workspace/transferrequest.h"
+
+#include <QComboBox>
+#include <QFileDialog>
+#include <QPushButton>
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+bool isSnapshotSpace(KeySpace *keys)
+{
+    return keys && !keys->store().features().changes;
+}
+
+KeySpace *lastOpenedSnapshot(const OpenPlaces &places)
+{
+    KeySpace *last = nullptr;
+    for (const Place &place : places.all())
+        last = isSnapshotSpace(place.keys) ? place.keys : last;
+    return last;
+}
+
+/// `@modified > 500` means the keys that were changed since then. An older snapshot has none of those.
+bool asksAboutLifeOfKeys(const Query &query)
+{
+    using enum QuerySubject::Kind;
+    return std::ranges::any_of(std::array{Version, Created, Modified, Lease, TimeToLive},
+                               [&query](QuerySubject::Kind fact) { return query.uses(fact); });
+}
+
+} // namespace
+
+void CopyPage::presentRestore(const TransferRequest &request)
+{
+    KeySpace *const snapshot = lastOpenedSnapshot(m_places);
+    const bool isSelected = !request.selection.isEmpty(); // these keys are meant, whatever they were then
+    m_source->restore(snapshot, request.prefix,
+                      {.ranges = isSelected ? request.selection : KeyRanges(KeyRange::prefix(request.prefix)),
+                       .query = isSelected ? QueryText() : request.query});
+    m_existing->setCurrentIndex(int(CopyChoices::Existing::OverwriteUnchanged));
+    m_prefersDestination = asksAboutLifeOfKeys(m_source->queryRows()->query());
+    refresh();
+    if (snapshot)
+        return;
+    m_awaitsSnapshot = true;
+    message().showMessage(MessageBar::Severity::Information,
+                          tr("Open the snapshot from which these keys shall be restored."));
+    connect(message().addButton(tr("Open a Snapshot…"), QStringLiteral("copyOpenSnapshot")),
+            &QPushButton::clicked, this, &CopyPage::askForSnapshot);
+}
+
+void CopyPage::askForSnapshot()
+{
+    auto *const dialog = new QFileDialog(this, tr("Open a Snapshot"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    connect(dialog, &QFileDialog::fileSelected, this, &CopyPage::snapshotRequested);
+    dialog->open();
+}
+
+/// The snapshot has come to the front in a tab of its own.
+void CopyPage::takeOpenedSnapshot()
+{
+    if (!m_awaitsSnapshot || !lastOpenedSnapshot(m_places))
+        return;
+    m_awaitsSnapshot = false;
+    if (m_run || m_source->place() || m_source->isFile() || m_source->isFolder()) // the user has gone on
+        return;
+    const SourceChoice chosen = m_source->choice();
+    const bool isWhole = chosen.ranges == KeyRanges(KeyRange::prefix(m_source->prefix()));
+    const TransferRequest request{.kind = TransferRequest::Kind::Restore,
+                                  .keys = m_destination->keys(),
+                                  .prefix = m_source->prefix(),
+                                  .selection = isWhole ? KeyRanges() : chosen.ranges,
+                                  .query = chosen.query};
+    OpenPlaces::lead(
+        *m_destination->place(),
+        {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
+}
+
+bool CopyPage::hasQueryForSnapshot() const
+{
+    return isSnapshotSpace(m_source->keys()) && !m_source->queryRows()->query().text().isEmpty();
+}
+
+bool CopyPage::isQueryOfDestination() const
+{
+    return m_prefersDestination && hasQueryForSnapshot();
+}
+
+void CopyPage::showQuerySide()
+{
+    if (isQueryOfDestination())
+        m_querySide->setText(tr("The query is applied to this cluster as it is now. The keys that match get "
+                                "their values from the snapshot."),
+                             tr("Apply It to the Snapshot"));
+    else if (hasQueryForSnapshot())
+        m_querySide->setText(tr("The query is applied to the snapshot. It finds the keys that matched then, "
+                                "also those that were deleted since."),
+                             tr("Apply It to This Cluster"));
+    else
+        m_querySide->setText({});
+}
+
+} // namespace etcdscope

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+// The part of ExportPage that exports into a folder of files.
+#include "core/edit/keyspace.h"
+#include "core/transfer/folderexport.h"
+#include "core/transfer/folderwriter.h"
+#include "ui/transfer/exportpage.h"
+#include "ui/transfer/folderplanview.h"
+#include "ui/transfer/placeform.h"
+#include "ui/transfer/queryrows.h"
+#include "ui/transfer/transfertext.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+
+#include <QApplication>
+#include <QDir>
+#include <QPushButton>
+#include <QThreadPool>
+
+#include <memory>
+#include <utility>
+
+namespace etcdscope {
+
+void ExportPage::compareFolder(const QString &path)
+{
+    KeySpace &keys = *m_source->keys();
+    const auto isListed = [ranges = m_source->choice().ranges.within(keys.feed().ranges()),
+                           hides = keys.store().features().hiddenKeys](const QByteArray &key) {
+        return ranges.contains(key) && !(hides && key.contains("/_"));
+    };
+    m_path = path;
+    m_folder = std::make_shared<FolderWriter>(FolderWriter::Order{path, m_source->prefix(), isListed});
+    message().dismiss();
+    runFolder(FolderExport::Step::Compare);
+}
+
+void ExportPage::runFolder(FolderExport::Step step)
+{
+    KeySpace &keys = *m_source->keys();
+    const bool compares = step == FolderExport::Step::Compare;
+    SourceChoice choice = m_source->choice();
+    choice.listsLeftOut = compares;
+    if (!compares) // the writer knows which keys have matched
+        choice.query = {};
+    if (!compares && keys.store().features().history) {
+        choice.at = m_compared.position;
+        choice.picks = m_compared.picks;
+    }
+    FolderExport *const run = keys.jobs().adopt(std::make_unique<FolderExport>(
+        step, compares || m_folder->plan().writes() > 0 ? KeySource::open(choice, &keys) : nullptr, m_folder,
+        expectedKeys()));
+    connect(run, &Job::finished, this, [this, run, step] { finishFolder(*run, step); });
+    connect(run, &Job::finished, run, &QObject::deleteLater);
+    beginWork(*run, compares ? tr("Comparing with the folder: %1") : tr("Exporting: %1"));
+}
+
+void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
+{
+    using Severity = MessageBar::Severity;
+    const FolderPlan &plan = run.plan();
+    const QString path = QDir::toNativeSeparators(m_path);
+    if (run.state() == Job::State::Finished && step == FolderExport::Step::Compare) {
+        m_compared = run.facts();
+        m_source->queryRows()->showTally(m_compared.tally);
+        if (plan.replaced.isEmpty() && plan.unmatched.isEmpty())
+            return runFolder(FolderExport::Step::Write);
+        m_plan->present(plan, path);
+        endWork();
+        setFormsLocked(true);
+        if (isVisible()) // the focus may still be on its way back from the file dialog
+            m_cancel->setFocus(Qt::OtherFocusReason);
+        return;
+    }
+    if (run.state() == Job::State::Stopped) {
+        message().showMessage(
+            plan.written + plan.deleted > 0 ? Severity::Warning : Severity::Information,
+            tr("The export to %1 was stopped. %2").arg(path, FolderPlanView::unfinished(plan)));
+    } else if (run.state() == Job::State::Failed) {
+        const TransferFailure &failure = run.failure();
+        const QString cause = failure.import.cause == ImportFault::Cause::TooManyFiles
+                                  ? tr("The folder would have more than the limit of %1 files and folders.")
+                                        .arg(formatNumber(failure.import.limit))
+                                  : TransferText::failure(failure);
+        message().showMessage(
+            Severity::Error,
+            tr("The export to %1 has failed. %2 %3").arg(path, cause, FolderPlanView::unfinished(plan)));
+    } else {
+        const QString missing = TransferText::notFound(m_compared);
+        message().showMessage(
+            missing.isEmpty() ? Severity::Information : Severity::Warning,
+            tr("Exported %1 at %2 to %3. %4 %5")
+                .arg(keysText(plan.keys - plan.writes() + plan.written),
+                     positionText(m_source->keys()->store().features(), m_compared.position.value), path,
+                     FolderPlanView::outcome(plan), missing)
+                .trimmed());
+    }
+    m_folder.reset(); // the job still has it, and frees it on a worker
+    endWork();
+}
+
+void ExportPage::dropFolder()
+{
+    if (!m_folder)
+        return;
+    const bool hadFocus = isAncestorOf(QApplication::focusWidget());
+    QThreadPool::globalInstance()->start([last = std::exchange(m_folder, nullptr)] {}); // freeing takes long
+    setFormsLocked(false);
+    refresh();
+    if (hadFocus)
+        m_export->setFocus(Qt::OtherFocusReason);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/queryrows.h"
+
+#include "core/keys/keymatcher.h"
+#include "core/query/query.h"
+#include "ui/query/queryfield.h"
+#include "ui/query/queryline.h"
+#include "ui/query/querysentences.h"
+#include "ui/widgets/formlayout.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/noteline.h"
+#include "ui/workspace/keytext.h"
+
+#include <QStringList>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Options that only Keys can turn on.
+bool hasPatternOptions(const QueryText &text)
+{
+    return text.pattern.kind != KeyPattern::Kind::Substring || text.pattern.matchCase;
+}
+
+} // namespace
+
+QueryRows::QueryRows(const QString &name, FormLayout &form, QWidget *parent)
+    : QObject(parent)
+    , m_field(new QueryField(parent))
+    , m_options(new NoteLine(Glyph::Search, name + QLatin1String("QueryOptions"), parent))
+    , m_line(new QueryLine(parent))
+{
+    m_field->setObjectName(name + QLatin1String("Query"));
+    m_field->setAccessibleName(tr("Only keys that match"));
+    m_field->setPlaceholderText(tr("text, or a condition such as status = active"));
+    m_line->setObjectName(name + QLatin1String("QueryLine"));
+    form.addRow(tr("Only keys that &match"), m_field);
+    form.addRow(QString(), m_options);
+    form.addRow(QString(), m_line);
+    connect(m_field, &QueryField::queryChanged, this, &QueryRows::takeQuery);
+    connect(m_field, &QueryField::returnPressed, this, &QueryRows::entered);
+    connect(m_field, &QueryField::keptChosen, this, &QueryRows::entered);
+    connect(m_field, &QueryField::catalogWanted, this, [this] {
+        if (!m_hasSample)
+            emit sampleWanted();
+    });
+    connect(m_options, &NoteLine::linkClicked, this, &QueryRows::changeOptions);
+    connect(m_line, &QueryLine::queryProposed, this, [this](const QueryText &text) {
+        setQuery(text);
+        emit entered();
+    });
+}
+
+QueryRows::~QueryRows() = default;
+
+void QueryRows::keepQueriesIn(Preferences &preferences)
+{
+    m_field->setControls(m_field->makeStar(preferences, m_field));
+}
+
+const Query &QueryRows::query() const
+{
+    return m_field->query();
+}
+
+void QueryRows::setQuery(const QueryText &text)
+{
+    m_field->setQuery(text.isEmpty() ? QueryText() : text);
+}
+
+QString QueryRows::problem() const
+{
+    if (!query().mistake())
+        return {};
+    if (query().kind() == Query::Kind::Mistaken) // the line has the sentence
+        return tr("Correct the query first.");
+    return tr("Finish the query first. %1").arg(queryMistakeSentence(query()));
+}
+
+void QueryRows::takeQuery()
+{
+    const bool isEmpty = query().text().isEmpty();
+    if (std::exchange(m_hadText, !isEmpty) && isEmpty) // options end with their text
+        m_field->setOptions({});
+    showOptions();
+    showTally(std::nullopt);
+    emit changed();
+}
+
+void QueryRows::showOptions()
+{
+    const QueryText &text = query().text();
+    const bool isPlain = query().kind() == Query::Kind::Plain;
+    QStringList sentences;
+    if (isPlain)
+        sentences += text.inValues ? tr("Names and values are searched.") : tr("Only names are searched.");
+    if (text.pattern.kind == KeyPattern::Kind::RegularExpression)
+        sentences += tr("The text is a regular expression.");
+    if (text.pattern.kind == KeyPattern::Kind::Fuzzy)
+        sentences += tr("The text is a fuzzy pattern.");
+    if (text.pattern.matchCase)
+        sentences += tr("Case matters.");
+    m_options->setText(sentences.join(u' '), isPlain && text.inValues  ? tr("Search Only Names")
+                                             : hasPatternOptions(text) ? tr("Reset the Options")
+                                                                       : tr("Search Values Too"));
+}
+
+void QueryRows::changeOptions()
+{
+    QueryText text = query().text();
+    const bool searchesValues = text.inValues && query().kind() == Query::Kind::Plain;
+    if (searchesValues || !hasPatternOptions(text))
+        text.inValues = !searchesValues;
+    else
+        text.pattern = {text.pattern.text};
+    m_field->setOptions(text);
+}
+
+void QueryRows::showTally(const std::optional<QueryTally> &tally)
+{
+    if (query().text().isEmpty())
+        return m_line->setFacts({});
+    const QString searched = tally ? tr("Searched %1.").arg(keysText(tally->searched)) : QString();
+    m_line->setFacts({.query = query(),
+                      .tally = tally,
+                      .scope = QString(m_remark + u' ' + searched).trimmed(),
+                      .asText = query().couldBeText() ? tr("Search for this text") : QString()});
+    if (tally && tally->found.sampled() + tally->seen.sampled() > 0) {
+        FieldCatalog catalog = tally->found;
+        catalog.merge(tally->seen);
+        m_field->setCatalog(catalog);
+    }
+}
+
+void QueryRows::sample(SourceChoice choice, KeySpace *keys)
+{
+    choice.query = {.pattern = {QStringLiteral("has name")}}; // any field has the values decoded
+    choice.namesOnly = true;
+    m_hasSample = true;
+    m_sampled = KeySource::open(choice, keys);
+    readSample();
+}
+
+void QueryRows::readSample()
+{
+    constexpr qint64 sampledKeys = 2'000;
+    m_sampling = m_sampled->next();
+    m_sampling.then(this, [this](const Result<SharedPart> &part) {
+        const QueryTally tally = m_sampled->facts().tally;
+        if (part && *part && tally.searched < sampledKeys)
+            readSample();
+        else
+            m_sampled.reset();
+        m_field->setCatalog(tally.seen);
+    });
+}
+
+void QueryRows::forgetSample()
+{
+    m_sampling.cancel();
+    m_sampled.reset();
+    m_hasSample = false;
+    m_field->setCatalog({});
+}
+
+} // namespace etcdscope
