@@ -34,6 +34,12 @@ Write writeOfDifference(const KeyPair &pair, bool isForSource)
     return write;
 }
 
+/// Nobody has told a file or a snapshot the formats of its values. They are those of the cluster beside it.
+bool lacksFormatRules(KeySpace *keys)
+{
+    return !keys || (!keys->store().features().changes && keys->preferences().rules().all().isEmpty());
+}
+
 /// The pair of a key that both sides have, as if it had been found from the other side.
 KeyPair turnedPair(const KeyPair &pair)
 {
@@ -63,9 +69,7 @@ Survey::Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const M
 {
     if (from) // its session may show other keys when the copy is resumed
         m_choice.ranges = choice.ranges.within(from->feed().ranges());
-    // Nobody has told a file or a snapshot the formats of its values. They are those of the cluster.
-    if (!choice.rules &&
-        (!from || (!from->store().features().changes && from->preferences().rules().all().isEmpty())))
+    if (!choice.rules && lacksFormatRules(from))
         m_choice.rules = to.preferences().rules();
     m_choice.listsLeftOut = comparesFolder();
     if (!isQueryOfDestination()) {
@@ -231,6 +235,8 @@ void Survey::turnRound()
         return end(std::nullopt);
     m_pass = Pass::Destination;
     SourceChoice back{.ranges = KeyRange::prefix(m_mapping.to), .query = m_choice.query};
+    if (m_from && lacksFormatRules(m_to))
+        back.rules = m_from->preferences().rules();
     if (comparesFolder()) {
         for (const SkippedFile &file : std::as_const(m_facts.import.skipped))
             m_skippedNames.insert(file.key);
