@@ -199,9 +199,9 @@ void EventPanel::showOutcome()
 {
     const FilterOutcome &outcome = m_model->outcome();
     const int searched = int(outcome.byQuery.searched);
-    const QString scope = m_model->isSearching()
-                              ? tr("Searched %Ln event(s) so far.", nullptr, searched)
-                              : tr("Searched %Ln event(s), with new and former values.", nullptr, searched);
+    // A finished search gives no number: a screen reader would speak the line anew for each event.
+    const QString scope = m_model->isSearching() ? tr("Searched %Ln event(s) so far.", nullptr, searched)
+                                                 : tr("Searched the new and the former value of each event.");
     m_line->setFacts(FilterFacts::of(outcome, scope, !m_model->isSearching() && searched > 0));
 }
 
