@@ -4,9 +4,11 @@
 #include "core/query/query.h"
 #include "core/query/queryparser.h"
 #include "core/query/querysyntax.h"
+#include "core/values/valuedecoder.h"
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace etcdscope {
 
@@ -15,17 +17,6 @@ namespace querysyntax {
 namespace {
 
 using Completions = QList<QueryCompletion>;
-
-/// The catalog looks through lists, so it knows `containers[0].image` as `containers.image`.
-FieldPath catalogPath(FieldPath path, const FieldCatalog &catalog)
-{
-    if (catalog.find(path).count > 0)
-        return path;
-    path.removeIf([](const QByteArray &name) {
-        return !name.isEmpty() && std::ranges::all_of(name, [](char c) { return c >= '0' && c <= '9'; });
-    });
-    return path;
-}
 
 /// A completion in the middle of a word replaces the rest of the word too.
 qsizetype endOfTypedWord(QStringView text, qsizetype cursor, qsizetype begin)
@@ -41,12 +32,20 @@ qsizetype endOfTypedWord(QStringView text, qsizetype cursor, qsizetype begin)
 
 Completions valueCompletions(const QueryNode &comparison, QuerySpan replaces, const FieldCatalog &catalog)
 {
-    if (comparison.subject.kind != QuerySubject::Kind::Field || comparison.kind == QueryNode::Kind::Matches)
+    if (comparison.kind == QueryNode::Kind::Matches)
         return {};
-    const FieldCatalog::Field field = catalog.find(catalogPath(comparison.subject.path, catalog));
+    FieldCatalog::Field field;
+    if (comparison.subject.kind == QuerySubject::Kind::Field) {
+        field = catalog.find(comparison.subject.path);
+    } else if (comparison.subject.kind == QuerySubject::Kind::Format) {
+        for (const ValueDecoder *const decoder : valueDecoders())
+            field.values += QString::fromLatin1(decoder->id);
+        for (const ValueWrapper &wrapper : valueWrappers())
+            field.values += QString::fromLatin1(wrapper.id);
+    }
     Completions beginning;
     Completions containing;
-    for (const QString &value : field.values) {
+    for (const QString &value : std::as_const(field.values)) {
         if (const qsizetype at = value.indexOf(comparison.literal, 0, Qt::CaseInsensitive); at >= 0)
             (at == 0 ? beginning : containing) +=
                 QueryCompletion{QueryCompletion::Kind::Value, queryLiteral(value), replaces, field};
@@ -73,7 +72,12 @@ Completions subjectCompletions(QStringView text, QStringView typed, qsizetype be
 
     enum Rank { Leaf, Map, Deeper, Fact };
     std::array<Completions, 4> ranks;
-    parent = catalogPath(parent, catalog);
+    if (!parent.isEmpty()) {
+        // The catalog knows `Containers[0]` as `containers`.
+        parent = catalog.find(parent).path;
+        if (parent.isEmpty())
+            return {};
+    }
     for (const FieldCatalog::Field &field : catalog.below(parent)) {
         const FieldPath rest = field.path.mid(parent.size());
         const auto fits = [&part](const QByteArray &name) {

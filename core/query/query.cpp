@@ -172,7 +172,9 @@ QueryText Query::inLanguage(const QLocale &language) const
         const QString typed = result.pattern.text.sliced(span->begin, span->end - span->begin);
         auto meant = querysyntax::readTypedNumber(typed, text().numbers);
         const auto read = querysyntax::readTypedNumber(typed, language);
-        if (meant && (!read || read->exact != meant->exact))
+        if (!meant && read)
+            result.pattern.text.replace(span->begin, typed.size(), querysyntax::inQuotes(typed));
+        else if (meant && (!read || read->exact != meant->exact))
             result.pattern.text.replace(span->begin, typed.size(),
                                         meant->english.replace(u'.', language.decimalPoint()));
     }

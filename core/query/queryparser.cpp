@@ -306,10 +306,9 @@ private:
                                                                      : TypedNumber::Unit::None;
         if (needsNumber && (!typed || (typed->unit != TypedNumber::Unit::None && typed->unit != unit)))
             return fail({Mistake::NotANumber, literal, node.subject.text()});
-        if (typed) {
+        if (typed)
             node.number = typed->exact;
-            m_result.numbers.push_back(span);
-        }
+        m_result.numbers.push_back(span);
         return true;
     }
 

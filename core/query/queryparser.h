@@ -18,8 +18,10 @@ struct ParsedCondition
     std::optional<QueryNode> root = {}; ///< with a mistake too, if that is in an unfinished last part
     std::optional<QueryMistake> mistake = {};
     std::vector<QueryToken> tokens = {};
-    QList<QuerySubject> subjects = {};   ///< also those of a part with a mistake
-    std::vector<QuerySpan> numbers = {}; ///< without quotes, and without the "r" of a revision
+    QList<QuerySubject> subjects = {}; ///< also those of a part with a mistake
+    /// The literals that are numbers, or could be in another language; without quotes and the "r" of a
+    /// revision.
+    std::vector<QuerySpan> numbers = {};
 
     // For completion.
     qsizetype lastSubject = 0;                 ///< the last place where a subject begins or could begin

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/completion.h"
+#include "core/query/query.h"
+#include "core/query/querymatcher.h"
+#include "core/values/valuedecoder.h"
+#include "tests/fuzz/mutations.h"
+#include "tests/support/queryprinting.h"
+#include "tests/support/testclass.h"
+
+#include <QTest>
+
+using namespace etcdscope;
+
+class TestMutatedQueries : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void queries()
+    {
+        const QByteArrayList values{"{\"kind\":\"Pod\",\"a\":[{\"b.c\":1.5e3},[true,null]],\"n\":\"9000\"}",
+                                    "kind: Pod\nn: [1, x]\n", "\xff\x01"};
+        FieldCatalog catalog;
+        for (const QByteArray &value : values)
+            catalog.add(decodeValue(value).datum);
+        for (const char *seed :
+             {"kind = Pod and not (a[0].\"b.c\" >= 1,5e3 or has n) || 'x\\'y' and a.",
+              "@size < 1,5 MiB or @ttl > 3 min 20 s or @created = r 9.000 or @lease != 0x1f",
+              "(@key matches ^/(a|b)+\\d$) or @value !~ “ü” and @format <> json"}) {
+            parseMutations(seed, [&](const QByteArray &bytes) {
+                const QueryText text{.pattern = {QString::fromUtf8(bytes)},
+                                     .numbers = QLocale(QLocale::German)};
+                const Query query(text);
+                QueryMatcher matcher(query, {});
+                [&] {
+                    QVERIFY2(!brokenQueryRule(query), brokenQueryRule(query));
+                    const qsizetype size = text.pattern.text.size();
+                    for (const qsizetype cursor : {size, qsizetype(qHash(bytes, 0) % size_t(size + 1))}) {
+                        for (const QueryCompletion &one : completionsAt(text, cursor, catalog))
+                            QVERIFY(one.replaces.begin <= cursor && cursor <= one.replaces.end &&
+                                    one.replaces.end <= size);
+                    }
+                    for (const QByteArray &value : values) {
+                        const QueriedKey key{.key = "/ab1", .value = QByteArrayView(value), .created = 9};
+                        const QueryVerdict verdict = matcher.match(key);
+                        QVERIFY(query.kind() != Query::Kind::Mistaken || verdict != QueryVerdict::Yes);
+                    }
+                }();
+                return query.kind() == Query::Kind::Condition;
+            });
+        }
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestMutatedQueries, QCoreApplication)
+#include "tst_mutatedqueries.moc"
