@@ -70,8 +70,6 @@ etcdscope_room(
   slab.h
   valuepreviews.cpp
   valuepreviews.h
-  valuesearch.cpp
-  valuesearch.h
   USES
   base
   store

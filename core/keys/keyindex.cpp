@@ -368,8 +368,11 @@ void KeyIndex::Private::applySome(const EntryBatch &batch, ChangesPlace &place, 
         ++place.next;
     apply(batch, first, place.next);
     if (place.next < end &&
-        removeSomeIn(batch.key(place.next), batch.at(place.next).modRevision, place.within, limit))
+        removeSomeIn(batch.key(place.next), batch.at(place.next).modRevision, place.within, limit)) {
+        for (KeyListener *listener : listeners)
+            listener->directoryDeleted(batch.at(place.next).modRevision);
         place = {.next = place.next + 1};
+    }
 }
 
 void KeyIndex::Private::apply(const EntryBatch &batch, qsizetype first, qsizetype last)

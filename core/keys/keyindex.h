@@ -89,6 +89,8 @@ public:
 
     virtual ~KeyListener() = default;
     virtual void keyChanged(const Change &change) = 0;
+    /// A directory (v2) is gone, also with keys that the index did not have and so cannot name.
+    virtual void directoryDeleted(qint64 revision) { Q_UNUSED(revision) }
     /// The index was emptied. That says nothing about the keys in the store.
     virtual void keysForgotten() = 0;
     /// After KeyIndex::setContents(), a listener hears only of the keys with a lease, and of the keys that

@@ -175,6 +175,7 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
 {
     take(*part, 0);
     if (error) {
+        m_failedAt = part->range.begin;
         stop();
         emit finished(error);
         return;

@@ -47,6 +47,8 @@ public:
     [[nodiscard]] Position position() const { return m_at; } ///< only with OnePosition
     /// All keys before this one were received; std::nullopt = all keys were.
     [[nodiscard]] std::optional<QByteArray> firstMissing() const;
+    /// After an error: the begin of the part that could not be read.
+    [[nodiscard]] const QByteArray &failedAt() const { return m_failedAt; }
 
 signals:
     /// Keys that follow each other in the store; never none. The slot may take them with swap(), and may call
@@ -68,6 +70,7 @@ private:
     const KeyIndex &m_index;
     const bool m_wantsOnePosition;
     Position m_at;
+    QByteArray m_failedAt;
     std::vector<KeyRange> m_ranges;             // still to be cut into parts; the next one is last
     std::vector<std::unique_ptr<Part>> m_parts; // being read
     std::vector<QByteArray> m_ahead;            // the last keys of parts that came before earlier keys

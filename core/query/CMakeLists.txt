@@ -8,17 +8,32 @@ etcdscope_room(
   fieldcatalog.h
   filtermatcher.cpp
   filtermatcher.h
+  findings.cpp
+  findings.h
+  hitlist.cpp
+  hitlist.h
+  hittable.cpp
+  hittable.h
+  keybatches.cpp
+  keybatches.h
   leasedeadlines.cpp
   leasedeadlines.h
   matcherpool.cpp
   matcherpool.h
   query.cpp
   query.h
+  queryfollower.cpp
+  queryfollower.h
   querymatcher.h
   querynumber.cpp
   querynumber.h
   queryparser.cpp
   queryparser.h
+  querypass.cpp
+  querypass.h
+  queryplan.cpp
+  queryplan.h
+  querysearch.cpp
   querysearch.h
   querysyntax.cpp
   querysyntax.h
@@ -27,6 +42,8 @@ etcdscope_room(
   querytext.h
   querytree.cpp
   querytree.h
+  rowcells.cpp
+  rowcells.h
   USES
   base
   text

@@ -27,7 +27,7 @@ Error leasesGone()
 LeaseDeadlines::LeaseDeadlines(Leases *leases)
     : m_leases(leases)
     , m_hadLeases(leases != nullptr)
-    , m_countsDown(leases && leases->countsDown())
+    , m_countsDown(!leases || leases->countsDown())
 {
     if (!leases)
         return;

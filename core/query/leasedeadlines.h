@@ -32,6 +32,8 @@ public:
 
     /// Several calls may be under way. They take turns.
     [[nodiscard]] Call<LeaseSeconds> ask(const EntryBatch &batch);
+    /// False for a snapshot, see Leases::countsDown().
+    [[nodiscard]] bool countsDown() const { return m_countsDown; }
 
 private:
     struct Deadline

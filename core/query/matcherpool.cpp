@@ -13,8 +13,6 @@ QueriedKey QueriedBatch::at(qsizetype i) const
     QueriedKey key = QueriedKey::of(*entries, i);
     if (!hasValues)
         key.value.reset();
-    if (entries->at(i).createRevision == 0) // the index does not have it
-        key.created.reset();
     if (const qint64 lease = key.lease.idIfKnown(); lease != 0) {
         if (const auto left = seconds.constFind(lease); left != seconds.constEnd())
             key.secondsLeft = *left;
@@ -26,16 +24,19 @@ struct MatcherPool::Shared
 {
     Query query;
     FormatRules rules;
+    PlainText plainText = PlainText::AsAsked;
     std::shared_ptr<std::atomic<bool>> isCancelled = std::make_shared<std::atomic<bool>>(false);
     QMutex mutex;
     std::vector<std::unique_ptr<QueryMatcher>> idle;
 };
 
-MatcherPool::MatcherPool(const Query &query, FormatRules rules, LeaseDeadlines *deadlines)
+MatcherPool::MatcherPool(const Query &query, FormatRules rules, LeaseDeadlines *deadlines,
+                         PlainText plainText)
     : m_shared(std::make_shared<Shared>())
     , m_deadlines(deadlines)
 {
     m_shared->query = query;
+    m_shared->plainText = plainText;
     m_shared->rules = std::move(rules);
 }
 
@@ -54,8 +55,11 @@ void MatcherPool::lend(Shared &shared, const QueriedBatch &batch,
         matcher = std::move(shared.idle.back());
         shared.idle.pop_back();
     }
-    if (!matcher)
+    if (!matcher) {
         matcher = std::make_unique<QueryMatcher>(shared.query, shared.rules, shared.isCancelled);
+        if (shared.plainText == PlainText::InValues)
+            matcher->ignoreNames();
+    }
     work({*matcher, batch, *shared.isCancelled});
     const QMutexLocker locked(&shared.mutex);
     shared.idle.push_back(std::move(matcher));

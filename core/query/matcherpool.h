@@ -39,8 +39,11 @@ class MatcherPool final : public QObject
     Q_DISABLE_COPY_MOVE(MatcherPool)
 
 public:
+    enum class PlainText { AsAsked, InValues }; ///< see QueryMatcher::ignoreNames()
+
     /// `deadlines` is borrowed; null = the time of leases is not needed.
-    MatcherPool(const Query &query, FormatRules rules, LeaseDeadlines *deadlines);
+    MatcherPool(const Query &query, FormatRules rules, LeaseDeadlines *deadlines,
+                PlainText plainText = PlainText::AsAsked);
     ~MatcherPool() override;
 
     /// What a worker has while it works.

@@ -36,6 +36,7 @@ struct QueryGroup
     qint64 first = 0; ///< its first row
     qint64 count = 0;
     std::optional<qint64> bytes = {}; ///< of its values; std::nullopt = they are not read yet
+    bool isRest = false; ///< it has all keys whose names got no group, see QuerySearch::maxGroups
 };
 
 struct QueryRow
@@ -57,6 +58,9 @@ class QuerySearch final : public QObject
     Q_DISABLE_COPY_MOVE(QuerySearch)
 
 public:
+    /// Further names share one group, which comes before that of the keys without the field.
+    static constexpr qsizetype maxGroups = 10'000;
+
     enum class State {
         Idle,
         Reading,  ///< the first pass, or one for another layout
@@ -71,12 +75,14 @@ public:
     /// Forgets the old results. An Empty or Mistaken query ends the search. Plain text is only searched in
     /// values, because KeySearch has the names.
     void start(const Query &query, const FormatRules &rules, const QueryLayout &layout = {});
-    /// Groups or an order by something that was not kept read the matches again.
+    /// Groups or an order by something that was not kept read the matches again. Other groups begin without
+    /// rows, at once.
     void setLayout(const QueryLayout &layout);
     void stop(); ///< at once; the results stay
     void resume();
     /// Reads the cells of these rows. progressed() follows.
     void showRows(qint64 first, qint64 last);
+    void showRows(const std::vector<qint64> &rows); ///< at most 1,000
     /// Whether start() would read the store for this query.
     [[nodiscard]] bool wouldRead(const Query &query) const;
 
@@ -84,7 +90,7 @@ public:
     [[nodiscard]] const QueryLayout &layout() const;
     [[nodiscard]] State state() const;
     [[nodiscard]] const std::optional<Error> &error() const;
-    /// `matches` is rowCount(). The other counts are those of the first pass.
+    /// `matches` is rowCount(). The other counts are those of the last pass over all keys.
     [[nodiscard]] const QueryTally &tally() const;
     [[nodiscard]] qint64 expected() const;   ///< keys that the pass will look at; 0 = unknown
     [[nodiscard]] KeyRanges denied() const;  ///< what the server has refused to this user

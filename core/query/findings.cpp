@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/findings.h"
+
+#include <QDeadlineTimer>
+#include <QtEndian>
+
+#include <algorithm>
+#include <cstring>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int judgingTurn = 30;          // milliseconds
+constexpr qsizetype maxBridgedKeys = 64; // another request costs more than reading so many keys
+
+QByteArray numberSortKey(const QByteArray &text)
+{
+    const double number = text.toDouble() + 0.0; // which turns -0 into 0
+    quint64 bits = 0;
+    std::memcpy(&bits, &number, sizeof bits);
+    QByteArray key(1 + sizeof bits, '\1');
+    qToBigEndian(number < 0 ? ~bits : bits | quint64(1) << 63U, key.data() + 1);
+    if (text.size() > 15) { // a double cannot tell such ids apart
+        QByteArray digits = char(std::min<qsizetype>(text.size(), 127)) + text;
+        if (number < 0)
+            std::ranges::transform(digits, digits.begin(), [](char digit) { return char(~digit); });
+        key += digits;
+    }
+    return key;
+}
+
+class BatchJudge
+{
+public:
+    BatchJudge(const MatcherPool::Turn &turn, const QueryPlan &plan, const Judging &how)
+        : m_turn(turn)
+        , m_entries(*turn.batch.entries)
+        , m_plan(plan)
+        , m_how(how)
+        , m_followsTime(plan.needs().timeToLive)
+    {
+        if (plan.groupedBy)
+            m_columns += *plan.groupedBy;
+        if (plan.orderedBy)
+            m_columns += *plan.orderedBy;
+    }
+
+    Judged run()
+    {
+        m_made.next = m_turn.batch.hasValues ? matchValues() : matchFacts();
+        m_made.tally.merge(m_turn.matcher.takeTally());
+        m_made.findings = std::make_shared<Findings>(std::move(m_findings));
+        return std::move(m_made);
+    }
+
+private:
+    [[nodiscard]] bool goesOn(qsizetype i) const
+    {
+        return i < m_entries.size() &&
+               (i == m_how.first || i % 4 != 0 || (!m_turn.isCancelled && !m_end.hasExpired()));
+    }
+
+    qsizetype matchValues()
+    {
+        qsizetype i = m_how.first;
+        for (; goesOn(i); ++i)
+            note(i, m_turn.batch.isKey(i) && m_turn.matcher.match(m_turn.batch.at(i)) == QueryVerdict::Yes);
+        return i;
+    }
+
+    /// The keys between two that have to be read are read too, and so are not judged here.
+    qsizetype matchFacts()
+    {
+        std::vector<QueryVerdict> verdicts;
+        std::vector<std::pair<qsizetype, qsizetype>> runs;
+        qsizetype end = m_how.first;
+        for (; goesOn(end); ++end) {
+            const bool isKey = m_turn.batch.isKey(end);
+            verdicts.push_back(isKey ? m_turn.matcher.peek(m_turn.batch.at(end)) : QueryVerdict::No);
+            if (!hasToBeRead(end, verdicts.back()))
+                continue;
+            if (!m_how.isByName && !runs.empty() && end - runs.back().second <= maxBridgedKeys)
+                runs.back().second = end;
+            else
+                runs.emplace_back(end, end);
+        }
+        qsizetype i = m_how.first;
+        const auto settleUpTo = [&](qsizetype until) {
+            for (; i < until; ++i)
+                settle(i, verdicts[size_t(i - m_how.first)]);
+        };
+        for (const auto &[first, last] : runs) {
+            settleUpTo(first);
+            const QByteArray begin = m_entries.key(first).toByteArray();
+            m_made.toRead.push_back(
+                first == last ? KeyRange::single(begin)
+                              : KeyRange::span(begin, successorOf(m_entries.key(last).toByteArray())));
+            i = last + 1;
+        }
+        settleUpTo(end);
+        return end;
+    }
+
+    [[nodiscard]] bool hasToBeRead(qsizetype i, QueryVerdict verdict) const
+    {
+        return m_how.mayReadMore &&
+               ((verdict == QueryVerdict::LacksFact && !m_plan.ofQuery.areMetBy(m_entries.at(i))) ||
+                (verdict == QueryVerdict::Yes && !m_plan.ofMatches.areMetBy(m_entries.at(i))));
+    }
+
+    void settle(qsizetype i, QueryVerdict verdict)
+    {
+        QueryTally &tally = m_made.tally;
+        tally.searched += m_turn.batch.isKey(i) ? 1 : 0;
+        tally.matches += verdict == QueryVerdict::Yes ? 1 : 0;
+        tally.lackingFacts += verdict == QueryVerdict::LacksFact ? 1 : 0;
+        tally.tooCostly += verdict == QueryVerdict::TooCostly ? 1 : 0;
+        note(i, verdict == QueryVerdict::Yes);
+    }
+
+    void note(qsizetype i, bool isMatch)
+    {
+        const EntryBatch::Item &entry = m_entries.at(i);
+        if (m_followsTime && m_turn.batch.isKey(i) &&
+            (entry.expires != 0 || m_turn.batch.seconds.contains(entry.lease.idIfKnown())) &&
+            (isMatch || m_plan.ofQuery.timeToLive))
+            m_made.timed.push_back(m_entries.key(i).toByteArray());
+        if (!isMatch) {
+            if (m_how.isByName)
+                m_findings.append({}, m_entries.key(i));
+            return;
+        }
+        Findings::Item item{.modRevision = entry.modRevision,
+                            .valueSize = m_turn.batch.hasValues ? qint32(entry.valueSize) : -1,
+                            .isMatch = true};
+        if (m_columns.isEmpty())
+            return m_findings.append(item, m_entries.key(i));
+        const std::vector<QueryCell> cells = m_turn.matcher.cells(m_turn.batch.at(i), m_columns);
+        const QueryCell group = m_plan.groupedBy ? cells.front() : QueryCell();
+        item.hasGroup = group.text.has_value();
+        item.isGroupNumber = group.isNumber;
+        m_findings.append(item, m_entries.key(i), m_plan.orderedBy ? sortKeyOf(cells.back()) : QByteArray(),
+                          group.text.value_or(QByteArray()));
+    }
+
+    const MatcherPool::Turn &m_turn;
+    const EntryBatch &m_entries;
+    const QueryPlan &m_plan;
+    const Judging &m_how;
+    const bool m_followsTime;
+    const QDeadlineTimer m_end{judgingTurn};
+    QList<QuerySubject> m_columns;
+    Findings m_findings;
+    Judged m_made;
+};
+
+} // namespace
+
+QByteArray sortKeyOf(const QueryCell &cell)
+{
+    if (!cell.text)
+        return {};
+    if (cell.isNumber)
+        return numberSortKey(*cell.text);
+    const bool isAscii = std::ranges::all_of(*cell.text, [](char byte) { return uchar(byte) < 0x80; });
+    return '\2' + (isAscii ? cell.text->toLower() : QString::fromUtf8(*cell.text).toCaseFolded().toUtf8());
+}
+
+void Findings::append(Item item, QByteArrayView key, QByteArrayView order, QByteArrayView group)
+{
+    item.offset = quint32(m_bytes.size());
+    item.keySize = quint32(key.size());
+    item.orderSize = quint16(order.size());
+    item.groupSize = quint16(group.size());
+    for (const QByteArrayView part : {key, order.first(item.orderSize), group.first(item.groupSize)})
+        m_bytes.insert(m_bytes.end(), part.begin(), part.end());
+    m_items.push_back(item);
+}
+
+Judged judgeSome(const MatcherPool::Turn &turn, const QueryPlan &plan, const Judging &how)
+{
+    return BatchJudge(turn, plan, how).run();
+}
+
+} // namespace etcdscope

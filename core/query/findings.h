@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/query/matcherpool.h"
+#include "core/query/queryplan.h"
+#include "core/store/keyrange.h"
+
+#include <QByteArray>
+#include <QByteArrayView>
+
+#include <memory>
+#include <vector>
+
+namespace etcdscope {
+
+/// Returns bytes that sort as the cell should: numbers by their value, then texts without regard to case.
+/// Empty if the cell has no text.
+[[nodiscard]] QByteArray sortKeyOf(const QueryCell &cell);
+
+/// Keys that match, or no longer do, in two blocks of memory.
+class Findings final
+{
+public:
+    struct Item
+    {
+        qint64 modRevision = 0;
+        qint32 valueSize = -1; ///< -1 = not read
+        bool isMatch = false;
+        bool hasGroup = false;
+        bool isGroupNumber = false;
+        quint32 offset = 0;
+        quint32 keySize = 0;
+        quint16 orderSize = 0;
+        quint16 groupSize = 0;
+    };
+
+    /// Fills in the offset and the sizes of `item`. `order` is from sortKeyOf().
+    void append(Item item, QByteArrayView key, QByteArrayView order = {}, QByteArrayView group = {});
+
+    [[nodiscard]] const std::vector<Item> &items() const { return m_items; }
+    [[nodiscard]] QByteArrayView key(const Item &item) const
+    {
+        return {m_bytes.data() + item.offset, qsizetype(item.keySize)};
+    }
+    [[nodiscard]] QByteArrayView order(const Item &item) const
+    {
+        return {key(item).end(), qsizetype(item.orderSize)};
+    }
+    [[nodiscard]] QByteArrayView group(const Item &item) const
+    {
+        return {order(item).end(), qsizetype(item.groupSize)};
+    }
+
+private:
+    std::vector<Item> m_items;
+    std::vector<char> m_bytes;
+};
+
+struct Judging
+{
+    qsizetype first = 0;      ///< of the batch
+    bool mayReadMore = false; ///< the batch is from the index, and the store can tell the rest
+    bool isByName = false;    ///< the keys are no neighbours, and may have matched before
+};
+
+/// What a worker has made of a part of a batch.
+struct Judged
+{
+    std::shared_ptr<const Findings> findings = {};
+    QueryTally tally = {};
+    std::vector<KeyRange> toRead = {};  ///< not judged; single keys if Judging::isByName
+    std::vector<QByteArray> timed = {}; ///< keys that expire, if the plan has @ttl
+    qsizetype next = 0;                 ///< where the worker has stopped
+};
+
+/// Judges keys for some milliseconds, so that a slow expression leaves the workers to others in between.
+[[nodiscard]] Judged judgeSome(const MatcherPool::Turn &turn, const QueryPlan &plan, const Judging &how);
+
+} // namespace etcdscope

@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/querypass.h"
+
+#include "core/keys/keyindex.h"
+#include "core/keys/livefeed.h"
+
+#include <QThreadPool>
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+// One step through the index takes less than a millisecond.
+constexpr qsizetype walkedKeys = 4'000;
+constexpr qsizetype walkedNames = 500;
+constexpr qsizetype walkedBytes = 512 * 1024;
+
+constexpr qsizetype maxWaitingBytes = 4 * 1024 * 1024;
+
+} // namespace
+
+QueryPass::QueryPass(const QuerySources &sources, QueryPlan plan, bool isByName)
+    : m_sources(sources)
+    , m_plan(std::make_shared<QueryPlan>(std::move(plan)))
+    , m_isByName(isByName)
+    , m_stage(isByName ? Stage::Index : Stage::Position)
+    , m_scan(sources.store, sources.index, RangeScan::Consistency::Newest)
+    , m_reader(sources.store)
+{
+    connect(&m_scan, &RangeScan::received, this, [this](EntryBatch &batch) {
+        const auto entries = std::make_shared<EntryBatch>();
+        entries->swap(batch);
+        enqueue(entries, m_scansValues);
+        m_step.start();
+    });
+    connect(&m_scan, &RangeScan::finished, this, [this](const std::optional<Error> &error) {
+        if (error) {
+            m_failedAt = m_scan.failedAt();
+            return fail(*error);
+        }
+        m_stage = Stage::Read;
+        m_step.start();
+    });
+    m_step.setSingleShot(true);
+    connect(&m_step, &QTimer::timeout, this, &QueryPass::step);
+    resume();
+}
+
+QueryPass::QueryPass(const QuerySources &sources, QueryPlan plan, const KeyRanges &ranges)
+    : QueryPass(sources, std::move(plan), false)
+{
+    m_ranges = ranges;
+}
+
+QueryPass::QueryPass(const QuerySources &sources, QueryPlan plan, std::vector<QByteArray> keys)
+    : QueryPass(sources, std::move(plan), true)
+{
+    m_names = std::move(keys);
+}
+
+QueryPass::~QueryPass() = default;
+
+void QueryPass::stop()
+{
+    m_step.stop();
+    m_asking.cancel();
+    m_reading.cancel();
+    if (m_stage == Stage::Scanning)
+        m_scan.stop();
+    for (Running &running : m_running)
+        m_waiting.push_front(std::move(running.task));
+    m_running.clear();
+    m_pool.reset();
+}
+
+void QueryPass::resume()
+{
+    if (m_pool)
+        return;
+    m_error.reset();
+    m_failedAt.reset();
+    m_pool = std::make_unique<MatcherPool>(m_plan->query, m_plan->rules,
+                                           m_plan->needs().timeToLive ? &m_sources.deadlines : nullptr,
+                                           MatcherPool::PlainText::InValues);
+    m_step.start();
+    if (m_stage == Stage::Scanning)
+        m_scan.resume();
+}
+
+void QueryPass::setPaused(bool paused)
+{
+    if (std::exchange(m_isPaused, paused) && !paused && m_pool)
+        m_step.start();
+}
+
+void QueryPass::fail(const Error &error)
+{
+    if (!m_error)
+        m_error = error;
+    m_step.start();
+}
+
+void QueryPass::step()
+{
+    if (const std::optional<Error> error = m_error) {
+        stop();
+        emit finished(error);
+        return;
+    }
+    submit();
+    const bool isJudged = m_waiting.empty() && m_running.empty();
+    switch (m_stage) {
+    case Stage::Position:
+        findPosition();
+        break;
+    case Stage::Index:
+        if (isFull())
+            break;
+        if (!(m_isByName ? walkNames() : walkRanges()))
+            m_stage = Stage::Store;
+        m_step.start();
+        break;
+    case Stage::Store:
+        if (isJudged) // only then is it known what is left
+            m_isByName ? readNames() : startScan();
+        break;
+    case Stage::Scanning:
+        m_scan.setPaused(isFull());
+        break;
+    case Stage::Read:
+        if (isJudged)
+            emit finished(std::nullopt);
+        break;
+    }
+}
+
+/// An index that is not live may rule out a key that matches by now. A store without pages sends a whole
+/// directory for each range.
+bool QueryPass::usesIndex() const
+{
+    return m_sources.hasWholeIndex() &&
+           (m_plan->needs().fitIndex() || (m_plan->hasIndexedFact() && m_sources.store.features().pages &&
+                                           m_sources.feed.state() == LiveFeed::State::Live));
+}
+
+void QueryPass::findPosition()
+{
+    if (usesIndex() || m_sources.feed.state() == LiveFeed::State::Live || m_ranges.isEmpty())
+        return begin(m_sources.feed.position());
+    if (m_asking.isActive())
+        return;
+    m_asking = m_sources.store.get(m_sources.feed.readableKey(), {.isAutomatic = true});
+    m_asking.then(this, [this](const Result<ReadResult> &result) {
+        if (!result && result.error().mayPass())
+            return fail(result.error());
+        // An index that has become whole meanwhile may be behind that answer.
+        begin(result && !usesIndex() ? result->position : m_sources.feed.position());
+    });
+}
+
+void QueryPass::begin(Position position)
+{
+    m_stage = usesIndex() ? Stage::Index : Stage::Store;
+    if (m_stage == Stage::Store)
+        m_rangesToRead.assign(m_ranges.begin(), m_ranges.end());
+    m_step.start();
+    emit began(position);
+}
+
+/// Returns whether more is to come.
+bool QueryPass::walkRanges()
+{
+    if (m_walked == m_ranges.size())
+        return false;
+    const KeyRange &range = m_ranges[m_walked];
+    const bool isBounded = range.extent != KeyRange::Extent::OpenEnd;
+    const auto entries = std::make_shared<EntryBatch>();
+    const QByteArray from = std::max(range.begin, std::exchange(m_nextKey, {}));
+    m_sources.index.visit(from, [&](QByteArrayView key, const KeyIndex::Row &row) {
+        if (isBounded && !range.contains(key))
+            return false;
+        if (entries->size() >= walkedKeys || entries->byteSize() >= walkedBytes) {
+            m_nextKey = key.toByteArray();
+            return false;
+        }
+        entries->append(key, {}, indexedItem(row));
+        return true;
+    });
+    if (m_nextKey.isEmpty())
+        ++m_walked;
+    enqueue(entries, false);
+    return true;
+}
+
+bool QueryPass::walkNames()
+{
+    const bool isWhole = m_sources.hasWholeIndex();
+    const auto entries = std::make_shared<EntryBatch>();
+    for (qsizetype i = 0; i < walkedNames && m_walked < m_names.size(); ++i) {
+        const QByteArray &key = m_names[m_walked++];
+        const std::optional<EntryBatch::Item> item = indexedItem(m_sources.index, key);
+        if (item || isWhole)
+            entries->append(key, {}, item.value_or(EntryBatch::Item{.isDelete = true}));
+        else
+            m_namesToRead.push_back(key);
+    }
+    enqueue(entries, false);
+    return m_walked < m_names.size();
+}
+
+void QueryPass::startScan()
+{
+    const KeyNeeds needs = m_plan->needs();
+    m_scansValues = needs.value || (needs.lease && !m_sources.store.features().leasesWithoutValues);
+    m_stage = Stage::Scanning;
+    m_scan.setKeysOnly(!m_scansValues);
+    m_scan.start(KeyRanges(std::exchange(m_rangesToRead, {})));
+}
+
+void QueryPass::readNames()
+{
+    if (m_namesRead == m_namesToRead.size()) {
+        m_stage = Stage::Read;
+        m_step.start();
+    } else if (!m_reading.isActive()) {
+        m_reading = m_reader.readSome(std::span(m_namesToRead).subspan(m_namesRead));
+        m_reading.then(this, [this](const Result<NamedKeyReader::Batch> &batch) {
+            if (!batch)
+                return fail(batch.error());
+            m_namesRead += size_t((*batch)->size());
+            enqueue(*batch, true);
+            m_step.start();
+        });
+    }
+}
+
+bool QueryPass::isFull() const
+{
+    qsizetype bytes = 0;
+    for (const Task &task : m_waiting)
+        bytes += task.batch.entries->memorySize();
+    return bytes >= maxWaitingBytes;
+}
+
+void QueryPass::enqueue(std::shared_ptr<const EntryBatch> entries, bool hasValues)
+{
+    if (entries->isEmpty())
+        return;
+    m_waiting.push_back({.batch = {.entries = std::move(entries), .hasValues = hasValues},
+                         .how = {.mayReadMore = m_stage == Stage::Index, .isByName = m_isByName}});
+    submit();
+}
+
+void QueryPass::submit()
+{
+    const auto atOnce = size_t(QThreadPool::globalInstance()->maxThreadCount()) + 1;
+    while (m_pool && !m_isPaused && !m_error && !m_waiting.empty() && m_running.size() < atOnce) {
+        const auto running = m_running.insert(m_running.end(), Running{.task = std::move(m_waiting.front())});
+        m_waiting.pop_front();
+        running->call = m_pool->run<Judged>(
+            running->task.batch, [plan = m_plan, how = running->task.how](const MatcherPool::Turn &turn) {
+                return judgeSome(turn, *plan, how);
+            });
+        running->call.then(this, [this, running](const Result<Judged> &result) {
+            Task task = std::move(running->task);
+            m_running.erase(running);
+            take(std::move(task), result);
+        });
+    }
+}
+
+void QueryPass::take(Task task, const Result<Judged> &result)
+{
+    if (result)
+        task.how.first = result->next;
+    if (task.how.first < task.batch.entries->size())
+        m_waiting.push_front(std::move(task));
+    if (!result)
+        return fail(result.error());
+    if (m_isByName)
+        std::ranges::transform(result->toRead, std::back_inserter(m_namesToRead), &KeyRange::begin);
+    else
+        std::ranges::copy(result->toRead, std::back_inserter(m_rangesToRead));
+    submit();
+    m_step.start();
+    emit judged(*result);
+}
+
+} // namespace etcdscope

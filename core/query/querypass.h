@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/keys/rangescan.h"
+#include "core/query/findings.h"
+#include "core/query/keybatches.h"
+#include "core/query/matcherpool.h"
+#include "core/query/queryplan.h"
+
+#include <QObject>
+#include <QTimer>
+
+#include <deque>
+#include <list>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+/// Judges some keys once: first by what the index knows of them, then those that are left by what the store
+/// says. Both happen in bounded parts, which workers judge. Every signal comes from the event loop.
+class QueryPass final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(QueryPass)
+
+public:
+    /// Starts with all keys of `ranges`, and finds those that match.
+    QueryPass(const QuerySources &sources, QueryPlan plan, const KeyRanges &ranges);
+    /// Starts with these keys, and also finds those that do not match or are gone.
+    QueryPass(const QuerySources &sources, QueryPlan plan, std::vector<QByteArray> keys);
+    ~QueryPass() override;
+
+    /// Ends the requests and the work. resume() goes on without a key missing or twice, also after an error.
+    void stop();
+    void resume();
+    /// While paused, nothing more is judged.
+    void setPaused(bool paused);
+
+    [[nodiscard]] bool isByName() const { return m_isByName; }
+    /// After an error: a key of the range that could not be read, if that is known.
+    [[nodiscard]] std::optional<QByteArray> failedAt() const { return m_failedAt; }
+
+signals:
+    /// Only for ranges. Every key will be judged as it is at `position` or later. Invalid = not known.
+    void began(etcdscope::Position position);
+    void judged(const etcdscope::Judged &part);
+    /// The slot may destroy the pass.
+    void finished(const std::optional<etcdscope::Error> &error);
+
+private:
+    enum class Stage { Position, Index, Store, Scanning, Read };
+    struct Task
+    {
+        QueriedBatch batch;
+        Judging how;
+    };
+    struct Running
+    {
+        Task task;
+        Call<Judged> call = {};
+    };
+
+    QueryPass(const QuerySources &sources, QueryPlan plan, bool isByName);
+
+    void step();
+    void findPosition();
+    void begin(Position position);
+    [[nodiscard]] bool walkRanges();
+    [[nodiscard]] bool walkNames();
+    void startScan();
+    void readNames();
+    void enqueue(std::shared_ptr<const EntryBatch> entries, bool hasValues);
+    void submit();
+    void take(Task task, const Result<Judged> &result);
+    void fail(const Error &error);
+    [[nodiscard]] bool usesIndex() const;
+    [[nodiscard]] bool isFull() const;
+
+    const QuerySources m_sources;
+    const std::shared_ptr<const QueryPlan> m_plan;
+    const bool m_isByName;
+    KeyRanges m_ranges;
+    std::vector<QByteArray> m_names;
+    size_t m_walked = 0; // ranges or names
+    QByteArray m_nextKey;
+    std::vector<KeyRange> m_rangesToRead;
+    std::vector<QByteArray> m_namesToRead;
+    size_t m_namesRead = 0;
+    Stage m_stage = Stage::Position;
+    bool m_scansValues = true;
+    bool m_isPaused = false;
+    std::optional<Error> m_error;
+    std::optional<QByteArray> m_failedAt;
+    RangeScan m_scan;
+    NamedKeyReader m_reader;
+    std::unique_ptr<MatcherPool> m_pool; // null while stopped
+    std::deque<Task> m_waiting;
+    std::list<Running> m_running;
+    Call<ReadResult> m_asking;
+    Call<NamedKeyReader::Batch> m_reading;
+    QTimer m_step;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/queryplan.h"
+
+#include "core/keys/livefeed.h"
+
+namespace etcdscope {
+
+namespace {
+
+bool isKeptOfEveryMatch(const QuerySubject &subject)
+{
+    return subject.kind == QuerySubject::Kind::Key || subject.kind == QuerySubject::Kind::Modified;
+}
+
+} // namespace
+
+KeyNeeds KeyNeeds::of(const QList<QuerySubject> &subjects)
+{
+    KeyNeeds needs;
+    for (const QuerySubject &subject : subjects) {
+        const bool isTime = subject.kind == QuerySubject::Kind::TimeToLive;
+        needs = needs.with({.value = subject.needsValue(),
+                            .created = subject.kind == QuerySubject::Kind::Created,
+                            .lease = isTime || subject.kind == QuerySubject::Kind::Lease,
+                            .timeToLive = isTime});
+    }
+    return needs;
+}
+
+KeyNeeds KeyNeeds::with(const KeyNeeds &other) const
+{
+    return {value || other.value, created || other.created, lease || other.lease,
+            timeToLive || other.timeToLive};
+}
+
+QueryPlan QueryPlan::of(const Query &query, const FormatRules &rules, const QueryLayout &layout)
+{
+    QueryPlan plan{.query = query, .rules = rules, .groupedBy = layout.groupedBy};
+    plan.ofQuery = KeyNeeds::of(query.subjects())
+                       .with({.value = query.kind() == Query::Kind::Plain || query.needsValues()});
+    if (!isKeptOfEveryMatch(layout.sortedBy))
+        plan.orderedBy = layout.sortedBy;
+    plan.ofMatches = KeyNeeds::of({layout.sortedBy});
+    if (layout.groupedBy) // a group has the bytes of its values
+        plan.ofMatches = plan.ofMatches.with(KeyNeeds::of({*layout.groupedBy})).with({.value = true});
+    return plan;
+}
+
+bool QueryPlan::hasIndexedFact() const
+{
+    return ofQuery.lease || query.uses(QuerySubject::Kind::Key) || query.uses(QuerySubject::Kind::Version) ||
+           query.uses(QuerySubject::Kind::Modified);
+}
+
+bool QueryPlan::serves(const QueryLayout &layout) const
+{
+    return layout.groupedBy == groupedBy &&
+           (isKeptOfEveryMatch(layout.sortedBy) || layout.sortedBy == orderedBy);
+}
+
+bool QuerySources::hasWholeIndex() const
+{
+    return feed.isComplete() && !feed.isFromCache();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,434 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/querysearch.h"
+
+#include "core/keys/keyindex.h"
+#include "core/keys/livefeed.h"
+#include "core/query/hitlist.h"
+#include "core/query/leasedeadlines.h"
+#include "core/query/queryfollower.h"
+#include "core/query/querypass.h"
+#include "core/query/queryplan.h"
+#include "core/query/rowcells.h"
+
+#include <QElapsedTimer>
+#include <QTimer>
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qint64 searchReportInterval = 50; // milliseconds
+constexpr int searchRetryInterval = 2'000;
+constexpr qint64 maxShownRows = 1'000;
+
+} // namespace
+
+class QuerySearch::Private
+{
+public:
+    /// Why keys are judged.
+    enum class Purpose { First, Changes, Layout };
+
+    Private(QuerySearch &search, KeyStore &store, KeyIndex &index, LiveFeed &feed, Leases *leases);
+    ~Private() { HitList::dispose(std::move(table)); }
+    Q_DISABLE_COPY_MOVE(Private)
+
+    void forget();
+    void begin();
+    void judge(Purpose why, std::optional<std::vector<QByteArray>> keys);
+    void take(const Judged &part);
+    void endPass();
+    void fail(const Error &failure);
+    void publishSoon();
+    void publish();
+    void showCells();
+    [[nodiscard]] bool isSettled() const { return !pass && !hits.isBusy(); }
+
+    QuerySearch &q;
+    LeaseDeadlines deadlines;
+    const QuerySources sources;
+    QueryPlan plan;
+    QueryLayout layout;
+    State state = State::Idle;
+    std::optional<Error> error;
+    KeyRanges refused; // to the search, but not yet to the feed
+    std::unique_ptr<QueryPass> pass;
+    Purpose purpose = Purpose::First;
+    QueryTally tally;
+    QueryTally nextTally;   // of a later pass over all keys
+    bool hasFailed = false; // the pass, which is tried again
+    Position position;
+    Position passPosition;
+    QueryFollower follower;
+    HitList hits;
+    std::shared_ptr<const HitTable> table; // the rows
+    bool holdsRows = false;                // until all are there in another order
+    RowCells cells;
+    std::vector<qint64> shownRows;
+    QElapsedTimer sincePublished;
+    QTimer publishing;
+    QTimer retrying;
+    QTimer restarting;
+};
+
+QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &index, LiveFeed &feed,
+                              Leases *leases)
+    : q(search)
+    , deadlines(leases)
+    , sources{store, index, feed, deadlines}
+    , follower(sources)
+    , table(hits.table())
+    , cells(sources)
+{
+    for (QTimer *const timer : {&publishing, &retrying, &restarting})
+        timer->setSingleShot(true);
+    connect(&publishing, &QTimer::timeout, &q, [this] { publish(); });
+    connect(&retrying, &QTimer::timeout, &q, [this] { pass->resume(); });
+    connect(&restarting, &QTimer::timeout, &q, [this] { begin(); });
+    connect(&follower, &QueryFollower::due, &q, [this] { judge(Purpose::Changes, follower.takeRound()); });
+    connect(&follower, &QueryFollower::outdated, &q, [this] {
+        if (state == State::Idle)
+            return;
+        forget();
+        refused = {};
+        restarting.start();
+    });
+    connect(&hits, &HitList::sorted, &q, [this] {
+        if (pass)
+            pass->setPaused(hits.isFull());
+        publishSoon();
+    });
+    const auto report = [this] { publishSoon(); };
+    connect(&follower, &QueryFollower::fellBehind, &q, report);
+    connect(&cells, &RowCells::changed, &q, report);
+    connect(&feed, &LiveFeed::stateChanged, &q, report);
+    connect(&feed, &LiveFeed::positionChanged, &q, report);
+    connect(&feed, &QObject::destroyed, &q, [this] { // and with it the index and the store
+        forget();
+        state = State::Idle;
+        cells.reset({}, {});
+    });
+    sincePublished.start();
+}
+
+/// Ends all work. The rows stay until publish().
+void QuerySearch::Private::forget()
+{
+    pass.reset();
+    publishing.stop();
+    retrying.stop();
+    restarting.stop();
+    follower.reset();
+    hits.clear(layout);
+    holdsRows = false;
+    hasFailed = false;
+    error.reset();
+    if (state != State::Idle)
+        state = State::Reading;
+}
+
+void QuerySearch::Private::begin()
+{
+    forget();
+    plan = QueryPlan::of(plan.query, plan.rules, layout);
+    cells.reset(plan, layout.columns);
+    tally = {};
+    position = {};
+    passPosition = {};
+    if (state != State::Idle)
+        judge(Purpose::First, std::nullopt);
+    publish();
+}
+
+/// `keys` std::nullopt = all.
+void QuerySearch::Private::judge(Purpose why, std::optional<std::vector<QByteArray>> keys)
+{
+    purpose = why;
+    if (keys) {
+        std::erase_if(*keys, [this](const QByteArray &key) { return refused.contains(key); });
+        if (why == Purpose::Changes)
+            passPosition = std::max(passPosition, sources.feed.position());
+        pass = std::make_unique<QueryPass>(sources, plan, std::move(*keys));
+    } else {
+        nextTally = {};
+        hits.beginPass();
+        pass = std::make_unique<QueryPass>(sources, plan, sources.feed.ranges().minus(refused));
+    }
+    connect(pass.get(), &QueryPass::began, &q, [this](Position since) {
+        follower.follow(since);
+        passPosition = since;
+        if (purpose == Purpose::First)
+            position = since;
+    });
+    connect(pass.get(), &QueryPass::judged, &q, [this](const Judged &part) { take(part); });
+    connect(pass.get(), &QueryPass::finished, &q,
+            [this](const std::optional<Error> &failure) { failure ? fail(*failure) : endPass(); });
+}
+
+void QuerySearch::Private::take(const Judged &part)
+{
+    if (purpose == Purpose::First)
+        tally.merge(part.tally);
+    else if (pass->isByName()) // a field may have come that no value had
+        tally.merge({.isPresent = part.tally.isPresent});
+    else
+        nextTally.merge(part.tally);
+    tally.matches = qint64(table->byName.size());
+    if (deadlines.countsDown())
+        follower.addTimed(part.timed);
+    hits.add(part.findings);
+    pass->setPaused(hits.isFull());
+    if (state == State::Reading)
+        publishSoon();
+}
+
+void QuerySearch::Private::endPass()
+{
+    if (purpose == Purpose::Changes && !pass->isByName()) {
+        nextTally.matches = tally.matches;
+        tally = std::exchange(nextTally, {});
+        hits.endPass();
+    } else if (purpose != Purpose::Changes) {
+        hits.hurry();
+    }
+    pass.reset();
+    hasFailed = false;
+    follower.endRound();
+    publishSoon();
+}
+
+void QuerySearch::Private::fail(const Error &failure)
+{
+    const KeyRanges ranges = sources.feed.ranges().minus(refused);
+    const bool isDenied = failure.kind == ErrorKind::PermissionDenied;
+    const std::optional<QByteArray> key = pass->failedAt();
+    if (const KeyRange *const range = isDenied && key && ranges.size() > 1 ? ranges.find(*key) : nullptr) {
+        refused = refused.with(*range);
+        return begin();
+    }
+    if (isDenied && pass->isByName() && state == State::Complete) { // a pass over all will find the range
+        pass.reset();
+        follower.abandonRound();
+    } else if (failure.mayPass() && state == State::Complete) {
+        hasFailed = true;
+        retrying.start(searchRetryInterval);
+    } else {
+        error = failure;
+        state = State::Stopped;
+    }
+    publishSoon();
+}
+
+void QuerySearch::Private::publishSoon()
+{
+    if (state == State::Idle || restarting.isActive())
+        return;
+    const bool hasFirstRows = table->byName.empty() && !hits.table()->byName.empty();
+    if (hasFirstRows || (state == State::Reading && isSettled()))
+        publishing.start(0);
+    else if (!publishing.isActive())
+        publishing.start(int(std::max<qint64>(searchReportInterval - sincePublished.elapsed(), 0)));
+}
+
+void QuerySearch::Private::publish()
+{
+    publishing.stop();
+    sincePublished.start();
+    holdsRows = holdsRows && !isSettled();
+    if (!holdsRows && table != hits.table()) {
+        emit q.aboutToChangeRows();
+        HitList::dispose(std::exchange(table, hits.table()));
+        tally.matches = qint64(table->byName.size());
+        showCells();
+    }
+    if (isSettled() && (state == State::Reading || state == State::Complete)) {
+        state = State::Complete;
+        const bool isCurrent = !follower.hasChanges() && sources.feed.state() == LiveFeed::State::Live;
+        position = std::max({position, passPosition, isCurrent ? sources.feed.position() : Position()});
+    }
+    emit q.progressed();
+}
+
+void QuerySearch::Private::showCells()
+{
+    std::vector<QueryRow> rows;
+    for (const qint64 row : shownRows) {
+        if (row < 0 || row >= qint64(table->byName.size()))
+            continue;
+        const Hit &hit = *table->rows()[size_t(row)];
+        rows.push_back({.key = hit.key().toByteArray(), .modRevision = hit.modRevision});
+    }
+    if (state != State::Idle)
+        cells.show(rows);
+}
+
+QuerySearch::QuerySearch(KeyStore &store, KeyIndex &index, LiveFeed &feed, Leases *leases, QObject *parent)
+    : QObject(parent)
+    , d(std::make_unique<Private>(*this, store, index, feed, leases))
+{
+}
+
+QuerySearch::~QuerySearch() = default;
+
+void QuerySearch::start(const Query &query, const FormatRules &rules, const QueryLayout &layout)
+{
+    const bool searches = query.kind() == Query::Kind::Plain || query.kind() == Query::Kind::Condition;
+    d->plan = QueryPlan::of(query, rules, layout);
+    d->layout = layout;
+    d->refused = {};
+    d->state = searches ? State::Reading : State::Idle;
+    d->begin();
+}
+
+void QuerySearch::setLayout(const QueryLayout &layout)
+{
+    const QueryLayout before = std::exchange(d->layout, layout);
+    if (d->layout == before || d->state == State::Idle || d->restarting.isActive())
+        return;
+    if (layout.columns != before.columns) {
+        d->cells.reset(d->plan, layout.columns);
+        d->showCells();
+    }
+    if (d->plan.serves(layout)) {
+        d->hits.sort(layout);
+        return;
+    }
+    const std::shared_ptr<const HitTable> matches = d->hits.table();
+    if (d->state != State::Complete || !d->isSettled() ||
+        qsizetype(matches->byName.size()) > d->follower.maxNames())
+        return d->begin();
+    std::vector<QByteArray> keys;
+    keys.reserve(matches->byName.size());
+    for (const Hit *const hit : matches->byName)
+        keys.push_back(hit->key().toByteArray());
+    d->plan = QueryPlan::of(d->plan.query, d->plan.rules, layout);
+    d->hits.clear(layout);
+    d->holdsRows = layout.groupedBy == before.groupedBy;
+    d->state = State::Reading;
+    d->follower.beginRound();
+    d->judge(Private::Purpose::Layout, std::move(keys));
+    d->publish();
+}
+
+void QuerySearch::stop()
+{
+    if (d->state != State::Reading || !d->pass)
+        return;
+    d->pass->stop();
+    d->state = State::Stopped;
+    d->publish();
+}
+
+void QuerySearch::resume()
+{
+    if (d->state != State::Stopped)
+        return;
+    d->error.reset();
+    d->state = State::Reading;
+    d->pass->resume();
+    d->publishSoon();
+}
+
+void QuerySearch::showRows(qint64 first, qint64 last)
+{
+    std::vector<qint64> rows(size_t(std::clamp<qint64>(last - first + 1, 0, maxShownRows)));
+    std::iota(rows.begin(), rows.end(), first);
+    showRows(rows);
+}
+
+void QuerySearch::showRows(const std::vector<qint64> &rows)
+{
+    d->shownRows.assign(rows.begin(), rows.begin() + std::min(qint64(rows.size()), maxShownRows));
+    d->showCells();
+}
+
+bool QuerySearch::wouldRead(const Query &query) const
+{
+    if (query.kind() != Query::Kind::Plain && query.kind() != Query::Kind::Condition)
+        return false;
+    const KeyNeeds needs = QueryPlan::of(query, {}, {}).needs();
+    return !needs.fitIndex() || !d->sources.hasWholeIndex() ||
+           (needs.lease && d->sources.index.hasUnknownLeases());
+}
+
+const Query &QuerySearch::query() const
+{
+    return d->plan.query;
+}
+
+const QueryLayout &QuerySearch::layout() const
+{
+    return d->layout;
+}
+
+QuerySearch::State QuerySearch::state() const
+{
+    return d->state;
+}
+
+const std::optional<Error> &QuerySearch::error() const
+{
+    return d->error;
+}
+
+const QueryTally &QuerySearch::tally() const
+{
+    return d->tally;
+}
+
+qint64 QuerySearch::expected() const
+{
+    if (d->state == State::Idle)
+        return 0;
+    if (d->state == State::Complete || d->purpose != Private::Purpose::First)
+        return d->tally.searched;
+    const qint64 total = d->sources.index.unreadCount() == 0 ? d->sources.feed.totalKeys() : 0;
+    return total == 0 ? 0 : std::max(total, d->tally.searched);
+}
+
+KeyRanges QuerySearch::denied() const
+{
+    return d->state == State::Idle ? KeyRanges() : d->sources.feed.refused().with(d->refused);
+}
+
+Position QuerySearch::position() const
+{
+    return d->position;
+}
+
+bool QuerySearch::isLive() const
+{
+    return (d->state == State::Reading || d->state == State::Complete) && !d->hasFailed &&
+           !d->follower.isBehind() && d->sources.feed.state() == LiveFeed::State::Live;
+}
+
+qint64 QuerySearch::rowCount() const
+{
+    return qint64(d->table->byName.size());
+}
+
+QueryRow QuerySearch::row(qint64 row) const
+{
+    if (row < 0 || row >= rowCount())
+        return {};
+    const Hit &hit = *d->table->rows()[size_t(row)];
+    QueryRow made{.key = hit.key().toByteArray(), .modRevision = hit.modRevision};
+    d->cells.fill(made);
+    return made;
+}
+
+qint64 QuerySearch::rowOf(const QByteArray &key) const
+{
+    return d->table->rowOf(key);
+}
+
+const std::vector<QueryGroup> &QuerySearch::groups() const
+{
+    return d->table->groups;
+}
+
+} // namespace etcdscope
