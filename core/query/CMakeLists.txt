@@ -3,9 +3,21 @@ etcdscope_room(
   SOURCES
   batchmatcher.cpp
   batchmatcher.h
+  catalogsampler.cpp
+  catalogsampler.h
   completion.cpp
   completion.h
+  exactdecimal.cpp
+  exactdecimal.h
+  fieldcatalog.cpp
   fieldcatalog.h
+  fieldcomparison.cpp
+  fieldcomparison.h
+  fieldfinder.cpp
+  fieldfinder.h
+  fieldtree.cpp
+  fieldtree.h
+  fieldtreejson.cpp
   filtermatcher.cpp
   filtermatcher.h
   findings.cpp
@@ -20,10 +32,21 @@ etcdscope_room(
   leasedeadlines.h
   matcherpool.cpp
   matcherpool.h
+  matchinglines.cpp
+  matchinglines.h
+  plaintextsearch.cpp
+  plaintextsearch.h
+  queriedvalue.cpp
+  queriedvalue.h
   query.cpp
   query.h
+  querycells.cpp
+  querycells.h
+  querycondition.cpp
+  querycondition.h
   queryfollower.cpp
   queryfollower.h
+  querymatcher.cpp
   querymatcher.h
   querynumber.cpp
   querynumber.h
@@ -37,6 +60,7 @@ etcdscope_room(
   querysearch.h
   querysyntax.cpp
   querysyntax.h
+  querytally.cpp
   querytally.h
   querytext.cpp
   querytext.h
@@ -44,6 +68,9 @@ etcdscope_room(
   querytree.h
   rowcells.cpp
   rowcells.h
+  textpattern.cpp
+  textpattern.h
+  verdictlogic.h
   USES
   base
   text

@@ -4,10 +4,16 @@
 #include "core/values/datum.h"
 #include "core/values/fields.h"
 
+#include <QByteArray>
 #include <QList>
+#include <QMap>
 #include <QStringList>
 
+#include <utility>
+
 namespace etcdscope {
+
+class FieldTree;
 
 /// The fields that a sample of values has, with their frequent contents. Lists are looked through. Its size
 /// is bounded, and a copy is cheap. It never has the data of a Secret.
@@ -25,6 +31,7 @@ public:
 
     /// `value` has masks in place of what must not be shown, see coveredSecret().
     void add(const Datum &value);
+    void add(const FieldTree &value);
     void merge(const FieldCatalog &other);
 
     [[nodiscard]] qint64 sampled() const { return m_sampled; }
@@ -36,6 +43,23 @@ public:
     [[nodiscard]] QList<FieldPath> nearest(const FieldPath &path) const;
 
 private:
+    struct Counted
+    {
+        Field field = {};       ///< without its values
+        QByteArray folded = {}; ///< the path without case, with a zero byte after each name
+        QList<std::pair<QByteArray, qint64>> values = {};
+        qint64 lastSample = 0;
+        qsizetype order = 0; ///< in which the fields were met
+
+        void count(QByteArrayView value, qint64 times);
+        [[nodiscard]] Field withValues() const;
+    };
+    class Walk;
+
+    /// Null if there is no room for a new field. `id` is the path with a zero byte after each name.
+    [[nodiscard]] Counted *place(const QByteArray &id, const FieldPath &path);
+
+    QMap<QByteArray, Counted> m_fields;
     qint64 m_sampled = 0;
 };
 

@@ -1,0 +1,258 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/fieldcatalog.h"
+
+#include "core/query/fieldtree.h"
+#include "core/query/textpattern.h"
+#include "core/values/secret.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <numeric>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+QByteArray foldedPathOf(const FieldPath &path)
+{
+    std::string buffer;
+    return QByteArrayView(
+               caseFolded(asStdView(path.isEmpty() ? QByteArray() : path.join('\0') + '\0'), buffer))
+        .toByteArray();
+}
+
+/// The catalog looks through lists, so it has no names for their elements.
+FieldPath withoutListIndexes(FieldPath path)
+{
+    path.removeIf([](const QByteArray &name) {
+        return !name.isEmpty() && std::ranges::all_of(name, [](char c) { return c >= '0' && c <= '9'; });
+    });
+    return path;
+}
+
+/// The typing errors between two texts; two swapped letters are one. More than `limit` is not told apart.
+qsizetype typosBetween(const QByteArray &one, const QByteArray &other, qsizetype limit)
+{
+    if (std::abs(one.size() - other.size()) > limit)
+        return limit + 1;
+    std::vector<qsizetype> row(size_t(other.size()) + 1);
+    std::iota(row.begin(), row.end(), 0);
+    std::vector<qsizetype> last = row;
+    std::vector<qsizetype> beforeLast = row;
+    for (qsizetype i = 1; i <= one.size(); ++i) {
+        beforeLast.swap(last);
+        last.swap(row);
+        row[0] = i;
+        for (qsizetype j = 1; j <= other.size(); ++j) {
+            row[j] = std::min({last[j] + 1, row[j - 1] + 1, last[j - 1] + int(one[i - 1] != other[j - 1])});
+            if (i > 1 && j > 1 && one[i - 1] == other[j - 2] && one[i - 2] == other[j - 1])
+                row[j] = std::min(row[j], beforeLast[j - 2] + 1);
+        }
+        if (std::ranges::min(row) > limit)
+            return limit + 1;
+    }
+    return row.back();
+}
+
+} // namespace
+
+/// Adds one value. Its limits leave room for the other fields of a value that has a huge one.
+class FieldCatalog::Walk
+{
+public:
+    Walk(FieldCatalog &catalog, const FieldTree &tree)
+        : m_catalog(catalog)
+        , m_tree(tree)
+    {
+    }
+
+    void visit(quint32 node, Counted *field, int visits)
+    {
+        constexpr qsizetype maxDepth = 10;
+        const FieldTree::Node::Kind kind = m_tree[node].kind;
+        if (kind == FieldTree::Node::Kind::Scalar && field != nullptr && m_tree[node].text != secretMask)
+            field->count(m_tree[node].text, 1);
+        if (kind == FieldTree::Node::Kind::Map && field != nullptr && m_tree[node].next > node + 1)
+            field->field.hasFields = true;
+        // Kubernetes repeats all names of an object in fieldsV1.
+        if (!m_tree[node].hasItems() || m_path.size() >= maxDepth ||
+            (!m_path.isEmpty() && m_path.constLast() == "fieldsV1"))
+            return;
+        const int end = m_visits + visits;
+        for (quint32 at = node + 1; at < m_tree[node].next && m_visits++ < end; at = m_tree[at].next) {
+            const int share = (end - m_visits) / 2;
+            if (kind == FieldTree::Node::Kind::List) {
+                visit(at, field, end - m_visits);
+            } else {
+                visitMember(at, share);
+                at = m_tree[at].next;
+            }
+        }
+    }
+
+private:
+    void visitMember(quint32 name, int visits)
+    {
+        constexpr size_t maxNameBytes = 200;
+        const std::string_view text = m_tree[name].text;
+        if (m_tree[name].hasItems() || text.size() > maxNameBytes || text == secretMask)
+            return;
+        const qsizetype length = m_id.size();
+        m_id.append(QByteArrayView(text)).append('\0');
+        m_path += QByteArrayView(text).toByteArray();
+        if (Counted *const field = m_catalog.place(m_id, m_path)) {
+            if (std::exchange(field->lastSample, m_catalog.m_sampled) != m_catalog.m_sampled)
+                ++field->field.count;
+            visit(m_tree[name].next, field, visits);
+        }
+        m_path.removeLast();
+        m_id.truncate(length);
+    }
+
+    FieldCatalog &m_catalog;
+    const FieldTree &m_tree;
+    FieldPath m_path;
+    QByteArray m_id;
+    int m_visits = 0;
+};
+
+void FieldCatalog::Counted::count(QByteArrayView value, qint64 times)
+{
+    constexpr qsizetype maxValues = 24;
+    constexpr qsizetype maxValueBytes = 80;
+    const auto known = std::ranges::find_if(values, [value](const auto &one) { return value == one.first; });
+    if (known != values.end())
+        known->second += times;
+    else if (values.size() < maxValues && value.size() <= maxValueBytes &&
+             std::ranges::none_of(value, [](uchar c) { return c < ' '; }))
+        values.emplace_back(value.toByteArray(), times);
+    else
+        field.hasMoreValues = true;
+}
+
+FieldCatalog::Field FieldCatalog::Counted::withValues() const
+{
+    auto sorted = values;
+    std::stable_sort(sorted.begin(), sorted.end(),
+                     [](const auto &one, const auto &other) { return one.second > other.second; });
+    Field whole = field;
+    for (const auto &[value, times] : std::as_const(sorted))
+        whole.values += QString::fromUtf8(value);
+    return whole;
+}
+
+void FieldCatalog::add(const Datum &value)
+{
+    FieldTree tree;
+    tree.read(value);
+    add(tree);
+}
+
+void FieldCatalog::add(const FieldTree &value)
+{
+    constexpr int maxVisits = 2'000;
+    ++m_sampled;
+    Walk(*this, value).visit(0, nullptr, maxVisits);
+}
+
+void FieldCatalog::merge(const FieldCatalog &other)
+{
+    if (m_sampled == 0) {
+        *this = other;
+        return;
+    }
+    m_sampled += other.m_sampled;
+    for (auto from = other.m_fields.cbegin(); from != other.m_fields.cend(); ++from) {
+        Counted *const to = place(from.key(), from->field.path);
+        if (to == nullptr)
+            continue;
+        to->field.count += from->field.count;
+        to->field.hasFields |= from->field.hasFields;
+        to->field.hasMoreValues |= from->field.hasMoreValues;
+        for (const auto &[value, times] : from->values)
+            to->count(value, times);
+    }
+}
+
+QList<FieldCatalog::Field> FieldCatalog::below(const FieldPath &parent) const
+{
+    const QByteArray prefix = foldedPathOf(parent);
+    std::vector<const Counted *> inside;
+    for (const Counted &one : m_fields) {
+        if (one.folded.size() > prefix.size() && one.folded.startsWith(prefix))
+            inside.push_back(&one);
+    }
+    if (const FieldPath names = withoutListIndexes(parent); inside.empty() && names != parent)
+        return below(names);
+    std::ranges::sort(inside, {}, [](const Counted *one) {
+        return std::tuple(one->field.path.size(), -one->field.count, one->order);
+    });
+    QList<Field> fields;
+    for (const Counted *const one : inside)
+        fields += one->withValues();
+    return fields;
+}
+
+FieldCatalog::Field FieldCatalog::find(const FieldPath &path) const
+{
+    if (const auto exact = m_fields.constFind(path.join('\0') + '\0'); exact != m_fields.cend())
+        return exact->withValues();
+    const QByteArray dotted = foldedPathOf(path).replace('\0', '.');
+    for (const Counted &one : m_fields) {
+        if (one.folded.size() == dotted.size() && QByteArray(one.folded).replace('\0', '.') == dotted)
+            return one.withValues();
+    }
+    const FieldPath names = withoutListIndexes(path);
+    return names != path ? find(names) : Field();
+}
+
+QList<FieldPath> FieldCatalog::nearest(const FieldPath &path) const
+{
+    constexpr qsizetype maxTypos = 3;
+    const FieldPath names = withoutListIndexes(path);
+    if (names.isEmpty())
+        return {};
+    const QByteArray wanted = foldedPathOf(names);
+    const QByteArray ending = '\0' + wanted;
+    const QByteArray lastName = '\0' + foldedPathOf({names.last()});
+    const qsizetype limit = std::clamp<qsizetype>(wanted.size() / 4, 1, maxTypos);
+    std::vector<std::pair<qsizetype, const Counted *>> ranked;
+    for (const Counted &one : m_fields) {
+        if (one.folded == wanted && names == path)
+            continue;
+        if (const qsizetype typos = typosBetween(wanted, one.folded, limit); typos <= limit)
+            ranked.emplace_back(2 * typos, &one);
+        else if (one.folded.endsWith(ending)) // the first names were left out
+            ranked.emplace_back(3, &one);
+        else if (QByteArray('\0' + one.folded).endsWith(lastName))
+            ranked.emplace_back(2 * maxTypos + 1, &one);
+    }
+    std::ranges::sort(ranked, {}, [](const auto &one) {
+        const auto &[rank, counted] = one;
+        return std::tuple(rank, -counted->field.count, counted->field.path.size(), counted->order);
+    });
+    QList<FieldPath> paths;
+    for (const auto &[rank, counted] : ranked) {
+        if (paths.size() < 3 && rank <= ranked.front().first + 2)
+            paths.append(counted->field.path);
+    }
+    return paths;
+}
+
+FieldCatalog::Counted *FieldCatalog::place(const QByteArray &id, const FieldPath &path)
+{
+    // Deep fields leave room for the shallow ones of later kinds.
+    const qsizetype maxFields = path.size() <= 3 ? 3'000 : 2'000;
+    if (const auto known = m_fields.find(id); known != m_fields.end())
+        return &*known;
+    if (m_fields.size() >= maxFields)
+        return nullptr;
+    const qsizetype order = m_fields.size();
+    return &*m_fields.insert(id, {.field = {.path = path}, .folded = foldedPathOf(path), .order = order});
+}
+
+} // namespace etcdscope

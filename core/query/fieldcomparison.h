@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/keys/byterange.h"
+#include "core/query/exactdecimal.h"
+#include "core/query/fieldtree.h"
+#include "core/query/querymatcher.h"
+#include "core/query/querytree.h"
+#include "core/query/textpattern.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace etcdscope {
+
+/// The operator and the literal of one condition, by the rules under "Comparing" in docs/design/query.md.
+class FieldComparison final
+{
+public:
+    /// Borrows `node` and `budget`.
+    FieldComparison(const QueryNode &node, bool matchCase, MatchBudget &budget);
+
+    [[nodiscard]] QueryVerdict ofText(std::string_view text);
+    [[nodiscard]] QueryVerdict ofField(const FieldTree &tree, quint32 at);
+
+    /// Whether a list stands for its elements.
+    [[nodiscard]] bool opensLists() const;
+    /// `!=` and `!~`.
+    [[nodiscard]] bool isNegative() const;
+    /// That of `~`, `!~` and `matches`; else null.
+    [[nodiscard]] TextPattern *pattern() { return m_pattern ? &*m_pattern : nullptr; }
+
+private:
+    [[nodiscard]] bool holdsFor(std::string_view text);
+
+    QueryNode::Kind m_kind;
+    bool m_matchCase;
+    std::string m_literal; // folded unless case matters
+    std::optional<ExactDecimal> m_number;
+    std::optional<TextPattern> m_pattern;
+    std::string m_buffer;
+};
+
+} // namespace etcdscope

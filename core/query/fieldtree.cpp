@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/fieldtree.h"
+
+#include "core/values/coding.h"
+#include "core/values/fields.h"
+#include "core/values/notation.h"
+
+#include <QString>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+bool isListOfItems(const Datum &datum)
+{
+    return datum.kind == Datum::Kind::List || datum.hasTag("documents") || datum.hasTag("tuple") ||
+           datum.hasTag("set") || datum.hasTag("frozenset");
+}
+
+const Datum &insideOfTags(const Datum &datum)
+{
+    const bool isTag = datum.kind == Datum::Kind::Tagged && !datum.items.empty() && !isListOfItems(datum);
+    return isTag && meaningOf(datum).isEmpty() ? insideOfTags(datum.items.back()) : datum;
+}
+
+} // namespace
+
+void FieldTree::read(const Datum &value)
+{
+    clear();
+    append(value);
+}
+
+void FieldTree::readText(QByteArrayView text)
+{
+    clear();
+    m_nodes.push_back({.text = asStdView(text), .next = 1});
+}
+
+QByteArray FieldTree::notation(quint32 at, qsizetype maxBytes) const
+{
+    const Node &node = m_nodes[at];
+    if (node.datum != nullptr)
+        return notationLine(*node.datum, maxBytes);
+    Coding json(QByteArray(node.text.data(), qsizetype(node.text.size())));
+    return notationLine(parseNotation(json), maxBytes);
+}
+
+void FieldTree::clear()
+{
+    m_nodes.clear();
+    if (!m_texts.empty())
+        m_texts.clear();
+}
+
+void FieldTree::append(const Datum &datum)
+{
+    const size_t at = m_nodes.size();
+    m_nodes.emplace_back();
+    Node node{.text = datum.text, .datum = &datum};
+    if (const Datum &inside = insideOfTags(datum); inside.kind == Datum::Kind::Map || isListOfItems(inside)) {
+        node = {.datum = &inside,
+                .kind = inside.kind == Datum::Kind::Map ? Node::Kind::Map : Node::Kind::List};
+        for (const Datum &item : inside.items)
+            append(item);
+    } else if (datum.kind == Datum::Kind::Null) {
+        node.text = "null";
+    } else if (datum.kind == Datum::Kind::Bytes && !QByteArrayView(datum.text).isValidUtf8()) {
+        node.text = keep(datum.bytes().toHex().toStdString());
+    } else if (datum.kind == Datum::Kind::Tagged) {
+        const QString meaning = meaningOf(inside);
+        node.text = keep(meaning.isEmpty() ? notationLine(datum).toStdString() : meaning.toStdString());
+        node.kind = datum.hasTag("alias") ? Node::Kind::Alias : Node::Kind::Scalar;
+    }
+    node.next = size();
+    m_nodes[at] = node;
+}
+
+std::string_view FieldTree::keep(std::string text)
+{
+    return m_texts.emplace_back(std::move(text));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/datum.h"
+
+#include <QByteArray>
+#include <QByteArrayView>
+
+#include <deque>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace etcdscope {
+
+[[nodiscard]] inline std::string_view asStdView(QByteArrayView bytes)
+{
+    return {bytes.data(), size_t(bytes.size())};
+}
+
+/// A value as a query sees it, in one array: each node is followed by its items. The items of a map are a
+/// name, its value, the next name, and so on. Tags are resolved. The root is node 0.
+///
+/// It borrows what it was read from. Reading again reuses its memory.
+class FieldTree final
+{
+public:
+    struct Node
+    {
+        enum class Kind : quint8 { Scalar, List, Map, Alias };
+
+        std::string_view text = {};   ///< of a Scalar or an Alias, as it is compared; else its JSON, if any
+        const Datum *datum = nullptr; ///< null after readJson()
+        quint32 next = 0;             ///< the node after this one and its items
+        Kind kind = Kind::Scalar;
+
+        [[nodiscard]] bool hasItems() const { return kind == Kind::List || kind == Kind::Map; }
+    };
+
+    void read(const Datum &value);
+    void readText(QByteArrayView text);
+    /// Gives the same nodes as decoding and read(), many times faster. Returns false, and leaves the tree
+    /// useless, unless the bytes are certainly an object or an array that decodeValue() takes for JSON.
+    [[nodiscard]] bool readJson(QByteArrayView bytes);
+
+    [[nodiscard]] const Node &operator[](quint32 at) const { return m_nodes[at]; }
+    [[nodiscard]] quint32 size() const { return quint32(m_nodes.size()); }
+    /// The notation of a list or a map in one line. After `maxBytes` it is cut and ends with "…".
+    [[nodiscard]] QByteArray notation(quint32 at, qsizetype maxBytes) const;
+
+private:
+    class JsonReader;
+
+    void clear();
+    void append(const Datum &datum);
+    [[nodiscard]] std::string_view keep(std::string text);
+
+    std::vector<Node> m_nodes;
+    std::deque<std::string> m_texts; // those that the source does not have in one piece
+};
+
+} // namespace etcdscope

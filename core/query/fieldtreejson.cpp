@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/base/utf8.h"
+#include "core/query/fieldtree.h"
+#include "core/values/coding.h"
+
+#include <QChar>
+#include <QString>
+
+#include <array>
+#include <charconv>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace etcdscope {
+
+/// JsonScanner can stop anywhere and name each error, which makes it too slow for a million values. This
+/// reader only has to be right when it accepts. Each function returns the place after what it has read, or
+/// null.
+class FieldTree::JsonReader
+{
+public:
+    JsonReader(FieldTree &tree, const char *end)
+        : m_tree(tree)
+        , m_end(end)
+    {
+    }
+
+    [[nodiscard]] const char *afterSpace(const char *at) const
+    {
+        while (at != m_end && *at <= ' ' && (*at == ' ' || *at == '\n' || *at == '\r' || *at == '\t'))
+            ++at;
+        return at;
+    }
+
+    const char *value(const char *at, int depth)
+    {
+        switch (byteAt(at)) {
+        case '"':
+            return string(at + 1);
+        case '{':
+            return items(at, Node::Kind::Map, '}', depth);
+        case '[':
+            return items(at, Node::Kind::List, ']', depth);
+        case 't':
+            return word(at, "true");
+        case 'f':
+            return word(at, "false");
+        case 'n':
+            return word(at, "null");
+        default:
+            return number(at);
+        }
+    }
+
+private:
+    /// DEL is left to the decoder, for which many of them make a value binary.
+    static constexpr std::array<bool, 256> isPlain = [] {
+        std::array<bool, 256> table = {};
+        for (size_t c = ' '; c < 0x7f; ++c)
+            table[c] = c != '"' && c != '\\';
+        return table;
+    }();
+
+    [[nodiscard]] char byteAt(const char *at) const { return at == m_end ? '\0' : *at; }
+
+    void addScalar(std::string_view text)
+    {
+        Node &node = m_tree.m_nodes.emplace_back();
+        node.text = text;
+        node.next = m_tree.size();
+    }
+
+    const char *items(const char *begin, Node::Kind kind, char closing, int depth)
+    {
+        if (depth >= DecodingLimits::depth)
+            return nullptr;
+        const quint32 index = m_tree.size();
+        m_tree.m_nodes.emplace_back();
+        const char *at = afterSpace(begin + 1);
+        for (bool isFirst = true; byteAt(at) != closing; isFirst = false) {
+            if (!isFirst && byteAt(at) != ',')
+                return nullptr;
+            if (!isFirst)
+                at = afterSpace(at + 1);
+            if (kind == Node::Kind::Map)
+                at = name(at);
+            at = at != nullptr ? value(at, depth + 1) : nullptr;
+            if (at == nullptr)
+                return nullptr;
+            at = afterSpace(at);
+        }
+        m_tree.m_nodes[index] = {.text = {begin, at + 1}, .next = m_tree.size(), .kind = kind};
+        return at + 1;
+    }
+
+    const char *name(const char *at)
+    {
+        at = byteAt(at) == '"' ? string(at + 1) : nullptr;
+        if (at == nullptr)
+            return nullptr;
+        at = afterSpace(at);
+        return byteAt(at) == ':' ? afterSpace(at + 1) : nullptr;
+    }
+
+    const char *word(const char *at, std::string_view wanted)
+    {
+        if (!std::string_view(at, m_end).starts_with(wanted))
+            return nullptr;
+        addScalar(wanted);
+        return at + wanted.size();
+    }
+
+    [[nodiscard]] const char *digits(const char *begin) const
+    {
+        const char *at = begin;
+        while (at != m_end && *at >= '0' && *at <= '9')
+            ++at;
+        return at == begin ? nullptr : at;
+    }
+
+    const char *number(const char *begin)
+    {
+        const char *at = begin + int(byteAt(begin) == '-');
+        at = byteAt(at) == '0' ? at + 1 : digits(at);
+        if (at != nullptr && byteAt(at) == '.')
+            at = digits(at + 1);
+        if (at != nullptr && (byteAt(at) == 'e' || byteAt(at) == 'E'))
+            at = digits(at + 1 + int(byteAt(at + 1) == '+' || byteAt(at + 1) == '-'));
+        if (at != nullptr)
+            addScalar({begin, at});
+        return at;
+    }
+
+    /// Passes over the characters that stand for themselves.
+    [[nodiscard]] const char *afterCharacters(const char *at) const
+    {
+        for (;;) {
+            while (at != m_end && isPlain[uchar(*at)])
+                ++at;
+            char32_t codePoint = 0;
+            const int length = uchar(byteAt(at)) < 0x80 ? 0 : utf8Length({at, m_end}, 0, &codePoint);
+            if (length == 0)
+                return at;
+            at += length;
+        }
+    }
+
+    const char *string(const char *begin)
+    {
+        const char *const at = afterCharacters(begin);
+        if (byteAt(at) != '"')
+            return escapedString(begin, at);
+        addScalar({begin, at});
+        return at + 1;
+    }
+
+    const char *escapedString(const char *begin, const char *at)
+    {
+        std::string text(begin, at);
+        while (byteAt(at) == '\\') {
+            const char *const plain = escapes(at, text);
+            if (plain == nullptr)
+                return nullptr;
+            at = afterCharacters(plain);
+            text.append(plain, at);
+        }
+        if (byteAt(at) != '"')
+            return nullptr;
+        addScalar(m_tree.keep(std::move(text)));
+        return at + 1;
+    }
+
+    /// Reads one simple escape, or a run of `\u`, because two of those can be one character.
+    const char *escapes(const char *at, std::string &text) const
+    {
+        if (const size_t simple = std::string_view("\"\\/bfnrt").find(byteAt(at + 1));
+            simple != std::string_view::npos) {
+            text += "\"\\/\b\f\n\r\t"[simple];
+            return at + 2;
+        }
+        QString units;
+        for (; m_end - at >= 6 && at[0] == '\\' && at[1] == 'u'; at += 6) {
+            ushort unit = 0;
+            if (std::from_chars(at + 2, at + 6, unit, 16).ptr != at + 6)
+                return nullptr;
+            units += QChar(unit);
+        }
+        text += units.toStdString();
+        return units.isEmpty() ? nullptr : at;
+    }
+
+    FieldTree &m_tree;
+    const char *m_end;
+};
+
+bool FieldTree::readJson(QByteArrayView bytes)
+{
+    // An item takes two bytes or more, so a shorter text stays within DecodingLimits::items.
+    constexpr qsizetype maxBytes = 4'000'000;
+    if (bytes.isEmpty() || (bytes[0] != '{' && bytes[0] != '[') || bytes.size() > maxBytes)
+        return false;
+    clear();
+    const char *const end = bytes.data() + bytes.size();
+    JsonReader reader(*this, end);
+    const char *const at = reader.value(bytes.data(), 0);
+    return at != nullptr && reader.afterSpace(at) == end;
+}
+
+} // namespace etcdscope

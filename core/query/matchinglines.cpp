@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/matchinglines.h"
+
+#include "core/query/fieldtree.h"
+#include "core/query/plaintextsearch.h"
+#include "core/query/queriedvalue.h"
+#include "core/query/querycondition.h"
+#include "core/values/notation.h"
+#include "core/values/secret.h"
+#include "core/values/textconversion.h"
+#include "core/values/valuedecoder.h"
+#include "core/values/valueline.h"
+#include "core/values/valuetext.h"
+
+#include <QByteArray>
+#include <QByteArrayView>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Cuts a line to `after` bytes from its first mark on, and `before` bytes in front of that.
+MatchingLine cutAroundMark(qsizetype number, QByteArrayView line, std::vector<ByteRange> marks,
+                           qsizetype before, qsizetype after)
+{
+    const QByteArrayView ellipsis("…");
+    const qsizetype first = marks.empty() ? 0 : std::min(marks.front().begin, line.size());
+    const qsizetype from = first <= before ? 0 : utf8Prefix(line, first - before).size();
+    const qsizetype to = std::max(from, utf8Prefix(line, first + after).size());
+    MatchingLine cut{.number = number};
+    if (from > 0)
+        cut.text += ellipsis;
+    const qsizetype shift = cut.text.size() - from;
+    cut.text += line.sliced(from, to - from);
+    if (to < line.size())
+        cut.text += ellipsis;
+    for (const ByteRange mark : marks) {
+        const ByteRange kept{mark.begin + shift, std::min(mark.end, to) + shift};
+        if (!cut.marks.empty() && kept.begin <= cut.marks.back().end)
+            cut.marks.back().end = std::max(cut.marks.back().end, kept.end);
+        else if (kept.begin < kept.end)
+            cut.marks.push_back(kept);
+    }
+    return cut;
+}
+
+/// Picks lines of a shown text. The text is read again, which tells where each field stands in it.
+class LinePicker
+{
+    Q_DISABLE_COPY_MOVE(LinePicker)
+
+public:
+    LinePicker(QByteArray text, TextSyntax syntax, qsizetype maxLines)
+        : m_text(std::move(text))
+        , m_maxLines(size_t(maxLines))
+    {
+        Coding notation(m_text);
+        if (syntax == TextSyntax::Yaml)
+            m_datum = decodeValue(m_text, {"yaml"}).datum;
+        else if (syntax != TextSyntax::Plain)
+            m_datum = parseNotation(notation);
+        if (!notation.ok() || m_datum.kind == Datum::Kind::Null)
+            m_datum = placed(Datum::ofText(m_text), 0, m_text.size());
+        m_tree.read(m_datum);
+        for (qsizetype at = 0; at >= 0 && at < m_text.size();) {
+            m_starts.push_back(at);
+            const qsizetype end = m_text.indexOf('\n', at);
+            at = end < 0 ? end : end + 1;
+        }
+    }
+    ~LinePicker() = default;
+
+    void addText(PlainTextSearch &search)
+    {
+        const std::vector<ByteRange> marks = search.marks(asStdView(m_text));
+        for (const ByteRange mark : marks)
+            add(mark);
+        for (quint32 at = 0; at < m_tree.size() && !isFull(); ++at) {
+            if (!m_tree[at].hasItems() && search.inText(m_tree[at].text) == QueryVerdict::Yes)
+                addScalar(at, search.marks(sourceOf(at)));
+        }
+    }
+
+    /// If the comparison holds for no field, because of `not` or a mask, all its fields are shown.
+    void addFields(FieldFinder &finder, FieldComparison &comparison)
+    {
+        const std::vector<quint32> &found = finder.find(m_tree, comparison.opensLists());
+        bool holds = false;
+        for (size_t i = 0; i < found.size() && !isFull(); ++i) {
+            if (comparison.ofField(m_tree, found[i]) == QueryVerdict::Yes) {
+                holds = true;
+                addField(found[i], comparison);
+            }
+        }
+        for (size_t i = 0; i < found.size() && !holds && !isFull(); ++i)
+            addPlace(rangeOf(found[i]).begin);
+    }
+
+    std::vector<MatchingLine> lines()
+    {
+        constexpr qsizetype longLine = 400;
+        const bool isEmpty = m_marks.empty();
+        for (size_t line = 0; isEmpty && line < m_starts.size() && !isFull(); ++line)
+            m_marks[line];
+        std::vector<MatchingLine> all;
+        for (auto &[line, marks] : m_marks) {
+            if (all.size() == m_maxLines)
+                break;
+            std::ranges::sort(marks, {}, &ByteRange::begin);
+            const QByteArrayView text = textOf(line);
+            all.push_back(cutAroundMark(qsizetype(line) + 1, text, marks,
+                                        text.size() > longLine ? 60 : longLine, longLine));
+        }
+        return all;
+    }
+
+private:
+    [[nodiscard]] bool isFull() const { return m_marks.size() >= m_maxLines || m_places > 20 * m_maxLines; }
+
+    [[nodiscard]] ByteRange rangeOf(quint32 at) const
+    {
+        const qsizetype begin = std::min<qsizetype>(m_tree[at].datum->begin, m_text.size());
+        return {begin, std::clamp<qsizetype>(m_tree[at].datum->end, begin, m_text.size())};
+    }
+
+    [[nodiscard]] std::string_view sourceOf(quint32 at) const
+    {
+        const ByteRange range = rangeOf(at);
+        return asStdView(m_text).substr(size_t(range.begin), size_t(range.end - range.begin));
+    }
+
+    [[nodiscard]] size_t lineAt(qsizetype offset) const
+    {
+        return size_t(std::ranges::upper_bound(m_starts, offset) - m_starts.begin() - 1);
+    }
+
+    [[nodiscard]] QByteArrayView textOf(size_t line) const
+    {
+        const qsizetype end = line + 1 < m_starts.size() ? m_starts[line + 1] : m_text.size();
+        QByteArrayView text = QByteArrayView(m_text).sliced(m_starts[line], end - m_starts[line]);
+        while (text.endsWith('\n') || text.endsWith('\r'))
+            text.chop(1);
+        return text;
+    }
+
+    void addField(quint32 field, FieldComparison &comparison)
+    {
+        TextPattern *const pattern = comparison.isNegative() ? nullptr : comparison.pattern();
+        if (pattern == nullptr)
+            return m_tree[field].hasItems() ? addPlace(rangeOf(field).begin) : add(rangeOf(field));
+        for (quint32 at = field; at < m_tree[field].next && !isFull(); ++at) {
+            if (!m_tree[at].hasItems() && pattern->find(m_tree[at].text) == QueryVerdict::Yes)
+                addScalar(at, pattern->marks(sourceOf(at)));
+        }
+    }
+
+    /// Without marks, as when the match is written with an escape, all of the scalar is marked.
+    void addScalar(quint32 at, const std::vector<ByteRange> &marks)
+    {
+        const ByteRange range = rangeOf(at);
+        if (marks.empty())
+            add(range);
+        for (const ByteRange mark : marks)
+            add({range.begin + mark.begin, range.begin + mark.end});
+    }
+
+    void add(ByteRange mark)
+    {
+        addPlace(mark.begin);
+        const size_t first = lineAt(mark.begin);
+        for (size_t line = first; line < m_starts.size() && m_starts[line] < mark.end; ++line) {
+            if (line > first && isFull())
+                break;
+            m_marks[line].push_back(
+                {std::max<qsizetype>(mark.begin - m_starts[line], 0), mark.end - m_starts[line]});
+        }
+    }
+
+    /// Adds the line of `offset`, and those of the names that lead to it.
+    void addPlace(qsizetype offset)
+    {
+        ++m_places;
+        m_marks[lineAt(offset)];
+        for (quint32 parent = 0, at = 1; at < m_tree[parent].next;) {
+            const bool isMap = m_tree[parent].kind == FieldTree::Node::Kind::Map;
+            const quint32 value = isMap ? m_tree[at].next : at;
+            if (offset < rangeOf(at).begin || offset >= rangeOf(value).end) {
+                at = m_tree[value].next;
+                continue;
+            }
+            if (isMap)
+                m_marks[lineAt(rangeOf(at).begin)];
+            parent = value;
+            at = value + 1;
+        }
+    }
+
+    QByteArray m_text;
+    size_t m_maxLines;
+    Datum m_datum;
+    FieldTree m_tree;
+    std::vector<qsizetype> m_starts;
+    std::map<size_t, std::vector<ByteRange>> m_marks; // of each picked line, from its start
+    size_t m_places = 0;
+};
+
+ValueText textWithMasks(QueriedValue &value)
+{
+    if (value.covered()) {
+        const Encoding &encoding = value.key().decoded != nullptr ? value.encoding() : value.chosenEncoding();
+        return coveredText(value.bytes().toByteArray(), encoding).value_or(ValueText());
+    }
+    if (!value.obstacle() && value.encoding().format == "binary")
+        return {.text = value.datum().bytes()};
+    return value.shown();
+}
+
+std::optional<MatchingLine> excerptOfText(const QByteArray &text, PlainTextSearch &search)
+{
+    const std::vector<ByteRange> marks = search.marks(asStdView(text));
+    if (marks.empty())
+        return std::nullopt;
+    const std::string_view all = asStdView(text);
+    const auto first = size_t(marks.front().begin);
+    const size_t start = all.substr(0, first).rfind('\n') + 1; // npos becomes 0
+    const auto begin = qsizetype(std::min(all.find_first_not_of(" \t", start), first));
+    const auto end = qsizetype(std::min(all.find_first_of("\r\n", first), all.size()));
+    return cutAroundMark(std::ranges::count(all.substr(0, first), '\n') + 1,
+                         QByteArrayView(text).sliced(begin, end - begin),
+                         {{marks.front().begin - begin, marks.front().end - begin}}, 24, 160);
+}
+
+} // namespace
+
+std::vector<MatchingLine> matchingLines(QueriedValue &value, PlainTextSearch *search,
+                                        const std::vector<QueryCondition *> &reasons, qsizetype maxLines)
+{
+    const ValueText shown = textWithMasks(value);
+    if (shown.text.isEmpty() || maxLines <= 0)
+        return {};
+    LinePicker picker(shown.text, shown.syntax, maxLines);
+    if (search != nullptr)
+        picker.addText(*search);
+    for (QueryCondition *const reason : reasons) {
+        if (reason->text() != nullptr)
+            picker.addText(*reason->text());
+        else if (reason->finder() != nullptr)
+            picker.addFields(*reason->finder(), *reason->comparison());
+    }
+    return picker.lines();
+}
+
+MatchingLine matchingExcerpt(QueriedValue &value, PlainTextSearch &search)
+{
+    const bool isSecret = value.covered().has_value();
+    const bool isText = !isSecret && decoderOf(value.encoding().format).isText;
+    const QByteArray content = value.form() != QueriedValue::Form::Decoded || value.decoded().layers.isEmpty()
+                                   ? value.bytes().toByteArray()
+                                   : value.decoded().layers.last();
+    // Minified JSON shows more around the match than its layout does.
+    if (std::optional<MatchingLine> line = isText ? excerptOfText(content, search) : std::nullopt)
+        return *line;
+    const ValueText shown = textWithMasks(value);
+    if (std::optional<MatchingLine> line = excerptOfText(shown.text, search))
+        return *line;
+    if (isSecret) {
+        const QByteArray masked = coveredSearchText(content, {});
+        return excerptOfText(masked, search).value_or(cutAroundMark(1, masked, {}, 0, 160));
+    }
+    LinePicker picker(shown.text, shown.syntax, 250);
+    if (!shown.text.isEmpty())
+        picker.addText(search);
+    for (const MatchingLine &line : picker.lines()) {
+        if (!line.marks.empty())
+            return cutAroundMark(line.number, line.text, line.marks, 24, 160);
+    }
+    const QByteArray notation = value.obstacle() ? content : notationLine(value.datum(), longestText);
+    if (std::optional<MatchingLine> line = excerptOfText(notation, search))
+        return *line;
+    return excerptOfText(value.bytes().toByteArray(), search)
+        .value_or(cutAroundMark(1, notation, {}, 0, 160));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/plaintextsearch.h"
+
+#include "core/base/printable.h"
+#include "core/query/fieldtree.h"
+#include "core/query/queriedvalue.h"
+#include "core/query/verdictlogic.h"
+#include "core/values/jsonrewriter.h"
+#include "core/values/notation.h"
+#include "core/values/valuedecoder.h"
+#include "core/values/valuetext.h"
+
+#include <QByteArray>
+#include <QChar>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+PlainTextSearch::PlainTextSearch(const KeyPattern &pattern, MatchBudget &budget)
+    : m_names(pattern)
+    , m_typed(pattern.kind == KeyPattern::Kind::RegularExpression
+                  ? TextPattern::expression(pattern.text, pattern.matchCase, budget)
+                  : TextPattern::substring(pattern.text.toUtf8(), pattern.matchCase, budget))
+{
+    constexpr size_t maxWords = 8;
+    if (pattern.kind == KeyPattern::Kind::RegularExpression)
+        return;
+    const QByteArray typed = pattern.text.toUtf8();
+    if (const QByteArray bytes = fromPrintable(pattern.text); bytes != typed)
+        m_unescaped = TextPattern::substring(bytes, pattern.matchCase, budget);
+    if (typed.contains('\\') || typed.contains('|')) // a layout makes up words after these, such as |2
+        return;
+    const auto isInWord = [](uchar c) { return c >= 0x80 || QChar::isLetterOrNumber(c); };
+    m_isOneWord = std::ranges::all_of(typed, isInWord);
+    for (auto at = typed.begin(); at != typed.end() && m_words.size() < maxWords;) {
+        const auto end = std::find_if_not(at, typed.end(), isInWord);
+        if (end != at)
+            m_words.push_back(TextPattern::substring(QByteArray(at, end - at), pattern.matchCase, budget));
+        at = std::find_if(end, typed.end(), isInWord);
+    }
+}
+
+QueryVerdict PlainTextSearch::inName(const QueriedKey &key)
+{
+    const QByteArray shown = key.shownName.isNull() ? QByteArray() : key.shownName.toUtf8();
+    const KeyMatcher::Answer answer = m_names.match(key.shownName.isNull() ? key.key : QByteArrayView(shown));
+    if (answer == KeyMatcher::Answer::No && m_unescaped && !key.shownName.isNull())
+        return m_typed.find(asStdView(shown));
+    return answer == KeyMatcher::Answer::Undecided ? QueryVerdict::TooCostly
+                                                   : verdictIf(answer == KeyMatcher::Answer::Yes);
+}
+
+QueryVerdict PlainTextSearch::inValue(QueriedValue &value)
+{
+    if (!value.isKnown())
+        return QueryVerdict::LacksFact;
+    const std::string_view bytes = asStdView(value.bytes());
+    const QueryVerdict stored = inText(bytes);
+    if (stored == QueryVerdict::Yes)
+        return stored;
+    // No wrapper begins like this, and without escapes, every form of the value has the words of its bytes.
+    if (bytes.starts_with("{\"") && bytes.find('\\') == std::string_view::npos &&
+        value.chosenEncoding().isAutomatic() && !mayBeInLayoutOf(bytes))
+        return stored;
+    if (value.form() == QueriedValue::Form::Line)
+        return stored;
+    const bool isJson = value.form() == QueriedValue::Form::Json && value.encoding().isBare("json");
+    return eitherVerdict(stored, isJson ? inJson(value) : inDecoded(value));
+}
+
+QueryVerdict PlainTextSearch::inText(std::string_view text)
+{
+    const QueryVerdict typed = m_typed.find(text);
+    return typed == QueryVerdict::No && m_unescaped ? m_unescaped->find(text) : typed;
+}
+
+std::vector<ByteRange> PlainTextSearch::marks(std::string_view text)
+{
+    const std::vector<ByteRange> typed = m_typed.marks(text);
+    return typed.empty() && m_unescaped ? m_unescaped->marks(text) : typed;
+}
+
+QueryVerdict PlainTextSearch::inScalars(QueriedValue &value)
+{
+    const FieldTree &tree = value.tree();
+    QueryVerdict found = QueryVerdict::No;
+    for (quint32 at = 0; at < tree.size() && found != QueryVerdict::Yes; ++at) {
+        if (!tree[at].hasItems())
+            found = eitherVerdict(found, inText(tree[at].text));
+    }
+    return found;
+}
+
+QueryVerdict PlainTextSearch::inJson(QueriedValue &value)
+{
+    const QueryVerdict found = inScalars(value);
+    if (found == QueryVerdict::Yes || !mayBeInLayoutOf(asStdView(value.bytes())))
+        return found;
+    JsonRewriter rewriter(value.bytes().toByteArray(), JsonLayout::Indented);
+    while (rewriter.step(value.bytes().size() + 1)) {
+    }
+    return eitherVerdict(found, inText(asStdView(rewriter.result())));
+}
+
+QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
+{
+    const DecodedValue &decoded = value.decoded();
+    const ValueDecoder &decoder = decoderOf(decoded.encoding.format);
+    QueryVerdict found = QueryVerdict::No;
+    const auto has = [&found](QueryVerdict verdict) {
+        found = eitherVerdict(found, verdict);
+        return found == QueryVerdict::Yes;
+    };
+    if (decoded.layers.isEmpty() ||
+        (decoded.layers.size() > 1 && has(inText(asStdView(decoded.layers.last())))))
+        return found;
+    if (const std::optional<QueryVerdict> obstacle = value.obstacle()) {
+        const bool isAllText = obstacle == QueryVerdict::Undecodable && decoder.isText &&
+                               decoded.layers.size() > decoded.encoding.wrappers.size();
+        return isAllText ? found : eitherVerdict(found, *obstacle);
+    }
+    // Most bytes have any two hexadecimal digits somewhere. Only a table, which decodes, shows them in rows.
+    if (decoded.encoding.format == "binary")
+        return value.key().decoded != nullptr ? eitherVerdict(found, inScalars(value)) : found;
+    if (decoder.syntax == TextSyntax::Plain || has(inScalars(value)))
+        return found;
+    if (decoder.isText && decoder.syntax != TextSyntax::Json)
+        return found;
+    const QByteArray line = decoder.isText ? decoded.layers.last() : notationLine(value.datum(), longestText);
+    if (!decoder.isText && has(inText(asStdView(line))))
+        return found;
+    if (value.isKubernetesCbor() && has(inText(asStdView(notationLine(decoded.datum, longestText)))))
+        return found;
+    return mayBeInLayoutOf(asStdView(line)) ? eitherVerdict(found, inText(asStdView(value.shown().text)))
+                                            : found;
+}
+
+bool PlainTextSearch::mayBeInLayoutOf(std::string_view text)
+{
+    return !m_isOneWord && std::ranges::all_of(m_words, [text](TextPattern &word) {
+        return word.find(text) == QueryVerdict::Yes;
+    });
+}
+
+} // namespace etcdscope

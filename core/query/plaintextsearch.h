@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/keys/byterange.h"
+#include "core/keys/keymatcher.h"
+#include "core/query/querymatcher.h"
+#include "core/query/textpattern.h"
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+namespace etcdscope {
+
+class QueriedValue;
+
+/// Plain text, a fuzzy pattern or a regular expression, looked for in names and in all forms of a value. In
+/// values, a fuzzy pattern is a substring.
+class PlainTextSearch final
+{
+public:
+    /// Borrows `budget`.
+    PlainTextSearch(const KeyPattern &pattern, MatchBudget &budget);
+
+    [[nodiscard]] QueryVerdict inName(const QueriedKey &key);
+    [[nodiscard]] QueryVerdict inValue(QueriedValue &value);
+    [[nodiscard]] QueryVerdict inText(std::string_view text);
+    [[nodiscard]] std::vector<ByteRange> marks(std::string_view text);
+
+private:
+    [[nodiscard]] QueryVerdict inScalars(QueriedValue &value);
+    [[nodiscard]] QueryVerdict inJson(QueriedValue &value);
+    [[nodiscard]] QueryVerdict inDecoded(QueriedValue &value);
+    /// False if no layout of the same tokens can have the pattern. `text` itself does not have it.
+    [[nodiscard]] bool mayBeInLayoutOf(std::string_view text);
+
+    KeyMatcher m_names;
+    TextPattern m_typed;
+    std::optional<TextPattern> m_unescaped; // if the text has escapes such as \x00
+    std::vector<TextPattern> m_words;
+    bool m_isOneWord = false;
+};
+
+} // namespace etcdscope

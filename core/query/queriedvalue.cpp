@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/queriedvalue.h"
+
+#include "core/values/formats/yaml.h"
+#include "core/values/secret.h"
+
+#include <QByteArray>
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Rules out what decodeValue() could detect in printable ASCII: JSON, Base64, zlib and encrypted values.
+bool isPlainLine(std::string_view bytes)
+{
+    if (bytes.empty())
+        return true;
+    const auto isBase64 = [](char c) {
+        return uchar((c | 0x20) - 'a') < 26 || uchar(c - '/') < 11 || c == '+' || c == '-' || c == '_' ||
+               c == '=';
+    };
+    const bool mayBeZlib = bytes.size() > 1 && bytes[0] == 'x' && (0x7800 + uchar(bytes[1])) % 31 == 0;
+    return bytes[0] != '{' && bytes[0] != '[' && bytes[0] != ' ' && !mayBeZlib &&
+           !bytes.starts_with("k8s:") &&
+           std::ranges::all_of(bytes, [](char c) { return c >= ' ' && c < 0x7f; }) &&
+           (bytes.size() < 12 || !std::ranges::all_of(bytes, isBase64));
+}
+
+bool beginsLikeJson(std::string_view bytes)
+{
+    constexpr std::string_view blanks = " \t\r\n";
+    const auto take = [&bytes](std::string_view skipped, char wanted) {
+        bytes.remove_prefix(std::min(bytes.find_first_not_of(skipped), bytes.size()));
+        const bool isThere = bytes.starts_with(wanted);
+        bytes.remove_prefix(isThere ? 1 : 0);
+        return isThere;
+    };
+    if (bytes.starts_with("\xef\xbb\xbf"))
+        bytes.remove_prefix(3);
+    if (!take("[ \t\r\n", '{') || !take(blanks, '"'))
+        return false;
+    while (!bytes.empty() && bytes[0] != '"')
+        bytes.remove_prefix(bytes[0] == '\\' && bytes.size() > 1 ? 2 : 1);
+    return take({}, '"') && take(blanks, ':');
+}
+
+} // namespace
+
+QueriedValue::QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled)
+    : m_rules(std::move(rules))
+    , m_hasRules(m_rules != FormatRules())
+    , m_limits{.isCancelled = std::move(isCancelled)}
+{
+}
+
+void QueriedValue::reset(const QueriedKey &key)
+{
+    m_key = &key;
+    if (m_hasRules)
+        m_chosen.reset();
+    m_form.reset();
+    m_decoded.reset();
+    m_object.reset();
+    m_hasTree = false;
+}
+
+std::optional<QueryVerdict> QueriedValue::obstacle()
+{
+    if (!isKnown())
+        return QueryVerdict::LacksFact;
+    if (form() != Form::Decoded)
+        return std::nullopt;
+    const std::optional<DecodingError> &error = decoded().error;
+    // A rule with another format does not make an encrypted value readable.
+    if ((error && error->problem == DecodingProblem::Encrypted) || bytes().startsWith("k8s:enc:"))
+        return QueryVerdict::Encrypted;
+    return error ? std::optional(QueryVerdict::Undecodable) : std::nullopt;
+}
+
+std::optional<QueryVerdict> QueriedValue::obstacleToFields()
+{
+    const std::optional<QueryVerdict> found = obstacle();
+    if (found || form() != Form::Decoded || !chosenEncoding().format.isEmpty())
+        return found;
+    const DecodedValue &value = decoded();
+    const bool isBroken = (value.encoding.format == "text" || value.encoding.format == "binary") &&
+                          beginsLikeJson(value.datum.text);
+    return isBroken ? std::optional(QueryVerdict::Undecodable) : std::nullopt;
+}
+
+QByteArrayView QueriedValue::bytes() const
+{
+    if (m_key->value)
+        return *m_key->value;
+    const QByteArrayList &layers = m_key->decoded->layers;
+    return layers.isEmpty() ? QByteArrayView() : QByteArrayView(layers.first());
+}
+
+const Encoding &QueriedValue::chosenEncoding() const
+{
+    if (!m_chosen)
+        m_chosen = m_rules.ruleOf(m_key->key).encoding;
+    return *m_chosen;
+}
+
+QueriedValue::Form QueriedValue::form()
+{
+    if (m_form)
+        return *m_form;
+    const Encoding &chosen = chosenEncoding();
+    const bool isOurs = m_key->decoded == nullptr;
+    if (isOurs && (chosen.isAutomatic() || chosen.isBare("json")) && m_tree.readJson(bytes())) {
+        m_hasTree = true;
+        return m_form.emplace(Form::Json);
+    }
+    if (isOurs && chosen.isAutomatic() && isPlainLine(asStdView(bytes()))) {
+        m_tree.readText(bytes());
+        m_hasTree = true;
+        return m_form.emplace(Form::Line);
+    }
+    return m_form.emplace(Form::Decoded);
+}
+
+const FieldTree &QueriedValue::tree()
+{
+    if (form() == Form::Decoded && !std::exchange(m_hasTree, true))
+        m_tree.read(datum());
+    return m_tree;
+}
+
+const DecodedValue &QueriedValue::decoded()
+{
+    if (m_key->decoded != nullptr)
+        return *m_key->decoded;
+    if (!m_decoded)
+        m_decoded = decodeValue(bytes().toByteArray(), chosenEncoding(), m_limits);
+    return *m_decoded;
+}
+
+const Datum &QueriedValue::datum()
+{
+    const Datum &stored = decoded().datum;
+    if (!stored.hasTag("55799"))
+        return stored;
+    if (!m_object)
+        m_object = withoutKubernetesCbor(stored);
+    return *m_object;
+}
+
+bool QueriedValue::isKubernetesCbor()
+{
+    return form() == Form::Decoded && datum().kind != decoded().datum.kind;
+}
+
+const Encoding &QueriedValue::encoding()
+{
+    static const Encoding json{"json"};
+    static const Encoding text{"text"};
+    if (form() == Form::Line)
+        return text;
+    const bool mayBeKubernetes =
+        bytes().startsWith("{\"apiVersion\":\"") || bytes().startsWith("{\"kind\":\"");
+    return form() == Form::Json && !mayBeKubernetes ? json : decoded().encoding;
+}
+
+std::optional<Datum> QueriedValue::covered()
+{
+    if (form() != Form::Decoded && !looksLikeSecret(bytes()))
+        return std::nullopt;
+    return coveredSecret(bytes().toByteArray(),
+                         m_key->decoded != nullptr ? m_key->decoded->encoding : chosenEncoding(), m_limits);
+}
+
+ValueText QueriedValue::shown()
+{
+    if (isKubernetesCbor())
+        return {.text = yamlOf(datum()), .syntax = TextSyntax::Yaml};
+    return textOfValue(bytes().toByteArray(), encoding(), m_limits);
+}
+
+} // namespace etcdscope

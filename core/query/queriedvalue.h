@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/preferences/formatrules.h"
+#include "core/query/fieldtree.h"
+#include "core/query/querymatcher.h"
+#include "core/values/coding.h"
+#include "core/values/valuedecoder.h"
+#include "core/values/valuetext.h"
+
+#include <QByteArrayView>
+
+#include <atomic>
+#include <memory>
+#include <optional>
+
+namespace etcdscope {
+
+/// The value of the key that is being judged. It is decoded only as far as somebody asks, and only once.
+class QueriedValue final
+{
+    Q_DISABLE_COPY_MOVE(QueriedValue)
+
+public:
+    /// The quickest way that reads the value.
+    enum class Form {
+        Json,    ///< an object or an array with nothing around it
+        Line,    ///< a line of ASCII that can be in no other format
+        Decoded, ///< see decoded()
+    };
+
+    QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled);
+    ~QueriedValue() = default;
+
+    /// Borrows `key` until the next call.
+    void reset(const QueriedKey &key);
+    [[nodiscard]] const QueriedKey &key() const { return *m_key; }
+    [[nodiscard]] bool isKnown() const { return m_key->value || m_key->decoded != nullptr; }
+    [[nodiscard]] bool isRead() const { return m_form.has_value(); }
+    /// Why tree() cannot be had: LacksFact, Encrypted or Undecodable.
+    [[nodiscard]] std::optional<QueryVerdict> obstacle();
+    /// The same for fields, which broken JSON hides too.
+    [[nodiscard]] std::optional<QueryVerdict> obstacleToFields();
+
+    // The rest needs isKnown().
+    [[nodiscard]] QByteArrayView bytes() const;
+    [[nodiscard]] const Encoding &chosenEncoding() const;
+    [[nodiscard]] Form form();
+    [[nodiscard]] const FieldTree &tree();
+    [[nodiscard]] const DecodedValue &decoded();
+    /// The tree of decoded(), with the names of Kubernetes CBOR as texts.
+    [[nodiscard]] const Datum &datum();
+    /// The format and the wrappers that the value turned out to have.
+    [[nodiscard]] const Encoding &encoding();
+    /// The object with masks, if the value is a Secret.
+    [[nodiscard]] std::optional<Datum> covered();
+    /// As the editor shows it, without masks. Kubernetes CBOR, which it shows in hexadecimal, becomes YAML.
+    [[nodiscard]] ValueText shown();
+    [[nodiscard]] bool isKubernetesCbor();
+
+private:
+    FormatRules m_rules;
+    bool m_hasRules;
+    DecodingLimits m_limits;
+    const QueriedKey *m_key = nullptr;
+    mutable std::optional<Encoding> m_chosen;
+    std::optional<Form> m_form;
+    std::optional<DecodedValue> m_decoded;
+    std::optional<Datum> m_object; // of CBOR with the tag that Kubernetes writes
+    FieldTree m_tree;
+    bool m_hasTree = false;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/query/querymatcher.h"
+#include "core/query/querytree.h"
+
+#include <QList>
+
+#include <vector>
+
+namespace etcdscope {
+
+class QueriedValue;
+
+/// See QueryMatcher::cells().
+[[nodiscard]] std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject> &columns);
+
+} // namespace etcdscope

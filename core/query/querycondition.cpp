@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/querycondition.h"
+
+#include "core/query/queriedvalue.h"
+#include "core/query/verdictlogic.h"
+#include "core/values/valuedecoder.h"
+
+#include <QByteArray>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <string>
+
+namespace etcdscope {
+
+namespace {
+
+QueryVerdict judgeNumber(std::optional<qint64> number, FieldComparison &comparison)
+{
+    if (!number)
+        return QueryVerdict::LacksFact;
+    std::array<char, 24> digits = {};
+    const char *const end = std::to_chars(digits.data(), digits.data() + digits.size(), *number).ptr;
+    return comparison.ofText({digits.data(), size_t(end - digits.data())});
+}
+
+QueryVerdict judgeFormat(const Encoding &encoding, FieldComparison &comparison)
+{
+    const auto join = comparison.isNegative() ? bothVerdicts : eitherVerdict;
+    QueryVerdict verdict = join(comparison.ofText(asStdView(encoding.format)),
+                                comparison.ofText(decoderOf(encoding.format).name));
+    for (const QByteArray &id : encoding.wrappers) {
+        verdict = join(verdict, comparison.ofText(asStdView(id)));
+        for (const ValueWrapper &wrapper : valueWrappers())
+            verdict = id == wrapper.id ? join(verdict, comparison.ofText(wrapper.name)) : verdict;
+    }
+    return verdict;
+}
+
+QueryVerdict judgeFields(const FieldTree &tree, FieldFinder &finder, FieldComparison &comparison)
+{
+    QueryVerdict verdict = QueryVerdict::No;
+    for (const quint32 at : finder.find(tree, comparison.opensLists())) {
+        verdict = eitherVerdict(verdict, comparison.ofField(tree, at));
+        if (verdict == QueryVerdict::Yes)
+            break;
+    }
+    return finder.metAlias() ? eitherVerdict(verdict, QueryVerdict::Undecodable) : verdict;
+}
+
+} // namespace
+
+QueryCondition::QueryCondition(const QueryNode &node, bool matchCase, MatchBudget &budget)
+    : m_node(&node)
+    , m_budget(&budget)
+{
+    if (node.kind == QueryNode::Kind::Text) {
+        m_text.emplace(KeyPattern{.text = node.literal, .matchCase = matchCase}, budget);
+        m_readsValue = true;
+    } else if (node.children.empty()) {
+        m_comparison.emplace(node, matchCase, budget);
+        if (node.subject.kind == QuerySubject::Kind::Field || node.subject.kind == QuerySubject::Kind::Value)
+            m_finder.emplace(node.subject.path);
+        m_readsValue = node.subject.needsValue() && node.subject.kind != QuerySubject::Kind::Size;
+    } else {
+        m_children.reserve(node.children.size());
+        for (const QueryNode &child : node.children)
+            m_readsValue = m_children.emplace_back(child, matchCase, budget).m_readsValue || m_readsValue;
+        std::ranges::stable_partition(m_children,
+                                      [](const QueryCondition &one) { return !one.m_readsValue; });
+    }
+}
+
+QueryVerdict QueryCondition::judge(QueriedValue &value)
+{
+    if (m_text) {
+        const QueryVerdict name = m_node->literal.isEmpty() ? QueryVerdict::Yes : m_text->inName(value.key());
+        return name == QueryVerdict::Yes ? name : eitherVerdict(name, m_text->inValue(value));
+    }
+    if (!m_comparison)
+        return judgeChildren(value);
+    if (!m_finder)
+        return judgeFact(value, *m_comparison);
+    const std::optional<QueryVerdict> obstacle =
+        m_node->subject.kind == QuerySubject::Kind::Field ? value.obstacleToFields() : value.obstacle();
+    return obstacle ? *obstacle : judgeFields(value.tree(), *m_finder, *m_comparison);
+}
+
+void QueryCondition::collectReasons(QueriedValue &value, QueryVerdict wanted,
+                                    std::vector<QueryCondition *> &reasons)
+{
+    if (judge(value) != wanted)
+        return;
+    if (m_children.empty())
+        reasons.push_back(this);
+    for (QueryCondition &child : m_children)
+        child.collectReasons(value, m_node->kind == QueryNode::Kind::Not ? notVerdict(wanted) : wanted,
+                             reasons);
+}
+
+QueryVerdict QueryCondition::judgeChildren(QueriedValue &value)
+{
+    if (m_node->kind == QueryNode::Kind::Not)
+        return notVerdict(m_children.front().judge(value));
+    const bool isAnd = m_node->kind == QueryNode::Kind::And;
+    QueryVerdict verdict = verdictIf(isAnd);
+    for (QueryCondition &child : m_children) {
+        if (m_budget->isCancelled())
+            return QueryVerdict::TooCostly;
+        verdict =
+            isAnd ? bothVerdicts(verdict, child.judge(value)) : eitherVerdict(verdict, child.judge(value));
+        if (verdict == verdictIf(!isAnd))
+            break;
+    }
+    return verdict;
+}
+
+QueryVerdict QueryCondition::judgeFact(QueriedValue &value, FieldComparison &comparison) const
+{
+    using enum QuerySubject::Kind;
+    const QueriedKey &key = value.key();
+    switch (m_node->subject.kind) {
+    case Size:
+        return value.isKnown() ? judgeNumber(value.bytes().size(), comparison) : QueryVerdict::LacksFact;
+    case Version:
+        return judgeNumber(key.version, comparison);
+    case Created:
+        return judgeNumber(key.created, comparison);
+    case Modified:
+        return judgeNumber(key.modified, comparison);
+    case Lease:
+        return judgeLease(key.lease, comparison);
+    case TimeToLive:
+        return key.secondsLeft == QueriedKey::never ? QueryVerdict::No
+                                                    : judgeNumber(key.secondsLeft, comparison);
+    case Format: {
+        const std::optional<QueryVerdict> obstacle = value.obstacle();
+        return obstacle ? *obstacle : judgeFormat(value.encoding(), comparison);
+    }
+    default:
+        return comparison.ofText(asStdView(key.key));
+    }
+}
+
+QueryVerdict QueryCondition::judgeLease(KeyLease lease, FieldComparison &comparison) const
+{
+    if (!lease.isKnown())
+        return QueryVerdict::LacksFact;
+    const qint64 id = lease.idIfKnown();
+    if (id == 0)
+        return verdictIf(m_node->kind == QueryNode::Kind::Equal && m_node->number == "0");
+    if (comparison.pattern() != nullptr)
+        return comparison.ofText(asStdView(QByteArray::number(quint64(id), 16)));
+    // The literal 10 may be the id 16, so the text of the id must not be compared.
+    if (m_node->kind == QueryNode::Kind::Equal || m_node->kind == QueryNode::Kind::NotEqual) {
+        const bool isEqual =
+            m_node->number == std::to_string(id) || (id < 0 && m_node->number == std::to_string(quint64(id)));
+        return verdictIf(isEqual == (m_node->kind == QueryNode::Kind::Equal));
+    }
+    return judgeNumber(id, comparison);
+}
+
+} // namespace etcdscope

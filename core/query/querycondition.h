@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/query/fieldcomparison.h"
+#include "core/query/fieldfinder.h"
+#include "core/query/plaintextsearch.h"
+#include "core/query/querymatcher.h"
+#include "core/query/querytree.h"
+#include "core/query/textpattern.h"
+
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+class QueriedValue;
+
+/// A QueryNode that is prepared to judge keys.
+class QueryCondition final
+{
+public:
+    /// Borrows `node` and `budget`.
+    QueryCondition(const QueryNode &node, bool matchCase, MatchBudget &budget);
+
+    [[nodiscard]] QueryVerdict judge(QueriedValue &value);
+    /// Appends the conditions without children that give this one its verdict, if that is `wanted`.
+    void collectReasons(QueriedValue &value, QueryVerdict wanted, std::vector<QueryCondition *> &reasons);
+
+    // Each is null in a condition that has none.
+    [[nodiscard]] PlainTextSearch *text() { return m_text ? &*m_text : nullptr; }
+    [[nodiscard]] FieldFinder *finder() { return m_finder ? &*m_finder : nullptr; }
+    [[nodiscard]] FieldComparison *comparison() { return m_comparison ? &*m_comparison : nullptr; }
+
+private:
+    [[nodiscard]] QueryVerdict judgeChildren(QueriedValue &value);
+    [[nodiscard]] QueryVerdict judgeFact(QueriedValue &value, FieldComparison &comparison) const;
+    [[nodiscard]] QueryVerdict judgeLease(KeyLease lease, FieldComparison &comparison) const;
+
+    const QueryNode *m_node;
+    MatchBudget *m_budget;
+    std::vector<QueryCondition> m_children; // those that read no value first
+    std::optional<PlainTextSearch> m_text;
+    std::optional<FieldFinder> m_finder;
+    std::optional<FieldComparison> m_comparison;
+    bool m_readsValue = false;
+};
+
+} // namespace etcdscope

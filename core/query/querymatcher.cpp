@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/querymatcher.h"
+
+#include "core/base/steadytime.h"
+#include "core/query/catalogsampler.h"
+#include "core/query/fieldfinder.h"
+#include "core/query/matchinglines.h"
+#include "core/query/plaintextsearch.h"
+#include "core/query/queriedvalue.h"
+#include "core/query/querycells.h"
+#include "core/query/querycondition.h"
+#include "core/query/verdictlogic.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+std::optional<qint64> knownUnlessZero(qint64 number)
+{
+    return number == 0 ? std::nullopt : std::optional(number);
+}
+
+std::optional<qint64> neverWithout(KeyLease lease)
+{
+    return lease == 0 ? std::optional(QueriedKey::never) : std::nullopt;
+}
+
+} // namespace
+
+QueriedKey QueriedKey::of(const EntryBatch &batch, qsizetype i)
+{
+    const EntryBatch::Item &item = batch.at(i);
+    if (item.isDelete)
+        return {.key = batch.key(i), .modified = knownUnlessZero(item.modRevision)};
+    return {.key = batch.key(i),
+            .value = item.cutBytes == 0 ? std::optional(batch.value(i)) : std::nullopt,
+            .version = knownUnlessZero(item.version),
+            .created = knownUnlessZero(item.createRevision),
+            .modified = knownUnlessZero(item.modRevision),
+            .lease = item.lease,
+            .secondsLeft = item.expires == 0
+                               ? neverWithout(item.lease)
+                               : std::max<qint64>(0, (item.expires - steadyNow() + 999) / 1'000)};
+}
+
+QueriedKey QueriedKey::of(const Entry &entry)
+{
+    return {.key = entry.key,
+            .value = QByteArrayView(entry.value),
+            .version = knownUnlessZero(entry.version),
+            .created = knownUnlessZero(entry.createRevision),
+            .modified = knownUnlessZero(entry.modRevision),
+            .lease = entry.lease,
+            .secondsLeft = entry.timeToLive ? entry.timeToLive : neverWithout(entry.lease)};
+}
+
+class QueryMatcher::Private
+{
+public:
+    Private(Query given, FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled)
+        : query(std::move(given))
+        , budget(isCancelled)
+        , value(std::move(rules), std::move(isCancelled))
+        , searchesValues(query.text().inValues)
+        , namesFields(query.uses(QuerySubject::Kind::Field))
+    {
+        if (query.kind() == Query::Kind::Plain)
+            plain.emplace(query.text().pattern, budget);
+        else if (query.kind() == Query::Kind::Condition)
+            condition.emplace(query.root(), query.text().pattern.matchCase, budget);
+    }
+
+    void begin(const QueriedKey &key)
+    {
+        budget.restart();
+        value.reset(key);
+    }
+
+    QueryVerdict judge()
+    {
+        if (condition)
+            return condition->judge(value);
+        if (!plain)
+            return verdictIf(query.kind() == Query::Kind::Empty);
+        const QueryVerdict name = searchesNames ? plain->inName(value.key()) : QueryVerdict::No;
+        return name == QueryVerdict::Yes || !searchesValues ? name
+                                                            : eitherVerdict(name, plain->inValue(value));
+    }
+
+    void count(QueryVerdict verdict)
+    {
+        using enum QueryVerdict;
+        ++tally.searched;
+        tally.matches += int(verdict == Yes);
+        tally.lackingFacts += int(verdict == LacksFact);
+        tally.encrypted += int(verdict == Encrypted);
+        tally.undecodable += int(verdict == Undecodable);
+        tally.tooCostly += int(verdict == TooCostly);
+        if (verdict == No && namesFields && value.isRead() && !value.obstacleToFields())
+            tally.withoutFields += int(!value.tree()[0].hasItems());
+    }
+
+    /// `and` and `or` do not ask for every field, so each is looked for here until some value has it.
+    void noteFields()
+    {
+        const QList<QuerySubject> &subjects = query.subjects();
+        if ((!tally.isPresent.isEmpty() && absent.empty()) || subjects.isEmpty() ||
+            (namesFields && value.obstacleToFields()))
+            return;
+        if (tally.isPresent.isEmpty()) {
+            for (const QuerySubject &subject : subjects) {
+                if (subject.kind == QuerySubject::Kind::Field)
+                    absent.emplace_back(tally.isPresent.size(), FieldFinder(subject.path));
+                tally.isPresent += subject.kind != QuerySubject::Kind::Field;
+            }
+        }
+        bool hasNews = false;
+        for (auto &[index, finder] : absent) {
+            if (!finder.find(value.tree(), false).empty() || finder.metAlias())
+                tally.isPresent[index] = hasNews = true;
+        }
+        if (hasNews)
+            std::erase_if(absent, [this](const auto &one) { return tally.isPresent.at(one.first); });
+        hasNewField = hasNews;
+    }
+
+    void sample(bool isMatch)
+    {
+        const bool isSeen = seen.chooses(value) || hasNewField;
+        const bool isFound = isMatch && found.chooses(value);
+        if ((!isSeen && !isFound) || value.obstacle())
+            return;
+        std::optional<FieldTree> masked;
+        const std::optional<Datum> secret = value.tree()[0].hasItems() ? value.covered() : std::nullopt;
+        if (secret)
+            masked.emplace().read(*secret);
+        if (isSeen)
+            tally.seen.add(masked ? *masked : value.tree());
+        if (isFound)
+            tally.found.add(masked ? *masked : value.tree());
+    }
+
+    static constexpr qint64 seenDensity = 6;
+    static constexpr qint64 foundDensity = 24;
+
+    const Query query;
+    MatchBudget budget;
+    QueriedValue value;
+    std::optional<PlainTextSearch> plain;
+    std::optional<QueryCondition> condition;
+    bool searchesNames = true;
+    bool searchesValues;
+    const bool namesFields;
+
+    QueryTally tally;
+    std::vector<std::pair<qsizetype, FieldFinder>> absent; // with their places in QueryTally::isPresent
+    bool hasNewField = false;
+    CatalogSampler seen{seenDensity};
+    CatalogSampler found{foundDensity};
+};
+
+QueryMatcher::QueryMatcher(const Query &query, FormatRules rules,
+                           std::shared_ptr<std::atomic<bool>> isCancelled)
+    : d(std::make_unique<Private>(query, std::move(rules), std::move(isCancelled)))
+{
+}
+
+QueryMatcher::~QueryMatcher() = default;
+
+void QueryMatcher::ignoreNames()
+{
+    d->searchesNames = false;
+    d->searchesValues = true;
+}
+
+QueryVerdict QueryMatcher::match(const QueriedKey &key)
+{
+    const QueryVerdict verdict = peek(key);
+    d->count(verdict);
+    if (d->value.isKnown()) {
+        d->hasNewField = false;
+        d->noteFields();
+        d->sample(verdict == QueryVerdict::Yes);
+    }
+    return verdict;
+}
+
+QueryVerdict QueryMatcher::peek(const QueriedKey &key)
+{
+    d->begin(key);
+    return d->judge();
+}
+
+QueryTally QueryMatcher::takeTally()
+{
+    d->absent.clear();
+    d->seen = CatalogSampler(Private::seenDensity);
+    d->found = CatalogSampler(Private::foundDensity);
+    return std::exchange(d->tally, {});
+}
+
+std::vector<QueryCell> QueryMatcher::cells(const QueriedKey &key, const QList<QuerySubject> &columns)
+{
+    d->begin(key);
+    return cellsOfKey(d->value, columns);
+}
+
+std::vector<MatchingLine> QueryMatcher::lines(const QueriedKey &key, qsizetype most)
+{
+    d->begin(key);
+    if (!d->value.isKnown())
+        return {};
+    std::vector<QueryCondition *> reasons;
+    if (d->condition)
+        d->condition->collectReasons(d->value, QueryVerdict::Yes, reasons);
+    d->budget.restart();
+    return matchingLines(d->value, d->plain && d->searchesValues ? &*d->plain : nullptr, reasons, most);
+}
+
+MatchingLine QueryMatcher::excerpt(const QueriedKey &key)
+{
+    d->begin(key);
+    if (!d->plain || !d->searchesValues || d->plain->inValue(d->value) != QueryVerdict::Yes)
+        return {};
+    d->budget.restart();
+    return matchingExcerpt(d->value, *d->plain);
+}
+
+} // namespace etcdscope

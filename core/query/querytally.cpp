@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/querytally.h"
+
+#include "core/query/query.h"
+
+namespace etcdscope {
+
+void QueryTally::merge(const QueryTally &other)
+{
+    searched += other.searched;
+    matches += other.matches;
+    encrypted += other.encrypted;
+    undecodable += other.undecodable;
+    tooCostly += other.tooCostly;
+    lackingFacts += other.lackingFacts;
+    withoutFields += other.withoutFields;
+    while (isPresent.size() < other.isPresent.size())
+        isPresent += false;
+    for (qsizetype i = 0; i < other.isPresent.size(); ++i)
+        isPresent[i] = isPresent.at(i) || other.isPresent.at(i);
+    seen.merge(other.seen);
+    found.merge(other.found);
+}
+
+QList<QuerySubject> QueryTally::missingFields(const Query &query) const
+{
+    QList<QuerySubject> missing;
+    const QList<QuerySubject> &subjects = query.subjects();
+    for (qsizetype i = 0; i < subjects.size(); ++i) {
+        if (subjects[i].kind == QuerySubject::Kind::Field && !isPresent.value(i, true))
+            missing += subjects[i];
+    }
+    return missing;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/textpattern.h"
+
+#include "core/base/printable.h"
+#include "core/base/threadclock.h"
+#include "core/base/utf8.h"
+#include "core/keys/decodedkey.h"
+#include "core/query/fieldtree.h"
+
+#include <QByteArrayView>
+#include <QChar>
+#include <QRegularExpressionMatch>
+
+#include <algorithm>
+#include <cstring>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype windowStarts = 128;
+constexpr qsizetype shortSubject = 256;
+
+/// Returns eight bytes with their ASCII letters in lower case.
+quint64 asciiLowered(quint64 bytes)
+{
+    constexpr quint64 each = 0x0101'0101'0101'0101;
+    const quint64 low = bytes & (0x7f * each);
+    const quint64 isUpper = (low + (0x80 - 'A') * each) & ~(low + (0x7f - 'Z') * each) & ~bytes;
+    return bytes | ((isUpper & (0x80 * each)) >> 2);
+}
+
+void appendCodePoint(std::string &text, char32_t codePoint)
+{
+    const int following = int(codePoint >= 0x80) + int(codePoint >= 0x800) + int(codePoint >= 0x10000);
+    text += char((following == 0 ? 0 : 0xff80U >> following) | (codePoint >> (6 * following)));
+    for (int i = following - 1; i >= 0; --i)
+        text += char(0x80 | ((codePoint >> (6 * i)) & 0x3f));
+}
+
+std::string_view foldedBeyondAscii(std::string_view text, std::string &buffer)
+{
+    buffer.clear();
+    for (size_t at = 0; at < text.size();) {
+        char32_t codePoint = 0;
+        const int length = uchar(text[at]) < 0xc2 ? 0 : utf8Length(text, qsizetype(at), &codePoint);
+        if (length == 0)
+            buffer += char(asciiLowered(uchar(text[at])));
+        else
+            appendCodePoint(buffer, QChar::toCaseFolded(codePoint));
+        at += size_t(std::max(length, 1));
+    }
+    return buffer;
+}
+
+} // namespace
+
+std::string_view caseFolded(std::string_view text, std::string &buffer)
+{
+    if (buffer.size() < text.size())
+        buffer.resize(text.size());
+    char *const folded = buffer.data();
+    quint64 all = 0;
+    size_t at = 0;
+    for (quint64 bytes = 0; at + sizeof bytes <= text.size(); at += sizeof bytes) {
+        std::memcpy(&bytes, text.data() + at, sizeof bytes);
+        all |= bytes;
+        bytes = asciiLowered(bytes);
+        std::memcpy(folded + at, &bytes, sizeof bytes);
+    }
+    for (; at < text.size(); ++at) {
+        all |= uchar(text[at]);
+        folded[at] = char(asciiLowered(uchar(text[at])));
+    }
+    return (all & 0x8080'8080'8080'8080) == 0 ? std::string_view(folded, text.size())
+                                              : foldedBeyondAscii(text, buffer);
+}
+
+bool MatchBudget::allows(qsizetype starts)
+{
+    constexpr qint64 maxNanoseconds = 500'000'000;
+    m_starts += starts;
+    if (m_starts > 2 * shortSubject) { // reading this clock is a system call
+        m_starts = 0;
+        const qint64 now = threadTime();
+        m_deadline = m_deadline == 0 ? now + maxNanoseconds : m_deadline;
+        m_isSpent = now > m_deadline;
+    }
+    return !m_isSpent && !isCancelled();
+}
+
+TextPattern TextPattern::substring(const QByteArray &bytes, bool matchCase, MatchBudget &budget)
+{
+    TextPattern pattern(matchCase, budget);
+    pattern.m_bytes = bytes;
+    pattern.m_needle = matchCase ? asStdView(bytes) : caseFolded(asStdView(bytes), pattern.m_folded);
+    return pattern;
+}
+
+TextPattern TextPattern::expression(const QString &text, bool matchCase, MatchBudget &budget)
+{
+    TextPattern pattern(matchCase, budget);
+    pattern.m_expression = text;
+    return pattern;
+}
+
+QueryVerdict TextPattern::find(std::string_view text)
+{
+    if (m_expression) {
+        decodeKey(text, &m_subject);
+        return search(0).verdict;
+    }
+    const std::string_view searched = m_matchCase ? text : caseFolded(text, m_folded);
+    return searched.find(m_needle) != std::string_view::npos ? QueryVerdict::Yes : QueryVerdict::No;
+}
+
+std::vector<ByteRange> TextPattern::marks(std::string_view text)
+{
+    constexpr size_t maxMarks = 64;
+    if (!m_expression)
+        return KeyMatcher({.text = printable(m_bytes), .matchCase = m_matchCase}).marks(text);
+    std::vector<ByteRange> ranges;
+    std::vector<qsizetype> places;
+    decodeKey(text, &m_subject, &places);
+    for (qsizetype from = 0; from < m_subject.size() && ranges.size() < maxMarks;) {
+        const Found found = search(from);
+        if (found.verdict != QueryVerdict::Yes)
+            break;
+        if (found.begin < found.end)
+            ranges.push_back({places[size_t(found.begin)], places[size_t(found.end)]});
+        from = std::max(found.end, from + 1);
+        from += int(from < m_subject.size() && m_subject.at(from).isLowSurrogate());
+    }
+    return ranges;
+}
+
+/// PCRE2 counts its limit anew at each place where a match may start, so a long text could take hours. A
+/// window tries some places under one limit, and the clock is read between windows. Each counted step can
+/// still run through all of the text, so a long text gets fewer steps.
+const QRegularExpression &TextPattern::compiled(bool isWindow)
+{
+    const bool isLong = m_subject.size() > 64 * 1024;
+    std::optional<QRegularExpression> &known = m_compiled[(isLong ? 2 : 0) + (isWindow ? 1 : 0)];
+    if (known)
+        return *known;
+    QString text = QStringLiteral("(*LIMIT_MATCH=%1)(*LIMIT_DEPTH=2000)(*LIMIT_HEAP=4096)")
+                       .arg(isLong ? 10'000 : 100'000);
+    const QString given = m_expression.value_or(QString());
+    if (isWindow) // the end closes an open \Q and an open comment
+        text +=
+            QStringLiteral("\\G.{0,%1}?\\K(?:").arg(windowStarts - 1) + given + QLatin1String("\\E(?x)\n)");
+    else
+        text += given;
+    QRegularExpression::PatternOptions options = QRegularExpression::DotMatchesEverythingOption;
+    options.setFlag(QRegularExpression::CaseInsensitiveOption, !m_matchCase);
+    return known.emplace(text, options);
+}
+
+TextPattern::Found TextPattern::attempt(const QRegularExpression &compiled, qsizetype from, qsizetype starts)
+{
+    if (!m_budget->allows(starts) || !compiled.isValid())
+        return {QueryVerdict::TooCostly};
+    QRegularExpression::MatchOptions options = QRegularExpression::DontCheckSubjectStringMatchOption;
+    options.setFlag(QRegularExpression::AnchorAtOffsetMatchOption, starts == 1);
+    const QRegularExpressionMatch match =
+        compiled.match(m_subject, from, QRegularExpression::NormalMatch, options);
+    if (!match.isValid())
+        return {QueryVerdict::TooCostly};
+    return match.hasMatch() ? Found{QueryVerdict::Yes, match.capturedStart(), match.capturedEnd()} : Found();
+}
+
+TextPattern::Found TextPattern::searchEachPlace(qsizetype from)
+{
+    Found found;
+    const qsizetype end = std::min(from + windowStarts, m_subject.size() + 1);
+    for (qsizetype at = from; at < end && found.verdict == QueryVerdict::No; ++at) {
+        if (at == m_subject.size() || !m_subject.at(at).isLowSurrogate())
+            found = attempt(compiled(false), at, 1);
+    }
+    return found;
+}
+
+TextPattern::Found TextPattern::search(qsizetype from)
+{
+    if (m_subject.size() <= shortSubject)
+        return attempt(compiled(false), from, m_subject.size() - from + 1);
+    // These refer to the whole expression, which is another one in a window.
+    const QString given = m_expression.value_or(QString());
+    const bool fitsWindow = !given.contains(QLatin1String("(?R")) && !given.contains(QLatin1String("(?0")) &&
+                            !given.contains(QLatin1String("\\g"));
+    for (; from <= m_subject.size(); from += windowStarts) {
+        from -= int(from < m_subject.size() && m_subject.at(from).isLowSurrogate());
+        Found found =
+            fitsWindow ? attempt(compiled(true), from, windowStarts) : Found{QueryVerdict::TooCostly};
+        if (found.verdict == QueryVerdict::TooCostly) // each place by itself may be within the limit
+            found = searchEachPlace(from);
+        if (found.verdict != QueryVerdict::No)
+            return found;
+    }
+    return {};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/keys/byterange.h"
+#include "core/keys/keymatcher.h"
+#include "core/query/querymatcher.h"
+
+#include <QByteArray>
+#include <QRegularExpression>
+#include <QString>
+
+#include <array>
+#include <atomic>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+/// Returns UTF-8 after simple case folding, in `buffer`. Bytes that are not UTF-8 stay as they are.
+[[nodiscard]] std::string_view caseFolded(std::string_view text, std::string &buffer);
+
+/// The processor time that regular expressions may take for one key.
+class MatchBudget final
+{
+public:
+    explicit MatchBudget(std::shared_ptr<std::atomic<bool>> isCancelled)
+        : m_isCancelled(std::move(isCancelled))
+    {
+    }
+
+    void restart()
+    {
+        m_starts = 0;
+        m_deadline = 0;
+        m_isSpent = false;
+    }
+    /// Call it before an expression is tried at so many places. False = the time is over.
+    [[nodiscard]] bool allows(qsizetype starts);
+    [[nodiscard]] bool isCancelled() const { return m_isCancelled && *m_isCancelled; }
+
+private:
+    std::shared_ptr<std::atomic<bool>> m_isCancelled;
+    qsizetype m_starts = 0; // since the clock was read
+    qint64 m_deadline = 0;
+    bool m_isSpent = false;
+};
+
+/// A substring or a regular expression that is looked for in texts of any length.
+class TextPattern final
+{
+public:
+    /// Both borrow `budget`.
+    [[nodiscard]] static TextPattern substring(const QByteArray &bytes, bool matchCase, MatchBudget &budget);
+    [[nodiscard]] static TextPattern expression(const QString &text, bool matchCase, MatchBudget &budget);
+
+    /// Yes, No or TooCostly.
+    [[nodiscard]] QueryVerdict find(std::string_view text);
+    /// In ascending order, and at most some dozen.
+    [[nodiscard]] std::vector<ByteRange> marks(std::string_view text);
+
+private:
+    struct Found
+    {
+        QueryVerdict verdict = QueryVerdict::No;
+        qsizetype begin = 0; ///< in m_subject
+        qsizetype end = 0;
+    };
+
+    TextPattern(bool matchCase, MatchBudget &budget)
+        : m_budget(&budget)
+        , m_matchCase(matchCase)
+    {
+    }
+
+    [[nodiscard]] const QRegularExpression &compiled(bool isWindow);
+    [[nodiscard]] Found attempt(const QRegularExpression &compiled, qsizetype from, qsizetype starts);
+    [[nodiscard]] Found searchEachPlace(qsizetype from);
+    [[nodiscard]] Found search(qsizetype from);
+
+    MatchBudget *m_budget;
+    bool m_matchCase;
+    QByteArray m_bytes;
+    std::string m_needle; // m_bytes, folded unless case matters
+    std::string m_folded;
+    std::optional<QString> m_expression;
+    std::array<std::optional<QRegularExpression>, 4> m_compiled;
+    QString m_subject;
+};
+
+} // namespace etcdscope
