@@ -23,8 +23,7 @@ bool CatalogSampler::chooses(QueriedValue &value)
 /// The folder has up to two levels, such as /registry/pods/.
 bool CatalogSampler::isNewFolder(QueriedValue &value)
 {
-    constexpr int maxFolders = 64;
-    if (m_folders >= maxFolders)
+    if (m_folders >= allowance())
         return false;
     const std::string_view key = asStdView(value.key().key);
     size_t end = 0;
@@ -40,9 +39,8 @@ bool CatalogSampler::isNewFolder(QueriedValue &value)
 /// The shape is a rough hash of the first names.
 bool CatalogSampler::isNewShape(QueriedValue &value)
 {
-    constexpr int maxShapes = 48;
     constexpr int maxNames = 16;
-    if (m_shapes >= maxShapes || !value.isRead() || value.obstacle())
+    if (m_shapes >= allowance() || !value.isRead() || value.obstacle())
         return false;
     const FieldTree &tree = value.tree();
     if (tree[0].kind != FieldTree::Node::Kind::Map)

@@ -25,6 +25,8 @@ public:
     [[nodiscard]] bool chooses(QueriedValue &value);
 
 private:
+    /// For new folders, and again for new shapes. In some stores each key has its own.
+    [[nodiscard]] qint64 allowance() const { return 96 + m_count / 4'096; }
     [[nodiscard]] bool isNewFolder(QueriedValue &value);
     [[nodiscard]] bool isNewShape(QueriedValue &value);
 

@@ -84,7 +84,7 @@ public:
             return;
         const int end = m_visits + visits;
         for (quint32 at = node + 1; at < m_tree[node].next && m_visits++ < end; at = m_tree[at].next) {
-            const int share = (end - m_visits) / 2;
+            const int share = (end - m_visits) * 3 / 4;
             if (kind == FieldTree::Node::Kind::List) {
                 visit(at, field, end - m_visits);
             } else {

@@ -143,9 +143,6 @@ public:
             tally.found.add(masked ? *masked : value.tree());
     }
 
-    static constexpr qint64 seenDensity = 6;
-    static constexpr qint64 foundDensity = 24;
-
     const Query query;
     MatchBudget budget;
     QueriedValue value;
@@ -158,8 +155,8 @@ public:
     QueryTally tally;
     std::vector<std::pair<qsizetype, FieldFinder>> absent; // with their places in QueryTally::isPresent
     bool hasNewField = false;
-    CatalogSampler seen{seenDensity};
-    CatalogSampler found{foundDensity};
+    CatalogSampler seen{24};
+    CatalogSampler found{48};
 };
 
 QueryMatcher::QueryMatcher(const Query &query, FormatRules rules,
@@ -197,8 +194,6 @@ QueryVerdict QueryMatcher::peek(const QueriedKey &key)
 QueryTally QueryMatcher::takeTally()
 {
     d->absent.clear();
-    d->seen = CatalogSampler(Private::seenDensity);
-    d->found = CatalogSampler(Private::foundDensity);
     return std::exchange(d->tally, {});
 }
 

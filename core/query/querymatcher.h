@@ -87,7 +87,7 @@ public:
     [[nodiscard]] QueryVerdict match(const QueriedKey &key);
     /// The same, but it counts nothing. For a first look without the value.
     [[nodiscard]] QueryVerdict peek(const QueriedKey &key);
-    /// Returns what was counted since the last call.
+    /// Returns what was counted since the last call. The samples get thinner over the life of the matcher.
     [[nodiscard]] QueryTally takeTally();
 
     /// One for each of `columns`, which need not be in the query.
