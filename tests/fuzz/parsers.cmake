@@ -16,16 +16,22 @@ function(etcdscope_sanitized_sources room)
   set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${room} SKIP_AUTOGEN ON)
 endfunction()
 
-etcdscope_sanitized_sources(base error printable steadytime utf8 wholefile)
+etcdscope_sanitized_sources(base error printable steadytime threadclock utf8 wholefile)
 etcdscope_sanitized_sources(cluster metrics)
 etcdscope_sanitized_sources(commands quoting txnsource)
 etcdscope_sanitized_sources(edit journal savedwork stage/stagedchange write writeaheadfile)
-etcdscope_sanitized_sources(keys indexfile indexwalk keyblock keychanges keycursor keyindex keytree)
+etcdscope_sanitized_sources(keys decodedkey fuzzypattern indexfile indexwalk keyblock keychanges keycursor keyindex
+                            keymatcher keytree)
 etcdscope_sanitized_sources(kubernetes)
 etcdscope_sanitized_sources(net endpointset pathprefix tlsfile tlskey tlspem tlspkcs12 token unixendpoint)
+etcdscope_sanitized_sources(preferences formatrules)
 etcdscope_sanitized_sources(
   profiles addresslist commandreader etcdctloptions etcdkeeperimport foreignconnections givenoptions pastedscript
   profiledocument profileimport profilejson shellwords unusedwords)
+etcdscope_sanitized_sources(
+  query catalogsampler completion exactdecimal fieldcatalog fieldcomparison fieldfinder fieldtree fieldtreejson
+  matchinglines plaintextsearch queriedvalue query querycells querycondition querymatcher querynumber queryparser
+  querysyntax querytally querytext querytree textpattern)
 etcdscope_sanitized_sources(rpc gatewayjson status)
 etcdscope_sanitized_sources(snapshot boltreader keyorder packedreader packedsnapshot packedstream rawfile scratchfile
                             snapshotcontents snapshotreader storedrecords versionlog)
@@ -57,6 +63,7 @@ foreach(
   fuzz/tst_mutatedjsonfiles
   fuzz/tst_mutatedlogins
   fuzz/tst_mutatedpackings
+  fuzz/tst_mutatedqueries
   fuzz/tst_mutatedtext
   fuzz/tst_mutatedtextfiles
   fuzz/tst_sanitizers
