@@ -5,7 +5,7 @@
 #include "core/edit/keyspace.h"
 #include "core/preferences/formatrules.h"
 #include "core/preferences/preferences.h"
-#include "core/watch/eventmatcher.h"
+#include "core/query/verdictlogic.h"
 
 #include <cstddef>
 #include <memory>

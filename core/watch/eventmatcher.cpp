@@ -2,6 +2,7 @@
 #include "core/watch/eventmatcher.h"
 
 #include "core/query/querymatcher.h"
+#include "core/query/verdictlogic.h"
 #include "core/store/entry.h"
 #include "core/values/valuedecoder.h"
 #include "core/values/valueline.h"
@@ -84,11 +85,6 @@ QueryTally EventMatcher::takeTally()
             all.merge(tally);
     }
     return all;
-}
-
-QueryVerdict eitherVerdict(QueryVerdict one, QueryVerdict other)
-{
-    return one == QueryVerdict::No || other == QueryVerdict::Yes ? other : one;
 }
 
 FieldCatalog catalogOfEvents(const std::vector<WatchEvent> &events, const EventRules &rules)

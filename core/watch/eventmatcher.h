@@ -44,9 +44,7 @@ private:
     FilterMatcher m_ofV2;
 };
 
-/// The verdict of an event from those of its key before and after it.
-[[nodiscard]] QueryVerdict eitherVerdict(QueryVerdict one, QueryVerdict other);
-/// Call it on a worker.
+/// The fields of the values of these events. Call it on a worker.
 [[nodiscard]] FieldCatalog catalogOfEvents(const std::vector<WatchEvent> &events, const EventRules &rules);
 
 } // namespace etcdscope
