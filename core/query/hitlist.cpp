@@ -35,8 +35,8 @@ HitList::~HitList()
 
 void HitList::dispose(std::shared_ptr<const void> owned)
 {
-    if (owned)
-        QThreadPool::globalInstance()->start([owned = std::move(owned)]() mutable { owned.reset(); });
+    if (QThreadPool *const workers = QThreadPool::globalInstance(); workers && owned)
+        workers->start([owned = std::move(owned)]() mutable { owned.reset(); });
 }
 
 void HitList::clear(const QueryLayout &layout)

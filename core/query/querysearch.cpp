@@ -39,6 +39,7 @@ public:
 
     void forget();
     void begin();
+    void beginSoon();
     void judge(Purpose why, std::optional<std::vector<QByteArray>> keys);
     void take(const Judged &part);
     void endPass();
@@ -90,12 +91,12 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
     connect(&retrying, &QTimer::timeout, &q, [this] { pass->resume(); });
     connect(&restarting, &QTimer::timeout, &q, [this] { begin(); });
     connect(&follower, &QueryFollower::due, &q, [this] { judge(Purpose::Changes, follower.takeRound()); });
-    connect(&follower, &QueryFollower::outdated, &q, [this] {
-        if (state == State::Idle)
-            return;
-        forget();
-        refused = {};
-        restarting.start();
+    connect(&follower, &QueryFollower::outdated, &q, [this] { beginSoon(); });
+    connect(&feed, &LiveFeed::stateChanged, &q, [this] {
+        // The user reloads, or another one has signed in.
+        const LiveFeed::State now = sources.feed.state();
+        const bool isListing = now == LiveFeed::State::Loading || now == LiveFeed::State::Comparing;
+        isListing && !sources.feed.isPolling() && (error || !refused.isEmpty()) ? beginSoon() : publishSoon();
     });
     connect(&hits, &HitList::sorted, &q, [this] {
         if (pass)
@@ -105,7 +106,6 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
     const auto report = [this] { publishSoon(); };
     connect(&follower, &QueryFollower::fellBehind, &q, report);
     connect(&cells, &RowCells::changed, &q, report);
-    connect(&feed, &LiveFeed::stateChanged, &q, report);
     connect(&feed, &LiveFeed::positionChanged, &q, report);
     connect(&feed, &QObject::destroyed, &q, [this] { // and with it the index and the store
         forget();
@@ -142,6 +142,15 @@ void QuerySearch::Private::begin()
     if (state != State::Idle)
         judge(Purpose::First, std::nullopt);
     publish();
+}
+
+void QuerySearch::Private::beginSoon()
+{
+    if (state == State::Idle)
+        return;
+    forget();
+    refused = {};
+    restarting.start();
 }
 
 /// `keys` std::nullopt = all.

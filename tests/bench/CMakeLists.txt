@@ -25,6 +25,7 @@ foreach(bench bench_index bench_fill bench_call bench_churn bench_put bench_watc
     etcdscope_keys
     etcdscope_edit)
 endforeach()
+target_link_libraries(bench_values PRIVATE etcdscope_query)
 
 # The program itself, under the name by which scripts start it with --measure.
 add_executable(etcdscope-measure "${CMAKE_SOURCE_DIR}/app/main.cpp")
@@ -91,5 +92,6 @@ etcdscope_bench(bench_cluster Qt6::Network Qt6::Widgets etcdscope_qttest etcdsco
 etcdscope_bench(bench_keeping Qt6::Network Qt6::Widgets etcdscope_ui_cluster etcdscope_ui_access)
 etcdscope_bench(bench_changes Qt6::Network Qt6::Widgets etcdscope_ui_changes)
 etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_watch)
+etcdscope_bench(bench_query Qt6::Network Qt6::Widgets etcdscope_ui_keys etcdscope_snapshot)
 etcdscope_bench(bench_tables Qt6::Network Qt6::Widgets etcdscope_ui_tables)
 etcdscope_bench(bench_transfer Qt6::Network Qt6::Widgets etcdscope_ui_transfer)

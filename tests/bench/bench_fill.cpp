@@ -3,6 +3,8 @@
 #include "tests/bench/benchkeys.h"
 #include "tests/bench/benchsupport.h"
 
+#include <QByteArrayList>
+
 #include <vector>
 
 using namespace etcdscope;
@@ -14,6 +16,15 @@ QByteArray keyOf(qint64 i, bool flat, const QByteArray &prefix)
     return flat ? prefix + "key" + QByteArray::number(i).rightJustified(7, '0') : benchKey(prefix, i);
 }
 
+/// Some 110 bytes. Every user is another one.
+QByteArray jsonOf(qint64 i)
+{
+    static const QByteArrayList teams{"red", "green", "blue", "amber", "grey"};
+    return R"({"user":"u-)" + QByteArray::number(i * 7'919 % 10'000'019) + R"(","owner":{"team":")" +
+           teams[i % teams.size()] + R"("},"items":[1,2],"total":)" + QByteArray::number(i % 9'973) +
+           R"(,"note":"leave it at the door of the house"})";
+}
+
 struct Fill
 {
     KeyStore *store = nullptr;
@@ -21,6 +32,7 @@ struct Fill
     qint64 next = 0;
     int valueSize = 90;
     bool flat = false;
+    bool json = false;
     qint64 stride = 1; // a prime, so that every key has its turn
     QByteArray prefix;
     int underWay = 0;
@@ -41,8 +53,8 @@ struct Fill
         Transaction transaction;
         for (int i = 0; i < 128 && next < keys; ++i, ++next) {
             const QByteArray key = keyOf(next * stride % keys, flat, prefix);
-            transaction.success.push_back(
-                PutStep{.key = key, .value = QByteArray(valueSize, char('a' + next % 26)), .isNew = true});
+            const QByteArray value = json ? jsonOf(next) : QByteArray(valueSize, char('a' + next % 26));
+            transaction.success.push_back(PutStep{.key = key, .value = value, .isNew = true});
         }
         ++underWay;
         calls[slot] = store->commit(transaction);
@@ -72,6 +84,7 @@ int main(int argc, char **argv)
                               QStringLiteral("TEXT"), QStringLiteral("/app/")});
     bench.parser().addOption({QStringLiteral("flat"), QStringLiteral("All keys in one directory.")});
     bench.parser().addOption({QStringLiteral("scattered"), QStringLiteral("Writes the keys out of order.")});
+    bench.parser().addOption({QStringLiteral("json"), QStringLiteral("The values are JSON records.")});
     Fill fill;
     return bench.run([&](KeyStore &store) {
         fill.store = &store;
@@ -79,6 +92,7 @@ int main(int argc, char **argv)
         fill.valueSize = bench.parser().value(QStringLiteral("value-size")).toInt();
         fill.prefix = bench.parser().value(QStringLiteral("prefix")).toUtf8();
         fill.flat = bench.parser().isSet(QStringLiteral("flat"));
+        fill.json = bench.parser().isSet(QStringLiteral("json"));
         fill.stride = bench.parser().isSet(QStringLiteral("scattered")) ? 611'953 : 1;
         fill.clock.start();
         for (size_t slot = 0; slot < fill.calls.size(); ++slot)

@@ -2,10 +2,12 @@
 // How long a search in all values of a cluster takes once its keys are loaded, and what it costs the event
 // loop.
 #include "core/base/heartbeat.h"
-#include "core/keys/indexloader.h"
 #include "core/keys/keyindex.h"
-#include "core/keys/valuesearch.h"
+#include "core/keys/livefeed.h"
+#include "core/query/querysearch.h"
 #include "tests/bench/benchsupport.h"
+
+#include <QTimer>
 
 #include <optional>
 
@@ -16,30 +18,38 @@ namespace {
 struct Search
 {
     KeyIndex index;
-    std::optional<IndexLoader> loader;
-    std::optional<ValueSearch> search;
+    LiveFeed feed;
+    QuerySearch search;
     Heartbeat heartbeat;
     QElapsedTimer clock;
 
-    void start(KeyStore &store, const QString &text)
+    Search(KeyStore &store, const QString &text)
+        : feed(store, index)
+        , search(store, index, feed, nullptr)
     {
-        search.emplace(store, index);
-        QObject::connect(&*search, &ValueSearch::progressed, &*search, [this] { report(); });
-        heartbeat.start();
-        clock.start();
-        search->start(KeyMatcher({text}), KeyRange::all());
+        QObject::connect(&search, &QuerySearch::progressed, &search, [this] { report(); });
+        QObject::connect(&feed, &LiveFeed::stateChanged, &search, [this, text] {
+            if (feed.state() != LiveFeed::State::Live || clock.isValid())
+                return;
+            heartbeat.start();
+            clock.start();
+            search.start(Query({.pattern = {text}, .inValues = true}), {});
+        });
+        feed.start(KeyRange::all());
     }
 
     void report()
     {
-        if (search->state() == ValueSearch::State::Reading || search->state() == ValueSearch::State::Idle)
+        if (search.state() == QuerySearch::State::Reading)
             return;
+        search.disconnect();
         etcdscope::report({{QStringLiteral("bench"), QStringLiteral("values")},
-                           {QStringLiteral("searched"), search->searched()},
-                           {QStringLiteral("matches"), search->matchCount()},
+                           {QStringLiteral("searched"), search.tally().searched},
+                           {QStringLiteral("matches"), search.rowCount()},
                            {QStringLiteral("ms"), clock.elapsed()},
                            {QStringLiteral("longest_gap_us"), heartbeat.longestGap()}});
-        QCoreApplication::exit(search->state() == ValueSearch::State::Finished ? 0 : 1);
+        const int code = search.state() == QuerySearch::State::Complete ? 0 : 1;
+        QTimer::singleShot(0, qApp, [code] { QCoreApplication::exit(code); });
     }
 };
 
@@ -49,14 +59,12 @@ int main(int argc, char **argv)
 {
     QCoreApplication application(argc, argv);
     StoreBench bench(application, QStringLiteral("Searches all values of a cluster."));
-    bench.parser().addOption({QStringLiteral("text"), QStringLiteral("What to search for."),
+    bench.parser().addOption({QStringLiteral("text"), QStringLiteral("Plain text, or a condition."),
                               QStringLiteral("TEXT"), QStringLiteral("x")});
-    Search search;
-    const int code = bench.run([&](KeyStore &store) {
-        search.loader.emplace(store, search.index);
-        QObject::connect(&*search.loader, &KeyLoader::finished, &application,
-                         [&] { search.start(store, bench.parser().value(QStringLiteral("text"))); });
-        search.loader->start(KeyRange::all(), false);
-    });
-    return code;
+    std::optional<Search> search;
+    // It has to end before the store, and not inside its own signal.
+    QObject::connect(&application, &QCoreApplication::aboutToQuit, &application,
+                     [&search] { search.reset(); });
+    return bench.run(
+        [&](KeyStore &store) { search.emplace(store, bench.parser().value(QStringLiteral("text"))); });
 }

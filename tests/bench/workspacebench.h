@@ -29,12 +29,13 @@ public:
     explicit WorkspaceBench(const QStringList &endpoints)
         : session(settingsOf(endpoints))
     {
-        QApplication::setStyle(new FlatStyle);
-        session.open();
-        waitFor(
-            [this] { return session.firstLink() && link().keys().feed().state() == LiveFeed::State::Live; });
-        // In the program, the Keys workspace has loaded the fonts by now.
-        QLabel(QStringLiteral("a <b>b <tt>c</tt></b> <tt>d</tt>")).grab();
+        open();
+    }
+    /// On a store that is no server.
+    explicit WorkspaceBench(Services services)
+        : session(SessionSettings(), std::move(services))
+    {
+        open();
     }
 
     [[nodiscard]] Link &link() const { return *session.firstLink(); }
@@ -85,6 +86,16 @@ public:
     ActionRegistry actions;
 
 private:
+    void open()
+    {
+        QApplication::setStyle(new FlatStyle);
+        session.open();
+        waitFor(
+            [this] { return session.firstLink() && link().keys().feed().state() == LiveFeed::State::Live; });
+        // In the program, the Keys workspace has loaded the fonts by now.
+        QLabel(QStringLiteral("a <b>b <tt>c</tt></b> <tt>d</tt>")).grab();
+    }
+
     static SessionSettings settingsOf(const QStringList &endpoints)
     {
         SessionSettings settings;

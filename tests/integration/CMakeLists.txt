@@ -25,7 +25,9 @@ etcdscope_tests(
   store
   snapshot
   keys
+  query
   edit
+  history
   coordination
   transactions
   transfer
@@ -56,6 +58,7 @@ etcdscope_test_classes(
   ondemand
   prefixsearch
   proxies
+  querysearch
   secondopening
   sessionfaults
   v2admin
