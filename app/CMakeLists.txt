@@ -58,6 +58,22 @@ add_library(
   tour/tourstop.h
   tour/troublemenu.cpp
   tour/troublemenu.h
+  verbs/console.cpp
+  verbs/console.h
+  verbs/find.cpp
+  verbs/find.h
+  verbs/findtext.cpp
+  verbs/findtext.h
+  verbs/sourceoptions.cpp
+  verbs/sourceoptions.h
+  verbs/terminal.cpp
+  verbs/terminal.h
+  verbs/terminalsecrets.cpp
+  verbs/terminalsecrets.h
+  verbs/verbs.cpp
+  verbs/verbs.h
+  verbs/verbsource.cpp
+  verbs/verbsource.h
   waitingwork.cpp
   waitingwork.h
   workoffer.cpp
@@ -71,9 +87,11 @@ target_link_libraries(
           etcdscope_text
           etcdscope_net
           etcdscope_rpc
+          etcdscope_v2
           etcdscope_store
           etcdscope_snapshot
           etcdscope_keys
+          etcdscope_query
           etcdscope_edit
           etcdscope_transfer
           etcdscope_coordination
@@ -87,6 +105,7 @@ target_link_libraries(
           etcdscope_models
           etcdscope_widgets
           etcdscope_ui_workspace
+          etcdscope_ui_query
           etcdscope_ui_values
           etcdscope_ui_keys
           etcdscope_ui_leases

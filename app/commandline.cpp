@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/commandline.h"
 
+#include "app/verbs/verbs.h"
 #include "core/base/printable.h"
 #include "core/net/endpointcandidates.h"
 #include "core/net/etcdlink.h"
@@ -382,7 +383,7 @@ QString helpText(const QCommandLineParser &parser, const QString &program)
     const QString name = qApp ? QCoreApplication::arguments().value(0) : QStringLiteral("<executable_name>");
     if (const qsizetype at = text.indexOf(name + QLatin1String(" [")); at >= 0)
         text.replace(at, name.size(), program);
-    return text;
+    return text + verbsHelp();
 }
 
 } // namespace

@@ -67,10 +67,9 @@ QString ProfileServices::loadProblem() const
     return {};
 }
 
-QUuid ProfileServices::named(const QString &name) const
+QUuid profileNamed(const QList<Profile> &profiles, const QString &name)
 {
     QList<QUuid> similar;
-    const auto profiles = store.profiles();
     for (const Profile &profile : profiles) {
         const QString title = profileTitle(profile);
         if (title == name)

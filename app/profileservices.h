@@ -11,6 +11,9 @@ class QSettings;
 
 namespace etcdscope {
 
+/// Finds a connection by name. Ignores case if only one connection matches then. Null when there is none.
+[[nodiscard]] QUuid profileNamed(const QList<Profile> &profiles, const QString &name);
+
 /// The saved connections of this run, with their file and their secrets, and what the user can do with them.
 struct ProfileServices
 {
@@ -21,8 +24,7 @@ struct ProfileServices
     /// Returns what the user should know about loading the file; empty when nothing.
     [[nodiscard]] QString loadProblem() const;
 
-    /// Finds a connection by name. Ignores case if only one connection matches then. Null when there is none.
-    [[nodiscard]] QUuid named(const QString &name) const;
+    [[nodiscard]] QUuid named(const QString &name) const { return profileNamed(store.profiles(), name); }
     [[nodiscard]] QList<QUuid> opened() const; ///< those that open at the start of the program
     /// Returns the production connection that has one of the endpoints in `settings`; std::nullopt when there
     /// is none. Connections whose endpoints come only from DNS are not found.

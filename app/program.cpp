@@ -5,6 +5,7 @@
 #include "app/commandline.h"
 #include "app/language.h"
 #include "app/measure/measurement.h"
+#include "app/verbs/verbs.h"
 #include "core/tunnel/askpass.h"
 #include "ui/settings/programsettings.h"
 
@@ -104,7 +105,8 @@ int runProgram(int argc, char **argv)
     if (const std::optional<int> status = runAsAskpass(argc, argv))
         return *status;
     QCoreApplication::setApplicationName(QStringLiteral("etcdscope"));
-    const auto parse = [arguments = argumentsOf(argc, argv)] {
+    const QStringList arguments = argumentsOf(argc, argv);
+    const auto parse = [&arguments] {
         return parseCommandLine(arguments, QStringLiteral(ETCDSCOPE_VERSION));
     };
     const ParsedCommandLine parsed = parse();
@@ -112,6 +114,8 @@ int runProgram(int argc, char **argv)
     if (parsed.exitCode) { // once more, in the user's language
         const QCoreApplication application(argc, argv);
         const Language language(saved.language);
+        if (isForVerb(arguments, parsed))
+            return runVerb(arguments);
         QTextStream(*parsed.exitCode == 0 ? stdout : stderr) << parse().text;
         return *parsed.exitCode;
     }

@@ -99,6 +99,13 @@ QString shelfName(const SessionSettings &settings)
     return QStringLiteral("address-") + QString::fromLatin1(hash.toHex().first(24));
 }
 
+QString preferencesPath(const QString &stateFolder, const SessionSettings &settings, Api api)
+{
+    return QDir(stateFolder)
+        .filePath(QLatin1String("preferences/") + shelfName(settings) +
+                  QLatin1String(api == Api::V2 ? "-v2.ini" : ".ini"));
+}
+
 void WorkShelf::look()
 {
     bool mayAsk = false;
@@ -257,9 +264,7 @@ void WorkShelf::keepPreferences(Link &link)
         m_view.showProblem(tr("Your choice could not be saved to disk. It lasts until this tab is closed."),
                            path);
     });
-    const QString name =
-        shelfName(m_view.session().settings()) + QLatin1String(link.api() == Api::V2 ? "-v2.ini" : ".ini");
-    preferences.keepIn(QFileInfo(m_folder).dir().filePath(QLatin1String("preferences/") + name),
+    preferences.keepIn(preferencesPath(QFileInfo(m_folder).path(), m_view.session().settings(), link.api()),
                        m_view.session().settings().keepWork);
 }
 

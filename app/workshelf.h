@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/store/api.h"
+
 #include <QObject>
 #include <QSet>
 #include <QTimer>
@@ -16,6 +18,8 @@ struct SessionSettings;
 
 /// The start of the names of a connection's files: the id of its profile, or else a hash of its addresses.
 [[nodiscard]] QString shelfName(const SessionSettings &settings);
+/// The file with the Preferences of a connection.
+[[nodiscard]] QString preferencesPath(const QString &stateFolder, const SessionSettings &settings, Api api);
 
 /// Saves the unsaved edits and the journal of a session on disk, as soon as it is known which cluster
 /// answers. There is one file for each combination of profile (or address), cluster, user and API; a

@@ -22,6 +22,7 @@ configure_file(etcdscope.1.in etcdscope.1 @ONLY)
 install(FILES ${ID}.desktop DESTINATION "${CMAKE_INSTALL_DATADIR}/applications")
 install(FILES "${CMAKE_CURRENT_BINARY_DIR}/${ID}.metainfo.xml" DESTINATION "${CMAKE_INSTALL_DATADIR}/metainfo")
 install(FILES "${CMAKE_CURRENT_BINARY_DIR}/etcdscope.1" DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
+install(FILES etcdscope.bash RENAME etcdscope DESTINATION "${CMAKE_INSTALL_DATADIR}/bash-completion/completions")
 install(FILES ${ID}.svg DESTINATION "${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps")
 foreach(size 16 22 24 32 48 64 128 256 512)
   install(FILES "${CMAKE_SOURCE_DIR}/resources/icons/etcdscope-${size}.png" RENAME ${ID}.png

@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/verbs/find.h"
+
+#include "app/verbs/console.h"
+#include "app/verbs/findtext.h"
+#include "app/verbs/sourceoptions.h"
+#include "app/verbs/verbsource.h"
+#include "core/base/call.h"
+#include "core/base/error.h"
+#include "core/base/printable.h"
+#include "core/base/result.h"
+#include "core/query/query.h"
+#include "core/session/link.h"
+#include "core/transfer/exportlines.h"
+#include "core/transfer/keysource.h"
+#include "ui/query/keptqueries.h"
+#include "ui/query/querysentences.h"
+#include "ui/widgets/format.h"
+
+#include <QByteArray>
+#include <QCommandLineParser>
+#include <QCoreApplication>
+#include <QObject>
+#include <QProcessEnvironment>
+
+#include <algorithm>
+#include <functional>
+#include <memory>
+#include <utility>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+enum class FindOutput { Lines, Null, Json, Count };
+
+/// JSON lets DEL and the controls from U+0080 on stand as they are, but a terminal may obey them.
+QByteArray withEscapedControls(const QByteArray &json)
+{
+    QString text;
+    for (const QChar character : QString::fromUtf8(json)) {
+        if (character.unicode() >= 0x7f && character.unicode() <= 0x9f)
+            text += u"\\u00"_s + QString::number(character.unicode(), 16);
+        else
+            text += character;
+    }
+    return text.toUtf8();
+}
+
+/// Prints the matches part by part. The next part is taken when the last is written, so a slow reader holds
+/// the server back.
+class FindRun final : public QObject
+{
+    Q_DECLARE_TR_FUNCTIONS(Find)
+    Q_DISABLE_COPY_MOVE(FindRun)
+
+public:
+    /// A kept query with the name `kept` takes the place of `query`, unless the name is empty.
+    FindRun(Query query, QString kept, FindOutput output, SourceRequest request, Console &console)
+        : m_query(std::move(query))
+        , m_kept(std::move(kept))
+        , m_output(output)
+        , m_console(console)
+        , m_source(std::move(request), console)
+    {
+        connect(&m_source, &VerbSource::opened, this, &FindRun::search);
+    }
+
+private:
+    [[nodiscard]] bool takeKeptQuery()
+    {
+        QStringList names;
+        for (const KeptQuery &kept : keptQueries(m_source.link().keys().preferences())) {
+            names += kept.name;
+            if (kept.name == m_kept)
+                m_query = Query(kept.text);
+        }
+        if (names.isEmpty())
+            m_console.fail(tr("No queries are kept for this connection."));
+        else if (!names.contains(m_kept))
+            m_console.fail(
+                tr("No query is kept as “%1”. These are kept: %2").arg(m_kept, names.join(u", "_s)));
+        else if (m_query.mistake())
+            m_console.fail(markedMistake(m_query));
+        return names.contains(m_kept) && !m_query.mistake();
+    }
+
+    void search()
+    {
+        if (!m_kept.isEmpty() && !takeKeptQuery())
+            return;
+        m_keys = KeySource::open({.ranges = m_source.ranges(),
+                                  .at = m_source.at(),
+                                  .query = m_query.text(),
+                                  .namesOnly = m_output != FindOutput::Json},
+                                 &m_source.link().keys());
+        m_console.showProgress([this] {
+            return tr("Searched %1, found %2…", "numbers of keys")
+                .arg(formatNumber(m_keys->facts().lookedAt(m_matches)), formatNumber(m_matches));
+        });
+        readNext();
+    }
+
+    void readNext()
+    {
+        m_reading = m_keys->next();
+        m_reading.then(this, [this](const Result<SharedPart> &part) {
+            if (!part)
+                return m_console.fail(m_source.failureText(part.error()));
+            if (*part)
+                return print(textOf(**part), [this] { readNext(); });
+            const QByteArray rest =
+                m_output == FindOutput::Count ? QByteArray::number(m_matches) + '\n' : textOf({});
+            m_source.whenVerified([this, rest] { print(rest, [this] { conclude(); }); });
+        });
+    }
+
+    [[nodiscard]] QByteArray textOf(const SourcePart &part)
+    {
+        m_matches += part.keys.size();
+        if (m_output == FindOutput::Json)
+            return jsonOf(part);
+        QByteArray text;
+        const char end = m_output == FindOutput::Null ? '\0' : '\n';
+        for (qsizetype i = 0; m_output != FindOutput::Count && i < part.keys.size(); ++i) {
+            const QByteArrayView key = part.keys.key(i);
+            if (m_console.isTerminal()) {
+                text.append(printable(key).toUtf8()).append(end);
+            } else {
+                text.append(key).append(end);
+                m_brokenKeys += key.contains(end);
+            }
+        }
+        return text;
+    }
+
+    [[nodiscard]] QByteArray jsonOf(const SourcePart &part)
+    {
+        QByteArray text;
+        if (!std::exchange(m_hasHead, true)) {
+            SourceFacts facts = m_keys->facts();
+            if (const auto &status = m_source.link().pulse().status())
+                facts.clusterId = status->clusterId;
+            const KeyRanges &ranges = m_source.ranges();
+            if (ranges.size() == 1 && ranges.front() == KeyRange::prefix(ranges.front().begin))
+                facts.prefix = ranges.front().begin;
+            text = openHeadLine(facts);
+        }
+        for (qsizetype i = 0; i < part.keys.size(); ++i)
+            appendKeyLine(text, part, i);
+        return m_console.isTerminal() ? withEscapedControls(text) : text;
+    }
+
+    void print(const QByteArray &text, const std::function<void()> &proceed)
+    {
+        m_writing = m_console.write(text);
+        m_writing.then(this, [this, proceed](const Result<Console::Reader> &reader) {
+            if (!reader)
+                m_console.fail(tr("The output cannot be written: %1").arg(reader.error().detail));
+            else if (*reader == Console::Reader::Gone && m_matches > 0) // as after `| head`
+                m_console.finish(ExitStatus::Success);
+            else
+                proceed();
+        });
+    }
+
+    void conclude()
+    {
+        const SourceFacts &facts = m_keys->facts();
+        QStringList sentences;
+        if (m_matches == 0)
+            sentences = nothingFoundSentences(m_query, facts.tally, facts.position) + m_source.omissions();
+        sentences << querySkippedSentence(facts.tally) << queryMissingSentence(m_query, facts.tally);
+        if (m_brokenKeys > 0)
+            sentences +=
+                m_output == FindOutput::Null
+                    ? tr("%Ln key(s) contain a null byte. Use --json to tell the keys apart.", nullptr,
+                         m_brokenKeys)
+                    : tr("%Ln key(s) contain a line break. Use --null or --json to tell the keys apart.",
+                         nullptr, m_brokenKeys);
+        for (const QString &sentence : std::as_const(sentences))
+            m_console.say(sentence);
+        m_console.finish(m_matches > 0 ? ExitStatus::Success : ExitStatus::Nothing);
+    }
+
+    Query m_query;
+    const QString m_kept;
+    const FindOutput m_output;
+    Console &m_console;
+    VerbSource m_source;
+    std::unique_ptr<KeySource> m_keys;
+    Call<SharedPart> m_reading;
+    Call<Console::Reader> m_writing;
+    qint64 m_matches = 0;
+    int m_brokenKeys = 0; // they contain what ends a key in the output
+    bool m_hasHead = false;
+};
+
+/// Why the arguments and the options of find itself do not fit; empty if they do.
+QString findUsageProblem(const QCommandLineParser &parser)
+{
+    const qsizetype queries = parser.positionalArguments().size() - 1;
+    if (parser.isSet(u"kept"_s)) {
+        const bool hasOwn =
+            std::ranges::any_of(QStringList{u"values"_s, u"text"_s, u"regex"_s, u"fuzzy"_s, u"match-case"_s},
+                                [&parser](const QString &name) { return parser.isSet(name); });
+        if (queries > 0 || hasOwn || parser.value(u"kept"_s).isEmpty())
+            return FindRun::tr("--kept needs a name, which stands for the query and its options.");
+    } else if (queries == 0) {
+        return FindRun::tr("A query is needed. The empty query '' finds all keys.");
+    }
+    if (queries > 1) // not repeated: one may be a password that has lost its option
+        return FindRun::tr("Only one query can be given. Put it in quotes: 'kind = Pod'");
+    for (const QStringList &group :
+         {QStringList{u"text"_s, u"regex"_s, u"fuzzy"_s}, QStringList{u"json"_s, u"count"_s, u"null"_s}}) {
+        QStringList given = group;
+        given.removeIf([&parser](const QString &name) { return !parser.isSet(name); });
+        if (given.size() > 1)
+            return FindRun::tr("%1 cannot be used together with %2.", "two options")
+                .arg(u"--"_s + given[0], u"--"_s + given[1]);
+    }
+    return {};
+}
+
+QueryText queryTextIn(const QCommandLineParser &parser)
+{
+    using enum KeyPattern::Kind;
+    return {.pattern = {.text = parser.positionalArguments().value(1),
+                        .kind = parser.isSet(u"regex"_s)   ? RegularExpression
+                                : parser.isSet(u"fuzzy"_s) ? Fuzzy
+                                                           : Substring,
+                        .matchCase = parser.isSet(u"match-case"_s)},
+            .inValues = parser.isSet(u"values"_s),
+            .isLiteral = parser.isSet(u"text"_s)};
+}
+
+std::unique_ptr<QObject> startFind(const QCommandLineParser &parser, Console &console)
+{
+    if (const QString problem = findUsageProblem(parser); !problem.isEmpty()) {
+        refuseUsage(console, parser, problem);
+        return nullptr;
+    }
+    Query query(queryTextIn(parser));
+    if (query.mistake()) {
+        console.fail(markedMistake(query));
+        return nullptr;
+    }
+    Result<SourceRequest> request = readSourceOptions(parser, QProcessEnvironment::systemEnvironment());
+    if (!request) {
+        refuseUsage(console, parser, request.error().detail);
+        return nullptr;
+    }
+    const FindOutput output = parser.isSet(u"json"_s)    ? FindOutput::Json
+                              : parser.isSet(u"count"_s) ? FindOutput::Count
+                              : parser.isSet(u"null"_s)  ? FindOutput::Null
+                                                         : FindOutput::Lines;
+    return std::make_unique<FindRun>(std::move(query), parser.value(u"kept"_s), output, std::move(*request),
+                                     console);
+}
+
+} // namespace
+
+Verb findVerb()
+{
+    const QList<QCommandLineOption> own{
+        {u"values"_s, FindRun::tr("Searches plain text in the values too, not only in the names.")},
+        {u"text"_s, FindRun::tr("Takes the query as plain text, even if it reads as a condition.")},
+        {u"regex"_s, FindRun::tr("Takes the query as a regular expression.")},
+        {u"fuzzy"_s, FindRun::tr("Lets anything stand between the characters of the query.")},
+        {u"match-case"_s, FindRun::tr("Tells upper and lower case apart.")},
+        {u"kept"_s, FindRun::tr("Takes the query that is kept by this name for the connection."), u"NAME"_s},
+        {u"json"_s, FindRun::tr("Prints the keys with their values, as the lines of an export.")},
+        {u"count"_s, FindRun::tr("Only prints the number of keys.")},
+        {{u"0"_s, u"null"_s}, FindRun::tr("Ends each key with a null byte instead of a line break.")}};
+    const QString examples =
+        u"  etcdscope find --prefix /users/ 'status = active and last > 9,000'\n"
+        u"  etcdscope find --snapshot backup.db 'kind = Pod and spec.containers.image ~ nginx'\n"
+        u"  etcdscope find --profile staging '@size > 1 MiB or @ttl < 10 min'\n"_s;
+    return {.name = u"find"_s,
+            .arguments = u"QUERY"_s,
+            .summary = FindRun::tr("Prints the keys that match a query."),
+            .details =
+                FindRun::tr("A query is plain text, or conditions on fields and facts:") + u'\n' + examples +
+                u'\n' +
+                FindRun::tr("Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.\n"
+                            "Exit status: 0 if a key was found, 1 if none was, 2 after an error."),
+            .options = own + sourceOptions(),
+            .start = startFind};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/verbs/verbs.h"
+
+namespace etcdscope {
+
+/// `etcdscope find QUERY` prints the keys that match a query. docs/command-line.md describes it.
+[[nodiscard]] Verb findVerb();
+
+} // namespace etcdscope

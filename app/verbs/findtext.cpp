@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/verbs/findtext.h"
+
+#include "core/query/query.h"
+#include "core/query/querytally.h"
+#include "ui/query/querysentences.h"
+#include "ui/widgets/format.h"
+
+#include <QChar>
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+struct FindText
+{
+    Q_DECLARE_TR_FUNCTIONS(FindText)
+};
+
+/// How many columns of a terminal the text takes.
+qsizetype columnsOf(const QString &text)
+{
+    qsizetype columns = 0;
+    for (const char32_t character : text.toUcs4()) {
+        const bool isWide = (character >= 0x2e80 && character <= 0xa4cf) || // Chinese and Japanese
+                            (character >= 0xac00 && character <= 0xd7a3) || // Korean
+                            (character >= 0xff01 && character <= 0xff60) || character >= 0x1f300;
+        columns += QChar::isMark(character) ? 0 : isWide ? 2 : 1;
+    }
+    return columns;
+}
+
+QString asTextAdvice()
+{
+    return FindText::tr("To search for the query as plain text, add --text.");
+}
+
+} // namespace
+
+QString markedMistake(const Query &query)
+{
+    constexpr qsizetype maxBefore = 50; // characters, so that the line does not wrap
+    constexpr qsizetype maxAfter = 24;
+    QString text = query.text().pattern.text;
+    for (QChar &character : text) {
+        if (!character.isPrint() && !character.isSurrogate())
+            character = u' ';
+    }
+    const qsizetype place = std::clamp<qsizetype>(query.mistake()->span.begin, 0, text.size());
+    QString before = text.first(place);
+    QString after = text.sliced(place);
+    if (before.size() > maxBefore)
+        before = QChar(0x2026) + before.last(maxBefore);
+    if (after.size() > maxAfter)
+        after = after.first(maxAfter) + QChar(0x2026);
+    const QString marked =
+        QStringLiteral("%1\n  %2\n  %3^")
+            .arg(queryMistakeSentence(query), before + after, QString(columnsOf(before), u' '));
+    return query.couldBeText() ? marked + u'\n' + asTextAdvice() : marked;
+}
+
+QStringList nothingFoundSentences(const Query &query, const QueryTally &tally, Position at)
+{
+    if (query.kind() == Query::Kind::Empty)
+        return {FindText::tr("There are no keys at revision %1.").arg(formatNumber(at.value))};
+    QStringList sentences{FindText::tr("Nothing found in %Ln key(s) at revision %1. The query means: %2.",
+                                       nullptr, int(tally.searched))
+                              .arg(formatNumber(at.value), queryMeaning(query))};
+    if (query.kind() == Query::Kind::Plain && !query.text().inValues)
+        sentences += FindText::tr("Only names were searched. To search the values too, add --values.");
+    if (query.couldBeText())
+        sentences += asTextAdvice();
+    if (!query.wordByWord().isEmpty())
+        sentences += FindText::tr("To find each word by itself, search for: %1").arg(query.wordByWord());
+    return sentences;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/verbs/sourceoptions.h"
+
+#include "app/profileservices.h"
+#include "core/base/error.h"
+#include "core/base/printable.h"
+#include "core/profiles/etcdctloptions.h"
+#include "core/profiles/givenoptions.h"
+#include "core/profiles/profiledocument.h"
+#include "core/profiles/profileimport.h"
+#include "ui/connections/importtext.h"
+#include "ui/connections/profiletext.h"
+
+#include <QCommandLineParser>
+#include <QCoreApplication>
+#include <QDir>
+#include <QFile>
+#include <QLocale>
+#include <QProcessEnvironment>
+#include <QStandardPaths>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct SourceText
+{
+    Q_DECLARE_TR_FUNCTIONS(SourceOptions)
+};
+
+/// The flags that describe a cluster, and so do not go with --profile or --snapshot.
+QList<QCommandLineOption> connectionOptions()
+{
+    QList<QCommandLineOption> options{
+        {{u"endpoint"_s, u"endpoints"_s},
+         SourceText::tr("Reads this cluster. Repeat it or use commas for several members."),
+         u"URL"_s},
+        {u"cacert"_s, SourceText::tr("The authority of the server's certificate."), u"FILE"_s},
+        {u"cert"_s, SourceText::tr("The client's certificate."), u"FILE"_s},
+        {u"key"_s, SourceText::tr("The key of the client's certificate."), u"FILE"_s},
+        {u"user"_s, SourceText::tr("NAME or NAME:PASSWORD. A missing password is asked for."), u"USER"_s},
+        {u"password"_s, SourceText::tr("The user's password. ETCDCTL_PASSWORD hides it from other users."),
+         u"PASSWORD"_s},
+        {u"auth-jwt-token"_s, SourceText::tr("Signs in with this token."), u"TOKEN"_s},
+        {u"discovery-srv"_s, SourceText::tr("Finds the endpoints in the SRV records of this domain."),
+         u"DOMAIN"_s},
+        {u"dial-timeout"_s, SourceText::tr("How long to wait for a connection, such as 5s."), u"TIME"_s},
+        {u"command-timeout"_s, SourceText::tr("How long the cluster may be silent."), u"TIME"_s}};
+    const QString rare = u"base-path C ca-file cert-file d D discovery-srv-name insecure-discovery "
+                         u"insecure-skip-tls-verify insecure-transport keepalive-time keepalive-timeout "
+                         u"key-file max-recv-bytes max-request-bytes no-sync peers timeout total-timeout "
+                         u"transport u username version-prefix"_s;
+    for (const QString &name : rare.split(u' '))
+        options.emplace_back(name, QString(), u"VALUE"_s).setFlags(QCommandLineOption::HiddenFromHelp);
+    return options;
+}
+
+/// The first of connectionOptions() on the command line, with its dashes; empty if there is none.
+QString firstConnectionFlag(const QCommandLineParser &parser)
+{
+    for (const QCommandLineOption &option : connectionOptions()) {
+        if (const QString name = option.names().constFirst(); parser.isSet(option))
+            return (name.size() == 1 ? u"-"_s : u"--"_s) + name;
+    }
+    return {};
+}
+
+ProfileImport readEtcdctlOptions(const QCommandLineParser &parser, const QProcessEnvironment &environment)
+{
+    GivenOptions given;
+    // Only ETCDCTL_API and --api choose the API. A forgotten variable of v2 must not hide the keys of v3.
+    const auto set = [&given](GivenOptions::Source source, EtcdctlOptionInfo info, const QString &name,
+                              const QString &value) {
+        info.v2Only = false;
+        given.set(source, info, name, {value});
+    };
+    const auto isPlace = [](EtcdctlOption option) {
+        return option == EtcdctlOption::Endpoints || option == EtcdctlOption::DiscoverySrv;
+    };
+    bool hasPlace = false;
+    bool hasUser = false;
+    bool hasPassword = false;
+    for (const QCommandLineOption &option : connectionOptions()) {
+        const QString name = option.names().constFirst();
+        const std::optional<EtcdctlOptionInfo> info = etcdctlFlag(name);
+        for (const QString &value : info ? parser.values(option) : QStringList()) {
+            set(GivenOptions::Source::Command, *info, u"--"_s + name, value);
+            hasPlace = hasPlace || isPlace(info->option);
+            hasUser = hasUser || info->option == EtcdctlOption::User;
+            hasPassword = hasPassword || (info->option == EtcdctlOption::User && value.contains(u':'));
+        }
+    }
+    for (const bool isOfV2 : {true, false}) { // the later ones win
+        for (const QString &name : environment.keys()) {
+            const std::optional<EtcdctlOptionInfo> info = etcdctlVariable(name);
+            if (!info || info->v2Only != isOfV2 || environment.value(name).isEmpty())
+                continue;
+            const bool isOverridden = (hasPlace && isPlace(info->option)) ||
+                                      (hasUser && info->option == EtcdctlOption::Token) ||
+                                      (hasPassword && info->option == EtcdctlOption::Password);
+            if (!isOverridden)
+                set(GivenOptions::Source::Variable, *info, name, environment.value(name));
+        }
+    }
+    given.endCommand();
+    return given.finish();
+}
+
+Result<void> takeFlags(const QCommandLineParser &parser, const QProcessEnvironment &environment,
+                       SourceRequest &request)
+{
+    using Kind = ProfileImport::Note::Kind;
+    const ProfileImport read = readEtcdctlOptions(parser, environment);
+    for (const ProfileImport::Note &note : read.notes) {
+        if (note.isGap() && note.kind != Kind::RelativeFile)
+            return Error::local(importNoteText(note));
+    }
+    if (read.has(Kind::VerificationWanted))
+        request.warnings += SourceText::tr("The server's certificate is always verified. Give --cacert, or "
+                                           "accept the certificate in a saved connection.");
+    request.password = read.password;
+    Profile &profile = request.profile = read.profile;
+    profile.secretKeeping = Profile::SecretKeeping::AskEachTime;
+    if (profile.endpoints.isEmpty() && profile.srv.domain.isEmpty())
+        profile.endpoints += u"127.0.0.1:2379"_s;
+    profile.basePath = parser.value(u"base-path"_s);
+    profile.versionPrefix = parser.value(u"version-prefix"_s);
+    const QString transport = parser.value(u"transport"_s);
+    if (transport == u"grpc" || transport == u"gateway")
+        profile.transport = transport == u"grpc" ? Transport::Grpc : Transport::Gateway;
+    else if (parser.isSet(u"transport"_s) && transport != u"auto")
+        return Error::local(SourceText::tr("--transport must be auto, grpc or gateway."));
+    return {};
+}
+
+Result<void> takeProfile(const QString &name, SourceRequest &request)
+{
+    const Result<QList<Profile>> profiles = savedProfiles();
+    if (!profiles)
+        return profiles.error();
+    const auto found = std::ranges::find(*profiles, profileNamed(*profiles, name), &Profile::id);
+    if (found != profiles->cend() && !found->id.isNull()) {
+        request.profile = *found;
+        return {};
+    }
+    QStringList titles;
+    for (const Profile &profile : *profiles)
+        titles += profileTitle(profile);
+    return Error::local(titles.isEmpty()
+                            ? SourceText::tr("There are no saved connections.")
+                            : SourceText::tr("There is no connection named “%1”. These are saved: %2")
+                                  .arg(name, titles.join(u", "_s)));
+}
+
+Result<void> takePlace(const QCommandLineParser &parser, const QProcessEnvironment &environment,
+                       SourceRequest &request)
+{
+    const QString flag = firstConnectionFlag(parser);
+    const auto refuse = [](const QString &one, const QString &other) {
+        return Error::local(
+            SourceText::tr("%1 cannot be used together with %2.", "two options").arg(one, other));
+    };
+    if (parser.isSet(u"snapshot"_s)) {
+        for (const QString &other : {u"profile"_s, u"api"_s}) {
+            if (parser.isSet(other))
+                return refuse(u"--snapshot"_s, u"--"_s + other);
+        }
+        if (!flag.isEmpty())
+            return refuse(u"--snapshot"_s, flag);
+        request.snapshot = parser.value(u"snapshot"_s);
+        if (request.snapshot.isEmpty())
+            return Error::local(SourceText::tr("--snapshot needs the name of a file."));
+        return {};
+    }
+    if (!parser.isSet(u"profile"_s))
+        return takeFlags(parser, environment, request);
+    if (!flag.isEmpty())
+        return refuse(u"--profile"_s, flag);
+    return takeProfile(parser.value(u"profile"_s).trimmed(), request);
+}
+
+} // namespace
+
+QList<QCommandLineOption> sourceOptions()
+{
+    const QList<QCommandLineOption> own{
+        {u"prefix"_s,
+         SourceText::tr("Only reads keys starting with this prefix. Write other bytes as \\xNN. Can be "
+                        "repeated."),
+         u"PREFIX"_s},
+        {u"rev"_s, SourceText::tr("Reads the keys as they were at this revision."), u"N"_s},
+        {u"api"_s, SourceText::tr("API: v3, v2 or auto."), u"API"_s},
+        {u"profile"_s, SourceText::tr("Reads the saved connection with this name."), u"NAME"_s},
+        {u"snapshot"_s, SourceText::tr("Reads this snapshot, or the db file of a stopped member."),
+         u"FILE"_s}};
+    QCommandLineOption listProfiles(u"list-profiles"_s); // for completion
+    listProfiles.setFlags(QCommandLineOption::HiddenFromHelp);
+    return own + connectionOptions() + QList{listProfiles};
+}
+
+QStringList withValuesOfSwitches(QStringList arguments)
+{
+    for (QString &argument : arguments) {
+        if (argument == u"--")
+            break;
+        const auto info = argument.startsWith(u"--") ? etcdctlFlag(argument.sliced(2)) : std::nullopt;
+        if (info && !info->takesValue && argument != u"--help")
+            argument += u"=true";
+    }
+    return arguments;
+}
+
+Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
+                                        const QProcessEnvironment &environment)
+{
+    SourceRequest request;
+    if (const Result<void> taken = takePlace(parser, environment, request); !taken)
+        return taken.error();
+    if (parser.isSet(u"api"_s)) {
+        using enum Profile::ApiChoice;
+        const QString api = parser.value(u"api"_s);
+        if (api != u"auto" && api != u"v3" && api != u"v2")
+            return Error::local(SourceText::tr("--api must be auto, v3 or v2."));
+        request.profile.api = api == u"v3" ? V3 : api == u"v2" ? V2 : Auto;
+    }
+    for (const QString &prefix : parser.values(u"prefix"_s))
+        request.prefixes += fromPrintable(prefix);
+    if (parser.isSet(u"rev"_s)) {
+        bool isNumber = false;
+        request.at.value = QLocale(QLocale::English).toLongLong(parser.value(u"rev"_s), &isNumber);
+        if (!isNumber || request.at.value < 0) // 0 is now, as for etcdctl
+            return Error::local(SourceText::tr("--rev needs a revision, such as 48213."));
+    }
+    return request;
+}
+
+Result<QList<Profile>> savedProfiles()
+{
+    QFile file(QDir(QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation))
+                   .filePath(u"profiles.json"_s));
+    QList<Profile> profiles;
+    if (!file.exists())
+        return profiles;
+    const Result<ProfileDocument> document = file.open(QIODevice::ReadOnly)
+                                                 ? ProfileDocument::fromBytes(file.readAll())
+                                                 : Result<ProfileDocument>(Error::local(file.errorString()));
+    if (!document)
+        return Error::local(
+            SourceText::tr("%1 cannot be read: %2.").arg(file.fileName(), document.error().detail));
+    for (const ProfileDocument::Entry &entry : document->entries)
+        profiles += entry.profile;
+    return profiles;
+}
+
+} // namespace etcdscope

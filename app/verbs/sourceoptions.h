@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/result.h"
+#include "core/profiles/profile.h"
+#include "core/store/entry.h"
+
+#include <QByteArrayList>
+#include <QCommandLineOption>
+#include <QList>
+#include <QString>
+#include <QStringList>
+
+#include <optional>
+
+class QCommandLineParser;
+class QProcessEnvironment;
+
+namespace etcdscope {
+
+/// Which keys a verb shall read. It may have a secret.
+struct SourceRequest
+{
+    QString snapshot = {};                ///< a file; empty = the cluster of `profile`
+    Profile profile = {};                 ///< without an id, unless it is a saved one
+    std::optional<QString> password = {}; ///< or the token, see Profile::usesToken
+    QByteArrayList prefixes = {};         ///< empty = all keys of the source
+    Position at = {};                     ///< invalid = now
+    QStringList warnings = {};            ///< sentences
+};
+
+/// The options with which every verb is given its source: its own, and the connection flags of etcdctl.
+[[nodiscard]] QList<QCommandLineOption> sourceOptions();
+/// A switch of etcdctl may have a value, which one of Qt may not. So a bare one becomes `--switch=true`.
+[[nodiscard]] QStringList withValuesOfSwitches(QStringList arguments);
+
+/// Flags override variables, and without either the endpoint is etcdctl's default. Nothing is connected.
+/// The detail of an error is a sentence for the user.
+[[nodiscard]] Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
+                                                      const QProcessEnvironment &environment);
+
+/// Reads the saved connections. Unlike ProfileStore, it leaves a damaged file alone. Errors are as above.
+[[nodiscard]] Result<QList<Profile>> savedProfiles();
+
+} // namespace etcdscope

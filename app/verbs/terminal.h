@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+
+#include <QObject>
+#include <QString>
+
+#include <cstdio>
+
+namespace etcdscope {
+
+[[nodiscard]] bool isTerminalStream(std::FILE *stream);
+
+enum class Echo { Off, On };
+
+/// Asks for a line on the terminal of this process, also if the standard streams go elsewhere. Without a
+/// terminal, the error is of kind Unauthenticated. The terminal is as before when the call has ended.
+[[nodiscard]] Call<QString> askOnTerminal(const QString &prompt, Echo echo, QObject *context);
+
+/// While this object lives, Ctrl+C, SIGTERM and SIGHUP end the event loop, so that destructors can restore
+/// the terminal and end a tunnel. Its own destructor then ends the process by that signal, as shells expect.
+/// The same signal a second time ends the process at once. There may be only one object.
+class SignalGuard final : public QObject
+{
+    Q_DISABLE_COPY_MOVE(SignalGuard)
+
+public:
+    SignalGuard();
+    ~SignalGuard() override;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/keychain/keychainsecretstore.h"
+#include "core/profiles/memorysecretstore.h"
+#include "core/profiles/profile.h"
+#include "core/profiles/secretkeeper.h"
+#include "core/profiles/sshanswerstore.h"
+#include "core/tunnel/sshanswerer.h"
+
+#include <QObject>
+#include <QSet>
+#include <QString>
+
+namespace etcdscope {
+
+class Console;
+
+/// The secrets of one connection for a verb: from the keychain, or else from the terminal. It saves none.
+class TerminalSecrets final : public QObject, public SshAnswerer
+{
+    Q_DISABLE_COPY_MOVE(TerminalSecrets)
+
+public:
+    /// `console` is borrowed.
+    TerminalSecrets(Profile profile, Console &console);
+
+    /// The detail of an error is a sentence for the user.
+    [[nodiscard]] Call<QString> find(SecretKind kind);
+
+    [[nodiscard]] Call<QString> answer(const SshQuestion &question, bool mayAskUser) override;
+    void finish(bool) override {}
+
+private:
+    [[nodiscard]] Call<QString> ask(const QString &prompt, bool isSecret);
+    [[nodiscard]] Call<QString> askForSsh(const SshQuestion &question, bool mayAskUser);
+    [[nodiscard]] QString nameOf(SecretKind kind) const;
+
+    const Profile m_profile;
+    Console &m_console;
+    KeychainSecretStore m_keychain;
+    MemorySecretStore m_thisRun;
+    SecretKeeper m_keeper{m_keychain, m_thisRun};
+    SshAnswerStore m_sshAnswers{m_keychain, m_profile.id};
+    QSet<QString> m_sentAnswers; // by SshQuestion::id
+};
+
+} // namespace etcdscope

@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/verbs/verbsource.h"
+
+#include "app/snapshotfaultsentence.h"
+#include "app/verbs/console.h"
+#include "app/verbs/terminalsecrets.h"
+#include "app/workshelf.h"
+#include "core/base/printable.h"
+#include "core/base/result.h"
+#include "core/net/tlsfiles.h"
+#include "core/net/token.h"
+#include "core/preferences/preferences.h"
+#include "core/session/link.h"
+#include "core/session/profilesettings.h"
+#include "core/session/session.h"
+#include "core/session/v2finder.h"
+#include "core/snapshot/snapshotopening.h"
+#include "core/store/snapshotinfo.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/tunneltext.h"
+
+#include <QStandardPaths>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+// A session needs so many attempts to settle for a cluster that only has the v2 API.
+constexpr qsizetype attemptsForV2 = 3;
+
+QString describeRanges(const KeyRanges &ranges)
+{
+    constexpr qsizetype maxNamed = 8;
+    QStringList names;
+    for (const KeyRange &range : ranges) {
+        if (names.size() == maxNamed) {
+            names += QStringLiteral("…");
+            break;
+        }
+        if (range.extent == KeyRange::Extent::Single)
+            names += printable(range.begin);
+        else if (range == KeyRange::prefix(range.begin))
+            names += printable(range.begin) + u'*';
+        else
+            names += printable(range.begin) + QStringLiteral(" … ") + printable(range.end);
+    }
+    return names.join(QStringLiteral(", "));
+}
+
+} // namespace
+
+VerbSource::VerbSource(SourceRequest request, Console &console)
+    : m_request(std::move(request))
+    , m_console(console)
+{
+    for (const QString &warning : std::as_const(m_request.warnings))
+        console.say(warning);
+    if (m_request.snapshot.isEmpty())
+        findEndpoints();
+    else
+        openSnapshot();
+}
+
+VerbSource::~VerbSource()
+{
+    m_console.showProgress({});
+    if (m_session)
+        m_session->disconnect(this); // it closes after other members are gone
+}
+
+Link &VerbSource::link() const
+{
+    return *m_session->firstLink();
+}
+
+void VerbSource::openSnapshot()
+{
+    m_snapshot = std::make_unique<SnapshotOpening>(m_request.snapshot);
+    m_console.showProgress([this] {
+        return (m_snapshot->isUnpacking() ? tr("Unpacking the snapshot: %1%")
+                                          : tr("Reading the snapshot: %1%"))
+            .arg(int(m_snapshot->progress() * 100));
+    });
+    connect(m_snapshot.get(), &SnapshotOpening::finished, this, [this] {
+        if (m_snapshot->fault())
+            return m_console.fail(faultSentence(*m_snapshot->fault(), m_request.snapshot));
+        m_settings.loadsKeys = false;
+        m_session = std::make_unique<Session>(m_settings, m_snapshot->services());
+        m_session->open();
+        chooseRanges();
+    });
+}
+
+void VerbSource::findEndpoints()
+{
+    const Profile &profile = m_request.profile;
+    if (profile.srv.domain.isEmpty())
+        return makeSettings();
+    m_endpoints = lookUpSrvEndpoints(m_resolver, profile.srv.domain, profile.srv.serviceName,
+                                     srvSchemeOf(profile), profile.connectTimeout);
+    m_endpoints.then(this, [this](const Result<SrvEndpoints> &found) {
+        if (found)
+            m_request.profile.endpoints += found->endpoints;
+        else if (m_request.profile.endpoints.isEmpty())
+            return m_console.fail(tr("No endpoints were found in DNS: %1").arg(found.error().detail));
+        makeSettings();
+    });
+}
+
+void VerbSource::makeSettings()
+{
+    const Profile &profile = m_request.profile;
+    Result<SessionSettings> settings = sessionSettings(profile);
+    if (!settings)
+        return m_console.fail(tr("The connection is not valid: %1").arg(settings.error().detail));
+    m_settings = std::move(*settings);
+    m_settings.readOnly = true;
+    m_settings.keepWork = false;
+    m_settings.loadsKeys = false;
+    m_secrets = std::make_shared<TerminalSecrets>(profile, m_console);
+
+    QList<SecretKind> missing;
+    if (m_request.password)
+        (profile.usesToken ? m_settings.login.token : m_settings.login.password) = *m_request.password;
+    else if (profile.usesToken || !profile.user.isEmpty())
+        missing += profile.usesToken ? SecretKind::Token : SecretKind::Password;
+    if (!TlsFiles(profile.tls, {}).lockedFile().isEmpty())
+        missing += SecretKind::KeyPassphrase;
+    if (!profile.proxy.user.isEmpty() && !profile.tunnel.isSet())
+        missing += SecretKind::ProxyPassword;
+    findSecrets(missing);
+}
+
+void VerbSource::findSecrets(QList<SecretKind> kinds)
+{
+    if (kinds.isEmpty())
+        return connectToCluster();
+    const SecretKind kind = kinds.takeFirst();
+    m_secret = m_secrets->find(kind);
+    m_secret.then(this, [this, kind, kinds](const Result<QString> &secret) {
+        if (!secret)
+            return m_console.fail(secret.error().detail);
+        if (kind == SecretKind::Password)
+            m_settings.login.password = *secret;
+        else if (kind == SecretKind::Token)
+            m_settings.login.token = cleanToken(*secret);
+        else
+            (kind == SecretKind::KeyPassphrase ? m_settings.keyPassphrase : m_settings.proxyPassword) =
+                *secret;
+        findSecrets(kinds);
+    });
+}
+
+void VerbSource::connectToCluster()
+{
+    m_session = std::make_unique<Session>(m_settings);
+    m_session->setSshAnswerer(m_secrets);
+    connect(m_session.get(), &Session::opened, this, &VerbSource::chooseRanges, Qt::QueuedConnection);
+    connect(m_session.get(), &Session::stateChanged, this, &VerbSource::followSession);
+    connect(m_session.get(), &Session::loginRefused, this,
+            [this](const Error &error) { m_console.fail(failureText(error)); });
+    // A read of many keys has a long deadline, so the pulse is the first to notice a cluster that hangs.
+    connect(m_session.get(), &Session::statusChanged, this, [this] {
+        const std::optional<Error> &error = m_session->lastError();
+        if (m_session->firstLink() && error && link().pulse().silence() >= m_settings.callTimeout &&
+            (error->kind == ErrorKind::Timeout || error->kind == ErrorKind::Network))
+            m_console.fail(failureText(*error));
+    });
+    m_console.showProgress([] { return tr("Connecting…"); });
+    m_session->open();
+}
+
+void VerbSource::followSession()
+{
+    if (m_session->state() != Session::State::Retrying)
+        return;
+    const Error error = m_session->lastError().value_or(Error());
+    const qsizetype attempts = std::max(m_settings.endpoints.urls().size(),
+                                        error.kind == ErrorKind::Timeout ? qsizetype(1) : attemptsForV2);
+    if (++m_failedAttempts >= attempts || error.kind == ErrorKind::Local || tunnelFailure(*m_session))
+        m_console.fail(failureText(error));
+}
+
+void VerbSource::chooseRanges()
+{
+    if (m_request.at.isValid() && !link().keys().store().features().history)
+        return m_console.fail(tr("The v2 API keeps no older revisions, so --rev cannot be used."));
+    const auto rangesOf = [this](const QByteArrayList &prefixes) {
+        return KeyRanges::prefixes(link().api() == Api::V2 ? V2Finder::rooted(prefixes) : prefixes);
+    };
+    const KeyRanges requested = rangesOf(m_request.prefixes);
+    const KeyRanges shown = rangesOf(m_settings.prefixes);
+    m_ranges = requested.within(shown);
+    if (m_ranges != requested && !m_request.prefixes.isEmpty()) {
+        const QString limit = tr("This connection is limited to %1.").arg(describeRanges(shown));
+        if (m_ranges.isEmpty())
+            return m_console.fail(limit);
+        m_console.say(limit);
+    }
+    if (link().access() && !m_session->user().isEmpty())
+        m_rights = link().access()->rightsOf(m_session->user());
+    if (!m_rights.isActive())
+        return finishOpening();
+    m_rights.then(this, [this](const Result<AccessRights> &rights) {
+        // The name in a certificate need not be a user. If it matters, reading the keys will fail.
+        rights ? narrowRanges(*rights) : finishOpening();
+    });
+}
+
+/// Roles do not count while authentication is off. So one of the keys outside of them is tried first.
+void VerbSource::narrowRanges(const AccessRights &rights)
+{
+    const KeyRanges readable = m_ranges.within(rights.readable);
+    const KeyRanges denied = m_ranges.minus(readable);
+    if (rights.everything || readable.isEmpty() || denied.isEmpty())
+        return finishOpening();
+    const QByteArray &first = denied.front().begin;
+    m_probe = link().keys().store().get(first.isEmpty() ? successorOf(first) : first);
+    m_probe.then(this, [this, readable](const Result<ReadResult> &read) {
+        if (!read && read.error().kind == ErrorKind::PermissionDenied) {
+            m_ranges = readable;
+            m_console.say(
+                tr("This user may only read %1. Other keys are left out.").arg(describeRanges(readable)));
+        }
+        finishOpening();
+    });
+}
+
+void VerbSource::finishOpening()
+{
+    KeySpace &keys = link().keys();
+    keys.feed().limitTo(m_ranges);
+    if (!m_session->snapshot()) {
+        const QString state = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
+        keys.preferences().readOnly(preferencesPath(state, m_session->settings(), link().api()));
+    }
+    emit opened();
+}
+
+QStringList VerbSource::omissions() const
+{
+    QStringList sentences;
+    if (!m_settings.prefixes.isEmpty() && m_request.prefixes.isEmpty())
+        sentences += tr("This connection is limited to %1.")
+                         .arg(describeRanges(KeyRanges::prefixes(m_settings.prefixes)));
+    if (m_session->links().size() > 1)
+        sentences += tr("The cluster also has the v2 API. Its keys are only read with --api v2.");
+    if (link().keys().store().features().hiddenKeys)
+        sentences += tr("The v2 API does not list names that begin with “_”.");
+    return sentences;
+}
+
+QString VerbSource::failureText(const Error &error) const
+{
+    if (m_session->snapshot())
+        return m_request.snapshot + QStringLiteral(": ") + errorSentence(error);
+    if (const TunnelFailure *failure = tunnelFailure(*m_session))
+        return tunnelText(*failure);
+    // The remedies of errorText() are about the window.
+    QString text = endpointVia(*m_session) + QStringLiteral(": ") + errorSentence(error);
+    if (!m_request.profile.id.isNull())
+        return text;
+    if (error.tlsCause == TlsCause::UnknownAuthority || error.tlsCause == TlsCause::SelfSigned)
+        text += u' ' + tr("Give its authority with --cacert.");
+    else if (error.tlsCause == TlsCause::ClientCertificateRequired)
+        text += u' ' + tr("Give one with --cert and --key.");
+    else if (error.kind == ErrorKind::Unauthenticated && !m_settings.login.isSet())
+        text += u' ' + tr("Sign in with --user.");
+    return text;
+}
+
+void VerbSource::whenVerified(const std::function<void()> &proceed)
+{
+    using enum SnapshotInfo::Checksum;
+    const SnapshotInfo *const snapshot = m_session->snapshot();
+    const SnapshotInfo::Checksum checksum = snapshot ? snapshot->checksum() : Absent;
+    if (checksum == Checking)
+        connect(snapshot, &SnapshotInfo::checked, this, [this, proceed] { whenVerified(proceed); });
+    else if (checksum == Differs || checksum == Unreadable)
+        m_console.fail(tr("%1 is damaged or has changed: its checksum does not fit. The result may be wrong.")
+                           .arg(m_request.snapshot));
+    else
+        proceed();
+}
+
+} // namespace etcdscope

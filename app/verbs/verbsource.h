@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/verbs/sourceoptions.h"
+#include "core/base/call.h"
+#include "core/base/error.h"
+#include "core/net/srvlookup.h"
+#include "core/profiles/secretstore.h"
+#include "core/session/sessionsettings.h"
+#include "core/store/accessrights.h"
+#include "core/store/entry.h"
+#include "core/store/keyranges.h"
+#include "core/store/keystore.h"
+
+#include <QList>
+#include <QObject>
+#include <QString>
+#include <QStringList>
+
+#include <functional>
+#include <memory>
+
+namespace etcdscope {
+
+class Console;
+class Link;
+class Session;
+class SnapshotOpening;
+class TerminalSecrets;
+
+/// Opens the cluster or the snapshot of a verb as a read-only session, which loads no index and writes no
+/// file. Unlike the window, it gives up when each endpoint has failed. It ends the verb by Console::fail() if
+/// the source cannot be opened, or falls silent later.
+class VerbSource final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(VerbSource)
+
+public:
+    /// `console` is borrowed.
+    VerbSource(SourceRequest request, Console &console);
+    ~VerbSource() override;
+
+    // After opened().
+    [[nodiscard]] Link &link() const;
+    /// The requested keys, as far as the connection shows them and the user may read them.
+    [[nodiscard]] const KeyRanges &ranges() const { return m_ranges; }
+    [[nodiscard]] Position at() const { return m_request.at; }
+    /// Sentences about keys of the source that are always left out, for a verb that has found nothing.
+    [[nodiscard]] QStringList omissions() const;
+    /// Why a read has failed, in sentences.
+    [[nodiscard]] QString failureText(const Error &error) const;
+    /// Calls `proceed`, unless the checksum of a snapshot turns out not to fit. Then the verb fails.
+    void whenVerified(const std::function<void()> &proceed);
+
+signals:
+    void opened();
+
+private:
+    void openSnapshot();
+    void findEndpoints();
+    void makeSettings();
+    void findSecrets(QList<SecretKind> kinds);
+    void connectToCluster();
+    void followSession();
+    void chooseRanges();
+    void narrowRanges(const AccessRights &rights);
+    void finishOpening();
+
+    SourceRequest m_request;
+    Console &m_console;
+    DnsSrvResolver m_resolver;
+    SessionSettings m_settings;
+    std::shared_ptr<TerminalSecrets> m_secrets;
+    std::unique_ptr<SnapshotOpening> m_snapshot;
+    std::unique_ptr<Session> m_session;
+    KeyRanges m_ranges;
+    qsizetype m_failedAttempts = 0;
+    Call<SrvEndpoints> m_endpoints;
+    Call<QString> m_secret;
+    Call<AccessRights> m_rights;
+    Call<ReadResult> m_probe;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,59 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash
+# Completion of etcdscope for bash. The options and the verbs come from its help, so they are never out of date.
+
+# Offers those lines of standard input that begin with $1.
+_etcdscope_offer() {
+    local line typed=${1#[\"\']}
+    while IFS= read -r line; do
+        [[ -n $line && $line == "${typed//\\/}"* ]] || continue
+        [[ $typed == "$1" ]] && printf -v line %q "$line"
+        COMPREPLY+=("$line")
+    done
+}
+
+_etcdscope() {
+    local program=${1/#\~/$HOME} current=${COMP_WORDS[COMP_CWORD]} previous=${COMP_WORDS[COMP_CWORD - 1]}
+    local help verbs word verb='' choices=''
+    COMPREPLY=()
+    # bash makes three words of --option=value.
+    if [[ $current == = ]]; then
+        current=
+    elif [[ $previous == = ]]; then
+        previous=${COMP_WORDS[COMP_CWORD - 2]}
+    fi
+
+    help=$("$program" --help 2>/dev/null) || return
+    verbs=$(sed -n '/etcdscope VERB --help/,$s/^  \([a-z][a-z]*\) .*/\1/p' <<<"$help")
+    for word in "${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
+        if [[ -z $verb && $'\n'$verbs$'\n' == *$'\n'"$word"$'\n'* ]]; then
+            verb=$word
+            help=$("$program" "$verb" --help 2>/dev/null)
+        fi
+    done
+
+    case $previous in
+    --api) choices='auto v3 v2' ;;
+    --transport) choices='auto grpc gateway' ;;
+    --theme) choices='system light dark' ;;
+    --load) choices='everything on-demand' ;;
+    --workspace) choices='keys watch leases locks changes cluster access transfer log' ;;
+    esac
+    if [[ -n $choices ]]; then
+        _etcdscope_offer "$current" <<<"${choices// /$'\n'}"
+    elif [[ $previous == --profile ]]; then
+        _etcdscope_offer "$current" < <("$program" find --list-profiles 2>/dev/null)
+    elif [[ $previous == --* && ($help == *" $previous <FILE>"* || $help == *" $previous <FOLDER>"*) ]]; then
+        compopt -o default 2>/dev/null
+    elif [[ $previous == --* && ($help == *" $previous <"* || $help == *" $previous, --"*) ]]; then
+        return # a value that only the user knows
+    elif [[ $current == -* ]]; then
+        _etcdscope_offer "$current" < <(sed -n 's/^  \(-[^ ]*\( -[^ ]*\)*\).*/\1/p' <<<"$help" | grep -o -- '--[a-z-]*')
+    elif [[ -z $verb ]]; then
+        [[ -n $current ]] && _etcdscope_offer "$current" <<<"$verbs"
+        compopt -o default 2>/dev/null
+    fi
+    return 0
+}
+
+complete -F _etcdscope etcdscope
