@@ -94,6 +94,7 @@ Call<Console::Reader> Console::write(const QByteArray &bytes)
     if (isSeen)
         clearProgress();
     m_isWriting = isSeen;
+    m_hasWritten = m_hasWritten || !bytes.isEmpty();
     return onWorker<Reader>(this, [bytes] { return writeToStandardOutput(bytes); })
         .transform([this](Result<Reader> reader) {
             if (std::exchange(m_isWriting, false))
@@ -130,8 +131,11 @@ void Console::finish(ExitStatus status)
 
 void Console::fail(const QString &cause)
 {
-    if (!m_isFinished)
-        say(cause);
+    if (m_isFinished)
+        return;
+    say(cause);
+    if (m_hasWritten)
+        say(tr("The output is incomplete."));
     finish(ExitStatus::Error);
 }
 

@@ -18,6 +18,7 @@ enum class ExitStatus { Success = 0, Nothing = 1, Error = 2 };
 /// The standard streams and the end of a verb. Results go to standard output, and all else to standard error.
 class Console final : public QObject
 {
+    Q_OBJECT
     Q_DISABLE_COPY_MOVE(Console)
 
 public:
@@ -37,7 +38,7 @@ public:
     /// On a terminal, shows what `text` returns while nothing else is printed. Null = no progress.
     void showProgress(std::function<QString()> text);
 
-    /// Both end the event loop. Only the first call counts.
+    /// Both end the event loop. Only the first call counts. After any output, fail() calls it incomplete.
     void finish(ExitStatus status);
     void fail(const QString &cause);
 
@@ -50,6 +51,7 @@ private:
     std::function<QString()> m_progress;
     QTimer m_redraw;
     QElapsedTimer m_quiet;
+    bool m_hasWritten = false;
     bool m_isWriting = false;
     bool m_hasProgressLine = false;
     bool m_isFinished = false;

@@ -277,13 +277,15 @@ void VerbSource::whenVerified(const std::function<void()> &proceed)
     using enum SnapshotInfo::Checksum;
     const SnapshotInfo *const snapshot = m_session->snapshot();
     const SnapshotInfo::Checksum checksum = snapshot ? snapshot->checksum() : Absent;
-    if (checksum == Checking)
+    if (checksum == Checking) {
         connect(snapshot, &SnapshotInfo::checked, this, [this, proceed] { whenVerified(proceed); });
-    else if (checksum == Differs || checksum == Unreadable)
-        m_console.fail(tr("%1 is damaged or has changed: its checksum does not fit. The result may be wrong.")
+    } else if (checksum == Differs || checksum == Unreadable) {
+        m_console.say(tr("%1 is damaged or has changed: its checksum does not fit. The result may be wrong.")
                            .arg(m_request.snapshot));
-    else
+        m_console.finish(ExitStatus::Error);
+    } else {
         proceed();
+    }
 }
 
 } // namespace etcdscope
