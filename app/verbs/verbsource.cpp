@@ -281,7 +281,7 @@ void VerbSource::whenVerified(const std::function<void()> &proceed)
         connect(snapshot, &SnapshotInfo::checked, this, [this, proceed] { whenVerified(proceed); });
     } else if (checksum == Differs || checksum == Unreadable) {
         m_console.say(tr("%1 is damaged or has changed: its checksum does not fit. The result may be wrong.")
-                           .arg(m_request.snapshot));
+                          .arg(m_request.snapshot));
         m_console.finish(ExitStatus::Error);
     } else {
         proceed();
