@@ -23,8 +23,8 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int progressInterval = 200; // milliseconds
-constexpr int progressDelay = 500;    // after other output, which a later command of a pipe may still print
+constexpr int redrawInterval = 200; // milliseconds
+constexpr int progressDelay = 500;  // after other output, which a later command of a pipe may still print
 
 void writeToStandardError(const QByteArray &bytes)
 {
@@ -80,7 +80,7 @@ Console::Console()
     m_quiet.start();
     connect(&m_redraw, &QTimer::timeout, this, &Console::drawProgress);
     if (isTerminalStream(stderr) && qgetenv("TERM") != "dumb")
-        m_redraw.start(progressInterval);
+        m_redraw.start(redrawInterval);
 }
 
 Console::~Console()

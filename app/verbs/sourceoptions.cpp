@@ -27,7 +27,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct SourceText
+struct OptionText
 {
     Q_DECLARE_TR_FUNCTIONS(SourceOptions)
 };
@@ -37,19 +37,19 @@ QList<QCommandLineOption> connectionOptions()
 {
     QList<QCommandLineOption> options{
         {{u"endpoint"_s, u"endpoints"_s},
-         SourceText::tr("Reads this cluster. Repeat it or use commas for several members."),
+         OptionText::tr("Reads this cluster. Repeat it or use commas for several members."),
          u"URL"_s},
-        {u"cacert"_s, SourceText::tr("The authority of the server's certificate."), u"FILE"_s},
-        {u"cert"_s, SourceText::tr("The client's certificate."), u"FILE"_s},
-        {u"key"_s, SourceText::tr("The key of the client's certificate."), u"FILE"_s},
-        {u"user"_s, SourceText::tr("NAME or NAME:PASSWORD. A missing password is asked for."), u"USER"_s},
-        {u"password"_s, SourceText::tr("The user's password. ETCDCTL_PASSWORD hides it from other users."),
+        {u"cacert"_s, OptionText::tr("The authority of the server's certificate."), u"FILE"_s},
+        {u"cert"_s, OptionText::tr("The client's certificate."), u"FILE"_s},
+        {u"key"_s, OptionText::tr("The key of the client's certificate."), u"FILE"_s},
+        {u"user"_s, OptionText::tr("NAME or NAME:PASSWORD. A missing password is asked for."), u"USER"_s},
+        {u"password"_s, OptionText::tr("The user's password. ETCDCTL_PASSWORD hides it from other users."),
          u"PASSWORD"_s},
-        {u"auth-jwt-token"_s, SourceText::tr("Signs in with this token."), u"TOKEN"_s},
-        {u"discovery-srv"_s, SourceText::tr("Finds the endpoints in the SRV records of this domain."),
+        {u"auth-jwt-token"_s, OptionText::tr("Signs in with this token."), u"TOKEN"_s},
+        {u"discovery-srv"_s, OptionText::tr("Finds the endpoints in the SRV records of this domain."),
          u"DOMAIN"_s},
-        {u"dial-timeout"_s, SourceText::tr("How long to wait for a connection, such as 5s."), u"TIME"_s},
-        {u"command-timeout"_s, SourceText::tr("How long the cluster may be silent."), u"TIME"_s}};
+        {u"dial-timeout"_s, OptionText::tr("How long to wait for a connection, such as 5s."), u"TIME"_s},
+        {u"command-timeout"_s, OptionText::tr("How long the cluster may be silent."), u"TIME"_s}};
     const QString rare = u"base-path C ca-file cert-file d D discovery-srv-name insecure-discovery "
                          u"insecure-skip-tls-verify insecure-transport keepalive-time keepalive-timeout "
                          u"key-file max-recv-bytes max-request-bytes no-sync peers timeout total-timeout "
@@ -120,7 +120,7 @@ Result<void> takeFlags(const QCommandLineParser &parser, const QProcessEnvironme
             return Error::local(importNoteText(note));
     }
     if (read.has(Kind::VerificationWanted))
-        request.warnings += SourceText::tr("The server's certificate is always verified. Give --cacert, or "
+        request.warnings += OptionText::tr("The server's certificate is always verified. Give --cacert, or "
                                            "accept the certificate in a saved connection.");
     request.password = read.password;
     Profile &profile = request.profile = read.profile;
@@ -133,7 +133,7 @@ Result<void> takeFlags(const QCommandLineParser &parser, const QProcessEnvironme
     if (transport == u"grpc" || transport == u"gateway")
         profile.transport = transport == u"grpc" ? Transport::Grpc : Transport::Gateway;
     else if (parser.isSet(u"transport"_s) && transport != u"auto")
-        return Error::local(SourceText::tr("--transport must be auto, grpc or gateway."));
+        return Error::local(OptionText::tr("--transport must be auto, grpc or gateway."));
     return {};
 }
 
@@ -151,8 +151,8 @@ Result<void> takeProfile(const QString &name, SourceRequest &request)
     for (const Profile &profile : *profiles)
         titles += profileTitle(profile);
     return Error::local(titles.isEmpty()
-                            ? SourceText::tr("There are no saved connections.")
-                            : SourceText::tr("There is no connection named “%1”. These are saved: %2")
+                            ? OptionText::tr("There are no saved connections.")
+                            : OptionText::tr("There is no connection named “%1”. These are saved: %2")
                                   .arg(name, titles.join(u", "_s)));
 }
 
@@ -162,7 +162,7 @@ Result<void> takePlace(const QCommandLineParser &parser, const QProcessEnvironme
     const QString flag = firstConnectionFlag(parser);
     const auto refuse = [](const QString &one, const QString &other) {
         return Error::local(
-            SourceText::tr("%1 cannot be used together with %2.", "two options").arg(one, other));
+            OptionText::tr("%1 cannot be used together with %2.", "two options").arg(one, other));
     };
     if (parser.isSet(u"snapshot"_s)) {
         for (const QString &other : {u"profile"_s, u"api"_s}) {
@@ -173,7 +173,7 @@ Result<void> takePlace(const QCommandLineParser &parser, const QProcessEnvironme
             return refuse(u"--snapshot"_s, flag);
         request.snapshot = parser.value(u"snapshot"_s);
         if (request.snapshot.isEmpty())
-            return Error::local(SourceText::tr("--snapshot needs the name of a file."));
+            return Error::local(OptionText::tr("--snapshot needs the name of a file."));
         return {};
     }
     if (!parser.isSet(u"profile"_s))
@@ -189,13 +189,13 @@ QList<QCommandLineOption> sourceOptions()
 {
     const QList<QCommandLineOption> own{
         {u"prefix"_s,
-         SourceText::tr("Only reads keys starting with this prefix. Write other bytes as \\xNN. Can be "
+         OptionText::tr("Only reads keys starting with this prefix. Write other bytes as \\xNN. Can be "
                         "repeated."),
          u"PREFIX"_s},
-        {u"rev"_s, SourceText::tr("Reads the keys as they were at this revision."), u"N"_s},
-        {u"api"_s, SourceText::tr("API: v3, v2 or auto."), u"API"_s},
-        {u"profile"_s, SourceText::tr("Reads the saved connection with this name."), u"NAME"_s},
-        {u"snapshot"_s, SourceText::tr("Reads this snapshot, or the db file of a stopped member."),
+        {u"rev"_s, OptionText::tr("Reads the keys as they were at this revision."), u"N"_s},
+        {u"api"_s, OptionText::tr("API: v3, v2 or auto."), u"API"_s},
+        {u"profile"_s, OptionText::tr("Reads the saved connection with this name."), u"NAME"_s},
+        {u"snapshot"_s, OptionText::tr("Reads this snapshot, or the db file of a stopped member."),
          u"FILE"_s}};
     QCommandLineOption listProfiles(u"list-profiles"_s); // for completion
     listProfiles.setFlags(QCommandLineOption::HiddenFromHelp);
@@ -224,7 +224,7 @@ Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
         using enum Profile::ApiChoice;
         const QString api = parser.value(u"api"_s);
         if (api != u"auto" && api != u"v3" && api != u"v2")
-            return Error::local(SourceText::tr("--api must be auto, v3 or v2."));
+            return Error::local(OptionText::tr("--api must be auto, v3 or v2."));
         request.profile.api = api == u"v3" ? V3 : api == u"v2" ? V2 : Auto;
     }
     for (const QString &prefix : parser.values(u"prefix"_s))
@@ -233,7 +233,7 @@ Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
         bool isNumber = false;
         request.at.value = QLocale(QLocale::English).toLongLong(parser.value(u"rev"_s), &isNumber);
         if (!isNumber || request.at.value < 0) // 0 is now, as for etcdctl
-            return Error::local(SourceText::tr("--rev needs a revision, such as 48213."));
+            return Error::local(OptionText::tr("--rev needs a revision, such as 48213."));
     }
     return request;
 }
@@ -250,7 +250,7 @@ Result<QList<Profile>> savedProfiles()
                                                  : Result<ProfileDocument>(Error::local(file.errorString()));
     if (!document)
         return Error::local(
-            SourceText::tr("%1 cannot be read: %2.").arg(file.fileName(), document.error().detail));
+            OptionText::tr("%1 cannot be read: %2.").arg(file.fileName(), document.error().detail));
     for (const ProfileDocument::Entry &entry : document->entries)
         profiles += entry.profile;
     return profiles;
