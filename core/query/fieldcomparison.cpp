@@ -47,7 +47,7 @@ QueryVerdict FieldComparison::ofField(const FieldTree &tree, quint32 at)
     for (quint32 inner = at; inner < tree[at].next && found != QueryVerdict::Yes; ++inner) {
         if (tree[inner].kind == FieldTree::Node::Kind::Alias)
             found = eitherVerdict(found, QueryVerdict::Undecodable);
-        else if (!tree[inner].hasItems())
+        else if (!tree[inner].hasItems() || (tree[inner].datum != nullptr && !tree[inner].text.empty()))
             found = eitherVerdict(found, m_pattern->find(tree[inner].text));
     }
     return isNegative() ? notVerdict(found) : found;

@@ -25,6 +25,16 @@ const Datum &insideOfTags(const Datum &datum)
     return isTag && meaningOf(datum).isEmpty() ? insideOfTags(datum.items.back()) : datum;
 }
 
+std::string restOfTags(const Datum &outside, const Datum &inside)
+{
+    std::string text;
+    for (const Datum *tag = &outside; tag != &inside; tag = &tag->items.back()) {
+        for (size_t i = 0; i + 1 < tag->items.size(); ++i)
+            text += notationLine(tag->items[i]).toStdString() + '\n';
+    }
+    return text;
+}
+
 } // namespace
 
 void FieldTree::read(const Datum &value)
@@ -63,6 +73,8 @@ void FieldTree::append(const Datum &datum)
     if (const Datum &inside = insideOfTags(datum); inside.kind == Datum::Kind::Map || isListOfItems(inside)) {
         node = {.datum = &inside,
                 .kind = inside.kind == Datum::Kind::Map ? Node::Kind::Map : Node::Kind::List};
+        if (&inside != &datum)
+            node.text = keep(restOfTags(datum, inside));
         for (const Datum &item : inside.items)
             append(item);
     } else if (datum.kind == Datum::Kind::Null) {

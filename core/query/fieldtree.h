@@ -29,7 +29,9 @@ public:
     {
         enum class Kind : quint8 { Scalar, List, Map, Alias };
 
-        std::string_view text = {};   ///< of a Scalar or an Alias, as it is compared; else its JSON, if any
+        /// Of a Scalar or an Alias, as it is compared. A List or a Map has its JSON after readJson(), and
+        /// else what its tags hold besides, such as the class of a pickled object.
+        std::string_view text = {};
         const Datum *datum = nullptr; ///< null after readJson()
         quint32 next = 0;             ///< the node after this one and its items
         Kind kind = Kind::Scalar;

@@ -84,6 +84,8 @@ private slots:
         row("plain text", "17", "@value > 9; not has a; @format = text; @size = 2", "a != 1; @format = json");
         row("tags", stored("{\"t\": 1(0), \"o\": 99({\"a\": h'ff00'}), 5: h'6869'}", {"cbor"}),
             "t ~ 1970-01-01; o.a = ff00; 5 = hi; @format = cbor", "t = 0");
+        row("pickle", "(dp0\nVtask\np1\ncapp\nJob\np2\n(tRp3\n(dp4\nVid\np5\nI7\nsbs.",
+            "task.id = 7; task ~ Job; @format = pickle", "task ~ other");
         row("documents", "a: 1\nb: 2\n---\na: 3\n", "a = 1; a = 3; [1].a = 3", "[0].a = 3");
         row("wrappers", stored("{\"a\": 1}", {"json", {"gzip"}}),
             "a = 1; @format = gzip; @format = JSON; @format != yaml", "@format != gzip; @format !~ js");
