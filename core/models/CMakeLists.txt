@@ -7,6 +7,8 @@ etcdscope_room(
   keytreemodel.h
   keytreemodeldata.cpp
   keytreemodelstaged.cpp
+  markedtext.cpp
+  markedtext.h
   operationlogmodel.cpp
   operationlogmodel.h
   searchresults.cpp
@@ -19,4 +21,5 @@ etcdscope_room(
   preferences
   net
   keys
+  query
   edit)

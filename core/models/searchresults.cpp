@@ -218,18 +218,7 @@ QList<TextRange> SearchResults::marksOf(int row) const
     const std::vector<ByteRange> ranges = m_source == Source::Server
                                               ? std::vector<ByteRange>{{0, m_server.prefix().size()}}
                                               : m_search.matcher().marks(key);
-    QList<TextRange> marks;
-    if (ranges.empty())
-        return marks;
-    std::vector<qsizetype> places;
-    (void)printable(key, &places);
-    for (const ByteRange &range : ranges) {
-        size_t end = size_t(range.end);
-        while (end + 1 < places.size() && places[end] == places[end - 1])
-            ++end; // half a character is shown as the whole one
-        marks.append({places[size_t(range.begin)], places[end]});
-    }
-    return marks;
+    return markedKey(key, ranges).marks;
 }
 
 QVariant SearchResults::data(const QModelIndex &index, int role) const

@@ -4,10 +4,10 @@
 #include "core/keys/keysearch.h"
 #include "core/keys/prefixsearch.h"
 #include "core/models/keytreemodel.h"
+#include "core/models/markedtext.h"
 
 #include <QAbstractTableModel>
 #include <QByteArray>
-#include <QMetaType>
 
 #include <array>
 #include <vector>
@@ -15,13 +15,6 @@
 namespace etcdscope {
 
 class KeySpace;
-
-/// Part of a text, in UTF-16 units.
-struct TextRange
-{
-    qsizetype begin = 0;
-    qsizetype end = 0; ///< after the last one
-};
 
 /// The keys that a search found, with the columns and roles of KeyTreeModel. There are two kinds of results:
 /// - loaded keys that match a pattern; the rows follow changes of the keys;
@@ -89,5 +82,3 @@ private:
 };
 
 } // namespace etcdscope
-
-Q_DECLARE_METATYPE(QList<etcdscope::TextRange>)

@@ -2,85 +2,59 @@
 #include "core/models/valuematches.h"
 
 #include "core/base/printable.h"
-#include "core/keys/decodedkey.h"
 #include "core/models/keytreemodel.h"
+#include "core/models/markedtext.h"
 #include "core/models/searchresults.h"
 
 #include <algorithm>
 
 namespace etcdscope {
 
-namespace {
-
-/// For one line: what would break or hide it is a space.
-QString plainText(QByteArrayView bytes)
-{
-    QString text;
-    decodeKey(bytes, &text);
-    std::ranges::replace_if(
-        text, [](QChar c) { return !c.isPrint() && !c.isSurrogate(); }, QChar(u' '));
-    return text;
-}
-
-struct Excerpt
-{
-    QString text;
-    TextRange mark;
-};
-
-Excerpt excerptOf(const ValueMatch &match)
-{
-    const QByteArrayView bytes(match.excerpt);
-    Excerpt excerpt;
-    if (match.isCut)
-        excerpt.text += QChar(u'…');
-    excerpt.text += plainText(bytes.first(match.mark.begin));
-    excerpt.mark.begin = excerpt.text.size();
-    excerpt.text += plainText(bytes.sliced(match.mark.begin, match.mark.end - match.mark.begin));
-    excerpt.mark.end = excerpt.text.size();
-    excerpt.text += plainText(bytes.sliced(match.mark.end));
-    return excerpt;
-}
-
-} // namespace
-
-ValueMatches::ValueMatches(const ValueSearch &search, QObject *parent)
+ValueMatches::ValueMatches(QuerySearch &search, QObject *parent)
     : QAbstractTableModel(parent)
     , m_search(search)
 {
-    connect(&search, &ValueSearch::restarted, this, &ValueMatches::clear);
-    connect(&search, &ValueSearch::progressed, this, &ValueMatches::takeNew);
+    connect(&search, &QuerySearch::progressed, this, &ValueMatches::follow);
 }
 
-void ValueMatches::clear()
+void ValueMatches::start(QueryText text, const FormatRules &rules)
 {
-    if (m_rows.empty())
+    if (text.isEmpty() && m_search.state() == QuerySearch::State::Idle)
         return;
+    text.inValues = true;
+    text.isLiteral = true;
+    if (text.pattern.kind == KeyPattern::Kind::Fuzzy)
+        text.pattern.kind = KeyPattern::Kind::Substring; // in a long text nearly everything would match
     beginResetModel();
-    m_rows.clear();
+    m_keys.clear();
     endResetModel();
+    m_search.start(Query(text), rules, {.columns = {{QuerySubject::Kind::Size}}});
 }
 
-void ValueMatches::takeNew()
+/// A reset costs a view its layout, so rows that come at the end are inserted.
+void ValueMatches::follow()
 {
-    const std::vector<ValueMatch> &found = m_search.matches();
-    for (size_t i = 0; i < found.size(); ++i) {
-        if (i < m_rows.size() && m_rows[i].key == found[i].key)
-            continue;
-        size_t end = i + 1;
-        while (end < found.size() && (i >= m_rows.size() || found[end].key < m_rows[i].key))
-            ++end;
-        beginInsertRows({}, int(i), int(end) - 1);
-        m_rows.insert(m_rows.begin() + qsizetype(i), found.begin() + qsizetype(i),
-                      found.begin() + qsizetype(end));
-        endInsertRows();
-        i = end - 1;
+    QByteArrayList keys;
+    for (qint64 row = 0; row < std::min<qint64>(m_search.rowCount(), maxRows); ++row)
+        keys.append(m_search.row(row).key);
+    if (keys.size() < m_keys.size() || keys.first(m_keys.size()) != m_keys) {
+        beginResetModel();
+        m_keys = keys;
+        endResetModel();
+        return;
     }
+    if (keys.size() > m_keys.size()) {
+        beginInsertRows({}, int(m_keys.size()), int(keys.size()) - 1);
+        m_keys = keys;
+        endInsertRows();
+    }
+    if (!m_keys.isEmpty())
+        emit dataChanged(index(0, ValueColumn), index(rowCount() - 1, SizeColumn));
 }
 
 int ValueMatches::rowCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : int(m_rows.size());
+    return parent.isValid() ? 0 : int(m_keys.size());
 }
 
 int ValueMatches::columnCount(const QModelIndex &parent) const
@@ -92,24 +66,24 @@ QVariant ValueMatches::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
-    const ValueMatch &match = m_rows[size_t(index.row())];
-    switch (role) {
-    case Qt::DisplayRole:
-    case Qt::AccessibleTextRole:
-        if (index.column() == KeyColumn)
-            return printable(match.key);
-        return index.column() == ValueColumn ? QVariant(excerptOf(match).text)
-                                             : QVariant(qlonglong(match.valueSize));
-    case Qt::TextAlignmentRole:
+    const QByteArray &key = m_keys[index.row()];
+    const bool isText = role == Qt::DisplayRole || role == Qt::AccessibleTextRole;
+    if (role == Qt::TextAlignmentRole)
         return int((index.column() == SizeColumn ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
-    case KeyTreeModel::KeyBytesRole:
-        return match.key;
-    case SearchResults::MarksRole:
-        return index.column() == ValueColumn ? QVariant::fromValue(QList<TextRange>{excerptOf(match).mark})
-                                             : QVariant();
-    default:
+    if (role == KeyTreeModel::KeyBytesRole)
+        return key;
+    if (index.column() == KeyColumn)
+        return isText ? QVariant(printable(key)) : QVariant();
+    if ((!isText && role != SearchResults::MarksRole) || index.row() >= m_search.rowCount())
         return {};
-    }
+    const QueryRow row = m_search.row(index.row());
+    if (row.key != key || !row.cells || row.cells->empty())
+        return {};
+    if (index.column() == SizeColumn)
+        return isText && row.cells->front().text ? QVariant(row.cells->front().text->toLongLong())
+                                                 : QVariant();
+    const MarkedText excerpt = markedValue(row.excerpt.text, row.excerpt.marks);
+    return isText ? QVariant(excerpt.text) : QVariant::fromValue(excerpt.marks);
 }
 
 } // namespace etcdscope

@@ -71,6 +71,8 @@ etcdscope_room(
   keyactions.h
   keybrowser.cpp
   keybrowser.h
+  keybrowserresults.cpp
+  keybrowsersearch.cpp
   keyfinder.cpp
   keyfinder.h
   keypanel.cpp
@@ -80,12 +82,45 @@ etcdscope_room(
   keyspaceview.cpp
   keyspaceview.h
   keyspaceviewactions.cpp
+  keyspaceviewresults.cpp
   keysworkspace.cpp
   keysworkspace.h
   listbuttons.cpp
   listbuttons.h
   nokeysnotice.cpp
   nokeysnotice.h
+  results/backtoresults.cpp
+  results/backtoresults.h
+  results/catalogsample.cpp
+  results/catalogsample.h
+  results/columnfitter.cpp
+  results/columnfitter.h
+  results/conditionsearch.cpp
+  results/conditionsearch.h
+  results/layoutbuttons.cpp
+  results/layoutbuttons.h
+  results/namecopier.cpp
+  results/namecopier.h
+  results/querypage.cpp
+  results/querypage.h
+  results/querystatus.cpp
+  results/querystatus.h
+  results/resultbar.cpp
+  results/resultbar.h
+  results/resultcolumns.cpp
+  results/resultcolumns.h
+  results/resultdelegate.cpp
+  results/resultdelegate.h
+  results/resultmodel.cpp
+  results/resultmodel.h
+  results/resultpreview.cpp
+  results/resultpreview.h
+  results/resultscope.cpp
+  results/resultscope.h
+  results/resulttable.cpp
+  results/resulttable.h
+  results/shownrows.cpp
+  results/shownrows.h
   rightstext.cpp
   rightstext.h
   rowcopying.cpp

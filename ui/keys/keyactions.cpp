@@ -163,6 +163,12 @@ void KeyActions::setHasSeveral(bool hasSeveral)
         updateAvailability();
 }
 
+void KeyActions::setResultRefusals(const QHash<QAction *, QString> &refusals)
+{
+    if (std::exchange(m_resultRefusals, refusals) != refusals)
+        updateAvailability();
+}
+
 void KeyActions::updateTarget(const KeyTarget &target)
 {
     if (target != m_target)
@@ -203,14 +209,18 @@ void KeyActions::updateAvailability()
     const QString noPast = m_features.history ? QString() : tr("The v2 API keeps no old values.");
     ActionRegistry::setUnavailable(history, target.isStaged ? gone : target.isDirectory() ? noPast : nothing);
     ActionRegistry::setUnavailable(travel, noPast);
-    ActionRegistry::setUnavailable(watch,
-                                   m_features.changes ? nothing : tr("Nothing changes in a snapshot."));
+    const auto setForResultsOr = [this](QAction *action, const QString &reason) {
+        ActionRegistry::setUnavailable(action, m_resultRefusals.value(action, reason));
+    };
+    for (QAction *const action : {exportKeys, copyTo, differences})
+        setForResultsOr(action, {});
+    setForResultsOr(watch, m_features.changes ? nothing : tr("Nothing changes in a snapshot."));
     ActionRegistry::setUnavailable(newKeyHere, nothing);
     const QString oneByOne =
         m_features.transactions
             ? QString()
             : tr("The v2 API cannot do this in one step. Create a new key and delete this one.");
-    ActionRegistry::setUnavailable(remove, nothing.isEmpty() ? gone : nothing);
+    setForResultsOr(remove, nothing.isEmpty() ? gone : nothing);
     for (QAction *const action : {rename, duplicate})
         ActionRegistry::setUnavailable(action, !nothing.isEmpty() ? nothing
                                                : !gone.isEmpty()  ? gone

@@ -4,6 +4,7 @@
 #include "core/store/keystore.h"
 #include "ui/keys/tree/keytarget.h"
 
+#include <QHash>
 #include <QList>
 #include <QObject>
 
@@ -34,6 +35,10 @@ public:
 
     /// Whether several rows are selected. All of them are copied then, whatever the target is.
     void setHasSeveral(bool hasSeveral);
+
+    /// These actions mean the results of a search now, whatever the target is. Each has the reason why it is
+    /// not available, or an empty text.
+    void setResultRefusals(const QHash<QAction *, QString> &refusals);
 
     /// Makes stopReading available while keys are being read.
     void setReading(bool isReading);
@@ -105,6 +110,7 @@ private:
     const StoreFeatures m_features;
     const bool m_hasCommands; // of a command line
     KeyTarget m_target;
+    QHash<QAction *, QString> m_resultRefusals;
     bool m_hasSeveral = false;
 };
 

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/keybrowser.h"
 
-#include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/models/keytreemodel.h"
 #include "core/models/searchresults.h"
 #include "core/models/valuematches.h"
 #include "core/preferences/preferences.h"
-#include "core/values/valueline.h"
-#include "core/values/valuetext.h"
 #include "ui/keys/listbuttons.h"
 #include "ui/keys/nokeysnotice.h"
+#include "ui/keys/results/conditionsearch.h"
+#include "ui/keys/results/layoutbuttons.h"
+#include "ui/keys/results/querypage.h"
+#include "ui/keys/results/querystatus.h"
+#include "ui/keys/results/resultbar.h"
+#include "ui/keys/results/resulttable.h"
 #include "ui/keys/search/exactrow.h"
 #include "ui/keys/search/foundkeys.h"
 #include "ui/keys/search/resultlist.h"
@@ -32,10 +35,8 @@
 #include "ui/workspace/storetext.h"
 
 #include <QApplication>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
-#include <QKeyEvent>
 #include <QScopedValueRollback>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -51,23 +52,33 @@ constexpr int goingTime = 1'200; // milliseconds a deleted row is still seen
 
 } // namespace
 
-KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *parent)
+KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *parent, KeySpace *present)
     : QWidget(parent)
     , m_keys(keys)
     , m_model(new KeyTreeModel(keys.index(), this))
     , m_found(new SearchResults(keys, this))
-    , m_values(new ValueSearch(keys.store(), keys.index(), this))
-    , m_search(new SearchBar(keys, *m_found, *m_values, this))
+    , m_values(new QuerySearch(keys.store(), keys.index(), keys.feed(), keys.leases(), this))
+    , m_valueMatches(new ValueMatches(*m_values, this))
+    , m_conditions(new ConditionSearch(keys, this))
+    , m_search(new SearchBar(keys, *m_found, *m_valueMatches, *m_conditions,
+                             (present ? present : &keys)->preferences(), this))
+    , m_layoutButtons(new LayoutButtons(*m_conditions, keys.store().features(), this))
+    , m_status(new QueryStatus(keys, *m_conditions, this))
     , m_exact(new ExactRow(this))
     , m_missing(new MessageBar(this))
     , m_stack(new PageStack(this))
     , m_tree(new KeyTreeView(*m_model, this))
     , m_opener(new DirectoryOpener(keys, *m_tree))
-    , m_results(new FoundKeys(*m_found, *new ValueMatches(*m_values, this), this))
+    , m_results(new FoundKeys(*m_found, *m_valueMatches, this))
+    , m_queryPage(new QueryPage(keys, *m_conditions, this))
     , m_empty(new EmptyView(this))
     , m_notice(new NoKeysNotice(keys, *m_found, *m_values, *m_search, *m_empty, this))
     , m_hidden(keys.store().features().hiddenKeys ? new HiddenKeys(keys, this) : nullptr)
     , m_load(new LoadLine(keys, this))
+    , m_bar(new ResultBar(!keys.store().features().changes ? ResultBar::Source::Snapshot
+                          : present                        ? ResultBar::Source::Past
+                                                           : ResultBar::Source::Cluster,
+                          this))
 {
     setObjectName(QStringLiteral("keyBrowser"));
     const StoreFeatures features = keys.store().features();
@@ -83,6 +94,7 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
         found->hideSection(column); // they have no heads here
     buildLayout();
     connectSearch();
+    connectResults();
     connect(m_tree, &KeyTreeView::targetChanged, this, [this](const KeyTarget &target) {
         m_awaited.clear();
         emit targetChanged(target);
@@ -112,7 +124,10 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
 
 KeyBrowser::~KeyBrowser()
 {
-    delete m_tree; // before its model
+    m_queryPage->table().disconnect(this);
+    m_queryPage->disconnect(this);
+    delete m_queryPage; // before its search
+    delete m_tree;      // before its model
 }
 
 void KeyBrowser::buildLayout()
@@ -123,26 +138,31 @@ void KeyBrowser::buildLayout()
     m_stack->addWidget(m_tree);
     m_stack->addWidget(m_results);
     m_stack->addWidget(m_empty);
+    m_stack->addWidget(m_queryPage);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     m_head = &head->parts();
     m_head->setContentsMargins(8, 0, 8, 1);
     m_head->addWidget(m_search, 1);
+    m_head->addWidget(m_layoutButtons);
     m_column = new QVBoxLayout(this);
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
     m_column->addWidget(head);
     m_column->addWidget(m_missing);
+    m_column->addWidget(m_status);
     m_column->addWidget(&m_search->note());
     m_column->addWidget(m_exact);
     m_column->addWidget(m_load);
     m_column->addWidget(m_stack, 3);
+    m_column->addWidget(m_bar);
     if (m_hidden)
         m_column->addWidget(m_hidden, 2);
 }
 
 void KeyBrowser::setHeadActions(QAction &create, const QList<QAction *> &more)
 {
-    m_head->addWidget(new ListButtons(create, more, this));
+    m_listButtons = new ListButtons(create, more, this);
+    m_head->addWidget(m_listButtons);
 }
 
 void KeyBrowser::setHeads(const std::vector<QWidget *> &heads)
@@ -154,41 +174,6 @@ void KeyBrowser::setHeads(const std::vector<QWidget *> &heads)
         m_column->insertWidget(int(i) + 1, heads[i]); // behind the field
         heads[i]->show();
     }
-}
-
-void KeyBrowser::connectSearch()
-{
-    connect(m_values, &ValueSearch::restarted, this, [this] {
-        m_values->setDecoder(
-            [rules = m_keys.preferences().rules()](QByteArrayView key, QByteArrayView value) {
-                return searchText(value, rules.ruleOf(key).encoding);
-            });
-        m_values->setCover([rules = m_keys.preferences().rules()](QByteArrayView key, QByteArrayView value) {
-            return coveredSearchText(value.toByteArray(), rules.ruleOf(key).encoding);
-        });
-    });
-    connect(m_search, &SearchBar::changed, this, &KeyBrowser::searchChanged);
-    connect(m_search, &SearchBar::entered, this, &KeyBrowser::enter);
-    connect(m_exact, &QAbstractButton::clicked, this, [this] {
-        const QByteArray typed = m_search->typedKey().bytes;
-        emit keyTyped(typed, m_keys.index().find(typed) || !folderNamed(typed));
-    });
-    connect(m_values, &ValueSearch::progressed, this,
-            &KeyBrowser::updateHeads); // after the list has its rows
-    connect(m_load, &LoadLine::needChanged, this, &KeyBrowser::updateHeads);
-    connect(m_search, &SearchBar::listRequested, this, &KeyBrowser::focusList);
-    connect(m_search, &SearchBar::left, this, &KeyBrowser::focusList);
-    connect(m_results, &FoundKeys::chosen, this, &KeyBrowser::revealResult);
-    connect(m_results, &FoundKeys::menuRequested, this, &KeyBrowser::menuRequested);
-    connect(m_results, &FoundKeys::fieldRequested, m_search, &SearchBar::focusText);
-    connect(m_results, &FoundKeys::left, this, [this] {
-        m_search->clear();
-        focusList();
-    });
-    connect(m_results, &FoundKeys::targetChanged, this, [this](const KeyTarget &target) {
-        if (m_stack->currentIndex() == ResultsPage)
-            emit targetChanged(target);
-    });
 }
 
 void KeyBrowser::connectFeed()
@@ -281,24 +266,34 @@ void KeyBrowser::updatePage()
     const bool showsStaged = !isSearch && m_keys.feed().state() == LiveFeed::State::Live;
     const bool treeIsEmpty =
         (showsStaged ? m_model->rowCount() : m_keys.index().rowCount(rootDirectory)) == 0;
-    const bool mayFindValues =
-        m_search->searchesValues() &&
-        (!m_values->matches().empty() || m_values->state() == ValueSearch::State::Reading);
+    const bool mayFindValues = m_search->searchesValues() &&
+                               (m_values->rowCount() > 0 || m_values->state() == QuerySearch::State::Reading);
     const bool noResult = isSearch && m_found->rowCount() == 0 && !m_found->isSearching() && !mayFindValues;
     Page page = isSearch ? ResultsPage : TreePage;
     if ((treeIsEmpty && !isServer) || noResult)
         page = EmptyPage;
+    if (showsCondition())
+        page = ConditionPage;
     if (page == EmptyPage)
         m_notice->update();
     m_results->setValuesShown(m_search->searchesValues());
+    if (page != m_stack->currentIndex())
+        turnTo(page);
     updateHeads();
-    if (page == m_stack->currentIndex())
-        return;
+    updateResults();
+}
+
+void KeyBrowser::turnTo(Page page)
+{
     const bool standsIn = std::exchange(m_fieldStandsIn, false) &&
                           m_search->isAncestorOf(window()->focusWidget()) && m_search->text().isEmpty();
-    const bool hadFocus = m_stack->currentWidget()->hasFocus() || m_results->hasKeyboard() || standsIn;
-    const bool wereResults = m_stack->currentIndex() == ResultsPage;
+    const bool hadFocus = m_stack->currentWidget()->hasFocus() || m_results->hasKeyboard() ||
+                          m_queryPage->isAncestorOf(QApplication::focusWidget()) || standsIn;
+    const bool wasWide = isWide();
+    const bool wereResults = m_stack->currentIndex() == ResultsPage || wasWide;
     m_stack->setCurrentIndex(page);
+    if (wasWide != isWide())
+        emit wideChanged(isWide());
     if (hadFocus)
         focusList();
     if (!wereResults || page != TreePage || m_revealing)
@@ -307,98 +302,8 @@ void KeyBrowser::updatePage()
         emit targetChanged({.kind = KeyTarget::Kind::Key, .bytes = m_awaited});
     else if (m_tree->currentTarget().kind != KeyTarget::Kind::None)
         emit targetChanged(m_tree->currentTarget());
-}
-
-/// The row below the field: what was searched, how much is loaded, or the heads of the tree's columns.
-void KeyBrowser::updateHeads()
-{
-    const bool isSearch = m_search->isActive();
-    const LoadLine::Need need = m_load->need();
-    m_search->note().setVisible(isSearch);
-    m_load->setVisible(!isSearch && need != LoadLine::Need::None);
-    m_tree->header()->setVisible(need != LoadLine::Need::Passing);
-    const TypedKey typed = isSearch ? m_search->typedKey() : TypedKey();
-    m_exact->setVisible(isSearch && typed.problem.isEmpty());
-    if (!isSearch || !typed.problem.isEmpty())
-        return;
-    const bool isFolder = !m_keys.index().find(typed.bytes) && folderNamed(typed.bytes);
-    m_exact->present(printable(typed.bytes), isFolder, meansExactKey());
-}
-
-// --- the field ---
-
-/// The prefix of the folder with this name, which may lack the separator at its end.
-std::optional<QByteArray> KeyBrowser::folderNamed(const QByteArray &name) const
-{
-    const QByteArray prefix = directoryNamed(name, m_keys.index().separator());
-    return m_keys.index().findDirectory(prefix) ? std::optional(prefix) : std::nullopt;
-}
-
-/// Whether Enter opens what was typed instead of the first match.
-bool KeyBrowser::meansExactKey() const
-{
-    const QByteArray typed = m_search->typedKey().bytes;
-    return m_search->isAddress() || m_keys.index().find(typed) || folderNamed(typed) ||
-           (m_results->firstKey().isEmpty() && !m_found->isSearching());
-}
-
-void KeyBrowser::enter(bool exactly)
-{
-    const TypedKey typed = m_search->typedKey();
-    if (exactly || meansExactKey()) {
-        m_entered.clear();
-        if (typed.problem.isEmpty())
-            emit keyTyped(typed.bytes, exactly);
-        else
-            m_search->showProblem(typed.problem);
-    } else if (const QByteArray first = m_results->firstKey(); !first.isEmpty()) {
-        m_entered.clear();
-        revealResult(first);
-    } else {
-        m_entered = m_search->text(); // the first match opens as soon as it is found
-    }
-}
-
-void KeyBrowser::searchChanged()
-{
-    updatePage();
-    if (!m_entered.isEmpty() && (!m_results->firstKey().isEmpty() || !m_found->isSearching())) {
-        if (std::exchange(m_entered, {}) == m_search->text())
-            enter(false);
-    }
-    if (m_stepAfter && !m_found->isSearching())
-        m_results->step(*std::exchange(m_stepAfter, std::nullopt), m_lastFound);
-}
-
-/// F3 and Shift+F3 walk through the matches, also once one was opened.
-bool KeyBrowser::event(QEvent *event)
-{
-    if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent *>(event)->key() == Qt::Key_F3 &&
-        (m_search->isActive() || !m_lastSearch.isEmpty())) {
-        event->accept(); // else it would search in the value
-        return true;
-    }
-    return QWidget::event(event);
-}
-
-void KeyBrowser::keyPressEvent(QKeyEvent *event)
-{
-    if (event->key() == Qt::Key_F3)
-        step(!(event->modifiers() & Qt::ShiftModifier));
-    else if (event->key() == Qt::Key_Escape && m_keys.feed().state() == LiveFeed::State::Loading)
-        m_keys.feed().cancelReading(); // from the empty field, which has the keyboard until there are rows
-    else
-        QWidget::keyPressEvent(event);
-}
-
-void KeyBrowser::step(bool forward)
-{
-    if (m_search->isActive()) {
-        m_results->step(forward);
-    } else if (!m_lastSearch.isEmpty()) {
-        m_stepAfter = forward;
-        m_search->setText(m_lastSearch);
-    }
+    else if (wasWide)
+        emit targetChanged({});
 }
 
 void KeyBrowser::setWritable(bool writable)
@@ -410,6 +315,7 @@ void KeyBrowser::setWritable(bool writable)
 void KeyBrowser::setHasOthers()
 {
     m_notice->setHasOthers();
+    m_status->setHasOthers();
     updatePage();
 }
 
@@ -438,18 +344,30 @@ KeyTarget KeyBrowser::currentTarget() const
 {
     if (m_stack->currentIndex() == TreePage)
         return m_tree->currentTarget();
+    if (const QByteArray key = m_queryPage->table().currentKey();
+        isWide() && m_conditions->isCurrent() && !key.isEmpty())
+        return {.kind = KeyTarget::Kind::Key, .bytes = key};
     return m_stack->currentIndex() == ResultsPage ? m_results->currentTarget() : KeyTarget();
 }
 
 SelectedKeys KeyBrowser::selection() const
 {
     const char separator = m_keys.index().separator();
+    if (hasSelectedResults())
+        return selectedResults();
     return m_stack->currentIndex() == TreePage ? selectionOf(m_tree->selectionModel()->selection(), separator)
                                                : selectionOf(currentTarget(), separator);
 }
 
 QList<KeyTarget> KeyBrowser::selectedRows(int most) const
 {
+    if (hasSelectedResults()) {
+        QList<KeyTarget> rows;
+        const QByteArrayList keys = m_queryPage->table().selectedKeys(most);
+        for (const QByteArray &key : keys)
+            rows.append({.kind = KeyTarget::Kind::Key, .bytes = key});
+        return rows;
+    }
     return m_stack->currentIndex() == TreePage ? rowsOf(m_tree->selectionModel()->selection(), most)
                                                : QList{currentTarget()};
 }
@@ -483,7 +401,7 @@ void KeyBrowser::selectionChanged()
 
 void KeyBrowser::revealResult(const QByteArray &key)
 {
-    m_lastSearch = m_search->text();
+    m_lastSearch = m_search->query().text();
     m_lastFound = key;
     reveal(key);
     if (m_awaited.isEmpty()) {
@@ -504,6 +422,9 @@ void KeyBrowser::focusList()
         break;
     case ResultsPage:
         m_results->focusFirst();
+        break;
+    case ConditionPage:
+        m_queryPage->hasResults() ? m_queryPage->focusFirst() : m_search->focusEnd();
         break;
     default:
         m_search->focusText();

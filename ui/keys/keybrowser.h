@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/keys/results/resultscope.h"
 #include "ui/keys/tree/keytarget.h"
 #include "ui/keys/tree/selectedkeys.h"
 
@@ -17,6 +18,7 @@ class QVBoxLayout;
 
 namespace etcdscope {
 
+class ConditionSearch;
 class DirectoryOpener;
 class EmptyView;
 class ExactRow;
@@ -25,12 +27,18 @@ class HiddenKeys;
 class KeySpace;
 class KeyTreeModel;
 class KeyTreeView;
+class LayoutButtons;
 class LoadLine;
 class MessageBar;
+class NameCopier;
 class NoKeysNotice;
+class QueryPage;
+class QuerySearch;
+class QueryStatus;
+class ResultBar;
 class SearchBar;
 class SearchResults;
-class ValueSearch;
+class ValueMatches;
 struct Environment;
 
 /// The left side of a key space: the field for finding keys, and below it the tree or what was found.
@@ -40,8 +48,10 @@ class KeyBrowser final : public QWidget
     Q_DISABLE_COPY_MOVE(KeyBrowser)
 
 public:
-    /// `environment` heads the tree.
-    KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *parent = nullptr);
+    /// `environment` heads the tree. If `keys` are those of a past revision, `present` has the newest; it is
+    /// borrowed.
+    KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *parent = nullptr,
+               KeySpace *present = nullptr);
     ~KeyBrowser() override;
 
     /// The parent of tree and result list. Actions on keys belong to this widget.
@@ -49,13 +59,19 @@ public:
     [[nodiscard]] KeyTreeView &tree() { return *m_tree; }
     [[nodiscard]] SearchBar &search() { return *m_search; }
     [[nodiscard]] DirectoryOpener &opener() { return *m_opener; }
+    /// It knows which keys an action on the results means, and why one is not available.
+    [[nodiscard]] ResultBar &resultBar() const { return *m_bar; }
+    /// Whether the page of a condition is shown, which wants the whole width.
+    [[nodiscard]] bool isWide() const;
+    /// Whether the field has a condition that is searched for, and not only typed.
+    [[nodiscard]] bool isConditionRun() const;
     /// Puts a button for `create` beside the field, and one for a menu with the other actions. All are
     /// borrowed.
     void setHeadActions(QAction &create, const QList<QAction *> &more);
     /// Puts these widgets between the field and the tree. They replace those given before.
     void setHeads(const std::vector<QWidget *> &heads);
     [[nodiscard]] KeyTarget currentTarget() const;
-    /// All selected rows.
+    /// All selected rows. Of more than 10,000 results only the number is given.
     [[nodiscard]] SelectedKeys selection() const;
     /// The same rows one by one; no more than `most`.
     [[nodiscard]] QList<KeyTarget> selectedRows(int most) const;
@@ -98,21 +114,35 @@ signals:
     void everythingRequested();
     void newKeyRequested();
     void signInRequested();
+    void wideChanged(bool isWide);
+    /// The person wants this done with resultBar()'s scope.
+    void resultsRequested(etcdscope::ResultAction action);
+    /// For the status line.
+    void noted(const QString &text);
 
 protected:
     bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    enum Page { TreePage, ResultsPage, EmptyPage };
+    enum Page { TreePage, ResultsPage, EmptyPage, ConditionPage };
 
     void buildLayout();
     void connectSearch();
+    void connectResults();
     void connectFeed();
     void changeStagedRows(void (KeyTreeModel::*change)());
     void applied();
     void updatePage();
+    void turnTo(Page page);
     void updateHeads();
+    void updateResults();
+    void leaveResults();
+    [[nodiscard]] bool showsCondition() const;
+    [[nodiscard]] bool hasSelectedResults() const;
+    [[nodiscard]] SelectedKeys selectedResults() const;
+    [[nodiscard]] ResultScope resultScope() const;
+    void copyNames(NameCopier &copier);
     void searchChanged();
     [[nodiscard]] std::optional<QByteArray> folderNamed(const QByteArray &name) const;
     [[nodiscard]] bool meansExactKey() const;
@@ -125,18 +155,25 @@ private:
     KeySpace &m_keys;
     KeyTreeModel *m_model;
     SearchResults *m_found;
-    ValueSearch *m_values;
+    QuerySearch *m_values; // for plain text
+    ValueMatches *m_valueMatches;
+    ConditionSearch *m_conditions;
     SearchBar *m_search;
+    LayoutButtons *m_layoutButtons;
+    QueryStatus *m_status;
     ExactRow *m_exact;
     MessageBar *m_missing;
     QStackedWidget *m_stack;
     KeyTreeView *m_tree;
     DirectoryOpener *m_opener;
     FoundKeys *m_results;
+    QueryPage *m_queryPage;
     EmptyView *m_empty;
     NoKeysNotice *m_notice; // what m_empty says
     HiddenKeys *m_hidden;   // null where nothing is hidden
     LoadLine *m_load;
+    ResultBar *m_bar;
+    QWidget *m_listButtons = nullptr;
     QHBoxLayout *m_head = nullptr;
     QVBoxLayout *m_column = nullptr;
     std::vector<QWidget *> m_heads;
@@ -144,9 +181,10 @@ private:
     QByteArray m_awaited; // to be shown when it is loaded
     QString m_missingText;
     QString m_entered;               // with Enter, while nothing was found yet
-    QString m_lastSearch;            // before the person chose a key, for F3
+    QueryText m_lastSearch;          // before the person chose a key, for F3
     QByteArray m_lastFound;          // the key that was chosen
     std::optional<bool> m_stepAfter; // goes on from there once there are results: forward or back
+    bool m_hasSeveralResults = false;
     bool m_revealing = false;
     bool m_fieldStandsIn = false; // it has the focus only because there was no list
 };

@@ -187,6 +187,11 @@ bool KeyPanel::deleteTableRows()
     return hasRows;
 }
 
+bool KeyPanel::exportTableMatches()
+{
+    return m_folder && m_folder->table().exportMatches();
+}
+
 KeyTarget KeyPanel::focusedTableRow() const
 {
     const TableRow *const row = m_folder ? m_folder->table().rowActions().focusedRow() : nullptr;
@@ -273,7 +278,7 @@ void KeyPanel::showDeleteKey(const QByteArray &key)
 
 // --- many keys ---
 
-void KeyPanel::showDelete(const SelectedKeys &selection)
+void KeyPanel::showDelete(const SelectedKeys &selection, const QueryText &query)
 {
     if (!m_delete) {
         m_delete = new DeleteSheet(m_keys, m_target, this);
@@ -286,7 +291,7 @@ void KeyPanel::showDelete(const SelectedKeys &selection)
             emit sheetLeft();
         });
     }
-    m_delete->present(selection);
+    m_delete->present(selection, query);
     show(m_delete);
     m_delete->focusFirst();
 }

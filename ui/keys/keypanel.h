@@ -3,6 +3,7 @@
 
 #include "core/edit/bulk/bulkpreview.h"
 #include "core/edit/stage/stagedchange.h"
+#include "core/query/querytext.h"
 #include "ui/keys/key/comparepage.h"
 #include "ui/keys/key/newkeypage.h"
 #include "ui/keys/tree/keytarget.h"
@@ -61,6 +62,8 @@ public:
     [[nodiscard]] bool focusTableFilter();
     /// Stages the deletion of the selected rows of the table, if the focus is on them.
     [[nodiscard]] bool deleteTableRows();
+    /// Exports what the filter of the table matches, if a filtered table is shown.
+    [[nodiscard]] bool exportTableMatches();
     /// The key or subfolder of the table that has the focus; of the kind None if there is none.
     [[nodiscard]] KeyTarget focusedTableRow() const;
     void showNothing();
@@ -74,8 +77,8 @@ public:
     void showNewKey(const QByteArray &key, NewKeyPage::Make make = NewKeyPage::Make::Key);
     /// Asks whether to delete this key.
     void showDeleteKey(const QByteArray &key);
-    /// What deleting these rows would do, to be confirmed.
-    void showDelete(const SelectedKeys &selection);
+    /// What deleting these rows would do, to be confirmed. With a `query`, only the keys that match it.
+    void showDelete(const SelectedKeys &selection, const QueryText &query = {});
     /// The same for renaming or duplicating them.
     void showRename(const SelectedKeys &selection, BulkKind kind);
     void focusValue();

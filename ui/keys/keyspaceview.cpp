@@ -14,6 +14,8 @@
 #include "ui/keys/keybrowser.h"
 #include "ui/keys/keyfinder.h"
 #include "ui/keys/keypanel.h"
+#include "ui/keys/results/backtoresults.h"
+#include "ui/keys/results/resultbar.h"
 #include "ui/keys/rightstext.h"
 #include "ui/keys/tree/directoryopener.h"
 #include "ui/keys/tree/keycolumns.h"
@@ -74,12 +76,14 @@ KeySpaceView::KeySpaceView(Session &session, Link &link, ActionRegistry &registr
     buildLayout(registry);
     connectParts();
     connectActions();
+    connectResults();
     showDetails();
 }
 
 KeySpaceView::~KeySpaceView()
 {
     m_panel->page().flush();
+    m_browser->disconnect(this);
 }
 
 void KeySpaceView::buildLayout(ActionRegistry &registry)
@@ -88,6 +92,8 @@ void KeySpaceView::buildLayout(ActionRegistry &registry)
     auto *const column = new QVBoxLayout(right);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
+    auto *const back = new BackToResults(right);
+    column->addWidget(back);
     column->addWidget(reasonBar(registry, "keyReason", right));
     column->addWidget(m_panel, 1);
     auto *const left = new QWidget(this);
@@ -97,6 +103,9 @@ void KeySpaceView::buildLayout(ActionRegistry &registry)
     m_left->addWidget(reasonBar(registry, "listReason", left));
     m_left->addWidget(m_browser, 1);
     m_parts = new ListAndPage(QStringLiteral("keysSplitter"), left, right, this);
+    connect(m_parts, &ListAndPage::coversListChanged, back,
+            [this, back] { back->setVisible(m_parts->coversList()); });
+    connect(back, &BackToResults::clicked, this, &KeySpaceView::focusList);
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_parts);
@@ -142,7 +151,10 @@ void KeySpaceView::connectParts()
     });
     connect(m_openKey, &OpenKey::opened, this, &KeySpaceView::openFolderInstead, Qt::QueuedConnection);
     connect(m_target, &WriteTarget::unlockRequested, this, &KeySpaceView::unlockRequested);
-    const auto offer = [this] { m_browser->setWritable(m_target->refusal().isEmpty()); };
+    const auto offer = [this] {
+        m_browser->setWritable(m_target->refusal().isEmpty());
+        m_browser->resultBar().setWriteRefusal(m_target->refusal());
+    };
     connect(m_target, &WriteTarget::changed, this, offer);
     offer();
     connect(m_copier, &KeyCopier::noted, this, &KeySpaceView::messageRequested);
@@ -240,19 +252,20 @@ StoreFeatures KeySpaceView::features() const
 /// What the panel shows is what is acted on, also where it is none of the rows of the list.
 KeyTarget KeySpaceView::currentTarget() const
 {
-    return m_browser->isElsewhere() ? m_shown : m_browser->currentTarget();
+    return m_browser->isElsewhere() || m_parts->coversList() ? m_shown : m_browser->currentTarget();
 }
 
 SelectedKeys KeySpaceView::selection() const
 {
-    const SelectedKeys rows =
-        m_browser->isElsewhere() ? selectionOf(m_shown, m_keys.index().separator()) : m_browser->selection();
+    const SelectedKeys rows = m_browser->isElsewhere() || m_parts->coversList()
+                                  ? selectionOf(m_shown, m_keys.index().separator())
+                                  : m_browser->selection();
     return within(rows, m_keys.feed().ranges());
 }
 
 void KeySpaceView::selectionSettled()
 {
-    const qint64 rows = m_browser->isElsewhere() ? 1 : m_browser->selection().rows;
+    const qint64 rows = m_browser->isElsewhere() || m_parts->coversList() ? 1 : m_browser->selection().rows;
     const bool hadSeveral = std::exchange(m_selectedRows, rows) > 1;
     m_actions->setHasSeveral(rows > 1);
     if (rows > 1) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/store/keystore.h"
+#include "ui/keys/results/resultscope.h"
 #include "ui/keys/tree/keytarget.h"
 #include "ui/keys/tree/selectedkeys.h"
 #include "ui/workspace/transferrequest.h"
@@ -9,8 +10,10 @@
 #include <QTimer>
 #include <QWidget>
 
+#include <utility>
 #include <vector>
 
+class QAction;
 class QVBoxLayout;
 
 namespace etcdscope {
@@ -55,6 +58,8 @@ public:
     void goToKey(const QByteArray &key);
     /// Opens the key and shows its versions.
     void showHistory(const QByteArray &key);
+    /// Puts the query into the field, and searches for it.
+    void showQuery(const QueryText &query);
     /// Shows the bulk operation.
     void showRun();
     [[nodiscard]] KeyBrowser &browser() const { return *m_browser; }
@@ -75,6 +80,11 @@ private:
     void buildLayout(ActionRegistry &registry);
     void connectParts();
     void connectActions();
+    void connectResults();
+    [[nodiscard]] QList<std::pair<QAction *, ResultAction>> actionsOnResults() const;
+    void updateResultActions();
+    [[nodiscard]] bool takesResults(const QAction *action);
+    void actOnResults(ResultAction action);
     void showDetails();
     [[nodiscard]] StoreFeatures features() const;
     [[nodiscard]] bool isDirectory(const QByteArray &key) const;

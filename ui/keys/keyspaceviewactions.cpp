@@ -25,7 +25,10 @@ namespace etcdscope {
 void KeySpaceView::connectActions()
 {
     const auto on = [this](const QAction *action, auto act) {
-        connect(action, &QAction::triggered, this, act);
+        connect(action, &QAction::triggered, this, [this, action, act] {
+            if (!takesResults(action))
+                act();
+        });
     };
     on(m_actions->save, [this] {
         m_parts->turnToPage();
@@ -163,6 +166,8 @@ void KeySpaceView::startRename(bool duplicate)
         row.kind == KeyTarget::Kind::None
             ? selection()
             : within(selectionOf(row, m_keys.index().separator()), m_keys.feed().ranges());
+    if (!selected.isEmpty() && selected.parts.empty())
+        return emit messageRequested(tr("Too many rows are selected"));
     m_panel->page().flush();
     m_parts->turnToPage();
     if (!selected.isEmpty())
@@ -197,16 +202,13 @@ void KeySpaceView::showTableOfCurrent()
         emit messageRequested(tr("This key is in no folder"));
 }
 
-/// An export takes the search if there is one, and otherwise what is selected.
 void KeySpaceView::startTransfer(TransferRequest::Kind kind)
 {
+    if (kind == TransferRequest::Kind::Export && m_panel->exportTableMatches())
+        return;
     const auto request = std::make_shared<TransferRequest>(TransferRequest{kind, &m_keys});
     const SelectedKeys selected = selection();
-    const SearchBar &search = m_browser->search();
-    if (kind == TransferRequest::Kind::Export && search.isActive()) {
-        request->search = search.pattern();
-        request->searchesValues = search.searchesValues();
-    } else if (selected.only.isDirectory()) {
+    if (selected.only.isDirectory()) {
         request->prefix = selected.only.bytes;
     } else if (!selected.parts.empty()) {
         std::vector<KeyRange> ranges;

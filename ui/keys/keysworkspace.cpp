@@ -69,6 +69,8 @@ void KeysWorkspace::showItem(const Destination &destination)
     }
     if (destination.revision)
         return travel(destination);
+    if (destination.query)
+        return openView().showQuery(*destination.query);
     goToKey(destination.item);
     destination.wantsHistory ? openView().showHistory(destination.item) : focusFirst();
 }
@@ -80,6 +82,10 @@ void KeysWorkspace::travel(const Destination &destination)
         return;
     PastTree::Place place = PastTree::placeIn(openView().browser());
     place.key = destination.isFolder ? QByteArray() : destination.item;
+    if (destination.query) {
+        place.search = *destination.query;
+        place.isRun = true;
+    }
     m_past = new TimeTravelPage(keys, destination.isFolder ? destination.item : QByteArray(),
                                 *destination.revision, place, this);
     connect(m_past, &TimeTravelPage::left, this, [this] {

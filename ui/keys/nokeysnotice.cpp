@@ -2,8 +2,8 @@
 #include "ui/keys/nokeysnotice.h"
 
 #include "core/edit/keyspace.h"
-#include "core/keys/valuesearch.h"
 #include "core/models/searchresults.h"
+#include "core/query/querysearch.h"
 #include "ui/keys/rightstext.h"
 #include "ui/keys/search/searchbar.h"
 #include "ui/keys/search/searchtext.h"
@@ -16,7 +16,7 @@
 
 namespace etcdscope {
 
-NoKeysNotice::NoKeysNotice(KeySpace &keys, const SearchResults &found, ValueSearch &values, SearchBar &search,
+NoKeysNotice::NoKeysNotice(KeySpace &keys, const SearchResults &found, QuerySearch &values, SearchBar &search,
                            EmptyView &view, QObject *parent)
     : QObject(parent)
     , m_keys(keys)
@@ -55,7 +55,7 @@ void NoKeysNotice::takeRemedy()
         emit searchContinued();
         break;
     case Remedy::GoOn:
-        m_values.resume();
+        m_search.toggleValueSearch();
         break;
     }
 }
@@ -114,17 +114,17 @@ void NoKeysNotice::sayNoKeys()
 
 void NoKeysNotice::sayNoResult()
 {
-    if (m_search.searchesValues() && m_values.state() == ValueSearch::State::Stopped) {
+    if (m_search.searchesValues() && m_values.state() == QuerySearch::State::Stopped) {
         say(tr("No match in %1 of %2 keys")
-                .arg(formatNumber(m_values.searched()), formatNumber(valuesToSearch(m_keys, m_values))),
+                .arg(formatNumber(m_values.tally().searched), formatNumber(valuesToSearch(m_keys, m_values))),
             m_values.error() ? errorText(*m_values.error()) : QString(), Remedy::GoOn, tr("Continue"));
         return;
     }
     const bool isLoaded = m_found.source() == SearchResults::Source::Loaded;
     const bool onServer = isLoaded && m_search.canSearchServer();
     QString text = noResultText(m_keys, m_found);
-    if (m_search.searchesValues() && m_values.state() == ValueSearch::State::Finished)
-        text += QLatin1Char(' ') + tr("Values searched: %1.").arg(formatNumber(m_values.searched()));
+    if (m_search.searchesValues() && m_values.state() == QuerySearch::State::Complete)
+        text += QLatin1Char(' ') + tr("Values searched: %1.").arg(formatNumber(m_values.tally().searched));
     if (m_hasOthers)
         text += QLatin1Char(' ') + tr("Only the %1 were searched.", "v3 keys").arg(spaceName(m_keys.store()));
     const QString title = noResultTitle(m_keys, m_found);

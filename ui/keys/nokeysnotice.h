@@ -8,9 +8,9 @@ namespace etcdscope {
 
 class EmptyView;
 class KeySpace;
+class QuerySearch;
 class SearchBar;
 class SearchResults;
-class ValueSearch;
 
 /// Says in the place of the tree or of the search results why no key is listed there, and offers the next
 /// step. Owned by the key browser, which decides when the notice is on screen.
@@ -21,7 +21,7 @@ class NoKeysNotice final : public QObject
 
 public:
     /// All but the parent are borrowed.
-    NoKeysNotice(KeySpace &keys, const SearchResults &found, ValueSearch &values, SearchBar &search,
+    NoKeysNotice(KeySpace &keys, const SearchResults &found, QuerySearch &values, SearchBar &search,
                  EmptyView &view, QObject *parent);
 
     /// Finds out the reason again. The browser calls this for every change while no key is listed.
@@ -53,7 +53,7 @@ private:
 
     KeySpace &m_keys;
     const SearchResults &m_found;
-    ValueSearch &m_values;
+    QuerySearch &m_values;
     SearchBar &m_search;
     EmptyView &m_view;
     QString m_refusal;

@@ -61,16 +61,29 @@ void ListAndPage::turnTo(bool page)
     if (m_showsPage == page)
         return;
     m_showsPage = page;
-    if (m_isNarrow)
+    if (m_isNarrow || m_isAlone)
         arrange();
+    if (m_isAlone)
+        emit coversListChanged();
+}
+
+void ListAndPage::setListAlone(bool isAlone)
+{
+    if (m_isAlone == isAlone)
+        return;
+    m_isAlone = isAlone;
+    m_showsPage = m_showsPage && !isAlone;
+    arrange();
+    emit coversListChanged();
 }
 
 void ListAndPage::arrange()
 {
     m_list->setMinimumWidth(m_isNarrow ? 0 : m_leastList);
     m_page->setMinimumWidth(m_isNarrow ? 0 : m_leastPage);
-    m_list->setVisible(!m_isNarrow || !m_showsPage);
-    m_page->setVisible(!m_isNarrow || m_showsPage);
+    const bool showsBoth = !m_isNarrow && !m_isAlone;
+    m_list->setVisible(showsBoth || !m_showsPage);
+    m_page->setVisible(showsBoth || m_showsPage);
 }
 
 void ListAndPage::setLeastWidths(int list, int page)

@@ -27,8 +27,16 @@ public:
     void turnToList() { turnTo(false); }
     void turnToPage() { turnTo(true); }
 
+    /// While this is on, the list has the whole width, and the page takes its place after turnToPage().
+    void setListAlone(bool isAlone);
+    /// Whether the page stands in the place of a list that is alone.
+    [[nodiscard]] bool coversList() const { return m_isAlone && m_showsPage; }
+
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
+
+signals:
+    void coversListChanged();
 
 protected:
     bool event(QEvent *event) override;
@@ -44,6 +52,7 @@ private:
     int m_leastList = 220;
     int m_leastPage = 520;
     bool m_isNarrow = false;
+    bool m_isAlone = false;
     bool m_showsPage = false;
 };
 

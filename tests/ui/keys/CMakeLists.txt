@@ -12,6 +12,7 @@ etcdscope_tests(
   store
   values
   keys
+  query
   edit
   session
   commands
@@ -39,8 +40,8 @@ etcdscope_test_classes(
   largevalues
   searchresults
   treerows
+  valuematches
   valuereader
-  valuesearch
   LABELS
   ui)
 etcdscope_test_classes(

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/openkey.h"
-#include "core/keys/valuesearch.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/timing.h"
@@ -43,7 +42,7 @@ private slots:
     void f3WalksThroughTheMatches();
     void manyMatchesDoNotMakeTheWindowHigher();
     void valuesAreFoundOnRequest();
-    void oldMatchesInValuesSaySoAndAreReloaded();
+    void matchesInValuesFollowChanges();
     void aNarrowFieldKeepsRoomForItsText();
     void furtherColumnsLeaveTheKeysTheirRoom();
     void manyMatchesLeaveTheWindowItsSize();
@@ -267,7 +266,7 @@ void TestFindingKeys::valuesAreFoundOnRequest()
                                                      QStringLiteral("/config/shop/banner")}));
     QTRY_VERIFY2(note().endsWith(QLatin1String("2 of 3,005 values match")), qPrintable(note()));
     const auto *const values = f->find<QTreeView>("valueResults")->model();
-    QCOMPARE(values->index(1, 1).data().toString(), QStringLiteral("only a limited number"));
+    QTRY_COMPARE(values->index(1, 1).data().toString(), QStringLiteral("only a limited number"));
     QCOMPARE(values->index(1, 2).data().toInt(), 21);
     f->find<QToolButton>("searchMatchCase")->click();
     QTRY_VERIFY(f->isShown("browserEmpty"));
@@ -275,7 +274,7 @@ void TestFindingKeys::valuesAreFoundOnRequest()
         f->find<EmptyView>("browserEmpty")->explanation().contains(QLatin1String("Values searched: 3,005")));
 }
 
-void TestFindingKeys::oldMatchesInValuesSaySoAndAreReloaded()
+void TestFindingKeys::matchesInValuesFollowChanges()
 {
     search(QStringLiteral("a limited number"));
     QTRY_VERIFY(f->isShown("browserEmpty"));
@@ -283,9 +282,8 @@ void TestFindingKeys::oldMatchesInValuesSaySoAndAreReloaded()
     QTRY_VERIFY2(note().endsWith(QLatin1String("1 of 3,005 values match")), qPrintable(note()));
     m_server.etcdctl({"put", "/later", "a limited number too"});
     const auto clearUp = qScopeGuard([this] { m_server.etcdctl({"del", "/later"}); });
-    QTRY_VERIFY2(note().contains(QLatin1String("values as of revision")), qPrintable(note()));
-    f->action("keys.readAgain")->trigger();
-    QTRY_VERIFY2(note().endsWith(QLatin1String("2 of 3,006 values match")), qPrintable(note()));
+    QTRY_COMPARE(found("valueResults").size(), 2);
+    QTRY_VERIFY2(note().contains(QLatin1String(" 2 of 3,00")), qPrintable(note()));
 }
 
 void TestFindingKeys::aNarrowFieldKeepsRoomForItsText()

@@ -88,6 +88,7 @@ etcdscope_test_classes(ui_window CLASSES startlist LABELS ui integration TIMEOUT
 etcdscope_test_classes(ui_window CLASSES filterwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES folderwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES importwindow LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES resultswindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES frame LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES charts leaderkeys LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES charsetswindow savedwatches viewerswindow LABELS ui integration)

@@ -122,6 +122,11 @@ protected:
         QVERIFY(
             QMetaObject::invokeMethod(m_view->findChild<QWidget *>(QStringLiteral("searchValues")), "click"));
         look("a search in values");
+        QVERIFY(trigger("keys.filter"));
+        QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("@key ~ app"));
+        QTRY_VERIFY_WITH_TIMEOUT(part("queryResults"), 30'000);
+        QTest::keyClick(m_run->window->focusWidget(), Qt::Key_Down);
+        look("the results of a condition");
         QVERIFY(click("searchClear"));
     }
 

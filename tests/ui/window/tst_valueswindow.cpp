@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/valuesearch.h"
 #include "core/preferences/preferences.h"
 #include "core/values/valuetext.h"
 #include "tests/support/testclass.h"
@@ -85,9 +84,8 @@ private slots:
         QVERIFY(w->says("valueInspector", "16 bit: 30876") && w->click("valueInspectorOrder") &&
                 w->says("valueInspector", "40056 or -25480"));
 
-        auto *const search = w->view->findChild<ValueSearch *>();
-        search->start(KeyMatcher({.text = u"\"needle\""_s}), KeyRange::all());
-        ETCDSCOPE_SOON(search->matchCount() == 1);
+        QVERIFY(w->type("keyFilter", "\"needle\"") && w->click("searchValues") &&
+                w->select("valueResults", "/c"));
     }
 
     void aSchemaIsChosenForAPattern()

@@ -25,7 +25,7 @@ namespace etcdscope {
 PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Place place, QWidget *parent)
     : QWidget(parent)
     , m_keys(std::make_unique<PastStore>(present.store(), at), present.index().separator())
-    , m_browser(new KeyBrowser(m_keys, Environment(), this))
+    , m_browser(new KeyBrowser(m_keys, Environment(), this, &present))
     , m_nothing(new EmptyView(this))
     , m_place(std::move(place))
 {
@@ -79,13 +79,13 @@ void PastTree::follow()
     if (m_keys.index().find(m_place.key))
         m_browser->reveal(m_place.key);
     if (!m_place.search.isEmpty())
-        m_browser->search().setText(m_place.search);
+        m_browser->search().setQuery(m_place.search, m_place.isRun);
 }
 
 PastTree::Place PastTree::placeIn(KeyBrowser &browser)
 {
     return {browser.currentTarget().bytes, browser.tree().openDirectories(200),
-            browser.search().isActive() ? browser.search().text() : QString()};
+            browser.search().query().text(), browser.isConditionRun()};
 }
 
 PastTree::Place PastTree::place() const

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/edit/keyspace.h"
+#include "core/query/querytext.h"
 #include "ui/keys/tree/keytarget.h"
 
 #include <QByteArrayList>
@@ -25,7 +26,8 @@ public:
     {
         QByteArray key = {};
         QByteArrayList expanded = {};
-        QString search = {};
+        QueryText search = {};
+        bool isRun = false; ///< `search` is a condition that does not wait for Enter
     };
 
     /// `present` and `marks` are borrowed. Nothing is read before the feed of keys() is started.

@@ -6,6 +6,8 @@
 #include "ui/keys/history/restorepanel.h"
 #include "ui/keys/history/revisionslider.h"
 #include "ui/keys/keybrowser.h"
+#include "ui/keys/results/backtoresults.h"
+#include "ui/keys/results/resultbar.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
@@ -50,6 +52,7 @@ TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint
     , m_message(new MessageBar(this))
     , m_slider(new RevisionSlider(this))
     , m_outdated(new NoteLine(Glyph::Information, QStringLiteral("travelOutdated"), this))
+    , m_back(new BackToResults(this))
     , m_left(new QWidget(this))
     , m_panel(new RestorePanel(present, this))
 {
@@ -73,10 +76,12 @@ TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint
                                    tr("Enter a revision from %1 to %2.")
                                        .arg(formatNumber(m_span.oldest), formatNumber(m_span.newest)));
     });
+    connect(m_back, &BackToResults::clicked, this, &TimeTravelPage::backToResults);
     auto *const find = new QShortcut(this);
     find->setKeys({QKeySequence(QKeySequence::Find), QKeySequence(Qt::CTRL | Qt::Key_L)});
     find->setContext(Qt::WidgetWithChildrenShortcut);
     connect(find, &QShortcut::activated, this, [this] {
+        backToResults();
         if (m_tree)
             m_tree->browser().focusFilter();
     });
@@ -118,7 +123,7 @@ void TimeTravelPage::buildLayout()
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    for (QWidget *const part : QList<QWidget *>{head, m_slider, m_message, sides, m_outdated})
+    for (QWidget *const part : QList<QWidget *>{head, m_slider, m_message, m_back, sides, m_outdated})
         layout->addWidget(part, part == sides);
     setFirstFocus(*this, m_slider);
 }
@@ -152,6 +157,7 @@ void TimeTravelPage::dropTree()
     m_comparison.reset();
     m_panel->setTree(nullptr);
     delete std::exchange(m_tree, nullptr);
+    showSides(true, true);
 }
 
 void TimeTravelPage::readSpan()
@@ -196,6 +202,7 @@ void TimeTravelPage::load()
     m_tree = new PastTree(m_present, {m_revision}, m_panel->model(), m_place, m_left);
     m_left->layout()->addWidget(m_tree);
     m_panel->setTree(m_tree);
+    connectResults(m_tree->browser());
     m_comparison = std::make_unique<PastComparison>(m_present, m_tree->keys(), m_ranges, Position{m_revision},
                                                     Position{m_comparedWith});
     connect(m_comparison.get(), &PastComparison::pastNeeded, this,
@@ -203,6 +210,41 @@ void TimeTravelPage::load()
     connect(m_comparison.get(), &PastComparison::finished, m_panel, &RestorePanel::showChanges);
     connect(m_tree, &PastTree::compacted, this, [this] { m_next.start(0); });
     orderTabsByLayout(*this);
+}
+
+void TimeTravelPage::connectResults(KeyBrowser &browser)
+{
+    connect(&browser, &KeyBrowser::wideChanged, this, [this](bool isWide) { showSides(true, !isWide); });
+    connect(&browser, &KeyBrowser::keyActivated, this, [this, &browser] {
+        if (!browser.isWide())
+            return;
+        showSides(false, true);
+        m_back->setFocus(Qt::OtherFocusReason);
+    });
+    connect(&browser, &KeyBrowser::noted, this,
+            [this](const QString &text) { m_message->showMessage(MessageBar::Severity::Information, text); });
+    connect(&browser, &KeyBrowser::resultsRequested, this, [this, &browser](ResultAction action) {
+        ResultScope scope = browser.resultBar().scope();
+        if (scope.prefix.isEmpty())
+            scope.prefix = m_folder;
+        Workspace::lead(this, resultDestination(action, scope, m_present, m_revision));
+    });
+}
+
+/// The results of a condition take the whole width. A key that is opened from them takes their place.
+void TimeTravelPage::showSides(bool tree, bool panel)
+{
+    m_left->setVisible(tree);
+    m_panel->setVisible(panel);
+    m_back->setVisible(!tree);
+}
+
+void TimeTravelPage::backToResults()
+{
+    if (!m_tree || !m_left->isHidden())
+        return;
+    showSides(true, false);
+    m_tree->browser().focusList();
 }
 
 std::vector<qint64> TimeTravelPage::seenChanges() const
@@ -249,7 +291,9 @@ void TimeTravelPage::changeEvent(QEvent *event)
 
 void TimeTravelPage::keyPressEvent(QKeyEvent *event)
 {
-    if (event->key() == Qt::Key_Escape)
+    if (event->key() == Qt::Key_Escape && m_left->isHidden())
+        backToResults();
+    else if (event->key() == Qt::Key_Escape)
         emit left();
     else
         QWidget::keyPressEvent(event);

@@ -17,6 +17,7 @@ class QShowEvent;
 
 namespace etcdscope {
 
+class BackToResults;
 class CutLabel;
 class MessageBar;
 class NoteLine;
@@ -56,6 +57,9 @@ private:
     void readSpan();
     void takeSpan(HistorySpan span);
     void load();
+    void connectResults(KeyBrowser &browser);
+    void showSides(bool tree, bool panel);
+    void backToResults();
     void showRevision();
     [[nodiscard]] std::vector<qint64> seenChanges() const;
 
@@ -72,6 +76,7 @@ private:
     MessageBar *m_message;
     RevisionSlider *m_slider;
     NoteLine *m_outdated;
+    BackToResults *m_back;
     QWidget *m_left;
     RestorePanel *m_panel;
     PastTree *m_tree = nullptr;

@@ -4,6 +4,7 @@
 #include "core/models/keytreemodel.h"
 #include "core/models/searchresults.h"
 #include "core/models/valuematches.h"
+#include "ui/keys/results/shownrows.h"
 #include "ui/keys/search/matchdelegate.h"
 #include "ui/keys/search/resultlist.h"
 #include "ui/widgets/format.h"
@@ -48,6 +49,9 @@ FoundKeys::FoundKeys(SearchResults &names, ValueMatches &values, QWidget *parent
     m_values.list->setObjectName(QStringLiteral("valueResults"));
     m_values.list->setAccessibleName(tr("Keys with matching values"));
     m_values.list->setItemDelegate(new ValueMatchDelegate(m_values.list));
+    auto *const shown = new ShownRows(
+        *m_values.list, [&values](int first, int last) { values.search().showRows(first, last); });
+    connect(&values.search(), &QuerySearch::aboutToChangeRows, shown, &ShownRows::forget);
     QHeaderView *const columns = m_values.list->header();
     columns->setStretchLastSection(false);
     columns->setSectionResizeMode(ValueMatches::KeyColumn, QHeaderView::Stretch);

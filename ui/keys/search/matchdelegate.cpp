@@ -52,18 +52,16 @@ CutText cutInTheMiddle(const QString &text, const QString &cut, const QList<Text
     return result;
 }
 
-namespace {
-
-/// Paints the cell with these parts of its text in bold on a background.
-void paintMarked(QPainter *painter, QStyleOptionViewItem item, const QList<TextRange> &marks)
+void paintMarked(QPainter *painter, QStyleOptionViewItem item, const QList<TextRange> &marks, int mutedLength)
 {
     const QStyle *const style = item.widget ? item.widget->style() : QApplication::style();
     const int margin = style->pixelMetric(QStyle::PM_FocusFrameHMargin, &item, item.widget) + 1;
     const QRect place = style->subElementRect(QStyle::SE_ItemViewItemText, &item, item.widget)
                             .adjusted(margin, 0, -margin, 0);
     const QFontMetrics metrics(item.font);
-    const CutText shown =
-        cutInTheMiddle(item.text, metrics.elidedText(item.text, item.textElideMode, place.width()), marks);
+    const QString cut = metrics.elidedText(item.text, item.textElideMode, place.width());
+    const CutText shown = cutInTheMiddle(item.text, cut, marks);
+    const auto mutedEnd = int(cutInTheMiddle(item.text, cut, {{0, mutedLength}}).marks.first().end);
     item.text.clear();
     style->drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
 
@@ -73,6 +71,13 @@ void paintMarked(QPainter *painter, QStyleOptionViewItem item, const QList<TextR
     // The text of the cell may have another colour than that for which the marks are made.
     const QTextCharFormat format = markFormat(item.widget ? item.widget->palette() : item.palette, group);
     QList<QTextLayout::FormatRange> formats;
+    if (mutedEnd > 0) {
+        QTextCharFormat muted;
+        muted.setForeground(
+            toneText(item.palette, Tone::Muted,
+                     item.state & QStyle::State_Selected ? QPalette::Highlight : QPalette::Base));
+        formats.append({0, mutedEnd, muted});
+    }
     for (const TextRange &mark : shown.marks)
         formats.append({int(mark.begin), int(mark.end - mark.begin), format});
     QTextLayout layout(shown.text, item.font, painter->device());
@@ -89,8 +94,6 @@ void paintMarked(QPainter *painter, QStyleOptionViewItem item, const QList<TextR
     layout.draw(painter, QPointF(place.left(), place.top() + (place.height() - line.height()) / 2));
     painter->restore();
 }
-
-} // namespace
 
 MatchDelegate::MatchDelegate(QObject *parent)
     : KeyTreeDelegate(parent)
@@ -126,7 +129,7 @@ void ValueMatchDelegate::initStyleOption(QStyleOptionViewItem *option, const QMo
 {
     QStyledItemDelegate::initStyleOption(option, index);
     option->textElideMode = index.column() == ValueMatches::KeyColumn ? Qt::ElideMiddle : Qt::ElideRight;
-    if (index.column() == ValueMatches::SizeColumn) {
+    if (index.column() == ValueMatches::SizeColumn && index.data().isValid()) {
         option->text = formatSize(index.data().toLongLong());
         option->font = QApplication::font(option->widget); // the view's own is for keys and values
     }

@@ -16,6 +16,10 @@ struct CutText
 /// `cut` is `text` as QFontMetrics elides it in the middle.
 [[nodiscard]] CutText cutInTheMiddle(const QString &text, const QString &cut, const QList<TextRange> &marks);
 
+/// Paints the cell with these parts of its text in bold on a background, and its beginning muted.
+void paintMarked(QPainter *painter, QStyleOptionViewItem item, const QList<TextRange> &marks,
+                 int mutedLength = 0);
+
 /// Paints the rows of SearchResults: as the tree's, with what matches in bold on a background, and what is
 /// not loaded in italics.
 class MatchDelegate final : public KeyTreeDelegate

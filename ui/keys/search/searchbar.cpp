@@ -3,12 +3,15 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
-#include "core/keys/valuesearch.h"
 #include "core/models/searchresults.h"
+#include "core/models/valuematches.h"
+#include "core/preferences/preferences.h"
+#include "ui/keys/results/catalogsample.h"
+#include "ui/keys/results/conditionsearch.h"
 #include "ui/keys/search/searchnote.h"
 #include "ui/keys/search/searchtext.h"
 #include "ui/keys/search/switchbutton.h"
-#include "ui/widgets/filterfield.h"
+#include "ui/query/queryfield.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
@@ -23,19 +26,24 @@
 #include <QToolButton>
 #include <QToolTip>
 
+#include <utility>
+
 namespace etcdscope {
 
 namespace {
-constexpr int leastWidthForModes = 350;
+constexpr int leastWidthForModes = 375;
 } // namespace
 
-SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueSearch &values, QWidget *parent)
+SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueMatches &values, ConditionSearch &conditions,
+                     Preferences &kept, QWidget *parent)
     : QWidget(parent)
     , m_keys(keys)
     , m_results(names)
-    , m_valueSearch(values)
+    , m_valueMatches(values)
+    , m_conditions(conditions)
+    , m_sample(new CatalogSample(keys, this))
     , m_note(new SearchNote(parent))
-    , m_field(new FilterField(this))
+    , m_field(new QueryField(this))
     , m_controls(new QWidget(this))
 {
     setObjectName(QStringLiteral("searchBar"));
@@ -53,10 +61,18 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueSearch &values, 
     line->setContentsMargins(0, 0, 0, 0);
     line->setSpacing(2);
     buildModes();
-    for (QToolButton *button : {m_case, m_expression, m_fuzzy, m_values, m_modeMenu, m_clear})
+    for (QToolButton *button : {m_case, m_expression, m_fuzzy, m_values, m_modeMenu})
         line->addWidget(button);
+    m_star = m_field->makeStar(kept, m_controls);
+    m_star->installEventFilter(this);
+    line->addWidget(m_star);
+    line->addWidget(m_clear);
 
-    connect(m_field, &QLineEdit::textChanged, this, &SearchBar::startSearch);
+    connect(m_field, &QueryField::queryChanged, this, &SearchBar::startSearch);
+    connect(m_field, &QueryField::keptChosen, this,
+            [this] { setQuery(QueryText(m_field->query().text()), true); });
+    connect(m_field, &QueryField::catalogWanted, m_sample, &CatalogSample::read);
+    connect(m_sample, &CatalogSample::changed, this, &SearchBar::updateCatalog);
     connect(m_field, &FilterField::listRequested, this, &SearchBar::listRequested);
     connect(m_field, &FilterField::left, this, &SearchBar::left);
     connect(m_note, &SearchNote::serverRequested, this, &SearchBar::actOnServer);
@@ -64,17 +80,17 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueSearch &values, 
         m_results.showLoaded();
         focusText();
     });
-    connect(m_note, &SearchNote::valuesToggled, this, &SearchBar::actOnValues);
+    connect(m_note, &SearchNote::valuesToggled, this, &SearchBar::toggleValueSearch);
     const auto progressed = [this] {
         updateScope();
         emit changed();
     };
     connect(&names, &SearchResults::progressed, this, progressed);
-    connect(&values, &ValueSearch::progressed, this, progressed);
-    connect(&keys.feed(), &LiveFeed::historyReplaced, this, &SearchBar::startValueSearch);
-    connect(&keys.feed(), &LiveFeed::stateChanged, this, [this] {
-        if (m_keys.feed().state() == LiveFeed::State::Comparing && !m_keys.feed().isPolling())
-            startValueSearch(); // the keys are being reloaded
+    connect(&values.search(), &QuerySearch::progressed, this, progressed);
+    connect(&conditions, &ConditionSearch::restarted, this, &SearchBar::startValueSearch);
+    connect(&conditions, &ConditionSearch::changed, this, [this] {
+        updateCatalog();
+        emit changed();
     });
     updateLook();
     updateScope();
@@ -108,18 +124,16 @@ void SearchBar::buildModes()
                 const QSignalBlocker quiet(other); // one search, not two
                 other->setChecked(false);
             }
-            startSearch();
+            takeModes();
         });
     };
     exclude(m_expression, m_fuzzy);
     exclude(m_fuzzy, m_expression);
-    connect(m_case, &QToolButton::toggled, this, &SearchBar::startSearch);
+    connect(m_case, &QToolButton::toggled, this, &SearchBar::takeModes);
     connect(m_values, &QToolButton::toggled, this, [this] {
         if (isActive())
             m_address.reset();
-        startValueSearch();
-        updateScope();
-        emit changed();
+        takeModes();
     });
     connect(m_clear, &QToolButton::clicked, this, [this] {
         clear();
@@ -157,19 +171,6 @@ QToolButton *SearchBar::addMode(const QString &sign, const QString &name, const 
     return button;
 }
 
-KeyPattern SearchBar::pattern() const
-{
-    KeyPattern pattern;
-    if (isActive())
-        pattern.text = m_field->text();
-    pattern.matchCase = m_case->isChecked();
-    if (m_expression->isChecked())
-        pattern.kind = KeyPattern::Kind::RegularExpression;
-    else if (m_fuzzy->isChecked())
-        pattern.kind = KeyPattern::Kind::Fuzzy;
-    return pattern;
-}
-
 bool SearchBar::isActive() const
 {
     return !m_field->text().isEmpty() && m_field->text() != m_address;
@@ -180,10 +181,30 @@ QString SearchBar::text() const
     return m_field->text();
 }
 
-void SearchBar::setText(const QString &text)
+bool SearchBar::isCondition() const
+{
+    return m_query.text().pattern.kind == KeyPattern::Kind::Substring &&
+           (m_query.kind() == Query::Kind::Condition || m_query.kind() == Query::Kind::Mistaken);
+}
+
+void SearchBar::setQuery(const QueryText &text, bool runs)
 {
     m_address.reset();
-    m_field->setText(text);
+    m_field->setQuery(text);
+    startSearch();
+    if (runs)
+        m_conditions.run();
+}
+
+bool SearchBar::stopReading()
+{
+    if (m_conditions.search().state() == QuerySearch::State::Reading)
+        m_conditions.stop();
+    else if (m_valueMatches.search().state() == QuerySearch::State::Reading)
+        toggleValueSearch();
+    else
+        return false;
+    return true;
 }
 
 void SearchBar::clear()
@@ -200,11 +221,18 @@ void SearchBar::focusText()
     m_field->selectAll();
 }
 
+void SearchBar::focusEnd()
+{
+    m_field->setFocus(Qt::OtherFocusReason);
+    m_field->end(false);
+}
+
 void SearchBar::focusAddress(const QByteArray &key)
 {
     m_address = printable(key);
     m_field->setFocus(Qt::ShortcutFocusReason); // first: Orca does not name a field whose cursor moved before
     m_field->setText(*m_address);
+    startSearch(); // also if the text is the same
     m_field->selectAll();
 }
 
@@ -220,7 +248,7 @@ void SearchBar::showProblem(const QString &problem)
 
 bool SearchBar::searchesValues() const
 {
-    return m_values->isChecked() && !m_address; // an address names a key
+    return !m_valuePattern.text.isEmpty();
 }
 
 void SearchBar::searchValuesToo()
@@ -230,36 +258,74 @@ void SearchBar::searchValuesToo()
     startSearch();
 }
 
+void SearchBar::takeModes()
+{
+    QueryText options = m_field->query().text();
+    options.pattern.matchCase = m_case->isChecked();
+    options.pattern.kind = m_expression->isChecked() ? KeyPattern::Kind::RegularExpression
+                           : m_fuzzy->isChecked()    ? KeyPattern::Kind::Fuzzy
+                                                     : KeyPattern::Kind::Substring;
+    options.inValues = m_values->isChecked();
+    m_field->setOptions(options);
+}
+
 void SearchBar::startSearch()
 {
+    QueryText text = m_field->query().text();
+    if (m_address && !std::exchange(text.isLiteral, true))
+        m_field->setOptions(text); // an address names a key
+    const auto check = [](QToolButton *mode, bool isOn) {
+        const QSignalBlocker quiet(mode);
+        mode->setChecked(isOn);
+    };
+    check(m_case, text.pattern.matchCase);
+    check(m_expression, text.pattern.kind == KeyPattern::Kind::RegularExpression);
+    check(m_fuzzy, text.pattern.kind == KeyPattern::Kind::Fuzzy);
+    check(m_values, text.inValues);
+    text.inValues = text.inValues && !m_address;
+    if (!isActive())
+        text.pattern.text.clear();
+    if (m_field->text().isEmpty())
+        m_sample->forget();
+    const bool isSamePattern =
+        text.pattern == m_query.text().pattern && text.isLiteral == m_query.text().isLiteral;
+    m_query = Query(text);
     updateLook();
-    const auto fault = m_results.setPattern(pattern());
-    m_note->setFault(fault ? tr("Not a regular expression: %1 (at character %2)")
-                                 .arg(fault->detail, formatNumber(fault->position + 1))
-                           : QString());
-    if (!fault)
-        startValueSearch();
+    if (!isSamePattern) {
+        const auto fault =
+            m_results.setPattern(isCondition() && !m_query.couldBeText() ? KeyPattern() : text.pattern);
+        m_note->setFault(fault ? tr("Not a regular expression: %1 (at character %2)")
+                                     .arg(fault->detail, formatNumber(fault->position + 1))
+                               : QString());
+    }
+    m_conditions.setTyped(isCondition() ? m_query : Query());
+    startValueSearch();
     updateScope();
     emit changed();
 }
 
+/// What could be a condition is searched as text only until it is run as a condition.
 void SearchBar::startValueSearch()
 {
-    KeyPattern wanted = searchesValues() ? pattern() : KeyPattern();
-    if (wanted.kind == KeyPattern::Kind::Fuzzy)
-        wanted.kind = KeyPattern::Kind::Substring; // in a long text nearly everything would match
-    KeyMatcher matcher(wanted);
-    m_valuesSince = m_keys.feed().position().value;
-    if (!matcher.isEmpty() || m_valueSearch.state() != ValueSearch::State::Idle)
-        m_valueSearch.start(std::move(matcher), m_keys.feed().ranges());
+    QueryText wanted = m_query.text();
+    if (!wanted.inValues || (isCondition() && (!m_query.couldBeText() || m_conditions.isCurrent())))
+        wanted.pattern = {};
+    if (!KeyMatcher(wanted.pattern).fault() &&
+        std::exchange(m_valuePattern, wanted.pattern) != wanted.pattern)
+        m_valueMatches.start(wanted, m_keys.preferences().rules());
 }
 
-void SearchBar::actOnValues()
+void SearchBar::toggleValueSearch()
 {
-    if (m_valueSearch.state() == ValueSearch::State::Stopped)
-        m_valueSearch.resume();
-    else
-        m_valueSearch.stop();
+    QuerySearch &search = m_valueMatches.search();
+    search.state() == QuerySearch::State::Stopped ? search.resume() : search.stop();
+    updateScope();
+    emit changed();
+}
+
+void SearchBar::updateCatalog()
+{
+    m_field->setCatalog(m_conditions.catalog().sampled() > 0 ? m_conditions.catalog() : m_sample->catalog());
 }
 
 // --- the server ---
@@ -302,12 +368,14 @@ void SearchBar::updateScope()
     if (!isActive())
         return;
     const bool isServer = m_results.source() == SearchResults::Source::Server;
+    const QuerySearch &values = m_valueMatches.search();
     QString text = scopeText(m_keys, m_results);
     if (searchesValues())
-        text += QStringLiteral(" · ") + valuesText(m_keys, m_valueSearch);
-    if (searchesValues() && m_valuesSince > 0 && m_keys.feed().position().value != m_valuesSince)
+        text += QStringLiteral(" · ") + valuesText(m_keys, values);
+    if (searchesValues() && values.state() == QuerySearch::State::Complete && !values.isLive() &&
+        m_keys.store().features().changes)
         text = tr("values as of %1, F5 reloads · %2")
-                   .arg(positionText(m_keys.store().features(), m_valuesSince), text);
+                   .arg(positionText(m_keys.store().features(), values.position().value), text);
     m_note->setScope(text);
     if (isServer)
         m_note->setServer(m_results.server().isActive() ? tr("Cancel") : tr("Reload"), {}, true);
@@ -318,11 +386,11 @@ void SearchBar::updateScope()
                           false);
     else
         m_note->setServer({}, {}, false);
-    const ValueSearch::State state = m_valueSearch.state();
-    if (state == ValueSearch::State::Reading || state == ValueSearch::State::Stopped)
-        m_note->setProgress(SearchNote::Progress{.done = m_valueSearch.searched(),
-                                                 .all = valuesToSearch(m_keys, m_valueSearch),
-                                                 .isStopped = state == ValueSearch::State::Stopped});
+    const QuerySearch::State state = values.state();
+    if (state == QuerySearch::State::Reading || state == QuerySearch::State::Stopped)
+        m_note->setProgress(SearchNote::Progress{.done = values.tally().searched,
+                                                 .all = valuesToSearch(m_keys, values),
+                                                 .isStopped = state == QuerySearch::State::Stopped});
     else
         m_note->setProgress(std::nullopt);
 }
@@ -359,8 +427,10 @@ bool SearchBar::handleKey(const QKeyEvent &event)
         return true;
     }
     if (event.key() == Qt::Key_Escape && !m_field->text().isEmpty()) {
-        clear();
-        emit left();
+        if (!stopReading()) {
+            clear();
+            emit left();
+        }
         return true;
     }
     return false;
@@ -375,6 +445,7 @@ void SearchBar::updateLook()
         button->setVisible(isUsed && (hasRoom || button->isChecked()));
     m_values->setVisible(isUsed && hasRoom); // the results show whether it is on
     m_modeMenu->setVisible(isUsed && !hasRoom);
+    m_star->setVisible(isUsed);
     m_clear->setVisible(!m_field->text().isEmpty());
 }
 

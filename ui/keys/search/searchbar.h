@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/keymatcher.h"
+#include "core/query/query.h"
 #include "ui/workspace/keytext.h"
 
 #include <QWidget>
@@ -12,22 +12,26 @@ class QToolButton;
 
 namespace etcdscope {
 
-class FilterField;
+class CatalogSample;
+class ConditionSearch;
 class KeySpace;
+class Preferences;
+class QueryField;
 class SearchNote;
 class SearchResults;
-class ValueSearch;
+class ValueMatches;
 
-/// The one field for finding keys. The user types a part of a name or value to search for it, or a whole key
-/// to go there. In the field are the modes of the search.
+/// The one field for finding keys. The user types a part of a name or value to search for it, a condition, or
+/// a whole key to go there. In the field are the modes of the search.
 class SearchBar final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(SearchBar)
 
 public:
-    /// All but the parent are borrowed.
-    SearchBar(KeySpace &keys, SearchResults &names, ValueSearch &values, QWidget *parent = nullptr);
+    /// All but the parent are borrowed. `kept` has the queries that the user keeps by name.
+    SearchBar(KeySpace &keys, SearchResults &names, ValueMatches &values, ConditionSearch &conditions,
+              Preferences &kept, QWidget *parent = nullptr);
 
     /// The line that says what was searched. It belongs below the field, but is no part of it.
     [[nodiscard]] SearchNote &note() const { return *m_note; }
@@ -37,12 +41,18 @@ public:
     /// Whether the user searches for something, so that the results should be visible.
     [[nodiscard]] bool isActive() const;
     [[nodiscard]] QString text() const;
-    [[nodiscard]] KeyPattern pattern() const; ///< empty unless isActive()
-    /// Types the text for the user.
-    void setText(const QString &text);
+    [[nodiscard]] const Query &query() const { return m_query; } ///< empty unless isActive()
+    /// Whether the text is read as a condition, also as one with a mistake.
+    [[nodiscard]] bool isCondition() const;
+    /// Types the text for the user, and sets the modes. With `runs`, a condition does not wait for Enter.
+    void setQuery(const QueryText &text, bool runs);
+    /// Stops a search that reads. False if there is none.
+    bool stopReading();
     void clear();
     /// Gives the focus to the field, for a search.
     void focusText();
+    /// The same, but what is typed next goes on with the text.
+    void focusEnd();
     /// Gives the focus to the field with this key in it, selected, like the address in a browser. Nothing is
     /// searched for until the user changes it.
     void focusAddress(const QByteArray &key);
@@ -53,9 +63,11 @@ public:
     /// Shows at the field why the text names no key.
     void showProblem(const QString &problem);
 
-    /// Whether the values are searched too.
+    /// Whether the values are searched for the text too.
     [[nodiscard]] bool searchesValues() const;
     void searchValuesToo();
+    /// Stops the search in values, or continues it.
+    void toggleValueSearch();
     /// Whether searchServer() would ask for something.
     [[nodiscard]] bool canSearchServer() const;
     void searchServer();
@@ -83,27 +95,32 @@ private:
                          const char *objectName, bool isSwitch = false);
     [[nodiscard]] bool handleKey(const QKeyEvent &event);
     [[nodiscard]] QByteArray serverPrefix() const;
+    void takeModes();
     void startSearch();
+    void updateCatalog();
     void startValueSearch();
     void actOnServer();
-    void actOnValues();
     void dropAddress();
     void updateLook();
 
     KeySpace &m_keys;
     SearchResults &m_results;
-    ValueSearch &m_valueSearch;
+    ValueMatches &m_valueMatches;
+    ConditionSearch &m_conditions;
+    CatalogSample *m_sample;
+    Query m_query;
+    KeyPattern m_valuePattern;        // what the values are searched for
     std::optional<QString> m_address; // what focusAddress() put into the field
     SearchNote *m_note;
-    FilterField *m_field;
+    QueryField *m_field;
     QWidget *m_controls; // inside the field
     QToolButton *m_case = nullptr;
     QToolButton *m_expression = nullptr;
     QToolButton *m_fuzzy = nullptr;
     QToolButton *m_values = nullptr;
+    QWidget *m_star = nullptr;
     QToolButton *m_clear = nullptr;
     QToolButton *m_modeMenu = nullptr; // takes the place of the modes in a narrow field
-    qint64 m_valuesSince = 0;          // position of the feed when the search in values began
 };
 
 } // namespace etcdscope

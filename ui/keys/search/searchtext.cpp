@@ -3,8 +3,8 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
-#include "core/keys/valuesearch.h"
 #include "core/models/searchresults.h"
+#include "core/models/valuematches.h"
 #include "ui/keys/rightstext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
@@ -128,30 +128,30 @@ QString scopeText(KeySpace &keys, const SearchResults &results)
                : loadedText(keys, results.search());
 }
 
-qint64 valuesToSearch(KeySpace &keys, const ValueSearch &search)
+qint64 valuesToSearch(KeySpace &keys, const QuerySearch &search)
 {
-    return std::max({keys.index().keyCount(), keys.feed().totalKeys(), search.searched()});
+    return std::max({keys.index().keyCount(), keys.feed().totalKeys(), search.tally().searched});
 }
 
-QString valuesText(KeySpace &keys, const ValueSearch &search)
+QString valuesText(KeySpace &keys, const QuerySearch &search)
 {
-    const QString read = formatNumber(search.searched());
+    const QString read = formatNumber(search.tally().searched);
     const QString all = formatNumber(valuesToSearch(keys, search));
-    const QString matches = formatNumber(search.matchCount());
+    const QString matches = formatNumber(search.rowCount());
     switch (search.state()) {
-    case ValueSearch::State::Idle:
+    case QuerySearch::State::Idle:
         break;
-    case ValueSearch::State::Reading:
+    case QuerySearch::State::Reading:
         return SearchWords::tr("%1 of %2 values searched, %3 match so far").arg(read, all, matches);
-    case ValueSearch::State::Stopped:
+    case QuerySearch::State::Stopped:
         return search.error()
                    ? SearchWords::tr("%1 of %2 values searched, %3 match. %4")
                          .arg(read, all, matches, errorSentence(*search.error()))
                    : SearchWords::tr("stopped after %1 of %2 values, %3 match").arg(read, all, matches);
-    case ValueSearch::State::Finished:
-        if (search.matchCount() > qint64(ValueSearch::mostMatches))
+    case QuerySearch::State::Complete:
+        if (search.rowCount() > ValueMatches::maxRows)
             return SearchWords::tr("%1 of %2 values match, first %3 shown")
-                .arg(matches, read, formatNumber(ValueSearch::mostMatches));
+                .arg(matches, read, formatNumber(ValueMatches::maxRows));
         return SearchWords::tr("%1 of %2 values match").arg(matches, read);
     }
     return {};

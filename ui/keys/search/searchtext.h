@@ -7,16 +7,16 @@
 namespace etcdscope {
 
 class KeySpace;
+class QuerySearch;
 class SearchResults;
-class ValueSearch;
 
 /// What was looked at and how much of it matches, as one line: never "none" of what was not looked at.
 [[nodiscard]] QString scopeText(KeySpace &keys, const SearchResults &results);
 
 /// The same for the search in values: how many were read, and how many of them match.
-[[nodiscard]] QString valuesText(KeySpace &keys, const ValueSearch &search);
+[[nodiscard]] QString valuesText(KeySpace &keys, const QuerySearch &search);
 /// How many values there are to search.
-[[nodiscard]] qint64 valuesToSearch(KeySpace &keys, const ValueSearch &search);
+[[nodiscard]] qint64 valuesToSearch(KeySpace &keys, const QuerySearch &search);
 
 /// In the place of an empty list: a heading, and why nothing is there.
 [[nodiscard]] QString noResultTitle(KeySpace &keys, const SearchResults &results);

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/keys/byterange.h"
+
+#include <QByteArrayView>
+#include <QList>
+#include <QMetaType>
+#include <QString>
+
+#include <vector>
+
+namespace etcdscope {
+
+/// Part of a text, in UTF-16 units.
+struct TextRange
+{
+    qsizetype begin = 0;
+    qsizetype end = 0; ///< after the last one
+};
+
+/// One line for the screen, with the parts of it that match a search.
+struct MarkedText
+{
+    QString text = {};
+    QList<TextRange> marks = {};
+};
+
+/// A key in its printable form.
+[[nodiscard]] MarkedText markedKey(QByteArrayView key, const std::vector<ByteRange> &marks);
+/// A part of a value. Whatever would break or hide the line becomes a space. `marks` are in ascending order.
+[[nodiscard]] MarkedText markedValue(QByteArrayView bytes, const std::vector<ByteRange> &marks = {});
+
+} // namespace etcdscope
+
+Q_DECLARE_METATYPE(QList<etcdscope::TextRange>)

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/results/catalogsample.h"
+
+#include "core/base/background.h"
+#include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
+#include "core/values/secret.h"
+#include "core/values/valuedecoder.h"
+
+#include <algorithm>
+#include <functional>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+CatalogSample::CatalogSample(KeySpace &keys, QObject *parent)
+    : QObject(parent)
+    , m_keys(keys)
+{
+}
+
+void CatalogSample::forget()
+{
+    m_isRead = false;
+}
+
+void CatalogSample::read()
+{
+    if (m_listing || std::exchange(m_isRead, true))
+        return;
+    m_isOld = true;
+    m_bytes = 0;
+    m_ranges = rangesToRead();
+    readNext();
+}
+
+/// The root, and the largest folders of the first level that has enough of them.
+QByteArrayList CatalogSample::folders() const
+{
+    constexpr int maxRows = 500; // of one folder
+    const KeyIndex &index = m_keys.index();
+    std::vector<DirectoryId> found{rootDirectory};
+    for (bool goesDeeper = true; goesDeeper && found.size() < maxFolders;) {
+        std::vector<DirectoryId> deeper;
+        goesDeeper = false;
+        for (const DirectoryId directory : found) {
+            const size_t before = deeper.size();
+            const int rows = index.rowCount(directory);
+            for (int row = 0; row < rows; row += 1 + rows / maxRows) {
+                if (const KeyIndex::Row child = index.row(directory, row); child.isDirectory())
+                    deeper.push_back(child.directory);
+            }
+            goesDeeper |= deeper.size() > before;
+            if (deeper.size() == before)
+                deeper.push_back(directory);
+        }
+        found = std::move(deeper);
+    }
+    std::ranges::stable_sort(found, std::greater(),
+                             [&index](DirectoryId one) { return index.keyCount(one); });
+    QByteArrayList prefixes{QByteArray()};
+    for (size_t i = 0; i < std::min(found.size(), maxFolders - 1); ++i) {
+        if (found[i] != rootDirectory)
+            prefixes.append(index.prefix(found[i]));
+    }
+    return prefixes;
+}
+
+/// Where the index has the keys, a range ends with them. The server would count all keys of a wider one.
+std::vector<KeyRange> CatalogSample::rangesToRead() const
+{
+    const bool hasPages = m_keys.store().features().pages;
+    std::vector<KeyRange> ranges;
+    const QByteArrayList prefixes = folders();
+    for (const QByteArray &prefix : prefixes) {
+        const KeyRanges readable = m_keys.feed().ranges().within(KeyRange::prefix(prefix));
+        if (readable.isEmpty())
+            continue;
+        QByteArrayList keys;
+        m_keys.index().visit(readable.front().begin, [&](QByteArrayView key, const KeyIndex::Row &) {
+            if (readable.front().contains(key))
+                keys.append(key.toByteArray());
+            return readable.front().contains(key) && keys.size() < keysOfFolder;
+        });
+        if (!keys.isEmpty())
+            ranges.push_back(hasPages ? KeyRange::span(keys.first(), successorOf(keys.last()))
+                                      : KeyRange::single(keys.first()));
+        else if (hasPages)
+            ranges.push_back(readable.front());
+    }
+    std::ranges::reverse(ranges);
+    return ranges;
+}
+
+void CatalogSample::readNext()
+{
+    if (m_ranges.empty() || m_bytes > maxBytes)
+        return;
+    m_listing = m_keys.store().list({.range = m_ranges.back(), .limit = keysOfFolder});
+    m_ranges.pop_back();
+    connect(m_listing.get(), &Listing::finished, this, [this](const std::optional<Error> &error) {
+        Listing *const done = m_listing.release();
+        done->setParent(this);
+        done->deleteLater();
+        if (error) // completion only lacks fields; a search says what is wrong
+            return;
+        take(done->pending());
+        readNext();
+    });
+}
+
+void CatalogSample::take(EntryBatch &batch)
+{
+    m_bytes += batch.byteSize();
+    const auto values = std::make_shared<EntryBatch>();
+    values->swap(batch);
+    inBackground(
+        this,
+        [values, rules = m_keys.preferences().rules()] {
+            FieldCatalog catalog;
+            for (qsizetype i = 0; i < values->size(); ++i) {
+                const QByteArray value = values->value(i).toByteArray();
+                const Encoding encoding = rules.ruleOf(values->key(i)).encoding;
+                if (const std::optional<Datum> covered = coveredSecret(value, encoding))
+                    catalog.add(*covered);
+                else if (const DecodedValue decoded = decodeValue(value, encoding); !decoded.error)
+                    catalog.add(decoded.datum);
+            }
+            return catalog;
+        },
+        [this](const FieldCatalog &catalog) {
+            if (std::exchange(m_isOld, false))
+                m_catalog = {};
+            m_catalog.merge(catalog);
+            emit changed();
+        });
+}
+
+} // namespace etcdscope

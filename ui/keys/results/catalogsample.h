@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/query/fieldcatalog.h"
+#include "core/store/keystore.h"
+
+#include <QObject>
+
+#include <memory>
+#include <vector>
+
+namespace etcdscope {
+
+class KeySpace;
+
+/// The fields of a few values from across the folders, for completion before anything was searched.
+class CatalogSample final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(CatalogSample)
+
+public:
+    static constexpr size_t maxFolders = 16; ///< each takes one call
+    static constexpr int keysOfFolder = 4;
+    static constexpr qsizetype maxBytes = 4 * 1024 * 1024; ///< no call follows after these
+
+    /// `keys` is borrowed.
+    CatalogSample(KeySpace &keys, QObject *parent);
+
+    /// Reads the sample. Does nothing the second time, until forget().
+    void read();
+    /// Lets the next read() take a new sample. The catalog stays until then.
+    void forget();
+    [[nodiscard]] const FieldCatalog &catalog() const { return m_catalog; }
+
+signals:
+    void changed();
+
+private:
+    [[nodiscard]] QByteArrayList folders() const;
+    [[nodiscard]] std::vector<KeyRange> rangesToRead() const;
+    void readNext();
+    void take(EntryBatch &batch);
+
+    KeySpace &m_keys;
+    std::vector<KeyRange> m_ranges; // the last is read next
+    std::unique_ptr<Listing> m_listing;
+    FieldCatalog m_catalog;
+    qsizetype m_bytes = 0;
+    bool m_isRead = false;
+    bool m_isOld = false; // the catalog is that of the sample before
+};
+
+} // namespace etcdscope

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/query/querytree.h"
+
+#include <QList>
+#include <QWidget>
+
+#include <functional>
+
+class QMenu;
+
+namespace etcdscope {
+
+class ConditionSearch;
+class MenuButton;
+struct StoreFeatures;
+
+/// "Group by" and "Columns" beside the field, and a button "⋯" with the order. In a narrow window all three
+/// are under that button.
+class LayoutButtons final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(LayoutButtons)
+
+public:
+    /// `search` is borrowed.
+    LayoutButtons(ConditionSearch &search, const StoreFeatures &features, QWidget *parent);
+
+    void setNarrow(bool isNarrow);
+
+private:
+    void fillGroups(QMenu &menu);
+    void fillColumns(QMenu &menu);
+    void fillMore(QMenu &menu);
+    void addSubjects(QMenu &menu, const QList<QuerySubject> &checked,
+                     const std::function<void(const QuerySubject &, bool isOn)> &chosen);
+    void showGrouping();
+
+    ConditionSearch &m_search;
+    const QList<QuerySubject> m_facts;
+    MenuButton *m_group;
+    MenuButton *m_columns;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QWidget>
+
+class QStackedWidget;
+
+namespace etcdscope {
+
+class ConditionSearch;
+class EmptyView;
+class KeySpace;
+class ResultPreview;
+class ResultTable;
+
+/// The results of a condition in the place of the tree: their table, and below it the matching lines of the
+/// current key. The results of a former condition are greyed out, and nothing can be done with them.
+class QueryPage final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(QueryPage)
+
+public:
+    /// Both are borrowed.
+    QueryPage(KeySpace &keys, ConditionSearch &search, QWidget *parent);
+
+    [[nodiscard]] ResultTable &table() const { return *m_table; }
+    /// Whether the table has rows, and they belong to the typed condition.
+    [[nodiscard]] bool hasResults() const;
+    /// Gives the focus to the table, at the first key unless the user stands on a row. Requires hasResults().
+    void focusFirst();
+    /// Call this when the typed condition has changed.
+    void follow();
+
+signals:
+    /// The user stands on another key; empty = on none.
+    void currentKeyChanged(const QByteArray &key);
+
+protected:
+    void showEvent(QShowEvent *event) override;
+
+private:
+    void followPlace();
+
+    ConditionSearch &m_search;
+    QStackedWidget *m_stack;
+    EmptyView *m_empty;
+    ResultTable *m_table;
+    ResultPreview *m_preview;
+    QByteArray m_key;
+};
+
+} // namespace etcdscope

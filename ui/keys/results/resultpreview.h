@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/query/querymatcher.h"
+#include "core/store/keystore.h"
+#include "core/values/encoding.h"
+
+#include <QWidget>
+
+#include <atomic>
+#include <memory>
+#include <vector>
+
+class QPushButton;
+
+namespace etcdscope {
+
+class CutLabel;
+class KeyLabel;
+class KeySpace;
+class RowTextView;
+
+/// Below the results: the lines of one value that make it match.
+class ResultPreview final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ResultPreview)
+
+public:
+    /// `keys` is borrowed.
+    ResultPreview(KeySpace &keys, QWidget *parent);
+    ~ResultPreview() override;
+
+    /// Reads the value, unless all three are the same as before. An empty key shows none.
+    void present(const QByteArray &key, qint64 modRevision, const Query &query);
+
+signals:
+    void openRequested();
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    struct Lines
+    {
+        std::vector<MatchingLine> lines = {};
+        TextSyntax syntax = TextSyntax::Plain;
+    };
+
+    void read();
+    void findLines(Entry entry);
+    void showLines(Lines lines, const QString &note);
+    void colourLines();
+
+    KeySpace &m_keys;
+    KeyLabel *m_title;
+    CutLabel *m_note;
+    QPushButton *m_open;
+    RowTextView *m_text;
+    Query m_query;
+    qint64 m_revision = 0;
+    bool m_isBusy = false;
+    bool m_isOutdated = false; // the value has changed again while it was read
+    Lines m_lines;
+    Call<ReadResult> m_reading;
+    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+};
+
+} // namespace etcdscope

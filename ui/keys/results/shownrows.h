@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QObject>
+#include <QTimer>
+
+#include <functional>
+#include <utility>
+
+class QAbstractItemView;
+
+namespace etcdscope {
+
+/// Tells which rows of a flat list are on screen, so that only their cells are read. The view owns it.
+class ShownRows final : public QObject
+{
+    Q_DISABLE_COPY_MOVE(ShownRows)
+
+public:
+    /// `show` is called from the event loop, after other rows than before were painted.
+    ShownRows(QAbstractItemView &view, std::function<void(int first, int last)> show);
+
+    /// The same places have other rows or columns now.
+    void forget() { m_rows = {-1, -1}; }
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    void look();
+
+    QAbstractItemView &m_view;
+    const std::function<void(int first, int last)> m_show;
+    std::pair<int, int> m_rows = {-1, -1};
+    QTimer m_soon;
+};
+
+} // namespace etcdscope
