@@ -11,7 +11,6 @@
 #include <QByteArrayView>
 #include <QThreadPool>
 
-#include <cctype>
 #include <memory>
 #include <utility>
 
@@ -151,23 +150,6 @@ std::optional<DecodingError> damageOf(const QByteArray &saved, const QByteArray 
     if (before.error || before.encoding.isBare("text"))
         return std::nullopt;
     return decodeValue(edited, before.encoding, {.needsTree = false}).error;
-}
-
-QByteArray searchText(QByteArrayView bytes, const Encoding &encoding)
-{
-    // A million values are searched. Most are plain text, which shows in their first bytes.
-    const QByteArrayView start = bytes.first(std::min<qsizetype>(bytes.size(), 32));
-    const bool mayBeBase64 = start.size() >= 12 && std::ranges::all_of(start, [](uchar c) {
-                                 return std::isalnum(c) || c == '+' || c == '/' || c == '=';
-                             });
-    if (encoding.isAutomatic() && !mayBeBase64 &&
-        std::ranges::all_of(start, [](uchar c) { return (c >= ' ' && c < 0x7f) || c == '\n'; }))
-        return {};
-    const DecodedValue value =
-        decodeValue(bytes.toByteArray(), encoding, {.bytes = 16 * 1024 * 1024, .needsTree = false});
-    if (!value.error && !decoderOf(value.encoding.format).isText && value.encoding.format != "binary")
-        return notationLine(value.datum);
-    return value.layers.size() > 1 ? value.layers.last() : QByteArray();
 }
 
 } // namespace etcdscope

@@ -42,8 +42,4 @@ struct ValueText
 [[nodiscard]] std::optional<DecodingError> damageOf(const QByteArray &saved, const QByteArray &edited,
                                                     const Encoding &encoding = {});
 
-/// Returns the decoded value in one line, for searching. Empty where the bytes themselves are the text, or
-/// have none.
-[[nodiscard]] QByteArray searchText(QByteArrayView bytes, const Encoding &encoding);
-
 } // namespace etcdscope

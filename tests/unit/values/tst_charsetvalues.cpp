@@ -59,7 +59,6 @@ private slots:
         QCOMPARE(encodingName(read.encoding), name);
         QCOMPARE(read.layers.last(), text);
         QCOMPARE(valueLine(value, proposal).text, QString::fromUtf8(text.simplified()));
-        QCOMPARE(searchText(value, proposal), text);
 
         const QByteArray packed = wrapValue({{"binary", {"gzip"}}}, value);
         const Encoding inside = proposedEncoding(decodeValue(packed)).value_or(Encoding());
