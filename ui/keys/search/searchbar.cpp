@@ -198,7 +198,7 @@ void SearchBar::setQuery(const QueryText &text, bool runs)
 
 bool SearchBar::stopReading()
 {
-    if (m_conditions.search().state() == QuerySearch::State::Reading)
+    if (m_conditions.isCurrent() && m_conditions.search().state() == QuerySearch::State::Reading)
         m_conditions.stop();
     else if (m_valueMatches.search().state() == QuerySearch::State::Reading)
         toggleValueSearch();
