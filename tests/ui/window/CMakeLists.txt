@@ -86,6 +86,7 @@ etcdscope_test_classes(
 etcdscope_test_classes(ui_window CLASSES tour LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES startlist LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES filterwindow LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES findverb LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES folderwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES importwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES resultswindow LABELS ui integration TIMEOUT 400)
