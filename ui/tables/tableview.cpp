@@ -104,7 +104,7 @@ public:
         }
         const QFontMetrics metrics(option.font);
         const QString text = metrics.elidedText(option.text, Qt::ElideRight, area.width());
-        const QString searched = m_model.contents()->query.filter.trimmed();
+        const QString searched = m_model.contents()->query.filter.pattern.text.trimmed();
         const bool isRemark = index.data(TableModel::remarkRole).toBool();
         if (const qsizetype at = text.indexOf(searched, 0, Qt::CaseInsensitive);
             at >= 0 && !searched.isEmpty() && !isRemark) {
