@@ -659,6 +659,49 @@
     </message>
 </context>
 <context>
+    <name>ColumnWords</name>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>Erstellt</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>Geändert</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>Lease</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
+    </message>
+</context>
+<context>
     <name>CommandLine</name>
     <message>
         <source>Opens the saved connection with this name.</source>
@@ -1410,10 +1453,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>zum Formatieren zu tief verschachtelt</translation>
     </message>
     <message>
-        <source>too large to format</source>
-        <translation>zum Formatieren zu groß</translation>
-    </message>
-    <message>
         <source>repeats its own parts too often</source>
         <translation>wiederholt eigene Teile zu oft</translation>
     </message>
@@ -1508,6 +1547,14 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Not inserted at %1: %2 does not have the character %3.</source>
         <translation>Nicht eingefügt in %1: %2 kennt das Zeichen %3 nicht.</translation>
+    </message>
+    <message>
+        <source>too large to format (the limit is %1)</source>
+        <translation>zu groß zum Formatieren (die Grenze ist %1)</translation>
+    </message>
+    <message>
+        <source>too large to format (the limits are %1 and %2 items)</source>
+        <translation>zu groß zum Formatieren (die Grenzen sind %1 und %2 Elemente)</translation>
     </message>
 </context>
 <context>
@@ -1981,6 +2028,155 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Check that the cluster trusts its authority, and that its file includes any intermediate certificates.</source>
         <translation>Prüfen Sie, dass der Cluster seiner Zertifizierungsstelle vertraut und seine Datei alle Zwischenzertifikate enthält.</translation>
+    </message>
+</context>
+<context>
+    <name>FilterFacts</name>
+    <message>
+        <source>This is no whole condition, so it was searched as text.</source>
+        <translation>Das ist keine ganze Bedingung, daher wurde es als Text gesucht.</translation>
+    </message>
+    <message>
+        <source>No value has such a field, so it was searched as text.</source>
+        <translation>Kein Wert hat ein solches Feld, daher wurde es als Text gesucht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es) as text</source>
+        <translation>
+            <numerusform>%Ln Treffer als Text</numerusform>
+            <numerusform>%Ln Treffer als Text</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing contains it as text.</source>
+        <translation>Auch als Text kommt es nicht vor.</translation>
+    </message>
+</context>
+<context>
+    <name>Find</name>
+    <message>
+        <source>No queries are kept for this connection.</source>
+        <translation>Für diese Verbindung sind keine Abfragen gemerkt.</translation>
+    </message>
+    <message>
+        <source>No query is kept as “%1”. These are kept: %2</source>
+        <translation>Keine Abfrage ist als „%1“ gemerkt. Gemerkt sind: %2</translation>
+    </message>
+    <message>
+        <source>Searched %1, found %2…</source>
+        <comment>numbers of keys</comment>
+        <translation>%1 durchsucht, %2 gefunden…</translation>
+    </message>
+    <message>
+        <source>The output cannot be written: %1</source>
+        <translation>Die Ausgabe kann nicht geschrieben werden: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) contain a null byte. Use --json to tell the keys apart.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel enthält ein Nullbyte. Mit --json lassen sich die Schlüssel trennen.</numerusform>
+            <numerusform>%Ln Schlüssel enthalten ein Nullbyte. Mit --json lassen sich die Schlüssel trennen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) contain a line break. Use --null or --json to tell the keys apart.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel enthält einen Zeilenumbruch. Mit --null oder --json lassen sich die Schlüssel trennen.</numerusform>
+            <numerusform>%Ln Schlüssel enthalten einen Zeilenumbruch. Mit --null oder --json lassen sich die Schlüssel trennen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>--kept needs a name, which stands for the query and its options.</source>
+        <translation>--kept braucht einen Namen, der für die Abfrage und ihre Optionen steht.</translation>
+    </message>
+    <message>
+        <source>A query is needed. The empty query &apos;&apos; finds all keys.</source>
+        <translation>Eine Abfrage fehlt. Die leere Abfrage &apos;&apos; findet alle Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Only one query can be given. Put it in quotes: &apos;kind = Pod&apos;</source>
+        <translation>Nur eine Abfrage ist möglich. Setzen Sie sie in Anführungszeichen: &apos;kind = Pod&apos;</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used together with %2.</source>
+        <comment>two options</comment>
+        <translation>%1 geht nicht zusammen mit %2.</translation>
+    </message>
+    <message>
+        <source>Searches plain text in the values too, not only in the names.</source>
+        <translation>Sucht einfachen Text auch in den Werten, nicht nur in den Namen.</translation>
+    </message>
+    <message>
+        <source>Takes the query as plain text, even if it reads as a condition.</source>
+        <translation>Nimmt die Abfrage als einfachen Text, auch wenn sie eine Bedingung sein könnte.</translation>
+    </message>
+    <message>
+        <source>Takes the query as a regular expression.</source>
+        <translation>Nimmt die Abfrage als regulären Ausdruck.</translation>
+    </message>
+    <message>
+        <source>Lets anything stand between the characters of the query.</source>
+        <translation>Lässt Beliebiges zwischen den Zeichen der Abfrage zu.</translation>
+    </message>
+    <message>
+        <source>Tells upper and lower case apart.</source>
+        <translation>Unterscheidet Groß- und Kleinschreibung.</translation>
+    </message>
+    <message>
+        <source>Takes the query that is kept by this name for the connection.</source>
+        <translation>Nimmt die Abfrage, die unter diesem Namen für die Verbindung gemerkt ist.</translation>
+    </message>
+    <message>
+        <source>Prints the keys with their values, as the lines of an export.</source>
+        <translation>Gibt die Schlüssel mit ihren Werten aus, als Zeilen eines Exports.</translation>
+    </message>
+    <message>
+        <source>Only prints the number of keys.</source>
+        <translation>Gibt nur die Anzahl der Schlüssel aus.</translation>
+    </message>
+    <message>
+        <source>Ends each key with a null byte instead of a line break.</source>
+        <translation>Beendet jeden Schlüssel mit einem Nullbyte statt eines Zeilenumbruchs.</translation>
+    </message>
+    <message>
+        <source>Prints the keys that match a query.</source>
+        <translation>Gibt die Schlüssel aus, die zu einer Abfrage passen.</translation>
+    </message>
+    <message>
+        <source>A query is plain text, or conditions on fields and facts:</source>
+        <translation>Eine Abfrage ist einfacher Text, oder Bedingungen an Felder und Eigenschaften:</translation>
+    </message>
+    <message>
+        <source>Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.
+Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
+        <translation>Ohne Quelle gelten die ETCDCTL_-Variablen, sonst 127.0.0.1:2379.
+Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem Fehler.</translation>
+    </message>
+</context>
+<context>
+    <name>FindText</name>
+    <message>
+        <source>To search for the query as plain text, add --text.</source>
+        <translation>Mit --text wird die Abfrage als einfacher Text gesucht.</translation>
+    </message>
+    <message>
+        <source>There are no keys at revision %1.</source>
+        <translation>Bei Revision %1 gibt es keine Schlüssel.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Nothing found in %Ln key(s) at revision %1. The query means: %2.</source>
+        <translation>
+            <numerusform>Nichts gefunden in %Ln Schlüssel bei Revision %1. Die Abfrage bedeutet: %2.</numerusform>
+            <numerusform>Nichts gefunden in %Ln Schlüsseln bei Revision %1. Die Abfrage bedeutet: %2.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only names were searched. To search the values too, add --values.</source>
+        <translation>Nur Namen wurden durchsucht. Mit --values werden auch die Werte durchsucht.</translation>
+    </message>
+    <message>
+        <source>To find each word by itself, search for: %1</source>
+        <translation>Um jedes Wort einzeln zu finden, suchen Sie nach: %1</translation>
     </message>
 </context>
 <context>
@@ -4264,6 +4460,252 @@ Lease %2, dezimal %3</translation>
     </message>
 </context>
 <context>
+    <name>QueryWords</name>
+    <message>
+        <source>“%1”</source>
+        <comment>a text in quotation marks</comment>
+        <translation>„%1“</translation>
+    </message>
+    <message>
+        <source>the key</source>
+        <translation>der Schlüssel</translation>
+    </message>
+    <message>
+        <source>the size</source>
+        <translation>die Größe</translation>
+    </message>
+    <message>
+        <source>the key&apos;s version</source>
+        <translation>die Version des Schlüssels</translation>
+    </message>
+    <message>
+        <source>the revision of creation</source>
+        <translation>die Revision des Anlegens</translation>
+    </message>
+    <message>
+        <source>the revision of the last change</source>
+        <translation>die Revision der letzten Änderung</translation>
+    </message>
+    <message>
+        <source>the lease</source>
+        <translation>die Lease</translation>
+    </message>
+    <message>
+        <source>the time to live</source>
+        <translation>die TTL</translation>
+    </message>
+    <message>
+        <source>the format</source>
+        <translation>das Format</translation>
+    </message>
+    <message>
+        <source>the value</source>
+        <translation>der Wert</translation>
+    </message>
+    <message>
+        <source>%1 B</source>
+        <translation>%1 B</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <comment>two conditions</comment>
+        <translation>%1 und %2</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <comment>two conditions</comment>
+        <translation>%1 oder %2</translation>
+    </message>
+    <message>
+        <source>not (%1)</source>
+        <translation>nicht (%1)</translation>
+    </message>
+    <message>
+        <source>the key or its value contains %1</source>
+        <translation>der Schlüssel oder sein Wert enthält %1</translation>
+    </message>
+    <message>
+        <source>%1 is present</source>
+        <translation>%1 ist vorhanden</translation>
+    </message>
+    <message>
+        <source>%1 is %2</source>
+        <translation>%1 ist %2</translation>
+    </message>
+    <message>
+        <source>%1 is not %2</source>
+        <translation>%1 ist nicht %2</translation>
+    </message>
+    <message>
+        <source>%1 is below %2</source>
+        <translation>%1 ist kleiner als %2</translation>
+    </message>
+    <message>
+        <source>%1 sorts before %2</source>
+        <translation>%1 steht alphabetisch vor %2</translation>
+    </message>
+    <message>
+        <source>%1 is at most %2</source>
+        <translation>%1 ist höchstens %2</translation>
+    </message>
+    <message>
+        <source>%1 sorts no later than %2</source>
+        <translation>%1 steht alphabetisch nicht nach %2</translation>
+    </message>
+    <message>
+        <source>%1 is above %2</source>
+        <translation>%1 ist größer als %2</translation>
+    </message>
+    <message>
+        <source>%1 sorts after %2</source>
+        <translation>%1 steht alphabetisch nach %2</translation>
+    </message>
+    <message>
+        <source>%1 is at least %2</source>
+        <translation>%1 ist mindestens %2</translation>
+    </message>
+    <message>
+        <source>%1 sorts no earlier than %2</source>
+        <translation>%1 steht alphabetisch nicht vor %2</translation>
+    </message>
+    <message>
+        <source>%1 contains %2</source>
+        <translation>%1 enthält %2</translation>
+    </message>
+    <message>
+        <source>%1 does not contain %2</source>
+        <translation>%1 enthält nicht %2</translation>
+    </message>
+    <message>
+        <source>%1 matches the expression %2</source>
+        <translation>%1 passt zum Ausdruck %2</translation>
+    </message>
+    <message>
+        <source>the key or its value</source>
+        <translation>der Schlüssel oder sein Wert</translation>
+    </message>
+    <message>
+        <source>the key has the letters %1 in this order</source>
+        <translation>der Schlüssel hat die Zeichen %1 in dieser Reihenfolge</translation>
+    </message>
+    <message>
+        <source>The query has %1, and the limit is %2.</source>
+        <translation>Die Abfrage hat %1, die Grenze ist %2.</translation>
+    </message>
+    <message>
+        <source>The query is nested more than %1 levels deep (at character %2).</source>
+        <translation>Die Abfrage ist tiefer als %1 Ebenen geschachtelt (bei Zeichen %2).</translation>
+    </message>
+    <message>
+        <source>Expected a condition, such as name = ann (at character %1).</source>
+        <translation>Es fehlt eine Bedingung wie name = ann (bei Zeichen %1).</translation>
+    </message>
+    <message>
+        <source>Expected a condition after %1 (at character %2).</source>
+        <translation>Nach %1 fehlt eine Bedingung (bei Zeichen %2).</translation>
+    </message>
+    <message>
+        <source>Expected an operator, such as =, ~ or &gt;, after %1 (at character %2).</source>
+        <translation>Nach %1 fehlt ein Operator wie =, ~ oder &gt; (bei Zeichen %2).</translation>
+    </message>
+    <message>
+        <source>Expected a value after %1 (at character %2).</source>
+        <translation>Nach %1 fehlt ein Wert (bei Zeichen %2).</translation>
+    </message>
+    <message>
+        <source>Expected “and”, “or” or the end after %1 (at character %2).</source>
+        <translation>Nach %1 muss „and“, „or“ oder das Ende folgen (bei Zeichen %2).</translation>
+    </message>
+    <message>
+        <source>Expected a closing quotation mark for the one at character %1.</source>
+        <translation>Zum Anführungszeichen bei Zeichen %1 fehlt das schließende.</translation>
+    </message>
+    <message>
+        <source>Expected a closing bracket for the one at character %1.</source>
+        <translation>Zur Klammer bei Zeichen %1 fehlt die schließende.</translation>
+    </message>
+    <message>
+        <source>Expected an opening bracket for the one at character %1.</source>
+        <translation>Zur Klammer bei Zeichen %1 fehlt die öffnende.</translation>
+    </message>
+    <message>
+        <source>%1 is not a fact of a key (at character %2).</source>
+        <translation>%1 ist keine Eigenschaft eines Schlüssels (bei Zeichen %2).</translation>
+    </message>
+    <message>
+        <source>The facts are %1.</source>
+        <translation>Es gibt %1.</translation>
+    </message>
+    <message>
+        <source>Expected a number for %1, not %2 (at character %3).</source>
+        <translation>%1 braucht eine Zahl, nicht %2 (bei Zeichen %3).</translation>
+    </message>
+    <message>
+        <source>Expected the ID of a lease, not %1 (at character %2).</source>
+        <translation>%1 ist keine ID einer Lease (bei Zeichen %2).</translation>
+    </message>
+    <message>
+        <source>Not a regular expression: %1 (at character %2).</source>
+        <translation>Kein regulärer Ausdruck: %1 (bei Zeichen %2).</translation>
+    </message>
+    <message>
+        <source>%1, matching case</source>
+        <translation>%1, in genau dieser Schreibung</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) are encrypted and were skipped.</source>
+        <translation>
+            <numerusform>%Ln Wert ist verschlüsselt und wurde übersprungen.</numerusform>
+            <numerusform>%Ln Werte sind verschlüsselt und wurden übersprungen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) could not be decoded and were skipped.</source>
+        <translation>
+            <numerusform>%Ln Wert ist nicht dekodierbar und wurde übersprungen.</numerusform>
+            <numerusform>%Ln Werte sind nicht dekodierbar und wurden übersprungen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were skipped, because the expression took too long.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wurde übersprungen, weil der Ausdruck zu lange brauchte.</numerusform>
+            <numerusform>%Ln Schlüssel wurden übersprungen, weil der Ausdruck zu lange brauchte.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were skipped, because what the query asks is not known here.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wurde übersprungen, weil das Gefragte hier nicht bekannt ist.</numerusform>
+            <numerusform>%Ln Schlüssel wurden übersprungen, weil das Gefragte hier nicht bekannt ist.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The values are plain text or bytes, which have no fields. @value is the whole value.</source>
+        <translation>Die Werte sind Text oder Bytes ohne Felder. @value ist der ganze Wert.</translation>
+    </message>
+    <message>
+        <source>No value has the field %1.</source>
+        <translation>Kein Wert hat das Feld %1.</translation>
+    </message>
+    <message>
+        <source>Did you mean %1?</source>
+        <translation>Meinten Sie %1?</translation>
+    </message>
+    <message>
+        <source>Did you mean %1 or %2?</source>
+        <translation>Meinten Sie %1 oder %2?</translation>
+    </message>
+    <message>
+        <source>Did you mean %1, %2 or %3?</source>
+        <translation>Meinten Sie %1, %2 oder %3?</translation>
+    </message>
+</context>
+<context>
     <name>RecentFile</name>
     <message>
         <source>Snapshot</source>
@@ -4822,6 +5264,106 @@ Lease %2, dezimal %3</translation>
     </message>
 </context>
 <context>
+    <name>SourceOptions</name>
+    <message>
+        <source>Reads this cluster. Repeat it or use commas for several members.</source>
+        <translation>Liest diesen Cluster. Für mehrere Mitglieder wiederholen oder Kommas verwenden.</translation>
+    </message>
+    <message>
+        <source>The authority of the server&apos;s certificate.</source>
+        <translation>Die Zertifizierungsstelle des Serverzertifikats.</translation>
+    </message>
+    <message>
+        <source>The client&apos;s certificate.</source>
+        <translation>Das Client-Zertifikat.</translation>
+    </message>
+    <message>
+        <source>The key of the client&apos;s certificate.</source>
+        <translation>Der private Schlüssel des Client-Zertifikats.</translation>
+    </message>
+    <message>
+        <source>NAME or NAME:PASSWORD. A missing password is asked for.</source>
+        <translation>NAME oder NAME:PASSWORT. Ein fehlendes Passwort wird erfragt.</translation>
+    </message>
+    <message>
+        <source>The user&apos;s password. ETCDCTL_PASSWORD hides it from other users.</source>
+        <translation>Das Passwort des Benutzers. ETCDCTL_PASSWORD verbirgt es vor anderen Benutzern.</translation>
+    </message>
+    <message>
+        <source>Signs in with this token.</source>
+        <translation>Meldet sich mit diesem Token an.</translation>
+    </message>
+    <message>
+        <source>Finds the endpoints in the SRV records of this domain.</source>
+        <translation>Findet die Endpunkte in den SRV-Einträgen dieser Domain.</translation>
+    </message>
+    <message>
+        <source>How long to wait for a connection, such as 5s.</source>
+        <translation>Wie lange auf eine Verbindung gewartet wird, etwa 5s.</translation>
+    </message>
+    <message>
+        <source>How long the cluster may be silent.</source>
+        <translation>Wie lange der Cluster schweigen darf.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate is always verified. Give --cacert, or accept the certificate in a saved connection.</source>
+        <translation>Das Serverzertifikat wird immer geprüft. Geben Sie --cacert an, oder akzeptieren Sie das Zertifikat in einer gespeicherten Verbindung.</translation>
+    </message>
+    <message>
+        <source>--transport must be auto, grpc or gateway.</source>
+        <translation>--transport muss auto, grpc oder gateway sein.</translation>
+    </message>
+    <message>
+        <source>There are no saved connections.</source>
+        <translation>Es gibt keine gespeicherten Verbindungen.</translation>
+    </message>
+    <message>
+        <source>There is no connection named “%1”. These are saved: %2</source>
+        <translation>Es gibt keine Verbindung namens „%1“. Gespeichert sind: %2</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used together with %2.</source>
+        <comment>two options</comment>
+        <translation>%1 geht nicht zusammen mit %2.</translation>
+    </message>
+    <message>
+        <source>--snapshot needs the name of a file.</source>
+        <translation>--snapshot braucht einen Dateinamen.</translation>
+    </message>
+    <message>
+        <source>Only reads keys starting with this prefix. Write other bytes as \xNN. Can be repeated.</source>
+        <translation>Liest nur Schlüssel mit diesem Präfix. Andere Bytes als \xNN schreiben. Mehrfach möglich.</translation>
+    </message>
+    <message>
+        <source>Reads the keys as they were at this revision.</source>
+        <translation>Liest die Schlüssel, wie sie bei dieser Revision waren.</translation>
+    </message>
+    <message>
+        <source>API: v3, v2 or auto.</source>
+        <translation>API: v3, v2 oder auto.</translation>
+    </message>
+    <message>
+        <source>Reads the saved connection with this name.</source>
+        <translation>Liest die gespeicherte Verbindung mit diesem Namen.</translation>
+    </message>
+    <message>
+        <source>Reads this snapshot, or the db file of a stopped member.</source>
+        <translation>Liest diesen Snapshot oder die Datei db eines gestoppten Mitglieds.</translation>
+    </message>
+    <message>
+        <source>--api must be auto, v3 or v2.</source>
+        <translation>--api muss auto, v3 oder v2 sein.</translation>
+    </message>
+    <message>
+        <source>--rev needs a revision, such as 48213.</source>
+        <translation>--rev braucht eine Revision, etwa 48213.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2.</source>
+        <translation>%1 ist nicht lesbar: %2.</translation>
+    </message>
+</context>
+<context>
     <name>SourceText</name>
     <message>
         <source>all keys</source>
@@ -4916,6 +5458,17 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>%1 was not read to its end: %2. Click Resume to try again.</source>
         <translation>%1 wurde nicht zu Ende gelesen: %2. „Fortsetzen“ versucht es erneut.</translation>
+    </message>
+    <message>
+        <source>%1 skipped</source>
+        <translation>%1 übersprungen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln change(s) could not be judged. A value was encrypted, damaged or not known.</source>
+        <translation>
+            <numerusform>%1: %Ln Änderung ließ sich nicht prüfen. Ein Wert war verschlüsselt, beschädigt oder unbekannt.</numerusform>
+            <numerusform>%1: %Ln Änderungen ließen sich nicht prüfen. Ein Wert war verschlüsselt, beschädigt oder unbekannt.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -5025,6 +5578,42 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>read from one member, may be stale</source>
         <translation>von einem Mitglied gelesen, evtl. veraltet</translation>
+    </message>
+</context>
+<context>
+    <name>TerminalSecrets</name>
+    <message>
+        <source>Passphrase of the client key</source>
+        <translation>Passphrase des Client-Schlüssels</translation>
+    </message>
+    <message>
+        <source>Proxy password of %1</source>
+        <translation>Proxy-Passwort von %1</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Password of %1</source>
+        <translation>Passwort von %1</translation>
+    </message>
+    <message>
+        <source>%1: it is not known, and there is no terminal to ask on.</source>
+        <comment>the name of a secret</comment>
+        <translation>%1: nicht bekannt, und es gibt kein Terminal zum Nachfragen.</translation>
+    </message>
+    <message>
+        <source>The keychain cannot be read: %1.</source>
+        <translation>Der Schlüsselbund kann nicht gelesen werden: %1.</translation>
+    </message>
+    <message>
+        <source>Set ETCDCTL_USER and ETCDCTL_PASSWORD.</source>
+        <translation>Setzen Sie ETCDCTL_USER und ETCDCTL_PASSWORD.</translation>
+    </message>
+    <message>
+        <source>Nothing was entered.</source>
+        <translation>Es wurde nichts eingegeben.</translation>
     </message>
 </context>
 <context>
@@ -5442,6 +6031,12 @@ a spreadsheet waits for you to click Preview.</source>
 mit /staging/features/. Unter „Import und Kopie“ wartet
 eine CSV-Tabelle auf Ihren Klick auf „Vorschau“.</translation>
     </message>
+    <message>
+        <source>Press Ctrl+F, type this query, and press Enter:
+%1</source>
+        <translation>Drücken Sie Strg+F, tippen Sie diese Abfrage, dann Enter:
+%1</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>
@@ -5655,13 +6250,6 @@ eine CSV-Tabelle auf Ihren Klick auf „Vorschau“.</translation>
             <numerusform>%Ln Schlüssel werden exportiert.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>At most %Ln key(s) will be exported. How many match is not known yet.</source>
-        <translation>
-            <numerusform>Höchstens %Ln Schlüssel wird exportiert. Ob er passt, ist noch unbekannt.</numerusform>
-            <numerusform>Höchstens %Ln Schlüssel werden exportiert. Wie viele passen, ist noch unbekannt.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The number of keys is not known before the export.</source>
         <translation>Die Zahl der Schlüssel ist vor dem Export unbekannt.</translation>
@@ -5773,6 +6361,13 @@ eine CSV-Tabelle auf Ihren Klick auf „Vorschau“.</translation>
     <message>
         <source>The file was exported with %1, but now has %2. It was filtered, edited or cut short.</source>
         <translation>Die Datei hatte beim Export %1, jetzt aber %2. Sie wurde gefiltert, bearbeitet oder gekürzt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The snapshot lacks %Ln key(s) of those that match. A copy never deletes keys.</source>
+        <translation>
+            <numerusform>%Ln Treffer fehlt im Snapshot. Eine Kopie löscht nie Schlüssel.</numerusform>
+            <numerusform>%Ln Treffer fehlen im Snapshot. Eine Kopie löscht nie Schlüssel.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6262,6 +6857,30 @@ eine CSV-Tabelle auf Ihren Klick auf „Vorschau“.</translation>
     <message>
         <source>He&amp;x</source>
         <translation>He&amp;x</translation>
+    </message>
+</context>
+<context>
+    <name>Verbs</name>
+    <message>
+        <source>Shows this help.</source>
+        <translation>Zeigt diese Hilfe.</translation>
+    </message>
+    <message>
+        <source>Usage: etcdscope %1 [options] %2</source>
+        <comment>a verb, its arguments</comment>
+        <translation>Aufruf: etcdscope %1 [Optionen] %2</translation>
+    </message>
+    <message>
+        <source>Verbs, which need no display (see etcdscope VERB --help):</source>
+        <translation>Befehle, die kein Display brauchen (siehe etcdscope VERB --help):</translation>
+    </message>
+    <message>
+        <source>Unknown option “%1”.</source>
+        <translation>Unbekannte Option „%1“.</translation>
+    </message>
+    <message>
+        <source>Try &apos;etcdscope %1 --help&apos;.</source>
+        <translation>Versuchen Sie „etcdscope %1 --help“.</translation>
     </message>
 </context>
 <context>
@@ -7311,6 +7930,13 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::BackToResults</name>
+    <message>
+        <source>Back to the Results</source>
+        <translation>Zurück zu den Treffern</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::BreakSheet</name>
     <message>
         <source>Break the lock “%1” that %2 holds in %3?</source>
@@ -8204,6 +8830,73 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::CompletionPopup</name>
+    <message>
+        <source>the key&apos;s name</source>
+        <translation>Name des Schlüssels</translation>
+    </message>
+    <message>
+        <source>size of the value, such as 1 MiB</source>
+        <translation>Größe des Werts, etwa 1 MiB</translation>
+    </message>
+    <message>
+        <source>writes since the key was created</source>
+        <translation>Schreibvorgänge seit dem Anlegen</translation>
+    </message>
+    <message>
+        <source>revision of creation</source>
+        <translation>Revision des Anlegens</translation>
+    </message>
+    <message>
+        <source>revision of the last change</source>
+        <translation>Revision der letzten Änderung</translation>
+    </message>
+    <message>
+        <source>ID of the lease</source>
+        <translation>ID der Lease</translation>
+    </message>
+    <message>
+        <source>time left, such as 10 min</source>
+        <translation>Restzeit, etwa 10 min</translation>
+    </message>
+    <message>
+        <source>such as json, yaml or gzip</source>
+        <translation>etwa json, yaml oder gzip</translation>
+    </message>
+    <message>
+        <source>the whole value</source>
+        <translation>der ganze Wert</translation>
+    </message>
+    <message>
+        <source>Completions</source>
+        <translation>Vorschläge</translation>
+    </message>
+    <message>
+        <source>How to Search</source>
+        <translation>Hilfe zur Suche</translation>
+    </message>
+    <message>
+        <source>completes</source>
+        <comment>after the key Tab</comment>
+        <translation>ergänzt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s)</source>
+        <translation>
+            <numerusform>%Ln Schlüssel</numerusform>
+            <numerusform>%Ln Schlüssel</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Found in %1 of a sample of %2.</source>
+        <translation>In %1 von %2 der Stichprobe gefunden.</translation>
+    </message>
+    <message>
+        <source>Tab completes %1</source>
+        <translation>Tab ergänzt %1</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ConfirmationField</name>
     <message>
         <source>This is production. To continue, type the cluster name (%1):</source>
@@ -8761,6 +9454,13 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::Console</name>
+    <message>
+        <source>The output is incomplete.</source>
+        <translation>Die Ausgabe ist unvollständig.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CopyPage</name>
     <message>
         <source>Empty &amp;directories become keys</source>
@@ -8977,6 +9677,46 @@ Nicht verfügbar: %2</translation>
         <source>Many keys take several transactions. You can stop, resume and undo the copy.</source>
         <translation>Viele Schlüssel brauchen mehrere Transaktionen. Sie können das Kopieren anhalten, fortsetzen und rückgängig machen.</translation>
     </message>
+    <message>
+        <source>No key matches the query.</source>
+        <translation>Kein Schlüssel passt zur Abfrage.</translation>
+    </message>
+    <message>
+        <source>The keys that match are the same on both sides.</source>
+        <translation>Die Treffer sind auf beiden Seiten gleich.</translation>
+    </message>
+    <message>
+        <source>Only the keys that match the query are copied.</source>
+        <translation>Nur die Treffer der Abfrage werden kopiert.</translation>
+    </message>
+    <message>
+        <source>Open the snapshot from which these keys shall be restored.</source>
+        <translation>Öffnen Sie den Snapshot, aus dem diese Schlüssel wiederhergestellt werden sollen.</translation>
+    </message>
+    <message>
+        <source>Open a Snapshot…</source>
+        <translation>Snapshot öffnen…</translation>
+    </message>
+    <message>
+        <source>Open a Snapshot</source>
+        <translation>Snapshot öffnen</translation>
+    </message>
+    <message>
+        <source>The query is applied to this cluster as it is now. The keys that match get their values from the snapshot.</source>
+        <translation>Die Abfrage gilt für den jetzigen Stand dieses Clusters. Die Treffer erhalten ihre Werte aus dem Snapshot.</translation>
+    </message>
+    <message>
+        <source>Apply It to the Snapshot</source>
+        <translation>Auf den Snapshot anwenden</translation>
+    </message>
+    <message>
+        <source>The query is applied to the snapshot. It finds the keys that matched then, also those that were deleted since.</source>
+        <translation>Die Abfrage gilt für den Snapshot. Sie findet die damaligen Treffer, auch inzwischen gelöschte.</translation>
+    </message>
+    <message>
+        <source>Apply It to This Cluster</source>
+        <translation>Auf diesen Cluster anwenden</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CredentialView</name>
@@ -9138,6 +9878,27 @@ Nicht verfügbar: %2</translation>
         <source>You can undo this in Changes until this tab is closed.</source>
         <translation>Sie können das in „Änderungen“ rückgängig machen, bis dieser Tab geschlossen wird.</translation>
     </message>
+    <message>
+        <source>Only keys that match “%1”.</source>
+        <translation>Nur Schlüssel, auf die „%1“ passt.</translation>
+    </message>
+    <message>
+        <source>the results</source>
+        <comment>to be deleted</comment>
+        <translation>Treffer</translation>
+    </message>
+    <message>
+        <source>No key matches at %1.</source>
+        <translation>Kein Schlüssel passt bei %1.</translation>
+    </message>
+    <message>
+        <source>Preview at %1. Keys changed since then are skipped, and later matches are kept.</source>
+        <translation>Vorschau bei %1. Seither geänderte Schlüssel werden übersprungen, spätere Treffer bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Keys are deleted in batches. Other clients may see a partial result.</source>
+        <translation>Die Schlüssel werden in Blöcken gelöscht. Andere Clients können ein Teilergebnis sehen.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DiffView</name>
@@ -9291,6 +10052,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The prefix “%1” does not end with “/”. The names of the files follow it directly, and all keys that begin with it are compared.</source>
         <translation>Das Präfix „%1“ endet nicht mit „/“. Die Dateinamen folgen direkt darauf, und alle Schlüssel, die damit beginnen, werden verglichen.</translation>
+    </message>
+    <message>
+        <source>A key is compared if it matches on either side.</source>
+        <translation>Verglichen wird jeder Schlüssel, der auf einer der Seiten passt.</translation>
+    </message>
+    <message>
+        <source>No key matches the query on either side.</source>
+        <translation>Auf keiner Seite passt ein Schlüssel zur Abfrage.</translation>
+    </message>
+    <message>
+        <source>The keys that match are the same on both sides.</source>
+        <translation>Die Treffer sind auf beiden Seiten gleich.</translation>
     </message>
 </context>
 <context>
@@ -9729,6 +10502,21 @@ Nicht verfügbar: %2</translation>
         <source>Search keys and values</source>
         <translation>Schlüssel, Werte suchen</translation>
     </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln event(s) so far.</source>
+        <translation>
+            <numerusform>Bisher %Ln Ereignis durchsucht.</numerusform>
+            <numerusform>Bisher %Ln Ereignisse durchsucht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Searched the new and the former value of each event.</source>
+        <translation>Der neue und der frühere Wert jedes Ereignisses wurden durchsucht.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ExactRow</name>
@@ -9836,14 +10624,6 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Format</translation>
     </message>
     <message>
-        <source>Only keys whose name or value matches “%1”.</source>
-        <translation>Nur Schlüssel, deren Name oder Wert zu „%1“ passt.</translation>
-    </message>
-    <message>
-        <source>Only keys whose name matches “%1”.</source>
-        <translation>Nur Schlüssel, deren Name zu „%1“ passt.</translation>
-    </message>
-    <message>
         <source>Only you can read the file. It has no address, user or password of the connection.</source>
         <translation>Nur Sie können die Datei lesen. Sie enthält weder Adresse noch Benutzer oder Passwort der Verbindung.</translation>
     </message>
@@ -9894,10 +10674,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>and %1 more</source>
         <translation>und %1 weitere</translation>
-    </message>
-    <message>
-        <source>Ignore the Search</source>
-        <translation>Suche ignorieren</translation>
     </message>
     <message>
         <source>Empty directories are exported in addition to the keys.</source>
@@ -9974,6 +10750,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Exported %1 at %2 to %3. %4 %5</source>
         <translation>%1 bei %2 nach %3 exportiert. %4 %5</translation>
+    </message>
+    <message>
+        <source>To count the keys that match, the values have to be read.</source>
+        <translation>Um die Treffer zu zählen, müssen die Werte gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Count the Keys</source>
+        <translation>Schlüssel zählen</translation>
     </message>
 </context>
 <context>
@@ -11552,6 +12336,22 @@ Nicht verfügbar: %2</translation>
         <source>Ask for a role that can read these keys, then reload (F5).</source>
         <translation>Bitten Sie um eine Rolle, die diese Schlüssel lesen darf, und laden Sie dann neu (F5).</translation>
     </message>
+    <message>
+        <source>The search is not complete.</source>
+        <translation>Die Suche ist nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Select at most %1 rows, or all of them.</source>
+        <translation>Wählen Sie höchstens %1 Zeilen oder alle.</translation>
+    </message>
+    <message>
+        <source>This is not a regular expression.</source>
+        <translation>Das ist kein regulärer Ausdruck.</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: some keys are not loaded. Export the results instead.</source>
+        <translation>Nichts kopiert: Einige Schlüssel sind nicht geladen. Exportieren Sie die Treffer.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyColumns</name>
@@ -11706,6 +12506,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keys</source>
         <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Kept query</source>
+        <translation>Gemerkte Abfrage</translation>
     </message>
 </context>
 <context>
@@ -12317,6 +13121,10 @@ Nicht verfügbar: %2</translation>
         <source>This key is in no folder</source>
         <translation>Dieser Schlüssel liegt in keinem Ordner</translation>
     </message>
+    <message>
+        <source>Too many rows are selected</source>
+        <translation>Zu viele Zeilen sind ausgewählt</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyTreeDelegate</name>
@@ -12499,6 +13307,45 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LayoutButtons</name>
+    <message>
+        <source>Columns</source>
+        <translation>Spalten</translation>
+    </message>
+    <message>
+        <source>Order, groups and columns</source>
+        <translation>Sortierung, Gruppen und Spalten</translation>
+    </message>
+    <message>
+        <source>Group by %1</source>
+        <translation>Gruppiert nach %1</translation>
+    </message>
+    <message>
+        <source>Group by</source>
+        <translation>Gruppieren nach</translation>
+    </message>
+    <message>
+        <source>No Groups</source>
+        <translation>Keine Gruppen</translation>
+    </message>
+    <message>
+        <source>Sort by</source>
+        <translation>Sortieren nach</translation>
+    </message>
+    <message>
+        <source>Descending</source>
+        <translation>Absteigend</translation>
+    </message>
+    <message>
+        <source>Another field</source>
+        <translation>Anderes Feld</translation>
+    </message>
+    <message>
+        <source>Enter a path such as metadata.name.</source>
+        <translation>Geben Sie einen Pfad wie metadata.name ein.</translation>
     </message>
 </context>
 <context>
@@ -14452,6 +15299,20 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::NameCopier</name>
+    <message>
+        <source>Nothing was copied: the limit is %1 names. Export the results instead.</source>
+        <translation>Nichts kopiert: Die Grenze liegt bei %1 Namen. Exportieren Sie die Treffer.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied %Ln name(s)</source>
+        <translation>
+            <numerusform>%Ln Name kopiert</numerusform>
+            <numerusform>%Ln Namen kopiert</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::NetworkGroup</name>
     <message>
         <source> ms</source>
@@ -15594,6 +16455,280 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::QueryLine</name>
+    <message>
+        <source>Search word by word</source>
+        <translation>Wort für Wort suchen</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <comment>a count as a sentence</comment>
+        <translation>%1.</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <comment>a count, and what was searched for</comment>
+        <translation>%1: %2.</translation>
+    </message>
+    <message>
+        <source>Understood as: %1.</source>
+        <translation>Verstanden als: %1.</translation>
+    </message>
+    <message>
+        <source>The unfinished last part is ignored.</source>
+        <translation>Der unfertige letzte Teil zählt nicht.</translation>
+    </message>
+    <message>
+        <source>Keys searched: %1.</source>
+        <translation>Durchsuchte Schlüssel: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::QueryPage</name>
+    <message>
+        <source>Not searched yet</source>
+        <translation>Noch nicht gesucht</translation>
+    </message>
+    <message>
+        <source>No matching keys</source>
+        <translation>Keine passenden Schlüssel</translation>
+    </message>
+    <message>
+        <source>The search was stopped</source>
+        <translation>Die Suche wurde gestoppt</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Suchen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::QueryRows</name>
+    <message>
+        <source>Only keys that match</source>
+        <translation>Nur Treffer für</translation>
+    </message>
+    <message>
+        <source>text, or a condition such as status = active</source>
+        <translation>Text oder eine Bedingung wie status = active</translation>
+    </message>
+    <message>
+        <source>Only keys that &amp;match</source>
+        <translation>Nur Treff&amp;er für</translation>
+    </message>
+    <message>
+        <source>Correct the query first.</source>
+        <translation>Korrigieren Sie zuerst die Abfrage.</translation>
+    </message>
+    <message>
+        <source>Finish the query first. %1</source>
+        <translation>Vervollständigen Sie zuerst die Abfrage. %1</translation>
+    </message>
+    <message>
+        <source>Names and values are searched.</source>
+        <translation>Namen und Werte werden durchsucht.</translation>
+    </message>
+    <message>
+        <source>Only names are searched.</source>
+        <translation>Nur Namen werden durchsucht.</translation>
+    </message>
+    <message>
+        <source>The text is a regular expression.</source>
+        <translation>Der Text ist ein regulärer Ausdruck.</translation>
+    </message>
+    <message>
+        <source>The text is a fuzzy pattern.</source>
+        <translation>Der Text ist ein unscharfes Muster.</translation>
+    </message>
+    <message>
+        <source>Case matters.</source>
+        <translation>Groß- und Kleinschreibung zählt.</translation>
+    </message>
+    <message>
+        <source>Search Only Names</source>
+        <translation>Nur Namen durchsuchen</translation>
+    </message>
+    <message>
+        <source>Reset the Options</source>
+        <translation>Optionen zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Search Values Too</source>
+        <translation>Auch Werte durchsuchen</translation>
+    </message>
+    <message>
+        <source>Searched %1.</source>
+        <translation>%1 durchsucht.</translation>
+    </message>
+    <message>
+        <source>Search for this text</source>
+        <translation>Nach diesem Text suchen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::QueryStar</name>
+    <message>
+        <source>Kept queries</source>
+        <translation>Gemerkte Abfragen</translation>
+    </message>
+    <message>
+        <source>Kept as “%1”</source>
+        <translation>Gemerkt als „%1“</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a button, and its shortcut</comment>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep This Query…</source>
+        <translation>Diese Abfrage &amp;merken…</translation>
+    </message>
+    <message>
+        <source>Type a complete query first.</source>
+        <translation>Geben Sie zuerst eine vollständige Abfrage ein.</translation>
+    </message>
+    <message>
+        <source>Re&amp;name</source>
+        <translation>&amp;Umbenennen</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>&amp;Entfernen</translation>
+    </message>
+    <message>
+        <source>&amp;Undo Removing “%1”</source>
+        <translation>Entfernen von „%1“ &amp;rückgängig</translation>
+    </message>
+    <message>
+        <source>Keep Query</source>
+        <translation>Abfrage merken</translation>
+    </message>
+    <message>
+        <source>Rename Query</source>
+        <translation>Abfrage umbenennen</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>&amp;Name</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>Merken</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Umbenennen</translation>
+    </message>
+    <message>
+        <source>Another query has this name, and will be replaced.</source>
+        <translation>Eine andere Abfrage heißt so und wird ersetzt.</translation>
+    </message>
+    <message>
+        <source>The query is saved on this computer, for this connection.</source>
+        <translation>Die Abfrage wird auf diesem Computer für diese Verbindung gespeichert.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::QueryStatus</name>
+    <message>
+        <source>Keys searched</source>
+        <translation>Durchsuchte Schlüssel</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln name(s) contain this text</source>
+        <translation>
+            <numerusform>%Ln Name enthält diesen Text</numerusform>
+            <numerusform>%Ln Namen enthalten diesen Text</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Search as text</source>
+        <translation>Als Text suchen</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <translation>Bisher %1</translation>
+    </message>
+    <message>
+        <source>Press Enter to search the field.</source>
+        <translation>Enter durchsucht das Feld.</translation>
+    </message>
+    <message>
+        <source>Press Enter to read the values.</source>
+        <translation>Enter liest die Werte.</translation>
+    </message>
+    <message>
+        <source>Press Enter to read the keys.</source>
+        <translation>Enter liest die Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The keys below contain this text.</source>
+        <translation>Die Schlüssel unten enthalten diesen Text.</translation>
+    </message>
+    <message>
+        <source>The grey rows are from the search before.</source>
+        <translation>Die grauen Zeilen stammen von der vorigen Suche.</translation>
+    </message>
+    <message>
+        <source>Searched %1 at %2.</source>
+        <translation>%1 bei %2 durchsucht.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 read.</source>
+        <translation>%1 von %2 gelesen.</translation>
+    </message>
+    <message>
+        <source>%1 read.</source>
+        <translation>%1 gelesen.</translation>
+    </message>
+    <message>
+        <source>Stopped.</source>
+        <translation>Angehalten.</translation>
+    </message>
+    <message>
+        <source>Later changes are not shown yet.</source>
+        <translation>Spätere Änderungen fehlen noch.</translation>
+    </message>
+    <message>
+        <source>Only %1 was searched.</source>
+        <translation>Durchsucht wurde nur: %1.</translation>
+    </message>
+    <message>
+        <source>This user may not read the keys.</source>
+        <translation>Dieser Benutzer darf die Schlüssel nicht lesen.</translation>
+    </message>
+    <message>
+        <source>This user may not read %1.</source>
+        <translation>Dieser Benutzer darf %1 nicht lesen.</translation>
+    </message>
+    <message>
+        <source>Only the %1 were searched.</source>
+        <comment>v3 keys</comment>
+        <translation>Nur die %1 wurden durchsucht.</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stopp</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Fortsetzen</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ReadOnlySwitch</name>
     <message>
         <source>Read-&amp;Only</source>
@@ -16080,6 +17215,131 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>It is not connected yet.</source>
         <translation>Die Verbindung besteht noch nicht.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ResultBar</name>
+    <message>
+        <source>More actions for the results</source>
+        <translation>Weitere Aktionen für die Treffer</translation>
+    </message>
+    <message>
+        <source>Nothing changes in a snapshot.</source>
+        <translation>In einem Snapshot ändert sich nichts.</translation>
+    </message>
+    <message>
+        <source>Too many keys are selected for one watch.</source>
+        <translation>Für einen Watch sind zu viele Schlüssel ausgewählt.</translation>
+    </message>
+    <message>
+        <source>There are no results.</source>
+        <translation>Es gibt keine Treffer.</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <comment>a button: watch these keys</comment>
+        <translation>Beobachten</translation>
+    </message>
+    <message>
+        <source>Copy To…</source>
+        <translation>Kopieren nach…</translation>
+    </message>
+    <message>
+        <source>Restore To…</source>
+        <translation>Wiederherstellen in…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Löschen…</translation>
+    </message>
+    <message>
+        <source>Compare…</source>
+        <translation>Vergleichen…</translation>
+    </message>
+    <message>
+        <source>Restore from a Snapshot…</source>
+        <translation>Aus einem Snapshot wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>Copy Names</source>
+        <translation>Namen kopieren</translation>
+    </message>
+    <message>
+        <source>%1 selected:</source>
+        <translation>%1 ausgewählt:</translation>
+    </message>
+    <message>
+        <source>All results, loaded or not:</source>
+        <translation>Alle Treffer, auch ungeladene:</translation>
+    </message>
+    <message>
+        <source>All results:</source>
+        <translation>Alle Treffer:</translation>
+    </message>
+    <message>
+        <source>1 result:</source>
+        <translation>1 Treffer:</translation>
+    </message>
+    <message>
+        <source>All %1 results:</source>
+        <translation>Alle %1 Treffer:</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ResultModel</name>
+    <message>
+        <source>Other values</source>
+        <translation>Andere Werte</translation>
+    </message>
+    <message>
+        <source>Without %1</source>
+        <translation>Ohne %1</translation>
+    </message>
+    <message>
+        <source>Empty text</source>
+        <translation>Leerer Text</translation>
+    </message>
+    <message>
+        <source>Collapsed group</source>
+        <translation>Zugeklappte Gruppe</translation>
+    </message>
+    <message>
+        <source>Expanded group</source>
+        <translation>Aufgeklappte Gruppe</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ResultPreview</name>
+    <message>
+        <source>Open Key</source>
+        <translation>Schlüssel öffnen</translation>
+    </message>
+    <message>
+        <source>Matching lines</source>
+        <translation>Passende Zeilen</translation>
+    </message>
+    <message>
+        <source>Select a key to see its matching lines.</source>
+        <translation>Wählen Sie einen Schlüssel, um seine passenden Zeilen zu sehen.</translation>
+    </message>
+    <message>
+        <source>This key was deleted.</source>
+        <translation>Dieser Schlüssel wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>matching lines only</source>
+        <translation>nur passende Zeilen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ResultTable</name>
+    <message>
+        <source>Results</source>
+        <translation>Treffer</translation>
     </message>
 </context>
 <context>
@@ -17976,6 +19236,10 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <source>Nothing to redo.</source>
         <translation>Nichts zu wiederholen.</translation>
     </message>
+    <message>
+        <source>Nothing was copied. The filter has a mistake.</source>
+        <translation>Nichts wurde kopiert. Der Filter hat einen Fehler.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TableModel</name>
@@ -18162,16 +19426,56 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <source>Go to the Row</source>
         <translation>Zur Zeile</translation>
     </message>
+    <message>
+        <source>Nothing was exported. The filter has a mistake.</source>
+        <translation>Nichts wurde exportiert. Der Filter hat einen Fehler.</translation>
+    </message>
+    <message>
+        <source>Nothing was exported. No row matches.</source>
+        <translation>Nichts wurde exportiert. Keine Zeile passt.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TableQueryLine</name>
+    <message>
+        <source>Read All</source>
+        <translation>Alle lesen</translation>
+    </message>
+    <message>
+        <source>Search All Keys</source>
+        <translation>Alle Schlüssel durchsuchen</translation>
+    </message>
+    <message>
+        <source>Searched only %1 of %2 rows.</source>
+        <translation>Nur %1 von %2 Zeilen durchsucht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched only the first %Ln row(s).</source>
+        <translation>
+            <numerusform>Nur %Ln Zeile am Anfang durchsucht.</numerusform>
+            <numerusform>Nur die ersten %Ln Zeilen durchsucht.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln row(s).</source>
+        <translation>
+            <numerusform>%Ln Zeile durchsucht.</numerusform>
+            <numerusform>%Ln Zeilen durchsucht.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s)</source>
+        <translation>
+            <numerusform>%Ln Zeile</numerusform>
+            <numerusform>%Ln Zeilen</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TableTools</name>
     <message>
         <source>Search rows</source>
         <translation>Zeilen suchen</translation>
-    </message>
-    <message>
-        <source>Searches names and decoded values. A field can be compared with =, !=, &gt;, &lt; and ~ (contains).</source>
-        <translation>Durchsucht Namen und dekodierte Werte. Ein Feld lässt sich mit =, !=, &gt;, &lt; und ~ (enthält) vergleichen.</translation>
     </message>
     <message>
         <source>Columns</source>
@@ -18212,6 +19516,10 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
     <message>
         <source>Text, or field &gt; 5</source>
         <translation>Text, Feld &gt; 5</translation>
+    </message>
+    <message>
+        <source>Searches names and decoded values. Conditions work as in Keys.</source>
+        <translation>Durchsucht Namen und dekodierte Werte. Bedingungen gelten wie unter Schlüssel.</translation>
     </message>
 </context>
 <context>
@@ -19681,6 +20989,65 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::VerbSource</name>
+    <message>
+        <source>Unpacking the snapshot: %1%</source>
+        <translation>Snapshot wird entpackt: %1 %</translation>
+    </message>
+    <message>
+        <source>Reading the snapshot: %1%</source>
+        <translation>Snapshot wird gelesen: %1 %</translation>
+    </message>
+    <message>
+        <source>No endpoints were found in DNS: %1</source>
+        <translation>Im DNS wurden keine Endpunkte gefunden: %1</translation>
+    </message>
+    <message>
+        <source>The connection is not valid: %1</source>
+        <translation>Die Verbindung ist ungültig: %1</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>Verbindet…</translation>
+    </message>
+    <message>
+        <source>The v2 API keeps no older revisions, so --rev cannot be used.</source>
+        <translation>Die v2-API bewahrt keine älteren Revisionen auf, daher geht --rev nicht.</translation>
+    </message>
+    <message>
+        <source>This connection is limited to %1.</source>
+        <translation>Diese Verbindung ist auf %1 beschränkt.</translation>
+    </message>
+    <message>
+        <source>This user may only read %1. Other keys are left out.</source>
+        <translation>Dieser Benutzer darf nur %1 lesen. Andere Schlüssel werden ausgelassen.</translation>
+    </message>
+    <message>
+        <source>The cluster also has the v2 API. Its keys are only read with --api v2.</source>
+        <translation>Der Cluster hat auch die v2-API. Deren Schlüssel werden nur mit --api v2 gelesen.</translation>
+    </message>
+    <message>
+        <source>The v2 API does not list names that begin with “_”.</source>
+        <translation>Die v2-API listet keine Namen auf, die mit „_“ beginnen.</translation>
+    </message>
+    <message>
+        <source>Give its authority with --cacert.</source>
+        <translation>Geben Sie die Zertifizierungsstelle mit --cacert an.</translation>
+    </message>
+    <message>
+        <source>Give one with --cert and --key.</source>
+        <translation>Geben Sie eines mit --cert und --key an.</translation>
+    </message>
+    <message>
+        <source>Sign in with --user.</source>
+        <translation>Melden Sie sich mit --user an.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged or has changed: its checksum does not fit. The result may be wrong.</source>
+        <translation>%1 ist beschädigt oder wurde geändert: Die Prüfsumme passt nicht. Das Ergebnis kann falsch sein.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::VersionSlider</name>
     <message>
         <source>Version</source>
@@ -19852,6 +21219,22 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>The server has to read all %1 revisions since then. That can hold up other clients&apos; writes for seconds. For one key, use History instead.</source>
         <translation>Der Server muss alle %1 Revisionen seitdem lesen. Das kann andere Clients sekundenlang beim Schreiben aufhalten. Nutzen Sie für einen einzelnen Schlüssel „Verlauf“.</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>Abfrage</translation>
+    </message>
+    <message>
+        <source>none, or such as status = down</source>
+        <translation>keine, oder etwa status = down</translation>
+    </message>
+    <message>
+        <source>&amp;Query</source>
+        <translation>Abfra&amp;ge</translation>
+    </message>
+    <message>
+        <source>Only keys that match before or after a change: %1.</source>
+        <translation>Nur Schlüssel, die vor oder nach einer Änderung passen: %1.</translation>
     </message>
 </context>
 <context>

@@ -68,6 +68,43 @@
     </message>
 </context>
 <context>
+    <name>FilterFacts</name>
+    <message numerus="yes">
+        <source>%Ln match(es) as text</source>
+        <translation>
+            <numerusform>%Ln match as text</numerusform>
+            <numerusform>%Ln matches as text</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Find</name>
+    <message numerus="yes">
+        <source>%Ln key(s) contain a null byte. Use --json to tell the keys apart.</source>
+        <translation>
+            <numerusform>%Ln key contains a null byte. Use --json to tell the keys apart.</numerusform>
+            <numerusform>%Ln keys contain a null byte. Use --json to tell the keys apart.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) contain a line break. Use --null or --json to tell the keys apart.</source>
+        <translation>
+            <numerusform>%Ln key contains a line break. Use --null or --json to tell the keys apart.</numerusform>
+            <numerusform>%Ln keys contain a line break. Use --null or --json to tell the keys apart.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>FindText</name>
+    <message numerus="yes">
+        <source>Nothing found in %Ln key(s) at revision %1. The query means: %2.</source>
+        <translation>
+            <numerusform>Nothing found in %Ln key at revision %1. The query means: %2.</numerusform>
+            <numerusform>Nothing found in %Ln keys at revision %1. The query means: %2.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ImportText</name>
     <message numerus="yes">
         <source>Left out %Ln title row(s) above the header.</source>
@@ -212,6 +249,37 @@
     </message>
 </context>
 <context>
+    <name>QueryWords</name>
+    <message numerus="yes">
+        <source>%Ln value(s) are encrypted and were skipped.</source>
+        <translation>
+            <numerusform>%Ln value is encrypted and was skipped.</numerusform>
+            <numerusform>%Ln values are encrypted and were skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) could not be decoded and were skipped.</source>
+        <translation>
+            <numerusform>%Ln value could not be decoded and was skipped.</numerusform>
+            <numerusform>%Ln values could not be decoded and were skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were skipped, because the expression took too long.</source>
+        <translation>
+            <numerusform>%Ln key was skipped, because the expression took too long.</numerusform>
+            <numerusform>%Ln keys were skipped, because the expression took too long.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were skipped, because what the query asks is not known here.</source>
+        <translation>
+            <numerusform>%Ln key was skipped, because what the query asks is not known here.</numerusform>
+            <numerusform>%Ln keys were skipped, because what the query asks is not known here.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>RightsWords</name>
     <message numerus="yes">
         <source>%1 and %n more</source>
@@ -307,6 +375,13 @@
         <translation>
             <numerusform>%Ln gap</numerusform>
             <numerusform>%Ln gaps</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln change(s) could not be judged. A value was encrypted, damaged or not known.</source>
+        <translation>
+            <numerusform>%1: %Ln change could not be judged. A value was encrypted, damaged or not known.</numerusform>
+            <numerusform>%1: %Ln changes could not be judged. A value was encrypted, damaged or not known.</numerusform>
         </translation>
     </message>
 </context>
@@ -436,13 +511,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>At most %Ln key(s) will be exported. How many match is not known yet.</source>
-        <translation>
-            <numerusform>At most %Ln key will be exported. Whether it matches is not known yet.</numerusform>
-            <numerusform>At most %Ln keys will be exported. How many match is not known yet.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Copied %Ln key(s).</source>
         <translation>
             <numerusform>Copied %Ln key.</numerusform>
@@ -496,6 +564,13 @@
         <translation>
             <numerusform>%Ln key will be skipped, because the TTL of the lease is not in the file. To import such keys, choose “Copy without a TTL”.</numerusform>
             <numerusform>%Ln keys will be skipped, because the TTL of the lease is not in the file. To import such keys, choose “Copy without a TTL”.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The snapshot lacks %Ln key(s) of those that match. A copy never deletes keys.</source>
+        <translation>
+            <numerusform>The snapshot lacks %Ln key of those that match. A copy never deletes keys.</numerusform>
+            <numerusform>The snapshot lacks %Ln keys of those that match. A copy never deletes keys.</numerusform>
         </translation>
     </message>
 </context>
@@ -616,6 +691,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::CompletionPopup</name>
+    <message numerus="yes">
+        <source>%Ln key(s)</source>
+        <translation>
+            <numerusform>%Ln key</numerusform>
+            <numerusform>%Ln keys</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ConflictView</name>
     <message numerus="yes">
         <source>%Ln conflict(s): both sides changed the lines marked “!”.</source>
@@ -708,6 +793,13 @@
         <translation>
             <numerusform>%Ln event</numerusform>
             <numerusform>%Ln events</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln event(s) so far.</source>
+        <translation>
+            <numerusform>Searched %Ln event so far.</numerusform>
+            <numerusform>Searched %Ln events so far.</numerusform>
         </translation>
     </message>
 </context>
@@ -921,6 +1013,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::NameCopier</name>
+    <message numerus="yes">
+        <source>Copied %Ln name(s)</source>
+        <translation>
+            <numerusform>Copied %Ln name</numerusform>
+            <numerusform>Copied %Ln names</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::Notifier</name>
     <message numerus="yes">
         <source>%1, and %Ln earlier event(s)</source>
@@ -937,6 +1039,16 @@
         <translation>
             <numerusform>%n connection</numerusform>
             <numerusform>%n connections</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::QueryStatus</name>
+    <message numerus="yes">
+        <source>%Ln name(s) contain this text</source>
+        <translation>
+            <numerusform>%Ln name contains this text</numerusform>
+            <numerusform>%Ln names contain this text</numerusform>
         </translation>
     </message>
 </context>
@@ -1086,6 +1198,30 @@
         <translation>
             <numerusform>%Ln row staged, not written yet.</numerusform>
             <numerusform>%Ln rows staged, not written yet.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TableQueryLine</name>
+    <message numerus="yes">
+        <source>Searched only the first %Ln row(s).</source>
+        <translation>
+            <numerusform>Searched only the first %Ln row.</numerusform>
+            <numerusform>Searched only the first %Ln rows.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln row(s).</source>
+        <translation>
+            <numerusform>Searched %Ln row.</numerusform>
+            <numerusform>Searched %Ln rows.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s)</source>
+        <translation>
+            <numerusform>%Ln row</numerusform>
+            <numerusform>%Ln rows</numerusform>
         </translation>
     </message>
 </context>

@@ -652,6 +652,49 @@
     </message>
 </context>
 <context>
+    <name>ColumnWords</name>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>已创建</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>已修改</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
+    </message>
+</context>
+<context>
     <name>CommandLine</name>
     <message>
         <source>Opens the saved connection with this name.</source>
@@ -1402,10 +1445,6 @@ Try &apos;%1 --help&apos;.
         <translation>嵌套过深，无法格式化</translation>
     </message>
     <message>
-        <source>too large to format</source>
-        <translation>过大，无法格式化</translation>
-    </message>
-    <message>
         <source>repeats its own parts too often</source>
         <translation>自身内容重复引用过多</translation>
     </message>
@@ -1500,6 +1539,14 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Not inserted at %1: %2 does not have the character %3.</source>
         <translation>未在%1处插入：%2 中没有字符 %3。</translation>
+    </message>
+    <message>
+        <source>too large to format (the limit is %1)</source>
+        <translation>太大，无法格式化（上限为 %1）</translation>
+    </message>
+    <message>
+        <source>too large to format (the limits are %1 and %2 items)</source>
+        <translation>太大，无法格式化（上限为 %1 和 %2 个元素）</translation>
     </message>
 </context>
 <context>
@@ -1973,6 +2020,151 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Check that the cluster trusts its authority, and that its file includes any intermediate certificates.</source>
         <translation>请确认集群信任签发它的 CA，且其文件包含所有中间证书。</translation>
+    </message>
+</context>
+<context>
+    <name>FilterFacts</name>
+    <message>
+        <source>This is no whole condition, so it was searched as text.</source>
+        <translation>这不是完整的条件，因此按文本搜索。</translation>
+    </message>
+    <message>
+        <source>No value has such a field, so it was searched as text.</source>
+        <translation>没有值含有这样的字段，因此按文本搜索。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es) as text</source>
+        <translation>
+            <numerusform>按文本有 %Ln 个匹配</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing contains it as text.</source>
+        <translation>按文本也没有匹配。</translation>
+    </message>
+</context>
+<context>
+    <name>Find</name>
+    <message>
+        <source>No queries are kept for this connection.</source>
+        <translation>此连接没有已保存的查询。</translation>
+    </message>
+    <message>
+        <source>No query is kept as “%1”. These are kept: %2</source>
+        <translation>没有名为“%1”的已保存查询。已保存的有：%2</translation>
+    </message>
+    <message>
+        <source>Searched %1, found %2…</source>
+        <comment>numbers of keys</comment>
+        <translation>已搜索 %1 个，找到 %2 个…</translation>
+    </message>
+    <message>
+        <source>The output cannot be written: %1</source>
+        <translation>无法写入输出：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) contain a null byte. Use --json to tell the keys apart.</source>
+        <translation>
+            <numerusform>%Ln 个键含有空字节。请使用 --json 来区分各个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) contain a line break. Use --null or --json to tell the keys apart.</source>
+        <translation>
+            <numerusform>%Ln 个键含有换行符。请使用 --null 或 --json 来区分各个键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>--kept needs a name, which stands for the query and its options.</source>
+        <translation>--kept 需要一个名称，该名称代替查询及其选项。</translation>
+    </message>
+    <message>
+        <source>A query is needed. The empty query &apos;&apos; finds all keys.</source>
+        <translation>需要一个查询。空查询 &apos;&apos; 会找到所有键。</translation>
+    </message>
+    <message>
+        <source>Only one query can be given. Put it in quotes: &apos;kind = Pod&apos;</source>
+        <translation>只能给出一个查询。请用引号括起来：&apos;kind = Pod&apos;</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used together with %2.</source>
+        <comment>two options</comment>
+        <translation>%1 不能与 %2 同时使用。</translation>
+    </message>
+    <message>
+        <source>Searches plain text in the values too, not only in the names.</source>
+        <translation>不仅在名称中，也在值中搜索纯文本。</translation>
+    </message>
+    <message>
+        <source>Takes the query as plain text, even if it reads as a condition.</source>
+        <translation>将查询视为纯文本，即使它可以读作条件。</translation>
+    </message>
+    <message>
+        <source>Takes the query as a regular expression.</source>
+        <translation>将查询视为正则表达式。</translation>
+    </message>
+    <message>
+        <source>Lets anything stand between the characters of the query.</source>
+        <translation>允许查询的字符之间出现任意内容。</translation>
+    </message>
+    <message>
+        <source>Tells upper and lower case apart.</source>
+        <translation>区分大小写。</translation>
+    </message>
+    <message>
+        <source>Takes the query that is kept by this name for the connection.</source>
+        <translation>使用该连接中以此名称保存的查询。</translation>
+    </message>
+    <message>
+        <source>Prints the keys with their values, as the lines of an export.</source>
+        <translation>以导出文件的行格式输出键及其值。</translation>
+    </message>
+    <message>
+        <source>Only prints the number of keys.</source>
+        <translation>只输出键的数量。</translation>
+    </message>
+    <message>
+        <source>Ends each key with a null byte instead of a line break.</source>
+        <translation>每个键以空字节而非换行符结尾。</translation>
+    </message>
+    <message>
+        <source>Prints the keys that match a query.</source>
+        <translation>输出与查询匹配的键。</translation>
+    </message>
+    <message>
+        <source>A query is plain text, or conditions on fields and facts:</source>
+        <translation>查询可以是纯文本，也可以是针对字段和属性的条件：</translation>
+    </message>
+    <message>
+        <source>Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.
+Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
+        <translation>未指定来源时，先使用 ETCDCTL_ 环境变量，其次是 127.0.0.1:2379。
+退出状态：找到键为 0，未找到为 1，出错为 2。</translation>
+    </message>
+</context>
+<context>
+    <name>FindText</name>
+    <message>
+        <source>To search for the query as plain text, add --text.</source>
+        <translation>如需将查询作为纯文本搜索，请加上 --text。</translation>
+    </message>
+    <message>
+        <source>There are no keys at revision %1.</source>
+        <translation>修订版本 %1 中没有键。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Nothing found in %Ln key(s) at revision %1. The query means: %2.</source>
+        <translation>
+            <numerusform>在修订版本 %1 的 %Ln 个键中未找到结果。查询的含义：%2。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only names were searched. To search the values too, add --values.</source>
+        <translation>只搜索了名称。如需同时搜索值，请加上 --values。</translation>
+    </message>
+    <message>
+        <source>To find each word by itself, search for: %1</source>
+        <translation>如需分别查找每个词，请搜索：%1</translation>
     </message>
 </context>
 <context>
@@ -4239,6 +4431,248 @@ Lease %2, in decimal %3</source>
     </message>
 </context>
 <context>
+    <name>QueryWords</name>
+    <message>
+        <source>“%1”</source>
+        <comment>a text in quotation marks</comment>
+        <translation>“%1”</translation>
+    </message>
+    <message>
+        <source>the key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>the size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>the key&apos;s version</source>
+        <translation>键的版本</translation>
+    </message>
+    <message>
+        <source>the revision of creation</source>
+        <translation>创建时的修订版本</translation>
+    </message>
+    <message>
+        <source>the revision of the last change</source>
+        <translation>最后修改的修订版本</translation>
+    </message>
+    <message>
+        <source>the lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>the time to live</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>the format</source>
+        <translation>格式</translation>
+    </message>
+    <message>
+        <source>the value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>%1 B</source>
+        <translation>%1 B</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <comment>two conditions</comment>
+        <translation>%1 且 %2</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <comment>two conditions</comment>
+        <translation>%1 或 %2</translation>
+    </message>
+    <message>
+        <source>not (%1)</source>
+        <translation>非（%1）</translation>
+    </message>
+    <message>
+        <source>the key or its value contains %1</source>
+        <translation>键或其值包含 %1</translation>
+    </message>
+    <message>
+        <source>%1 is present</source>
+        <translation>%1 存在</translation>
+    </message>
+    <message>
+        <source>%1 is %2</source>
+        <translation>%1 是 %2</translation>
+    </message>
+    <message>
+        <source>%1 is not %2</source>
+        <translation>%1 不是 %2</translation>
+    </message>
+    <message>
+        <source>%1 is below %2</source>
+        <translation>%1 小于 %2</translation>
+    </message>
+    <message>
+        <source>%1 sorts before %2</source>
+        <translation>%1 排在 %2 之前</translation>
+    </message>
+    <message>
+        <source>%1 is at most %2</source>
+        <translation>%1 至多为 %2</translation>
+    </message>
+    <message>
+        <source>%1 sorts no later than %2</source>
+        <translation>%1 不排在 %2 之后</translation>
+    </message>
+    <message>
+        <source>%1 is above %2</source>
+        <translation>%1 大于 %2</translation>
+    </message>
+    <message>
+        <source>%1 sorts after %2</source>
+        <translation>%1 排在 %2 之后</translation>
+    </message>
+    <message>
+        <source>%1 is at least %2</source>
+        <translation>%1 至少为 %2</translation>
+    </message>
+    <message>
+        <source>%1 sorts no earlier than %2</source>
+        <translation>%1 不排在 %2 之前</translation>
+    </message>
+    <message>
+        <source>%1 contains %2</source>
+        <translation>%1 包含 %2</translation>
+    </message>
+    <message>
+        <source>%1 does not contain %2</source>
+        <translation>%1 不包含 %2</translation>
+    </message>
+    <message>
+        <source>%1 matches the expression %2</source>
+        <translation>%1 匹配表达式 %2</translation>
+    </message>
+    <message>
+        <source>the key or its value</source>
+        <translation>键或其值</translation>
+    </message>
+    <message>
+        <source>the key has the letters %1 in this order</source>
+        <translation>键按此顺序包含字符 %1</translation>
+    </message>
+    <message>
+        <source>The query has %1, and the limit is %2.</source>
+        <translation>查询长度为 %1，上限为 %2。</translation>
+    </message>
+    <message>
+        <source>The query is nested more than %1 levels deep (at character %2).</source>
+        <translation>查询嵌套超过 %1 层（第 %2 个字符）。</translation>
+    </message>
+    <message>
+        <source>Expected a condition, such as name = ann (at character %1).</source>
+        <translation>此处应有条件，例如 name = ann（第 %1 个字符）。</translation>
+    </message>
+    <message>
+        <source>Expected a condition after %1 (at character %2).</source>
+        <translation>%1 之后应有条件（第 %2 个字符）。</translation>
+    </message>
+    <message>
+        <source>Expected an operator, such as =, ~ or &gt;, after %1 (at character %2).</source>
+        <translation>%1 之后应有运算符，例如 =、~ 或 &gt;（第 %2 个字符）。</translation>
+    </message>
+    <message>
+        <source>Expected a value after %1 (at character %2).</source>
+        <translation>%1 之后应有值（第 %2 个字符）。</translation>
+    </message>
+    <message>
+        <source>Expected “and”, “or” or the end after %1 (at character %2).</source>
+        <translation>%1 之后应为“and”、“or”或结尾（第 %2 个字符）。</translation>
+    </message>
+    <message>
+        <source>Expected a closing quotation mark for the one at character %1.</source>
+        <translation>第 %1 个字符处的引号没有闭合。</translation>
+    </message>
+    <message>
+        <source>Expected a closing bracket for the one at character %1.</source>
+        <translation>第 %1 个字符处的括号缺少右括号。</translation>
+    </message>
+    <message>
+        <source>Expected an opening bracket for the one at character %1.</source>
+        <translation>第 %1 个字符处的括号缺少左括号。</translation>
+    </message>
+    <message>
+        <source>%1 is not a fact of a key (at character %2).</source>
+        <translation>%1 不是键的属性（第 %2 个字符）。</translation>
+    </message>
+    <message>
+        <source>The facts are %1.</source>
+        <translation>可用的属性有 %1。</translation>
+    </message>
+    <message>
+        <source>Expected a number for %1, not %2 (at character %3).</source>
+        <translation>%1 需要数字，而不是 %2（第 %3 个字符）。</translation>
+    </message>
+    <message>
+        <source>Expected the ID of a lease, not %1 (at character %2).</source>
+        <translation>此处应为租约 ID，而不是 %1（第 %2 个字符）。</translation>
+    </message>
+    <message>
+        <source>Not a regular expression: %1 (at character %2).</source>
+        <translation>不是有效的正则表达式：%1（第 %2 个字符）。</translation>
+    </message>
+    <message>
+        <source>%1, matching case</source>
+        <translation>%1，区分大小写</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) are encrypted and were skipped.</source>
+        <translation>
+            <numerusform>%Ln 个值已加密，已跳过。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) could not be decoded and were skipped.</source>
+        <translation>
+            <numerusform>%Ln 个值无法解码，已跳过。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were skipped, because the expression took too long.</source>
+        <translation>
+            <numerusform>表达式耗时过长，已跳过 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were skipped, because what the query asks is not known here.</source>
+        <translation>
+            <numerusform>此处没有查询所需的信息，已跳过 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The values are plain text or bytes, which have no fields. @value is the whole value.</source>
+        <translation>这些值是纯文本或字节，没有字段。@value 表示整个值。</translation>
+    </message>
+    <message>
+        <source>No value has the field %1.</source>
+        <translation>没有任何值包含字段 %1。</translation>
+    </message>
+    <message>
+        <source>Did you mean %1?</source>
+        <translation>是否要找 %1？</translation>
+    </message>
+    <message>
+        <source>Did you mean %1 or %2?</source>
+        <translation>是否要找 %1 或 %2？</translation>
+    </message>
+    <message>
+        <source>Did you mean %1, %2 or %3?</source>
+        <translation>是否要找 %1、%2 或 %3？</translation>
+    </message>
+</context>
+<context>
     <name>RecentFile</name>
     <message>
         <source>Snapshot</source>
@@ -4787,6 +5221,106 @@ Lease %2, in decimal %3</source>
     </message>
 </context>
 <context>
+    <name>SourceOptions</name>
+    <message>
+        <source>Reads this cluster. Repeat it or use commas for several members.</source>
+        <translation>读取此集群。多个成员可重复此选项或用逗号分隔。</translation>
+    </message>
+    <message>
+        <source>The authority of the server&apos;s certificate.</source>
+        <translation>服务器证书的颁发机构。</translation>
+    </message>
+    <message>
+        <source>The client&apos;s certificate.</source>
+        <translation>客户端证书。</translation>
+    </message>
+    <message>
+        <source>The key of the client&apos;s certificate.</source>
+        <translation>客户端证书的私钥。</translation>
+    </message>
+    <message>
+        <source>NAME or NAME:PASSWORD. A missing password is asked for.</source>
+        <translation>名称或 名称:密码。缺少密码时会询问。</translation>
+    </message>
+    <message>
+        <source>The user&apos;s password. ETCDCTL_PASSWORD hides it from other users.</source>
+        <translation>用户的密码。使用 ETCDCTL_PASSWORD 可避免被其他用户看到。</translation>
+    </message>
+    <message>
+        <source>Signs in with this token.</source>
+        <translation>使用此令牌登录。</translation>
+    </message>
+    <message>
+        <source>Finds the endpoints in the SRV records of this domain.</source>
+        <translation>从此域名的 SRV 记录中查找端点。</translation>
+    </message>
+    <message>
+        <source>How long to wait for a connection, such as 5s.</source>
+        <translation>等待连接的时长，例如 5s。</translation>
+    </message>
+    <message>
+        <source>How long the cluster may be silent.</source>
+        <translation>允许集群无响应的时长。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate is always verified. Give --cacert, or accept the certificate in a saved connection.</source>
+        <translation>服务器证书始终会被验证。请指定 --cacert，或在已保存的连接中接受该证书。</translation>
+    </message>
+    <message>
+        <source>--transport must be auto, grpc or gateway.</source>
+        <translation>--transport 必须是 auto、grpc 或 gateway。</translation>
+    </message>
+    <message>
+        <source>There are no saved connections.</source>
+        <translation>没有已保存的连接。</translation>
+    </message>
+    <message>
+        <source>There is no connection named “%1”. These are saved: %2</source>
+        <translation>没有名为“%1”的连接。已保存的有：%2</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used together with %2.</source>
+        <comment>two options</comment>
+        <translation>%1 不能与 %2 同时使用。</translation>
+    </message>
+    <message>
+        <source>--snapshot needs the name of a file.</source>
+        <translation>--snapshot 需要文件名。</translation>
+    </message>
+    <message>
+        <source>Only reads keys starting with this prefix. Write other bytes as \xNN. Can be repeated.</source>
+        <translation>只读取以此前缀开头的键。其他字节写作 \xNN。可重复使用。</translation>
+    </message>
+    <message>
+        <source>Reads the keys as they were at this revision.</source>
+        <translation>读取键在此修订版本时的状态。</translation>
+    </message>
+    <message>
+        <source>API: v3, v2 or auto.</source>
+        <translation>API：v3、v2 或 auto。</translation>
+    </message>
+    <message>
+        <source>Reads the saved connection with this name.</source>
+        <translation>读取此名称的已保存连接。</translation>
+    </message>
+    <message>
+        <source>Reads this snapshot, or the db file of a stopped member.</source>
+        <translation>读取此快照，或已停止成员的 db 文件。</translation>
+    </message>
+    <message>
+        <source>--api must be auto, v3 or v2.</source>
+        <translation>--api 必须是 auto、v3 或 v2。</translation>
+    </message>
+    <message>
+        <source>--rev needs a revision, such as 48213.</source>
+        <translation>--rev 需要一个修订版本，例如 48213。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2.</source>
+        <translation>无法读取 %1：%2。</translation>
+    </message>
+</context>
+<context>
     <name>SourceText</name>
     <message>
         <source>all keys</source>
@@ -4879,6 +5413,16 @@ Lease %2, in decimal %3</source>
     <message>
         <source>%1 was not read to its end: %2. Click Resume to try again.</source>
         <translation>%1 未读取完毕：%2。点击“继续”重试。</translation>
+    </message>
+    <message>
+        <source>%1 skipped</source>
+        <translation>已跳过 %1 个</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln change(s) could not be judged. A value was encrypted, damaged or not known.</source>
+        <translation>
+            <numerusform>%1：有 %Ln 个变更无法判断。值已加密、已损坏或未知。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4988,6 +5532,42 @@ Lease %2, in decimal %3</source>
     <message>
         <source>read from one member, may be stale</source>
         <translation>读自单个成员，可能已过时</translation>
+    </message>
+</context>
+<context>
+    <name>TerminalSecrets</name>
+    <message>
+        <source>Passphrase of the client key</source>
+        <translation>客户端私钥的口令</translation>
+    </message>
+    <message>
+        <source>Proxy password of %1</source>
+        <translation>%1 的代理密码</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Password of %1</source>
+        <translation>%1 的密码</translation>
+    </message>
+    <message>
+        <source>%1: it is not known, and there is no terminal to ask on.</source>
+        <comment>the name of a secret</comment>
+        <translation>%1：未知，且没有可供询问的终端。</translation>
+    </message>
+    <message>
+        <source>The keychain cannot be read: %1.</source>
+        <translation>无法读取密钥环：%1。</translation>
+    </message>
+    <message>
+        <source>Set ETCDCTL_USER and ETCDCTL_PASSWORD.</source>
+        <translation>请设置 ETCDCTL_USER 和 ETCDCTL_PASSWORD。</translation>
+    </message>
+    <message>
+        <source>Nothing was entered.</source>
+        <translation>未输入任何内容。</translation>
     </message>
 </context>
 <context>
@@ -5400,6 +5980,12 @@ a spreadsheet waits for you to click Preview.</source>
 /staging/features/。“导入和复制”中已选好
 一个 CSV 表格，点击“预览”即可。</translation>
     </message>
+    <message>
+        <source>Press Ctrl+F, type this query, and press Enter:
+%1</source>
+        <translation>按 Ctrl+F，输入此查询，然后按 Enter：
+%1</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>
@@ -5599,12 +6185,6 @@ a spreadsheet waits for you to click Preview.</source>
             <numerusform>将导出 %Ln 个键。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>At most %Ln key(s) will be exported. How many match is not known yet.</source>
-        <translation>
-            <numerusform>最多导出 %Ln 个键。匹配的数量尚未知。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The number of keys is not known before the export.</source>
         <translation>导出之前无法得知键的数量。</translation>
@@ -5708,6 +6288,12 @@ a spreadsheet waits for you to click Preview.</source>
     <message>
         <source>The file was exported with %1, but now has %2. It was filtered, edited or cut short.</source>
         <translation>该文件导出时有 %1，但现在有 %2 个。它已被筛选、编辑或截断。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The snapshot lacks %Ln key(s) of those that match. A copy never deletes keys.</source>
+        <translation>
+            <numerusform>匹配的键中有 %Ln 个不在快照中。复制从不删除键。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6197,6 +6783,30 @@ a spreadsheet waits for you to click Preview.</source>
     <message>
         <source>He&amp;x</source>
         <translation>十六进制(&amp;X)</translation>
+    </message>
+</context>
+<context>
+    <name>Verbs</name>
+    <message>
+        <source>Shows this help.</source>
+        <translation>显示此帮助。</translation>
+    </message>
+    <message>
+        <source>Usage: etcdscope %1 [options] %2</source>
+        <comment>a verb, its arguments</comment>
+        <translation>用法：etcdscope %1 [选项] %2</translation>
+    </message>
+    <message>
+        <source>Verbs, which need no display (see etcdscope VERB --help):</source>
+        <translation>无需显示器的命令（参见 etcdscope VERB --help）：</translation>
+    </message>
+    <message>
+        <source>Unknown option “%1”.</source>
+        <translation>未知选项“%1”。</translation>
+    </message>
+    <message>
+        <source>Try &apos;etcdscope %1 --help&apos;.</source>
+        <translation>请尝试“etcdscope %1 --help”。</translation>
     </message>
 </context>
 <context>
@@ -7236,6 +7846,13 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::BackToResults</name>
+    <message>
+        <source>Back to the Results</source>
+        <translation>返回结果</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::BreakSheet</name>
     <message>
         <source>Break the lock “%1” that %2 holds in %3?</source>
@@ -8125,6 +8742,72 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::CompletionPopup</name>
+    <message>
+        <source>the key&apos;s name</source>
+        <translation>键名</translation>
+    </message>
+    <message>
+        <source>size of the value, such as 1 MiB</source>
+        <translation>值的大小，例如 1 MiB</translation>
+    </message>
+    <message>
+        <source>writes since the key was created</source>
+        <translation>键创建以来的写入次数</translation>
+    </message>
+    <message>
+        <source>revision of creation</source>
+        <translation>创建时的修订版本</translation>
+    </message>
+    <message>
+        <source>revision of the last change</source>
+        <translation>最后修改的修订版本</translation>
+    </message>
+    <message>
+        <source>ID of the lease</source>
+        <translation>租约 ID</translation>
+    </message>
+    <message>
+        <source>time left, such as 10 min</source>
+        <translation>剩余时间，例如 10 min</translation>
+    </message>
+    <message>
+        <source>such as json, yaml or gzip</source>
+        <translation>例如 json、yaml 或 gzip</translation>
+    </message>
+    <message>
+        <source>the whole value</source>
+        <translation>整个值</translation>
+    </message>
+    <message>
+        <source>Completions</source>
+        <translation>补全建议</translation>
+    </message>
+    <message>
+        <source>How to Search</source>
+        <translation>如何搜索</translation>
+    </message>
+    <message>
+        <source>completes</source>
+        <comment>after the key Tab</comment>
+        <translation>补全</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s)</source>
+        <translation>
+            <numerusform>%Ln 个键</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Found in %1 of a sample of %2.</source>
+        <translation>在 %2 个样本中有 %1 个包含它。</translation>
+    </message>
+    <message>
+        <source>Tab completes %1</source>
+        <translation>按 Tab 补全 %1</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ConfirmationField</name>
     <message>
         <source>This is production. To continue, type the cluster name (%1):</source>
@@ -8678,6 +9361,13 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::Console</name>
+    <message>
+        <source>The output is incomplete.</source>
+        <translation>输出不完整。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CopyPage</name>
     <message>
         <source>Empty &amp;directories become keys</source>
@@ -8889,6 +9579,46 @@ Not available: %2</source>
         <source>Many keys take several transactions. You can stop, resume and undo the copy.</source>
         <translation>键较多时需要多个事务。可以停止、继续和撤销复制。</translation>
     </message>
+    <message>
+        <source>No key matches the query.</source>
+        <translation>没有与查询匹配的键。</translation>
+    </message>
+    <message>
+        <source>The keys that match are the same on both sides.</source>
+        <translation>匹配的键在两侧相同。</translation>
+    </message>
+    <message>
+        <source>Only the keys that match the query are copied.</source>
+        <translation>仅复制与查询匹配的键。</translation>
+    </message>
+    <message>
+        <source>Open the snapshot from which these keys shall be restored.</source>
+        <translation>请打开要从中恢复这些键的快照。</translation>
+    </message>
+    <message>
+        <source>Open a Snapshot…</source>
+        <translation>打开快照…</translation>
+    </message>
+    <message>
+        <source>Open a Snapshot</source>
+        <translation>打开快照</translation>
+    </message>
+    <message>
+        <source>The query is applied to this cluster as it is now. The keys that match get their values from the snapshot.</source>
+        <translation>查询应用于此集群的当前状态。匹配的键将取快照中的值。</translation>
+    </message>
+    <message>
+        <source>Apply It to the Snapshot</source>
+        <translation>应用于快照</translation>
+    </message>
+    <message>
+        <source>The query is applied to the snapshot. It finds the keys that matched then, also those that were deleted since.</source>
+        <translation>查询应用于快照。它会找到当时匹配的键，包括此后已删除的键。</translation>
+    </message>
+    <message>
+        <source>Apply It to This Cluster</source>
+        <translation>应用于此集群</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CredentialView</name>
@@ -9050,6 +9780,27 @@ Not available: %2</source>
         <source>You can undo this in Changes until this tab is closed.</source>
         <translation>关闭本标签页之前，可以在“变更”中撤销。</translation>
     </message>
+    <message>
+        <source>Only keys that match “%1”.</source>
+        <translation>仅限匹配“%1”的键。</translation>
+    </message>
+    <message>
+        <source>the results</source>
+        <comment>to be deleted</comment>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>No key matches at %1.</source>
+        <translation>在 %1 没有匹配的键。</translation>
+    </message>
+    <message>
+        <source>Preview at %1. Keys changed since then are skipped, and later matches are kept.</source>
+        <translation>预览于 %1。此后更改的键会被跳过，之后匹配的键会保留。</translation>
+    </message>
+    <message>
+        <source>Keys are deleted in batches. Other clients may see a partial result.</source>
+        <translation>键将分批删除。其他客户端可能会看到部分结果。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DiffView</name>
@@ -9203,6 +9954,18 @@ Not available: %2</source>
     <message>
         <source>The prefix “%1” does not end with “/”. The names of the files follow it directly, and all keys that begin with it are compared.</source>
         <translation>前缀“%1”不以“/”结尾。文件名会直接接在它后面，所有以它开头的键都会参与比较。</translation>
+    </message>
+    <message>
+        <source>A key is compared if it matches on either side.</source>
+        <translation>只要键在任一侧匹配，就会被比较。</translation>
+    </message>
+    <message>
+        <source>No key matches the query on either side.</source>
+        <translation>两侧都没有与查询匹配的键。</translation>
+    </message>
+    <message>
+        <source>The keys that match are the same on both sides.</source>
+        <translation>匹配的键在两侧相同。</translation>
     </message>
 </context>
 <context>
@@ -9639,6 +10402,20 @@ Not available: %2</source>
         <source>Search keys and values</source>
         <translation>搜索键和值</translation>
     </message>
+    <message>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln event(s) so far.</source>
+        <translation>
+            <numerusform>目前已搜索 %Ln 个事件。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Searched the new and the former value of each event.</source>
+        <translation>已搜索每个事件的新值和旧值。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ExactRow</name>
@@ -9746,14 +10523,6 @@ Not available: %2</source>
         <translation>格式(&amp;O)</translation>
     </message>
     <message>
-        <source>Only keys whose name or value matches “%1”.</source>
-        <translation>仅限键名或值匹配“%1”的键。</translation>
-    </message>
-    <message>
-        <source>Only keys whose name matches “%1”.</source>
-        <translation>仅限键名匹配“%1”的键。</translation>
-    </message>
-    <message>
         <source>Only you can read the file. It has no address, user or password of the connection.</source>
         <translation>只有你可以读取该文件。其中不含连接的地址、用户或密码。</translation>
     </message>
@@ -9804,10 +10573,6 @@ Not available: %2</source>
     <message>
         <source>and %1 more</source>
         <translation>以及另外 %1 个</translation>
-    </message>
-    <message>
-        <source>Ignore the Search</source>
-        <translation>忽略搜索</translation>
     </message>
     <message>
         <source>Empty directories are exported in addition to the keys.</source>
@@ -9884,6 +10649,14 @@ Not available: %2</source>
     <message>
         <source>Exported %1 at %2 to %3. %4 %5</source>
         <translation>已将 %2 时的 %1 导出到 %3。%4 %5</translation>
+    </message>
+    <message>
+        <source>To count the keys that match, the values have to be read.</source>
+        <translation>要统计匹配的键，需要读取值。</translation>
+    </message>
+    <message>
+        <source>Count the Keys</source>
+        <translation>统计键数</translation>
     </message>
 </context>
 <context>
@@ -11448,6 +12221,22 @@ Not available: %2</source>
         <source>Ask for a role that can read these keys, then reload (F5).</source>
         <translation>请申请能读取这些键的角色，然后重新加载（F5）。</translation>
     </message>
+    <message>
+        <source>The search is not complete.</source>
+        <translation>搜索尚未完成。</translation>
+    </message>
+    <message>
+        <source>Select at most %1 rows, or all of them.</source>
+        <translation>请最多选择 %1 行，或全选。</translation>
+    </message>
+    <message>
+        <source>This is not a regular expression.</source>
+        <translation>这不是正则表达式。</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: some keys are not loaded. Export the results instead.</source>
+        <translation>未复制任何内容：部分键尚未加载。请改为导出结果。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyColumns</name>
@@ -11595,6 +12384,10 @@ Not available: %2</source>
     <message>
         <source>Keys</source>
         <translation>键</translation>
+    </message>
+    <message>
+        <source>Kept query</source>
+        <translation>已保存的查询</translation>
     </message>
 </context>
 <context>
@@ -12205,6 +12998,10 @@ Not available: %2</source>
         <source>This key is in no folder</source>
         <translation>此键不在任何文件夹中</translation>
     </message>
+    <message>
+        <source>Too many rows are selected</source>
+        <translation>所选的行过多</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyTreeDelegate</name>
@@ -12387,6 +13184,45 @@ Not available: %2</source>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LayoutButtons</name>
+    <message>
+        <source>Columns</source>
+        <translation>列</translation>
+    </message>
+    <message>
+        <source>Order, groups and columns</source>
+        <translation>排序、分组和列</translation>
+    </message>
+    <message>
+        <source>Group by %1</source>
+        <translation>按 %1 分组</translation>
+    </message>
+    <message>
+        <source>Group by</source>
+        <translation>分组依据</translation>
+    </message>
+    <message>
+        <source>No Groups</source>
+        <translation>不分组</translation>
+    </message>
+    <message>
+        <source>Sort by</source>
+        <translation>排序方式</translation>
+    </message>
+    <message>
+        <source>Descending</source>
+        <translation>降序</translation>
+    </message>
+    <message>
+        <source>Another field</source>
+        <translation>其他字段</translation>
+    </message>
+    <message>
+        <source>Enter a path such as metadata.name.</source>
+        <translation>请输入路径，例如 metadata.name。</translation>
     </message>
 </context>
 <context>
@@ -14336,6 +15172,19 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::NameCopier</name>
+    <message>
+        <source>Nothing was copied: the limit is %1 names. Export the results instead.</source>
+        <translation>未复制任何内容：上限为 %1 个名称。请改为导出结果。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied %Ln name(s)</source>
+        <translation>
+            <numerusform>已复制 %Ln 个名称</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::NetworkGroup</name>
     <message>
         <source> ms</source>
@@ -15476,6 +16325,279 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::QueryLine</name>
+    <message>
+        <source>Search word by word</source>
+        <translation>逐词搜索</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <comment>a count as a sentence</comment>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <comment>a count, and what was searched for</comment>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>Understood as: %1.</source>
+        <translation>理解为：%1。</translation>
+    </message>
+    <message>
+        <source>The unfinished last part is ignored.</source>
+        <translation>未完成的最后一部分已忽略。</translation>
+    </message>
+    <message>
+        <source>Keys searched: %1.</source>
+        <translation>已搜索的键：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::QueryPage</name>
+    <message>
+        <source>Not searched yet</source>
+        <translation>尚未搜索</translation>
+    </message>
+    <message>
+        <source>No matching keys</source>
+        <translation>没有匹配的键</translation>
+    </message>
+    <message>
+        <source>The search was stopped</source>
+        <translation>搜索已停止</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::QueryRows</name>
+    <message>
+        <source>Only keys that match</source>
+        <translation>仅限匹配的键</translation>
+    </message>
+    <message>
+        <source>text, or a condition such as status = active</source>
+        <translation>文本，或 status = active 这样的条件</translation>
+    </message>
+    <message>
+        <source>Only keys that &amp;match</source>
+        <translation>仅限匹配的键(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Correct the query first.</source>
+        <translation>请先更正查询。</translation>
+    </message>
+    <message>
+        <source>Finish the query first. %1</source>
+        <translation>请先写完查询。%1</translation>
+    </message>
+    <message>
+        <source>Names and values are searched.</source>
+        <translation>搜索名称和值。</translation>
+    </message>
+    <message>
+        <source>Only names are searched.</source>
+        <translation>仅搜索名称。</translation>
+    </message>
+    <message>
+        <source>The text is a regular expression.</source>
+        <translation>此文本是正则表达式。</translation>
+    </message>
+    <message>
+        <source>The text is a fuzzy pattern.</source>
+        <translation>此文本是模糊匹配模式。</translation>
+    </message>
+    <message>
+        <source>Case matters.</source>
+        <translation>区分大小写。</translation>
+    </message>
+    <message>
+        <source>Search Only Names</source>
+        <translation>仅搜索名称</translation>
+    </message>
+    <message>
+        <source>Reset the Options</source>
+        <translation>重置选项</translation>
+    </message>
+    <message>
+        <source>Search Values Too</source>
+        <translation>同时搜索值</translation>
+    </message>
+    <message>
+        <source>Searched %1.</source>
+        <translation>已搜索 %1。</translation>
+    </message>
+    <message>
+        <source>Search for this text</source>
+        <translation>按文本搜索</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::QueryStar</name>
+    <message>
+        <source>Kept queries</source>
+        <translation>已保存的查询</translation>
+    </message>
+    <message>
+        <source>Kept as “%1”</source>
+        <translation>已保存为“%1”</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a button, and its shortcut</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>&amp;Keep This Query…</source>
+        <translation>保存此查询(&amp;K)…</translation>
+    </message>
+    <message>
+        <source>Type a complete query first.</source>
+        <translation>请先输入完整的查询。</translation>
+    </message>
+    <message>
+        <source>Re&amp;name</source>
+        <translation>重命名(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>移除(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Undo Removing “%1”</source>
+        <translation>撤销移除“%1”(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Keep Query</source>
+        <translation>保存查询</translation>
+    </message>
+    <message>
+        <source>Rename Query</source>
+        <translation>重命名查询</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>名称(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>替换</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>重命名</translation>
+    </message>
+    <message>
+        <source>Another query has this name, and will be replaced.</source>
+        <translation>已有同名查询，它将被替换。</translation>
+    </message>
+    <message>
+        <source>The query is saved on this computer, for this connection.</source>
+        <translation>查询保存在本机，仅用于此连接。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::QueryStatus</name>
+    <message>
+        <source>Keys searched</source>
+        <translation>已搜索的键</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln name(s) contain this text</source>
+        <translation>
+            <numerusform>%Ln 个名称包含此文本</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Search as text</source>
+        <translation>作为文本搜索</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <translation>目前 %1 个</translation>
+    </message>
+    <message>
+        <source>Press Enter to search the field.</source>
+        <translation>按 Enter 搜索该字段。</translation>
+    </message>
+    <message>
+        <source>Press Enter to read the values.</source>
+        <translation>按 Enter 读取值。</translation>
+    </message>
+    <message>
+        <source>Press Enter to read the keys.</source>
+        <translation>按 Enter 读取键。</translation>
+    </message>
+    <message>
+        <source>The keys below contain this text.</source>
+        <translation>下面的键包含此文本。</translation>
+    </message>
+    <message>
+        <source>The grey rows are from the search before.</source>
+        <translation>灰色的行来自上一次搜索。</translation>
+    </message>
+    <message>
+        <source>Searched %1 at %2.</source>
+        <translation>已在%2 搜索 %1。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 read.</source>
+        <translation>已读取 %1 / %2。</translation>
+    </message>
+    <message>
+        <source>%1 read.</source>
+        <translation>已读取 %1。</translation>
+    </message>
+    <message>
+        <source>Stopped.</source>
+        <translation>已停止。</translation>
+    </message>
+    <message>
+        <source>Later changes are not shown yet.</source>
+        <translation>之后的更改尚未显示。</translation>
+    </message>
+    <message>
+        <source>Only %1 was searched.</source>
+        <translation>只搜索了 %1。</translation>
+    </message>
+    <message>
+        <source>This user may not read the keys.</source>
+        <translation>此用户无权读取这些键。</translation>
+    </message>
+    <message>
+        <source>This user may not read %1.</source>
+        <translation>此用户无权读取 %1。</translation>
+    </message>
+    <message>
+        <source>Only the %1 were searched.</source>
+        <comment>v3 keys</comment>
+        <translation>只搜索了 %1。</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ReadOnlySwitch</name>
     <message>
         <source>Read-&amp;Only</source>
@@ -15955,6 +17077,131 @@ Not available: %2</source>
     <message>
         <source>It is not connected yet.</source>
         <translation>尚未连接。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ResultBar</name>
+    <message>
+        <source>More actions for the results</source>
+        <translation>针对结果的更多操作</translation>
+    </message>
+    <message>
+        <source>Nothing changes in a snapshot.</source>
+        <translation>快照中的内容不会变化。</translation>
+    </message>
+    <message>
+        <source>Too many keys are selected for one watch.</source>
+        <translation>所选的键过多，无法用一个监听跟踪。</translation>
+    </message>
+    <message>
+        <source>There are no results.</source>
+        <translation>没有结果。</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <comment>a button: watch these keys</comment>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>Copy To…</source>
+        <translation>复制到…</translation>
+    </message>
+    <message>
+        <source>Restore To…</source>
+        <translation>恢复到…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>删除…</translation>
+    </message>
+    <message>
+        <source>Compare…</source>
+        <translation>比较…</translation>
+    </message>
+    <message>
+        <source>Restore from a Snapshot…</source>
+        <translation>从快照恢复…</translation>
+    </message>
+    <message>
+        <source>Copy Names</source>
+        <translation>复制名称</translation>
+    </message>
+    <message>
+        <source>%1 selected:</source>
+        <translation>已选 %1 项：</translation>
+    </message>
+    <message>
+        <source>All results, loaded or not:</source>
+        <translation>全部结果（含未加载的）：</translation>
+    </message>
+    <message>
+        <source>All results:</source>
+        <translation>全部结果：</translation>
+    </message>
+    <message>
+        <source>1 result:</source>
+        <translation>1 个结果：</translation>
+    </message>
+    <message>
+        <source>All %1 results:</source>
+        <translation>全部 %1 个结果：</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ResultModel</name>
+    <message>
+        <source>Other values</source>
+        <translation>其他值</translation>
+    </message>
+    <message>
+        <source>Without %1</source>
+        <translation>没有 %1</translation>
+    </message>
+    <message>
+        <source>Empty text</source>
+        <translation>空文本</translation>
+    </message>
+    <message>
+        <source>Collapsed group</source>
+        <translation>已折叠的分组</translation>
+    </message>
+    <message>
+        <source>Expanded group</source>
+        <translation>已展开的分组</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ResultPreview</name>
+    <message>
+        <source>Open Key</source>
+        <translation>打开键</translation>
+    </message>
+    <message>
+        <source>Matching lines</source>
+        <translation>匹配的行</translation>
+    </message>
+    <message>
+        <source>Select a key to see its matching lines.</source>
+        <translation>选择一个键以查看其匹配的行。</translation>
+    </message>
+    <message>
+        <source>This key was deleted.</source>
+        <translation>此键已被删除。</translation>
+    </message>
+    <message>
+        <source>matching lines only</source>
+        <translation>仅匹配的行</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ResultTable</name>
+    <message>
+        <source>Results</source>
+        <translation>结果</translation>
     </message>
 </context>
 <context>
@@ -17842,6 +19089,10 @@ To restore it, stop all members. Run the command for each member on its host, an
         <source>Nothing to redo.</source>
         <translation>没有可重做的操作。</translation>
     </message>
+    <message>
+        <source>Nothing was copied. The filter has a mistake.</source>
+        <translation>未复制任何内容。筛选条件有误。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TableModel</name>
@@ -18027,16 +19278,53 @@ To restore it, stop all members. Run the command for each member on its host, an
         <source>Go to the Row</source>
         <translation>转到该行</translation>
     </message>
+    <message>
+        <source>Nothing was exported. The filter has a mistake.</source>
+        <translation>未导出任何内容。筛选条件有误。</translation>
+    </message>
+    <message>
+        <source>Nothing was exported. No row matches.</source>
+        <translation>未导出任何内容。没有匹配的行。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TableQueryLine</name>
+    <message>
+        <source>Read All</source>
+        <translation>全部读取</translation>
+    </message>
+    <message>
+        <source>Search All Keys</source>
+        <translation>搜索所有键</translation>
+    </message>
+    <message>
+        <source>Searched only %1 of %2 rows.</source>
+        <translation>只搜索了 %2 行中的 %1 行。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched only the first %Ln row(s).</source>
+        <translation>
+            <numerusform>只搜索了前 %Ln 行。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln row(s).</source>
+        <translation>
+            <numerusform>已搜索 %Ln 行。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s)</source>
+        <translation>
+            <numerusform>%Ln 行</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TableTools</name>
     <message>
         <source>Search rows</source>
         <translation>搜索行</translation>
-    </message>
-    <message>
-        <source>Searches names and decoded values. A field can be compared with =, !=, &gt;, &lt; and ~ (contains).</source>
-        <translation>搜索键名和解码后的值。字段可用 =、!=、&gt;、&lt; 和 ~（包含）比较。</translation>
     </message>
     <message>
         <source>Columns</source>
@@ -18077,6 +19365,10 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>Text, or field &gt; 5</source>
         <translation>文本，或 字段 &gt; 5</translation>
+    </message>
+    <message>
+        <source>Searches names and decoded values. Conditions work as in Keys.</source>
+        <translation>搜索名称和解码后的值。条件的用法与“键”中相同。</translation>
     </message>
 </context>
 <context>
@@ -19538,6 +20830,65 @@ The certificate claims, without proof: %3</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::VerbSource</name>
+    <message>
+        <source>Unpacking the snapshot: %1%</source>
+        <translation>正在解压快照：%1%</translation>
+    </message>
+    <message>
+        <source>Reading the snapshot: %1%</source>
+        <translation>正在读取快照：%1%</translation>
+    </message>
+    <message>
+        <source>No endpoints were found in DNS: %1</source>
+        <translation>在 DNS 中未找到端点：%1</translation>
+    </message>
+    <message>
+        <source>The connection is not valid: %1</source>
+        <translation>连接无效：%1</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>正在连接…</translation>
+    </message>
+    <message>
+        <source>The v2 API keeps no older revisions, so --rev cannot be used.</source>
+        <translation>v2 API 不保留较早的修订版本，因此不能使用 --rev。</translation>
+    </message>
+    <message>
+        <source>This connection is limited to %1.</source>
+        <translation>此连接仅限于 %1。</translation>
+    </message>
+    <message>
+        <source>This user may only read %1. Other keys are left out.</source>
+        <translation>此用户只能读取 %1。其他键已略过。</translation>
+    </message>
+    <message>
+        <source>The cluster also has the v2 API. Its keys are only read with --api v2.</source>
+        <translation>该集群还提供 v2 API。只有使用 --api v2 才会读取其中的键。</translation>
+    </message>
+    <message>
+        <source>The v2 API does not list names that begin with “_”.</source>
+        <translation>v2 API 不会列出以“_”开头的名称。</translation>
+    </message>
+    <message>
+        <source>Give its authority with --cacert.</source>
+        <translation>请用 --cacert 指定其证书颁发机构。</translation>
+    </message>
+    <message>
+        <source>Give one with --cert and --key.</source>
+        <translation>请用 --cert 和 --key 指定。</translation>
+    </message>
+    <message>
+        <source>Sign in with --user.</source>
+        <translation>请用 --user 登录。</translation>
+    </message>
+    <message>
+        <source>%1 is damaged or has changed: its checksum does not fit. The result may be wrong.</source>
+        <translation>%1 已损坏或已更改：校验和不符。结果可能有误。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::VersionSlider</name>
     <message>
         <source>Version</source>
@@ -19709,6 +21060,22 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>The server has to read all %1 revisions since then. That can hold up other clients&apos; writes for seconds. For one key, use History instead.</source>
         <translation>服务器必须读取此后的全部 %1 个修订版本，这可能使其他客户端的写入停顿数秒。只看单个键时请改用“历史”。</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>查询</translation>
+    </message>
+    <message>
+        <source>none, or such as status = down</source>
+        <translation>无，或如 status = down</translation>
+    </message>
+    <message>
+        <source>&amp;Query</source>
+        <translation>查询(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>Only keys that match before or after a change: %1.</source>
+        <translation>仅限变更前或变更后匹配的键：%1。</translation>
     </message>
 </context>
 <context>
