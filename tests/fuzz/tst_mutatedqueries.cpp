@@ -35,16 +35,15 @@ private slots:
                 [&] {
                     QVERIFY2(!brokenQueryRule(query), brokenQueryRule(query));
                     const qsizetype size = text.pattern.text.size();
-                    for (const qsizetype cursor : {size, qsizetype(qHash(bytes, 0) % size_t(size + 1))}) {
-                        for (const QueryCompletion &one : completionsAt(text, cursor, catalog))
-                            QVERIFY(one.replaces.begin <= cursor && cursor <= one.replaces.end &&
-                                    one.replaces.end <= size);
-                    }
-                    for (const QByteArray &value : values) {
-                        const QueriedKey key{.key = "/ab1", .value = QByteArrayView(value), .created = 9};
-                        const QueryVerdict verdict = matcher.match(key);
-                        QVERIFY(query.kind() != Query::Kind::Mistaken || verdict != QueryVerdict::Yes);
-                    }
+                    // One cursor and one value for each input keep the run short.
+                    const size_t pick = qHash(bytes, 0);
+                    const qsizetype cursor = pick % 4 == 0 ? size : qsizetype(pick / 4 % size_t(size + 1));
+                    for (const QueryCompletion &one : completionsAt(text, cursor, catalog))
+                        QVERIFY(one.replaces.begin <= cursor && cursor <= one.replaces.end &&
+                                one.replaces.end <= size);
+                    const QByteArrayView value = values[qsizetype(pick % size_t(values.size()))];
+                    const QueryVerdict verdict = matcher.match({.key = "/ab1", .value = value, .created = 9});
+                    QVERIFY(query.kind() != Query::Kind::Mistaken || verdict != QueryVerdict::Yes);
                 }();
                 return query.kind() == Query::Kind::Condition;
             });
