@@ -20,6 +20,8 @@
 #include <QVBoxLayout>
 #include <QWidget>
 
+#include <utility>
+
 namespace etcdscope {
 
 namespace {
@@ -74,7 +76,8 @@ void QueryLine::rewrite()
 {
     const Query &query = m_facts.query;
     m_links.clear();
-    QStringList parts{openingMarkup(), markupInTone(*this, Tone::Muted, m_facts.scope)};
+    const QString scope = markupInTone(*this, Tone::Muted, m_facts.scope);
+    QStringList parts{openingMarkup()};
     if (m_facts.tally && query.kind() != Query::Kind::Mistaken)
         parts += tallyMarkup(*m_facts.tally);
     if (!m_facts.asText.isEmpty()) {
@@ -87,6 +90,13 @@ void QueryLine::rewrite()
         words.isLiteral = false;
         parts += linkMarkup(QStringLiteral("words"), tr("Search word by word"), words);
     }
+    // On a busy cluster the scope has a new revision every moment. That alone is not spoken, and does not
+    // take the keyboard away from a link.
+    const QString news = parts.join(u' ') + (m_facts.isComplete ? u'.' : u'…');
+    const bool isNews = std::exchange(m_news, news) != news;
+    if (!isNews && m_label->hasFocus())
+        return;
+    parts.insert(1, scope);
     parts.removeAll(QString());
 
     const QString markup = parts.join(u' ');
@@ -101,7 +111,8 @@ void QueryLine::rewrite()
         m_label->setFocusPolicy(m_links.isEmpty() ? Qt::NoFocus : Qt::TabFocus);
     }
     setVisible(!markup.isEmpty());
-    announce(*this, m_facts.isComplete ? text() : QString());
+    if (isNews)
+        announce(*this, m_facts.isComplete ? text() : QString());
 }
 
 /// The count with the meaning, and the mistake.

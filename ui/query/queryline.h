@@ -55,6 +55,7 @@ private:
     Facts m_facts;
     QLabel *m_label;
     QString m_markup;
+    QString m_news; // the markup without the scope
     QHash<QString, QueryText> m_links;
 };
 

@@ -275,6 +275,26 @@ private slots:
         QVERIFY(m_page->line->isHidden());
     }
 
+    void aLinkKeepsTheKeyboardWhileRevisionsPass()
+    {
+        QueryLine::Facts facts{
+            .query = queryOf(u"env=prod"_s), .scope = u"At r 1."_s, .asText = u"As text"_s};
+        m_page->line->setFacts(facts);
+        const auto spoken = [this] { return m_page->findChild<QWidget *>(u"announcer"_s)->accessibleName(); };
+        QTRY_COMPARE(spoken(), m_page->line->text());
+        auto *const label = m_page->line->findChild<QLabel *>();
+        m_page->star->setFocus();
+        QTest::keyClick(m_page->star, Qt::Key_Tab);
+        QVERIFY(label->hasFocus());
+        if (!label->hasSelectedText())
+            QTest::keyClick(label, Qt::Key_Tab);
+        facts.scope = u"At r 2."_s;
+        m_page->line->setFacts(facts);
+        const QSignalSpy proposed(m_page->line, &QueryLine::queryProposed);
+        QTest::keyClick(label, Qt::Key_Return);
+        QCOMPARE(proposed.size(), 1);
+    }
+
     void theLineShowsMarkupAsText()
     {
         m_page->line->setFacts(
