@@ -37,7 +37,7 @@ TourStop keysStop()
             .hint = Tour::tr("Open /config/payments/limits.json. Change a number and\n"
                              "press Ctrl+S. Ctrl+H shows the older versions.") +
                     u'\n' +
-                    Tour::tr("Press Ctrl+F, type this query, and press Enter:\n%1")
+                    Tour::tr("Type this into the search field, and press Enter:\n%1")
                         .arg(QLatin1String("  zone = north and weight >= 50")),
             .keys = std::move(keys),
             .v2Keys = {{"/old-shop/motto", "Tea first"},

@@ -123,7 +123,8 @@ private slots:
         QCOMPARE(finder->found().value(0).name, u"Big ones"_s);
         finder->found().first().open();
         finder->search({});
-        auto *const field = m_view->findChild<QLineEdit *>(u"keyFilter"_s);
+        auto *const field = qobject_cast<QLineEdit *>(m_run->window->focusWidget());
+        QVERIFY(field);
         QTRY_COMPARE(field->text(), u"@version > 2"_s);
         field->clear();
         keys().preferences().setQuery(u"Big ones"_s, {});
