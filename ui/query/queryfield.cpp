@@ -118,6 +118,7 @@ void QueryField::readText()
         return;
     typed.pattern.text = text();
     typed.isLiteral = false;
+    typed.numbers = QLocale();
     take(typed);
     m_hasAskedForCatalog = m_hasAskedForCatalog && isParsed(m_query);
 }
