@@ -73,6 +73,7 @@ void ManualPage::arrangeText()
         const bool isPicture = block.text().startsWith(QChar::ObjectReplacementCharacter);
         format.setTopMargin(format.headingLevel() > 2 || isPicture ? 16 : 0);
         format.setBottomMargin(isPicture ? 16 : block.textList() ? 6 : 10);
+        format.setNonBreakableLines(false); // a long command must not make the whole chapter scroll sideways
         cursor.setBlockFormat(format);
     }
     for (QTextFrame *frame : document()->rootFrame()->childFrames()) {
