@@ -27,8 +27,6 @@ QueryLine::Facts FilterFacts::of(const FilterOutcome &outcome, const QString &sc
         facts.tally = outcome.byQuery;
         if (outcome.byText.matches > 0)
             facts.asText = tr("%Ln match(es) as text", nullptr, int(outcome.byText.matches));
-        else if (isComplete && outcome.triesText() && outcome.byQuery.matches == 0)
-            sentences += tr("Nothing contains it as text.");
     }
     if (!scope.isEmpty())
         sentences += scope;

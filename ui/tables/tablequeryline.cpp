@@ -30,7 +30,7 @@ TableQueryLine::TableQueryLine(FolderTable &table, QueryField &field, QWidget *p
     m_readAll->setObjectName(QStringLiteral("tableReadAll"));
     m_allKeys->setObjectName(QStringLiteral("tableSearchAllKeys"));
     auto *const links = new QHBoxLayout;
-    links->setContentsMargins(8, 0, 8, 0);
+    links->setContentsMargins(12, 0, 12, 0);
     links->setSpacing(12);
     for (QPushButton *const link : {m_readAll, m_allKeys}) {
         setButtonRole(*link, ButtonRole::Link);
@@ -68,12 +68,7 @@ void TableQueryLine::refresh()
         scope = tr("Searched only %1 of %2 rows.").arg(formatNumber(read), formatNumber(m_table.total()));
     else if (isPart)
         scope = tr("Searched only the first %Ln row(s).", nullptr, int(read));
-    else if (isSearched)
-        scope = tr("Searched %Ln row(s).", nullptr, int(read));
-    QueryLine::Facts facts = FilterFacts::of(contents.outcome, scope, m_table.isComplete());
-    if (isSearched)
-        facts.count = tr("%Ln row(s)", nullptr, int(contents.shown.size()));
-    m_line->setFacts(facts);
+    m_line->setFacts(FilterFacts::of(contents.outcome, scope, m_table.isComplete()));
     m_readAll->setVisible(isPart && !m_table.isReading() && m_table.canReadMore());
     m_allKeys->setVisible(isPart && !m_table.isReading() && !query.mistake());
 }
