@@ -25,7 +25,9 @@
 #include <QJsonObject>
 #include <QLabel>
 #include <QLineEdit>
+#include <QLocale>
 #include <QObject>
+#include <QScopeGuard>
 #include <QString>
 #include <QTemporaryDir>
 #include <QTest>
@@ -98,6 +100,16 @@ private slots:
         QVERIFY(edit("/f/b", R"({"status":"up"})") && w->trigger("keys.stage"));
         ETCDSCOPE_SOON(keys().stage().find("/f/b"));
         QVERIFY(goTo("/f/") && finds("status = up", "a b"));
+    }
+
+    void numbersFollowTheLanguageOfTheWindow()
+    {
+        const auto restore = qScopeGuard([usual = QLocale()] { QLocale::setDefault(usual); });
+        QLocale::setDefault(QLocale::German);
+        ctl(R"(put /f/a {"n":10})");
+        ctl(R"(put /f/b {"n":9})");
+        open();
+        QVERIFY(goTo("/f/") && finds("n > 9,5", "a") && finds("n < 1.000", "a b"));
     }
 
     void aPartOfATableOffersTheRest()

@@ -125,11 +125,6 @@ private slots:
         rows()->setCurrentIndex(rows()->model()->index(1, 1));
         QVERIFY(w->trigger("table.sort"));
         ETCDSCOPE_SOON(names() == "sub/ b a c" && rows()->currentIndex().row() == 2);
-        const QLocale usual;
-        QLocale::setDefault(QLocale::German);
-        QVERIFY(w->type("tableFilter", "n > 9,5"));
-        ETCDSCOPE_SOON(names() == "a c");
-        QLocale::setDefault(usual);
         QVERIFY(w->type("tableFilter", "n < 50"));
         ETCDSCOPE_SOON(names() == "b a" && w->says("folderFacts", "2 of 4 rows match"));
         rows()->selectAll();
