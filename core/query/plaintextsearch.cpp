@@ -18,7 +18,8 @@
 namespace etcdscope {
 
 PlainTextSearch::PlainTextSearch(const KeyPattern &pattern, MatchBudget &budget)
-    : m_names(pattern)
+    : m_budget(&budget)
+    , m_names(pattern)
     , m_typed(pattern.kind == KeyPattern::Kind::RegularExpression
                   ? TextPattern::expression(pattern.text, pattern.matchCase, budget)
                   : TextPattern::substring(pattern.text.toUtf8(), pattern.matchCase, budget))
@@ -105,7 +106,7 @@ QueryVerdict PlainTextSearch::inJson(QueriedValue &value)
 
 QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
 {
-    const DecodedValue &decoded = value.decoded();
+    const DecodedValue &decoded = *m_budget->exempt([&value] { return &value.decoded(); });
     const ValueDecoder &decoder = decoderOf(decoded.encoding.format);
     QueryVerdict found = QueryVerdict::No;
     const auto has = [&found](QueryVerdict verdict) {
@@ -127,13 +128,17 @@ QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
         return found;
     if (decoder.isText && decoder.syntax != TextSyntax::Json)
         return found;
-    const QByteArray line = decoder.isText ? decoded.layers.last() : notationLine(value.datum(), longestText);
+    const QByteArray line =
+        decoder.isText ? decoded.layers.last()
+                       : m_budget->exempt([&value] { return notationLine(value.datum(), longestText); });
     if (!decoder.isText && has(inText(asStdView(line))))
         return found;
     if (value.isKubernetesCbor() && has(inText(asStdView(notationLine(decoded.datum, longestText)))))
         return found;
-    return mayBeInLayoutOf(asStdView(line)) ? eitherVerdict(found, inText(asStdView(value.shown().text)))
-                                            : found;
+    return mayBeInLayoutOf(asStdView(line))
+               ? eitherVerdict(found,
+                               inText(asStdView(m_budget->exempt([&value] { return value.shown(); }).text)))
+               : found;
 }
 
 bool PlainTextSearch::mayBeInLayoutOf(std::string_view text)

@@ -34,6 +34,7 @@ private:
     /// False if no layout of the same tokens can have the pattern. `text` itself does not have it.
     [[nodiscard]] bool mayBeInLayoutOf(std::string_view text);
 
+    MatchBudget *m_budget;
     KeyMatcher m_names;
     TextPattern m_typed;
     std::optional<TextPattern> m_unescaped; // if the text has escapes such as \x00

@@ -12,6 +12,7 @@
 #include <QRegularExpressionMatch>
 
 #include <algorithm>
+#include <array>
 #include <cstring>
 
 namespace etcdscope {
@@ -20,6 +21,17 @@ namespace {
 
 constexpr qsizetype windowStarts = 128;
 constexpr qsizetype shortSubject = 256;
+constexpr std::array<qint64, 5> stepLimits{100'000, 25'000, 6'000, 1'500, 400};
+
+/// Each step that PCRE2 counts can run through all of the text. Returns the highest limit with which an
+/// attempt stays below `work`, or the lowest.
+size_t levelForWork(qsizetype length, qint64 work)
+{
+    size_t level = 0;
+    while (level + 1 < stepLimits.size() && stepLimits[level] * length > work)
+        ++level;
+    return level;
+}
 
 /// Returns eight bytes with their ASCII letters in lower case.
 quint64 asciiLowered(quint64 bytes)
@@ -78,14 +90,17 @@ std::string_view caseFolded(std::string_view text, std::string &buffer)
 
 bool MatchBudget::allows(qsizetype starts)
 {
-    constexpr qint64 maxNanoseconds = 500'000'000;
     m_starts += starts;
-    if (m_starts > 2 * shortSubject) { // reading this clock is a system call
-        m_starts = 0;
-        const qint64 now = threadTime();
-        m_deadline = m_deadline == 0 ? now + maxNanoseconds : m_deadline;
-        m_isSpent = now > m_deadline;
-    }
+    return m_starts > 2 * shortSubject ? hasTimeLeft() : !m_isSpent && !isCancelled();
+}
+
+bool MatchBudget::hasTimeLeft()
+{
+    constexpr qint64 maxNanoseconds = 300'000'000;
+    const qint64 now = threadTime();
+    m_starts = 0;
+    m_deadline = m_deadline == 0 ? now + maxNanoseconds : m_deadline;
+    m_isSpent = now > m_deadline;
     return !m_isSpent && !isCancelled();
 }
 
@@ -135,16 +150,14 @@ std::vector<ByteRange> TextPattern::marks(std::string_view text)
 }
 
 /// PCRE2 counts its limit anew at each place where a match may start, so a long text could take hours. A
-/// window tries some places under one limit, and the clock is read between windows. Each counted step can
-/// still run through all of the text, so a long text gets fewer steps.
+/// window tries some places under one limit, and the clock is read between windows.
 const QRegularExpression &TextPattern::compiled(bool isWindow)
 {
-    const bool isLong = m_subject.size() > 64 * 1024;
-    std::optional<QRegularExpression> &known = m_compiled[(isLong ? 2 : 0) + (isWindow ? 1 : 0)];
+    std::optional<QRegularExpression> &known = m_compiled[2 * m_level + (isWindow ? 1 : 0)];
     if (known)
         return *known;
-    QString text = QStringLiteral("(*LIMIT_MATCH=%1)(*LIMIT_DEPTH=2000)(*LIMIT_HEAP=4096)")
-                       .arg(isLong ? 10'000 : 100'000);
+    QString text =
+        QStringLiteral("(*LIMIT_MATCH=%1)(*LIMIT_DEPTH=2000)(*LIMIT_HEAP=4096)").arg(stepLimits[m_level]);
     const QString given = m_expression.value_or(QString());
     if (isWindow) // the end closes an open \Q and an open comment
         text +=
@@ -175,27 +188,37 @@ TextPattern::Found TextPattern::searchEachPlace(qsizetype from)
     const qsizetype end = std::min(from + windowStarts, m_subject.size() + 1);
     for (qsizetype at = from; at < end && found.verdict == QueryVerdict::No; ++at) {
         if (at == m_subject.size() || !m_subject.at(at).isLowSurrogate())
-            found = attempt(compiled(false), at, 1);
+            found =
+                m_budget->hasTimeLeft() ? attempt(compiled(false), at, 1) : Found{QueryVerdict::TooCostly};
     }
     return found;
 }
 
 TextPattern::Found TextPattern::search(qsizetype from)
 {
+    m_level = levelForWork(m_subject.size(), 200'000'000);
     if (m_subject.size() <= shortSubject)
         return attempt(compiled(false), from, m_subject.size() - from + 1);
     // These refer to the whole expression, which is another one in a window.
     const QString given = m_expression.value_or(QString());
     const bool fitsWindow = !given.contains(QLatin1String("(?R")) && !given.contains(QLatin1String("(?0")) &&
                             !given.contains(QLatin1String("\\g"));
-    for (; from <= m_subject.size(); from += windowStarts) {
+    const size_t topLevel = levelForWork(m_subject.size(), 10'000'000'000);
+    if (!m_budget->hasTimeLeft())
+        return {QueryVerdict::TooCostly};
+    while (from <= m_subject.size()) {
         from -= int(from < m_subject.size() && m_subject.at(from).isLowSurrogate());
-        Found found =
-            fitsWindow ? attempt(compiled(true), from, windowStarts) : Found{QueryVerdict::TooCostly};
-        if (found.verdict == QueryVerdict::TooCostly) // each place by itself may be within the limit
+        const bool isWindow = fitsWindow && compiled(true).isValid();
+        Found found = isWindow ? attempt(compiled(true), from, windowStarts) : searchEachPlace(from);
+        if (found.verdict == QueryVerdict::TooCostly && m_level > topLevel && m_budget->hasTimeLeft()) {
+            --m_level; // the steps have proved cheap
+            continue;
+        }
+        if (found.verdict == QueryVerdict::TooCostly && isWindow) // each place may be within the limit
             found = searchEachPlace(from);
         if (found.verdict != QueryVerdict::No)
             return found;
+        from += windowStarts;
     }
     return {};
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/threadclock.h"
 #include "core/keys/byterange.h"
 #include "core/keys/keymatcher.h"
 #include "core/query/querymatcher.h"
@@ -38,8 +39,18 @@ public:
         m_deadline = 0;
         m_isSpent = false;
     }
+    /// Returns the result of `work`, such as decoding, whose time does not count.
+    template<class Work> auto exempt(const Work &work)
+    {
+        const qint64 begin = m_deadline == 0 ? 0 : threadTime();
+        auto result = work();
+        m_deadline += m_deadline == 0 ? 0 : threadTime() - begin;
+        return result;
+    }
     /// Call it before an expression is tried at so many places. False = the time is over.
     [[nodiscard]] bool allows(qsizetype starts);
+    /// The same, but it always reads the clock, which is a system call.
+    [[nodiscard]] bool hasTimeLeft();
     [[nodiscard]] bool isCancelled() const { return m_isCancelled && *m_isCancelled; }
 
 private:
@@ -87,7 +98,8 @@ private:
     std::string m_needle; // m_bytes, folded unless case matters
     std::string m_folded;
     std::optional<QString> m_expression;
-    std::array<std::optional<QRegularExpression>, 4> m_compiled;
+    std::array<std::optional<QRegularExpression>, 10> m_compiled; // two for each level
+    size_t m_level = 0; // the higher, the fewer steps an attempt may take
     QString m_subject;
 };
 

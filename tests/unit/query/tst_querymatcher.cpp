@@ -226,6 +226,8 @@ private slots:
         };
         QCOMPARE(of("(a+)+$", QByteArray(60, 'a') + '!'), TooCostly);
         QCOMPARE(of("(a+)+$", letters), TooCostly);
+        QVERIFY(of("a*?a*+\\d", letters) != Yes);
+        QCOMPARE(of("!.*?end", letters.left(20'000) + letters.right(20)), Yes);
         QVERIFY(of("(?=[a-z]*+\\d)a", letters) != Yes);
         for (const char *const text : {"a . end$", "^! a", "(?x) e n d # comment", "\\Q end", "(*UCP)\\bend"})
             QVERIFY2(of(text, letters.left(900) + letters.right(20)) == Yes, text);
