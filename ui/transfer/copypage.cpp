@@ -251,10 +251,11 @@ void CopyPage::refresh()
                                  : problem());
     // In a low window the card scrolls, rather than leaving no room for the result.
     const bool hasPath = (m_source->isFile() || m_source->isFolder()) && m_source->problemOfPlace().isEmpty();
+    const bool isBegun = hasPath || m_awaitsSnapshot || !m_source->choice().query.isEmpty();
     const int lines = !found ? 0 : found->rows().isEmpty() ? 5 : 7;
-    m_list->setMinimumHeight(std::max(lines * fontMetrics().height(), hasPath ? 1 : 0));
+    m_list->setMinimumHeight(std::max(lines * fontMetrics().height(), isBegun ? 1 : 0));
     m_showsEndOfCard = m_showsEndOfCard && found;
-    if (m_run || isWorking() || (hasPath && !found)) // the card or the message says what is going on
+    if (m_run || isWorking() || (isBegun && !found)) // the card or the message says what is going on
         return m_list->showNothing({}, {});
     if (!found)
         return m_list->showNothing(tr("Import a file, or copy keys into this cluster"),

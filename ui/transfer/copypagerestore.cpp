@@ -56,10 +56,10 @@ void CopyPage::presentRestore(const TransferRequest &request)
                        .query = isSelected ? QueryText() : request.query});
     m_existing->setCurrentIndex(int(CopyChoices::Existing::OverwriteUnchanged));
     m_prefersDestination = asksAboutLifeOfKeys(m_source->queryRows()->query());
+    m_awaitsSnapshot = !snapshot;
     refresh();
     if (snapshot)
         return;
-    m_awaitsSnapshot = true;
     message().showMessage(MessageBar::Severity::Information,
                           tr("Open the snapshot from which these keys shall be restored."));
     connect(message().addButton(tr("Open a Snapshot…"), QStringLiteral("copyOpenSnapshot")),

@@ -87,9 +87,10 @@ void DifferencesPage::refresh()
     setObjection(*m_compare, problem());
     m_deletes->setChecked(false); // it is asked for each comparison
     if (!found) {
+        const bool isBegun = isWorking() || !m_source->choice().query.isEmpty(); // the card needs the room
         m_list->showNothing(
-            isWorking() ? QString() : tr("Compare two folders or clusters"),
-            isWorking()
+            isBegun ? QString() : tr("Compare two folders or clusters"),
+            isBegun
                 ? QString()
                 : tr("Keys are matched by their names after the prefixes. To compare with another "
                      "cluster or a snapshot, open it in another tab. One side can be a folder of files."));

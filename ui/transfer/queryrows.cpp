@@ -124,15 +124,14 @@ void QueryRows::showTally(const std::optional<QueryTally> &tally)
     if (query().text().isEmpty())
         return m_line->setFacts({});
     const QString searched = tally ? tr("Searched %1.").arg(keysText(tally->searched)) : QString();
-    m_line->setFacts({.query = query(),
-                      .tally = tally,
-                      .scope = QString(m_remark + u' ' + searched).trimmed(),
-                      .asText = query().couldBeText() ? tr("Search for this text") : QString()});
-    if (tally && tally->found.sampled() + tally->seen.sampled() > 0) {
-        FieldCatalog catalog = tally->found;
-        catalog.merge(tally->seen);
-        m_field->setCatalog(catalog);
-    }
+    const bool findsNothing = query().kind() == Query::Kind::Mistaken || (tally && tally->matches == 0);
+    m_line->setFacts(
+        {.query = query(),
+         .tally = tally,
+         .scope = QString(m_remark + u' ' + searched).trimmed(),
+         .asText = findsNothing && query().couldBeText() ? tr("Search for this text") : QString()});
+    if (tally && tally->seen.sampled() > 0)
+        m_field->setCatalog(tally->seen);
 }
 
 void QueryRows::sample(SourceChoice choice, KeySpace *keys)

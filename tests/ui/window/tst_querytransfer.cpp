@@ -6,10 +6,12 @@
 
 #include <QDir>
 #include <QFile>
+#include <QLabel>
 #include <QLineEdit>
 #include <QSignalSpy>
 #include <QTest>
 
+#include <algorithm>
 #include <memory>
 
 using namespace etcdscope;
@@ -100,13 +102,35 @@ private slots:
         QCOMPARE(exportedKeys(), "/b/up");
     }
 
+    void theFieldCompletesAndOffersItsText()
+    {
+        putStates(*server, "/a/1=up /a/2=up");
+        ctl("put /env=prod 1");
+        openTransfer();
+        QVERIFY(w->trigger("view.transfer") && w->type("exportQuery", "has sta"));
+        auto *const field = w->part<QLineEdit>("exportQuery");
+        ETCDSCOPE_SOON(
+            std::ranges::any_of(field->window()->findChildren<QAbstractItemView *>(), [](const auto *list) {
+                return list->isVisible() && list->model()->index(0, 0).data().toString().startsWith(u"state");
+            }));
+        QTest::keyClick(field, Qt::Key_Tab);
+        QCOMPARE(field->text().trimmed(), u"has state"_s);
+
+        QVERIFY(w->type("exportQuery", "env=prod") && w->click("exportCountLink") &&
+                tells("exportQueryLine", "Search for this text"));
+        emit w->part("exportQueryLine")->findChild<QLabel *>()->linkActivated(u"text"_s);
+        QCOMPARE(exportedKeys(), "/env=prod");
+    }
+
     void aQueryOnNamesLeavesOtherValuesOnTheServer()
     {
         openTransfer();
         putMany();
-        relay->setBytesPerSecond(100'000); // all values would take a minute
+        ETCDSCOPE_SOON(keys().index().keyCount() == 3'000); // the watch has sent its values
+        const qint64 before = relay->bytesToClient();
         request(TransferRequest::Kind::Export, {{u"@key matches \"/(100[02]|3999)$\""_s}});
         QCOMPARE(exportedKeys(), "/many/1000 /many/1002 /many/3999");
+        QVERIFY(relay->bytesToClient() - before < 1'000'000); // the values have 6 MB
         QVERIFY(bytesOf("out").contains(contentsOf(*server).at("/many/3999")));
     }
 
