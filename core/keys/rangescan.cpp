@@ -18,6 +18,7 @@ constexpr size_t maxPartsAhead = 32; // whoever puts the parts in order has to h
 constexpr qint64 firstPart = 100;    // keys
 // A server builds its whole answer before it sends the first byte. So large values are read a few at a time.
 constexpr qint64 largestPart = 2'000;
+constexpr qint64 largestGuessedPart = 5'000; // each cut that is guessed costs some empty requests
 constexpr qint64 partBytes = 1024 * 1024;
 constexpr qsizetype batchBytes = 128 * 1024; // are worth a turn on another thread
 
@@ -188,7 +189,8 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
         if (m_wantsOnePosition)
             m_ahead.push_back(part->lastKey);
         const qint64 keySize = std::max<qint64>(part->bytes / part->keys, 1);
-        m_partSize = std::clamp<qint64>(partBytes / keySize, 4, std::min(2 * m_partSize, largestPart));
+        const qint64 largest = m_index.keyCount() == 0 ? largestGuessedPart : largestPart;
+        m_partSize = std::clamp<qint64>(partBytes / keySize, 4, std::min(2 * m_partSize, largest));
     }
     drop(*part);
     std::erase_if(m_parts, [part](const auto &one) { return one.get() == part; });
