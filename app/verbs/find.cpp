@@ -169,10 +169,11 @@ private:
     void conclude()
     {
         const SourceFacts &facts = m_keys->facts();
-        QStringList sentences;
-        if (m_matches == 0)
-            sentences = nothingFoundSentences(m_query, facts.tally, facts.position) + m_source.omissions();
-        sentences << querySkippedSentence(facts.tally) << queryMissingSentence(m_query, facts.tally);
+        QStringList sentences{queryMissingSentence(m_query, facts.tally), querySkippedSentence(facts.tally)};
+        if (m_matches == 0) {
+            sentences.prepend(nothingFoundSentence(m_query, facts.tally, facts.position));
+            sentences << m_source.omissions() << adviceSentences(m_query);
+        }
         if (m_brokenKeys > 0)
             sentences +=
                 m_output == FindOutput::Null

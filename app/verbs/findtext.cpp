@@ -62,13 +62,18 @@ QString markedMistake(const Query &query)
     return query.couldBeText() ? marked + u'\n' + asTextAdvice() : marked;
 }
 
-QStringList nothingFoundSentences(const Query &query, const QueryTally &tally, Position at)
+QString nothingFoundSentence(const Query &query, const QueryTally &tally, Position at)
 {
     if (query.kind() == Query::Kind::Empty)
-        return {FindText::tr("There are no keys at revision %1.").arg(formatNumber(at.value))};
-    QStringList sentences{FindText::tr("Nothing found in %Ln key(s) at revision %1. The query means: %2.",
-                                       nullptr, int(tally.searched))
-                              .arg(formatNumber(at.value), queryMeaning(query))};
+        return FindText::tr("There are no such keys at revision %1.").arg(formatNumber(at.value));
+    return FindText::tr("Nothing found in %Ln key(s) at revision %1. The query means: %2.", nullptr,
+                        int(tally.searched))
+        .arg(formatNumber(at.value), queryMeaning(query));
+}
+
+QStringList adviceSentences(const Query &query)
+{
+    QStringList sentences;
     if (query.kind() == Query::Kind::Plain && !query.text().inValues)
         sentences += FindText::tr("Only names were searched. To search the values too, add --values.");
     if (query.couldBeText())

@@ -15,7 +15,9 @@ struct QueryTally;
 
 /// The sentence about the mistake, then the query, and a caret below the place.
 [[nodiscard]] QString markedMistake(const Query &query);
-/// How a query without matches was understood, what was searched, and what else to try.
-[[nodiscard]] QStringList nothingFoundSentences(const Query &query, const QueryTally &tally, Position at);
+/// How a query without matches was understood, and what was searched.
+[[nodiscard]] QString nothingFoundSentence(const Query &query, const QueryTally &tally, Position at);
+/// What else to try with a query without matches.
+[[nodiscard]] QStringList adviceSentences(const Query &query);
 
 } // namespace etcdscope

@@ -16,6 +16,7 @@
 #include "core/session/v2finder.h"
 #include "core/snapshot/snapshotopening.h"
 #include "core/store/snapshotinfo.h"
+#include "core/tunnel/tunnelfailure.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/tunneltext.h"
 
@@ -258,7 +259,9 @@ QString VerbSource::failureText(const Error &error) const
     if (m_session->snapshot())
         return m_request.snapshot + QStringLiteral(": ") + errorSentence(error);
     if (const TunnelFailure *failure = tunnelFailure(*m_session))
-        return tunnelText(*failure);
+        return failure->cause == TunnelFailure::Cause::NeedsAnswer
+                   ? tr("ssh has a question, but there is no terminal to ask on.")
+                   : tunnelText(*failure);
     // The remedies of errorText() are about the window.
     QString text = endpointVia(*m_session) + QStringLiteral(": ") + errorSentence(error);
     if (!m_request.profile.id.isNull())

@@ -25,6 +25,10 @@ def wait_until(holds, what):
         time.sleep(0.02)
 
 
+def die_with_parent():
+    LIBC.prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
+
+
 def free_port():
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
@@ -85,7 +89,7 @@ class Server(Client):
                 ["etcd", f"--data-dir={self.folder.name}/data", f"--listen-client-urls={client}",
                  f"--advertise-client-urls={client}", f"--listen-peer-urls={peer}", f"--initial-cluster=default={peer}",
                  f"--initial-advertise-peer-urls={peer}", "--heartbeat-interval=20", "--election-timeout=200", *flags],
-                stdout=file, stderr=file, preexec_fn=lambda: LIBC.prctl(PR_SET_PDEATHSIG, signal.SIGKILL))
+                stdout=file, stderr=file, preexec_fn=die_with_parent)
         wait_until(lambda: "ready to serve client requests" in log.read_text() or self.process.poll(), "etcd does not start")
         assert self.process.poll() is None, log.read_text()
 
