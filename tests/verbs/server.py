@@ -21,7 +21,8 @@ DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 def wait_until(holds, what):
     began = time.monotonic()
     while not holds():
-        assert time.monotonic() - began < 60, what
+        if time.monotonic() - began > 60:
+            raise AssertionError(what)
         time.sleep(0.02)
 
 
