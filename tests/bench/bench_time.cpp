@@ -117,12 +117,13 @@ QJsonObject measureWatch(WorkspaceBench &bench, qint64 events, const QString &pa
     }) - written;
     figures[u"events_per_second"] = double(events) * 1'000 / written;
     figures[u"missing"] = events - watcher.count();
-    workspace.findChild<QLineEdit *>(u"eventFilter"_s)->setText(u"@value ~ .1000 or status = down"_s);
-    clock.restart();
-    tick.stop();
-    bench.waitFor([&] { return !model->isSearching(); });
-    figures[u"filter_ms"] = clock.elapsed();
     figures[u"longest_gap_ms"] = bench.longestGap();
+
+    tick.stop();
+    bench.begin();
+    workspace.findChild<QLineEdit *>(u"eventFilter"_s)->setText(u"@value ~ .1000 or status = down"_s);
+    figures[u"filter_ms"] = bench.waitFor([&] { return !model->isSearching(); });
+    figures[u"filter_gap_ms"] = bench.longestGap();
     return figures;
 }
 
