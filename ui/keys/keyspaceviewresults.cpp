@@ -33,20 +33,21 @@ void KeySpaceView::showQuery(const QueryText &query)
     m_browser->search().focusEnd();
 }
 
-/// The actions that mean the same as the bar below the results. While a result is open, they mean that key,
-/// as the buttons of its page do. Only Export still means all matches of a text that are listed beside the
-/// key.
+/// The actions that mean the same as the bar below the results. A result that is open in their place takes
+/// all of them. A key or folder beside the matches of a text keeps Watch and Delete, which its page offers
+/// too.
 QList<std::pair<QAction *, ResultAction>> KeySpaceView::actionsOnResults() const
 {
     if (!m_browser->search().isActive() || m_parts->coversList())
         return {};
-    if (!m_browser->isWide() && currentTarget().isKey())
-        return {{m_actions->exportKeys, ResultAction::Export}};
-    return {{m_actions->exportKeys, ResultAction::Export},
-            {m_actions->watch, ResultAction::Watch},
-            {m_actions->copyTo, ResultAction::CopyTo},
-            {m_actions->remove, ResultAction::Delete},
-            {m_actions->differences, ResultAction::Compare}};
+    QList<std::pair<QAction *, ResultAction>> actions{{m_actions->exportKeys, ResultAction::Export},
+                                                      {m_actions->copyTo, ResultAction::CopyTo},
+                                                      {m_actions->differences, ResultAction::Compare}};
+    if (m_browser->isWide() || m_shown.kind == KeyTarget::Kind::None) {
+        actions.emplaceBack(m_actions->watch, ResultAction::Watch);
+        actions.emplaceBack(m_actions->remove, ResultAction::Delete);
+    }
+    return actions;
 }
 
 void KeySpaceView::updateResultActions()

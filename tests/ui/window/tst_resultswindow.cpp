@@ -71,7 +71,9 @@ class TestResultsWindow : public QObject, TransferFixture
         const QAbstractItemModel *const model = table() ? table()->model() : nullptr;
         QStringList cells;
         for (int i = 0; model && i < model->columnCount(); ++i) {
-            for (int row = 0; model->headerData(i, Qt::Horizontal) == title && row < model->rowCount(); ++row)
+            for (int row = 0; model->headerData(i, Qt::Horizontal, Qt::AccessibleTextRole) == title &&
+                              row < model->rowCount();
+                 ++row)
                 cells += model->index(row, i).data().toString();
         }
         return cells.join(u' ').toUtf8();
@@ -261,6 +263,7 @@ private slots:
         QVERIFY(w->click("resultMore") && w->pick("Copy Names"));
         ETCDSCOPE_SOON(QGuiApplication::clipboard()->text().count(u'\n') == 10'050);
         QVERIFY(w->click("resultDelete") && tells("bulkDeleteTitle", "10,051"));
+        QVERIFY(w->trigger("keys.delete") && !w->part("deleteSheet")); // only the key that is open
     }
 
     void thePastIsSearchedAndExportedAsItWas()

@@ -2,7 +2,6 @@
 #include "ui/keys/results/resultbar.h"
 
 #include "core/query/query.h"
-#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/menubutton.h"
@@ -33,15 +32,13 @@ ResultBar::ResultBar(Source source, QWidget *parent)
         connect(button, &QPushButton::clicked, this, [this, action] { emit requested(action); });
         parts().addWidget(button);
         m_buttons.append({action, button});
-        return button;
     };
     add(ResultAction::Export, "resultExport", glyphIcon(Glyph::Download));
     if (source != Source::Snapshot)
         add(ResultAction::Watch, "resultWatch", glyphIcon(Glyph::Watch));
     add(ResultAction::CopyTo, "resultCopyTo", glyphIcon(Glyph::Transfer));
     if (source == Source::Cluster)
-        setButtonRole(*add(ResultAction::Delete, "resultDelete", glyphIcon(Glyph::Remove, Tone::Error)),
-                      ButtonRole::Danger);
+        add(ResultAction::Delete, "resultDelete", glyphIcon(Glyph::Remove, Tone::Error));
     auto *const more = new MenuButton(
         QStringLiteral("resultMore"), [this](QMenu &menu) { fillMore(menu); }, this);
     more->setIcon(glyphIcon(Glyph::More));

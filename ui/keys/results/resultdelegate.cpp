@@ -61,12 +61,14 @@ void ResultDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
                            const QModelIndex &index) const
 {
     const auto &model = static_cast<const ResultModel &>(*index.model());
+    QStyleOptionViewItem item = option;
+    if (!item.state.testFlag(QStyle::State_Enabled)) // grey on grey cannot be read
+        item.state.setFlag(QStyle::State_Selected, false);
     if (model.isHead(index.row()))
-        return paintGroupHead(*painter, option, index.siblingAtColumn(0), model.isFolded(index.row()));
+        return paintGroupHead(*painter, item, index.siblingAtColumn(0), model.isFolded(index.row()));
     const auto marks = index.data(SearchResults::MarksRole).value<QList<TextRange>>();
     if (index.column() > 0 && marks.isEmpty())
-        return QStyledItemDelegate::paint(painter, option, index);
-    QStyleOptionViewItem item = option;
+        return QStyledItemDelegate::paint(painter, item, index);
     initStyleOption(&item, index);
     if (index.column() == 0) {
         item.textElideMode = Qt::ElideMiddle;

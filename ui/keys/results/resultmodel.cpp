@@ -320,6 +320,11 @@ QVariant ResultModel::headerData(int section, Qt::Orientation orientation, int r
     const QuerySubject subject = subjectAt(section);
     switch (role) {
     case Qt::DisplayRole:
+        if (subject != m_search.layout().sortedBy)
+            return subjectTitle(subject, m_columns);
+        return QString(subjectTitle(subject, m_columns) +
+                       (m_search.layout().isDescending ? QStringLiteral(" ↓") : QStringLiteral(" ↑")));
+    case Qt::AccessibleTextRole:
         return subjectTitle(subject, m_columns);
     case Qt::ToolTipRole:
         return plainToolTip(subject.text());

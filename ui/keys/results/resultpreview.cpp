@@ -46,7 +46,7 @@ ResultPreview::ResultPreview(KeySpace &keys, QWidget *parent)
     m_text->setAccessibleName(tr("Matching lines"));
     m_text->setMinimumHeight(listRowHeight(fontMetrics()));
     auto *const head = new FrameRow(FrameRow::Kind::Second, this);
-    head->parts().addWidget(m_title);
+    head->parts().addWidget(m_title, 1'000); // up to its maximum width
     head->parts().addWidget(m_note, 1);
     head->parts().addWidget(m_open);
     auto *const layout = new QVBoxLayout(this);
@@ -73,6 +73,9 @@ void ResultPreview::present(const QByteArray &key, qint64 modRevision, const Que
         return;
     }
     m_title->setKey(key);
+    QFont bold = monospaceFont();
+    bold.setBold(true);
+    m_title->setMaximumWidth(QFontMetrics(bold).horizontalAdvance(m_title->text().left(100)) + 16);
     m_query = query;
     m_isOutdated = false;
     if (!isSame)
@@ -125,6 +128,7 @@ void ResultPreview::showLines(Lines lines, const QString &note)
 {
     m_lines = std::move(lines);
     m_note->setText(note);
+    m_note->setMinimumWidth(std::min(m_note->fontMetrics().horizontalAdvance(note) + 2, 200));
     QList<TextRow> rows;
     for (const MatchingLine &line : m_lines.lines)
         rows.append({.text = markedValue(line.text).text, .gutter = formatNumber(line.number)});

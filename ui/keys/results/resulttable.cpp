@@ -19,7 +19,6 @@ namespace etcdscope {
 ResultTable::ResultTable(ResultModel &model, ConditionSearch &search, QWidget *parent)
     : RowTable(model, {}, parent)
     , m_model(model)
-    , m_search(search)
     , m_shown(new ShownRows(*this, [&model](int first, int last) { model.showRows(first, last); }))
 {
     setObjectName(QStringLiteral("queryResults"));
@@ -31,12 +30,11 @@ ResultTable::ResultTable(ResultModel &model, ConditionSearch &search, QWidget *p
     QHeaderView *const head = horizontalHeader();
     head->setSectionsClickable(true);
     head->setHighlightSections(false);
-    head->setSortIndicatorShown(true);
     // QTableView would select the column, and so every row.
     disconnect(head, &QHeaderView::sectionPressed, this, nullptr);
     disconnect(head, &QHeaderView::sectionEntered, this, nullptr);
     connect(head, &QHeaderView::sectionClicked, this,
-            [this](int column) { m_search.sortBy(m_model.subjectAt(column)); });
+            [this, &search](int column) { search.sortBy(m_model.subjectAt(column)); });
     connect(&model, &ResultModel::aboutToChange, this, &ResultTable::rememberPlace);
     connect(&model, &ResultModel::changed, this, &ResultTable::restorePlace);
     connect(&search, &ConditionSearch::layoutChanged, m_shown, &ShownRows::forget);
@@ -165,7 +163,7 @@ QItemSelection ResultTable::selectionAt(const Place &place) const
 
 void ResultTable::restorePlace()
 {
-    showOrder();
+    horizontalHeader()->viewport()->update(); // it shows the order
     if (m_place) {
         const Place &place = *m_place;
         int current = m_model.rowOf(place.current);
@@ -186,14 +184,6 @@ void ResultTable::restorePlace()
         m_place.reset();
     }
     emit placeChanged();
-}
-
-void ResultTable::showOrder()
-{
-    const QueryLayout &layout = m_search.layout();
-    horizontalHeader()->setSortIndicatorShown(true);
-    horizontalHeader()->setSortIndicator(int(layout.columns.indexOf(layout.sortedBy)) + 1,
-                                         layout.isDescending ? Qt::DescendingOrder : Qt::AscendingOrder);
 }
 
 // --- the user ---

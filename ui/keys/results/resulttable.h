@@ -68,10 +68,8 @@ private:
     void rememberPlace();
     void restorePlace();
     [[nodiscard]] QItemSelection selectionAt(const Place &place) const;
-    void showOrder();
 
     ResultModel &m_model;
-    ConditionSearch &m_search;
     ShownRows *m_shown;
     std::optional<Place> m_place; // while the rows change
 };
