@@ -105,18 +105,18 @@ private slots:
         ETCDSCOPE_SOON(!w->row("searchResults", "/flags/team=red").isEmpty());
         ETCDSCOPE_SOON(w->view->findChild<CatalogSample *>()->catalog().find({"spec", "image"}).count > 0);
         press(Qt::Key_Return);
-        QVERIFY(lineSays("4 keys") && lineSays("Searched 13 keys") && lineSays("1 name"));
+        QVERIFY(lineSays("4 key") && lineSays("Searched 13 key") && lineSays("1 name"));
         QCOMPARE(column(), "/svc/100 /svc/103 /svc/106 /svc/109");
         QVERIFY(!w->part("keyPanel") && tells("resultScope", "All 4 results:"));
 
         QVERIFY(w->type("keyFilter", "team = blue") && lineSays("Press Enter to read the values"));
         QVERIFY(!table()->isEnabled() && !w->part("resultDelete")->isEnabled() && !isEnabled("keys.delete"));
-        QVERIFY(run("team = blue") && lineSays("8 keys"));
+        QVERIFY(run("team = blue") && lineSays("8 key"));
         QTest::keyClicks(w->window.focusWidget(), u" and port >"_s);
-        QVERIFY(lineSays("8 keys") && table()->isEnabled() && !w->part("resultExport")->isEnabled());
+        QVERIFY(lineSays("8 key") && table()->isEnabled() && !w->part("resultExport")->isEnabled());
 
         QVERIFY(run("taem = red") && lineSays("Did you mean team") && !w->part("resultDelete")->isEnabled());
-        QVERIFY(w->type("keyFilter", "@key ~ /svc/11") && lineSays("2 keys")); // without Enter
+        QVERIFY(w->type("keyFilter", "@key ~ /svc/11") && lineSays("2 key")); // without Enter
         press(Qt::Key_Escape);
         QVERIFY(w->part("keyTree") && w->part("keyPanel"));
 
@@ -137,7 +137,7 @@ private slots:
         press(Qt::Key_Escape);
         QVERIFY(lineSays("Stopped") && !w->part("resultExport")->isEnabled());
         relay->setPaused(false);
-        QVERIFY(w->click("queryStop") && lineSays("4 keys"));
+        QVERIFY(w->click("queryStop") && lineSays("4 key"));
         press(Qt::Key_Escape);
         QVERIFY(w->part("keyTree"));
     }
@@ -156,7 +156,7 @@ private slots:
         const QString before = top();
         put({{"/a", service("red", 0)}, {"/svc/401", service("red", 0)}, {"/b", service("red", 0)}});
         ctl("del /svc/100");
-        QVERIFY(lineSays("202 keys"));
+        QVERIFY(lineSays("202 key"));
         QCOMPARE(table()->selectedKeys(9).join(' '), "/svc/400 /svc/403");
         QCOMPARE(top(), before);
 
@@ -196,10 +196,10 @@ private slots:
         QVERIFY(w->click("resultGroup") && w->type("resultOtherField", "zone"));
         QTest::keyClick(w->part("resultOtherField"), Qt::Key_Return);
         ETCDSCOPE_SOON(column() ==
-                       "east · 2 keys · 132 B /svc/106 /svc/100 west · 2 keys · 132 B /svc/109 /svc/103");
+                       "east · 2 key(s) · 132 B /svc/106 /svc/100 west · 2 key(s) · 132 B /svc/109 /svc/103");
         QVERIFY(w->select("queryResults", "east"));
         QTest::keyClick(table(), Qt::Key_Left);
-        QCOMPARE(column(), "east · 2 keys · 132 B west · 2 keys · 132 B /svc/109 /svc/103");
+        QCOMPARE(column(), "east · 2 key(s) · 132 B west · 2 key(s) · 132 B /svc/109 /svc/103");
         QTest::keyClick(table(), Qt::Key_A, Qt::ControlModifier);
         QVERIFY(tells("resultScope", "All 4 results:"));
         QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
@@ -246,7 +246,7 @@ private slots:
         ETCDSCOPE_SOON(contentsOf(*server).size() == 181);
         QVERIFY(!all().contains("red"));
 
-        QVERIFY(w->click("resultBack") && lineSays("0 keys") && w->click("resultMore") &&
+        QVERIFY(w->click("resultBack") && lineSays("0 key") && w->click("resultMore") &&
                 w->pick("Restore from a Snapshot…"));
         QCOMPARE(requests.last().kind, TransferRequest::Kind::Restore);
     }
@@ -270,7 +270,7 @@ private slots:
     {
         show();
         ctl("del /svc/103");
-        QVERIFY(run("team = red") && lineSays("3 keys") && w->trigger("keys.travel"));
+        QVERIFY(run("team = red") && lineSays("3 key") && w->trigger("keys.travel"));
         ETCDSCOPE_SOON(w->part("timeTravelPage") && column() == "/svc/100 /svc/103 /svc/106 /svc/109");
         QVERIFY(!w->part("restoreTable") && !w->part("resultDelete") &&
                 w->says("resultCopyTo", "Restore To"));

@@ -35,7 +35,7 @@ void CatalogSample::read()
     readNext();
 }
 
-/// The root, and the largest folders of the first level that has enough of them.
+/// The largest folders of the first level that has enough of them, and then the root.
 QByteArrayList CatalogSample::folders() const
 {
     constexpr int maxRows = 500; // of one folder
@@ -59,12 +59,12 @@ QByteArrayList CatalogSample::folders() const
     }
     std::ranges::stable_sort(found, std::greater(),
                              [&index](DirectoryId one) { return index.keyCount(one); });
-    QByteArrayList prefixes{QByteArray()};
+    QByteArrayList prefixes;
     for (size_t i = 0; i < std::min(found.size(), maxFolders - 1); ++i) {
         if (found[i] != rootDirectory)
             prefixes.append(index.prefix(found[i]));
     }
-    return prefixes;
+    return prefixes << QByteArray();
 }
 
 /// Where the index has the keys, a range ends with them. The server would count all keys of a wider one.
@@ -74,7 +74,8 @@ std::vector<KeyRange> CatalogSample::rangesToRead() const
     std::vector<KeyRange> ranges;
     const QByteArrayList prefixes = folders();
     for (const QByteArray &prefix : prefixes) {
-        const KeyRanges readable = m_keys.feed().ranges().within(KeyRange::prefix(prefix));
+        const KeyRanges readable =
+            m_keys.feed().ranges().within(KeyRange::prefix(prefix)).minus(KeyRanges(ranges));
         if (readable.isEmpty())
             continue;
         QByteArrayList keys;
