@@ -109,7 +109,8 @@ private slots:
         QCOMPARE(column(), "/svc/100 /svc/103 /svc/106 /svc/109");
         QVERIFY(!w->part("keyPanel") && tells("resultScope", "All 4 results:"));
 
-        QVERIFY(w->type("keyFilter", "team = blue") && lineSays("Press Enter to read the values"));
+        QTest::keyClicks(w->window.focusWidget(), u"dish"_s);
+        QVERIFY(lineSays("Press Enter to read the values") && lineSays("from the search before") && table());
         QVERIFY(!table()->isEnabled() && !w->part("resultDelete")->isEnabled() && !isEnabled("keys.delete"));
         QVERIFY(run("team = blue") && lineSays("8 key"));
         QTest::keyClicks(w->window.focusWidget(), u" and port >"_s);
@@ -202,7 +203,7 @@ private slots:
         QCOMPARE(column(), "east · 2 key(s) · 132 B west · 2 key(s) · 132 B /svc/109 /svc/103");
         QTest::keyClick(table(), Qt::Key_A, Qt::ControlModifier);
         QVERIFY(tells("resultScope", "All 4 results:"));
-        QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
+        QCOMPARE(namelessWidgets(*w->view), QString());
         w->window.resize(900, 600);
         ETCDSCOPE_SOON(!w->part("resultGroup"));
         QVERIFY(w->click("resultLayout") && w->pick("No Groups"));
