@@ -4,8 +4,8 @@
 #include "core/query/querymatcher.h"
 #include "core/query/verdictlogic.h"
 #include "core/store/entry.h"
+#include "core/values/coding.h"
 #include "core/values/valuedecoder.h"
-#include "core/values/valueline.h"
 
 #include <QByteArray>
 #include <QByteArrayView>
@@ -89,12 +89,12 @@ QueryTally EventMatcher::takeTally()
 
 FieldCatalog catalogOfEvents(const std::vector<WatchEvent> &events, const EventRules &rules)
 {
+    const DecodingLimits limits{.bytes = qsizetype(1024) * 1024, .items = 100'000};
     FieldCatalog catalog;
     for (const WatchEvent &event : events) {
         const QByteArray value = event.isDeletion() ? event.previous.value_or(QByteArray()) : event.value;
         if (!value.isEmpty())
-            addCoveredValue(catalog,
-                            decodeValue(value, rules.of(event).ruleOf(event.key).encoding, lineLimits()));
+            addCoveredValue(catalog, decodeValue(value, rules.of(event).ruleOf(event.key).encoding, limits));
     }
     return catalog;
 }

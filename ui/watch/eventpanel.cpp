@@ -180,16 +180,21 @@ void EventPanel::choose(int row)
 void EventPanel::showState()
 {
     const int rows = m_model->rowCount();
+    const bool isMistaken = m_model->outcome().shownQuery().kind() == Query::Kind::Mistaken;
     const qint64 forgotten = m_log.first() - firstShown();
     const QString count = tr("%Ln event(s)", nullptr, rows);
     m_count->setText(forgotten > 0 ? tr("%1 · %2 older ones dropped").arg(count, formatNumber(forgotten))
                                    : count);
     m_table->parentWidget()->setVisible(rows > 0);
     m_nothing->setVisible(rows == 0);
-    if (rows == 0)
-        m_filter->text().isEmpty()
-            ? m_nothing->setContent(m_waiting.first, m_waiting.second)
-            : m_nothing->setContent(m_model->isSearching() ? tr("Searching…") : tr("No matching events"), {});
+    if (isMistaken) {
+        m_count->setText({});
+        m_nothing->setContent(tr("Not searched yet"), {});
+    } else if (rows == 0 && m_filter->text().isEmpty()) {
+        m_nothing->setContent(m_waiting.first, m_waiting.second);
+    } else if (rows == 0) {
+        m_nothing->setContent(m_model->isSearching() ? tr("Searching…") : tr("No matching events"), {});
+    }
     showOutcome();
     if (m_follow->isChecked())
         m_table->verticalScrollBar()->setValue(m_table->verticalScrollBar()->maximum());

@@ -134,6 +134,7 @@ private slots:
         ctl(R"(put /e {"env":"prod"})");
         ETCDSCOPE_SOON(column("eventTable", 1) == "9");
         QVERIFY(lists("@size > many", "") && lineSays("eventQueryLine", "number"));
+        QVERIFY(w->says("eventsNothing", "Not searched yet") && !w->says("eventCount", "0"));
 
         const QTemporaryDir folder;
         QFile file(folder.filePath(u"events.jsonl"_s));

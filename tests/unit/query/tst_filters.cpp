@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/query/fieldcatalog.h"
 #include "core/query/query.h"
 #include "core/query/querymatcher.h"
 #include "core/query/querytext.h"
@@ -18,6 +19,7 @@
 #include <QJsonObject>
 #include <QObject>
 #include <QString>
+#include <QStringList>
 #include <QTest>
 
 #include <atomic>
@@ -112,6 +114,23 @@ private slots:
         QCOMPARE(verdict(isUp, {.key = "k", .value = down}), QueryVerdict::LacksFact);
         QCOMPARE(verdict(isUp, {.kind = Deleted, .key = "k"}), QueryVerdict::LacksFact);
         QCOMPARE(verdict(u"@key = k"_s, {.kind = Deleted, .key = "k"}), QueryVerdict::Yes);
+    }
+
+    void completionHasFieldsButNoSecrets()
+    {
+        const QByteArray secret = R"({"apiVersion":"v1","kind":"Secret","data":{"pw":"aHVudGVyMg=="}})";
+        const FieldCatalog ofEvents =
+            catalogOfEvents({{.key = "k", .value = R"({"s":"up"})"}, {.key = "l", .value = secret}}, {});
+        QCOMPARE(ofEvents.find({"s"}).values, QStringList{u"up"_s});
+        const TableContents table = sampleTable().updated(
+            {.read = {{KeyRange::single("/t/s"), {{.key = "/t/s", .value = secret, .modRevision = 9}}}}},
+            m_isCancelled);
+        QCOMPARE(table.catalog.find({"name"}).values, QStringList{u"ann"_s});
+        for (const FieldCatalog &catalog : {ofEvents, table.catalog}) {
+            const FieldCatalog::Field password = catalog.find({"data", "pw"});
+            QCOMPARE(password.count, 1);
+            QVERIFY(!password.values.join(u' ').contains(u"aHVudGVy"));
+        }
     }
 
     void aWatchIsSavedWithItsQuery()
