@@ -2047,10 +2047,6 @@ Hilfe: &apos;%1 --help&apos;
             <numerusform>%Ln Treffer als Text</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Nothing contains it as text.</source>
-        <translation>Auch als Text kommt es nicht vor.</translation>
-    </message>
 </context>
 <context>
     <name>Find</name>
@@ -2159,10 +2155,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <source>To search for the query as plain text, add --text.</source>
         <translation>Mit --text wird die Abfrage als einfacher Text gesucht.</translation>
     </message>
-    <message>
-        <source>There are no keys at revision %1.</source>
-        <translation>Bei Revision %1 gibt es keine Schlüssel.</translation>
-    </message>
     <message numerus="yes">
         <source>Nothing found in %Ln key(s) at revision %1. The query means: %2.</source>
         <translation>
@@ -2177,6 +2169,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>To find each word by itself, search for: %1</source>
         <translation>Um jedes Wort einzeln zu finden, suchen Sie nach: %1</translation>
+    </message>
+    <message>
+        <source>There are no such keys at revision %1.</source>
+        <translation>Bei Revision %1 gibt es keine solchen Schlüssel.</translation>
     </message>
 </context>
 <context>
@@ -6032,9 +6028,9 @@ mit /staging/features/. Unter „Import und Kopie“ wartet
 eine CSV-Tabelle auf Ihren Klick auf „Vorschau“.</translation>
     </message>
     <message>
-        <source>Press Ctrl+F, type this query, and press Enter:
+        <source>Type this into the search field, and press Enter:
 %1</source>
-        <translation>Drücken Sie Strg+F, tippen Sie diese Abfrage, dann Enter:
+        <translation>Tippen Sie dies ins Suchfeld, und drücken Sie Enter:
 %1</translation>
     </message>
 </context>
@@ -10516,6 +10512,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Searched the new and the former value of each event.</source>
         <translation>Der neue und der frühere Wert jedes Ereignisses wurden durchsucht.</translation>
+    </message>
+    <message>
+        <source>Not searched yet</source>
+        <translation>Noch nicht gesucht</translation>
     </message>
 </context>
 <context>
@@ -19456,20 +19456,6 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
             <numerusform>Nur die ersten %Ln Zeilen durchsucht.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Searched %Ln row(s).</source>
-        <translation>
-            <numerusform>%Ln Zeile durchsucht.</numerusform>
-            <numerusform>%Ln Zeilen durchsucht.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln row(s)</source>
-        <translation>
-            <numerusform>%Ln Zeile</numerusform>
-            <numerusform>%Ln Zeilen</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::TableTools</name>
@@ -21045,6 +21031,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>%1 is damaged or has changed: its checksum does not fit. The result may be wrong.</source>
         <translation>%1 ist beschädigt oder wurde geändert: Die Prüfsumme passt nicht. Das Ergebnis kann falsch sein.</translation>
+    </message>
+    <message>
+        <source>ssh has a question, but there is no terminal to ask on.</source>
+        <translation>ssh hat eine Frage, aber es gibt kein Terminal zum Nachfragen.</translation>
     </message>
 </context>
 <context>

@@ -1210,20 +1210,6 @@
             <numerusform>Searched only the first %Ln rows.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Searched %Ln row(s).</source>
-        <translation>
-            <numerusform>Searched %Ln row.</numerusform>
-            <numerusform>Searched %Ln rows.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln row(s)</source>
-        <translation>
-            <numerusform>%Ln row</numerusform>
-            <numerusform>%Ln rows</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::TestDialog</name>

@@ -2038,10 +2038,6 @@ Try &apos;%1 --help&apos;.
             <numerusform>按文本有 %Ln 个匹配</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Nothing contains it as text.</source>
-        <translation>按文本也没有匹配。</translation>
-    </message>
 </context>
 <context>
     <name>Find</name>
@@ -2148,10 +2144,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>To search for the query as plain text, add --text.</source>
         <translation>如需将查询作为纯文本搜索，请加上 --text。</translation>
     </message>
-    <message>
-        <source>There are no keys at revision %1.</source>
-        <translation>修订版本 %1 中没有键。</translation>
-    </message>
     <message numerus="yes">
         <source>Nothing found in %Ln key(s) at revision %1. The query means: %2.</source>
         <translation>
@@ -2165,6 +2157,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>To find each word by itself, search for: %1</source>
         <translation>如需分别查找每个词，请搜索：%1</translation>
+    </message>
+    <message>
+        <source>There are no such keys at revision %1.</source>
+        <translation>修订版本 %1 中没有这样的键。</translation>
     </message>
 </context>
 <context>
@@ -5981,9 +5977,9 @@ a spreadsheet waits for you to click Preview.</source>
 一个 CSV 表格，点击“预览”即可。</translation>
     </message>
     <message>
-        <source>Press Ctrl+F, type this query, and press Enter:
+        <source>Type this into the search field, and press Enter:
 %1</source>
-        <translation>按 Ctrl+F，输入此查询，然后按 Enter：
+        <translation>在搜索框中输入以下内容，然后按 Enter：
 %1</translation>
     </message>
 </context>
@@ -10415,6 +10411,10 @@ Not available: %2</source>
     <message>
         <source>Searched the new and the former value of each event.</source>
         <translation>已搜索每个事件的新值和旧值。</translation>
+    </message>
+    <message>
+        <source>Not searched yet</source>
+        <translation>尚未搜索</translation>
     </message>
 </context>
 <context>
@@ -19307,18 +19307,6 @@ To restore it, stop all members. Run the command for each member on its host, an
             <numerusform>只搜索了前 %Ln 行。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Searched %Ln row(s).</source>
-        <translation>
-            <numerusform>已搜索 %Ln 行。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln row(s)</source>
-        <translation>
-            <numerusform>%Ln 行</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::TableTools</name>
@@ -20886,6 +20874,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>%1 is damaged or has changed: its checksum does not fit. The result may be wrong.</source>
         <translation>%1 已损坏或已更改：校验和不符。结果可能有误。</translation>
+    </message>
+    <message>
+        <source>ssh has a question, but there is no terminal to ask on.</source>
+        <translation>ssh 需要提问，但没有可供询问的终端。</translation>
     </message>
 </context>
 <context>
