@@ -119,6 +119,7 @@ target_link_libraries(
           etcdscope_ui_settings
           etcdscope_ui_help
           etcdscope_ui_window
+          OpenSSL::Crypto
           Qt6::Core
           Qt6::Gui
           Qt6::Network

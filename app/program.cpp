@@ -18,6 +18,8 @@
 #include <QTemporaryDir>
 #include <QTextStream>
 
+#include <openssl/crypto.h>
+
 #include <cstdio>
 
 namespace etcdscope {
@@ -104,6 +106,8 @@ int runProgram(int argc, char **argv)
 {
     if (const std::optional<int> status = runAsAskpass(argc, argv))
         return *status;
+    // OpenSSL would clean up at exit while a worker's thread is still ending, which crashes that thread.
+    OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
     QCoreApplication::setApplicationName(QStringLiteral("etcdscope"));
     const QStringList arguments = argumentsOf(argc, argv);
     const auto parse = [&arguments] {
