@@ -11,6 +11,10 @@
 #include <tuple>
 #include <utility>
 
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
+
 namespace etcdscope {
 
 namespace {
@@ -81,6 +85,18 @@ bool HitOrder::operator()(const Hit *left, const Hit *right) const
     else
         order = left->order().compare(right->order());
     return order == 0 ? isNamedBefore(left, right) : (order < 0) != isDescending;
+}
+
+HitTable::~HitTable()
+{
+#ifdef __GLIBC__ // it keeps freed memory for the thread that took it, and the next table may be another's
+    if (!isLarge())
+        return;
+    blocks.clear();
+    byName = Hits();
+    sorted = Hits();
+    malloc_trim(0);
+#endif
 }
 
 qint64 HitTable::rowOf(QByteArrayView key) const

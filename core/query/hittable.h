@@ -49,6 +49,10 @@ struct HitOrder
 /// All matches at one moment. It never changes, and shares the hits with the tables before and after it.
 struct HitTable
 {
+    HitTable() = default;
+    ~HitTable();
+    Q_DISABLE_COPY_MOVE(HitTable)
+
     std::vector<std::shared_ptr<std::vector<qint64>>> blocks = {}; ///< hold the hits
     std::vector<const Hit *> byName = {};
     std::vector<const Hit *> sorted = {}; ///< empty if order.isByName()
@@ -56,6 +60,8 @@ struct HitTable
     HitOrder order = {};
 
     [[nodiscard]] const std::vector<const Hit *> &rows() const { return order.isByName() ? byName : sorted; }
+    /// It holds so much memory that it should not outlive the next table for long.
+    [[nodiscard]] bool isLarge() const { return byName.size() > 500'000; }
     [[nodiscard]] qint64 rowOf(QByteArrayView key) const; ///< -1 = it has none
 };
 

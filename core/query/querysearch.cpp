@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/querysearch.h"
 
+#include "core/keys/batchpacer.h"
 #include "core/keys/keyindex.h"
 #include "core/keys/livefeed.h"
 #include "core/query/hitlist.h"
@@ -22,6 +23,7 @@ namespace etcdscope {
 namespace {
 
 constexpr qint64 searchReportInterval = 50; // milliseconds
+constexpr qint64 longestProgressInterval = 400;
 constexpr int searchRetryInterval = 2'000;
 constexpr qint64 maxShownRows = 1'000;
 
@@ -44,10 +46,18 @@ public:
     void take(const Judged &part);
     void endPass();
     void fail(const Error &failure);
-    void publishSoon();
+    void publishSoon(qint64 interval = searchReportInterval);
+    void publishProgress();
+    void publishIfPaced();
     void publish();
     void showCells();
     [[nodiscard]] bool isSettled() const { return !pass && !hits.isBusy(); }
+    /// The first rows, or the last ones, are not published yet.
+    [[nodiscard]] bool isAwaited() const
+    {
+        return (table->byName.empty() && !hits.table()->byName.empty()) ||
+               (state == State::Reading && isSettled());
+    }
 
     QuerySearch &q;
     LeaseDeadlines deadlines;
@@ -70,7 +80,9 @@ public:
     bool holdsRows = false;                // until all are there in another order
     RowCells cells;
     std::vector<qint64> shownRows;
+    QElapsedTimer sinceBegan;
     QElapsedTimer sincePublished;
+    BatchPacer pacer;
     QTimer publishing;
     QTimer retrying;
     QTimer restarting;
@@ -87,7 +99,8 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
 {
     for (QTimer *const timer : {&publishing, &retrying, &restarting})
         timer->setSingleShot(true);
-    connect(&publishing, &QTimer::timeout, &q, [this] { publish(); });
+    connect(&publishing, &QTimer::timeout, &q, [this] { publishIfPaced(); });
+    connect(&pacer, &BatchPacer::wake, &q, [this] { publishSoon(); });
     connect(&retrying, &QTimer::timeout, &q, [this] { pass->resume(); });
     connect(&restarting, &QTimer::timeout, &q, [this] { begin(); });
     connect(&follower, &QueryFollower::due, &q, [this] { judge(Purpose::Changes, follower.takeRound()); });
@@ -101,7 +114,7 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
     connect(&hits, &HitList::sorted, &q, [this] {
         if (pass)
             pass->setPaused(hits.isFull());
-        publishSoon();
+        table->isLarge() ? publishSoon() : publishProgress();
     });
     const auto report = [this] { publishSoon(); };
     connect(&follower, &QueryFollower::fellBehind, &q, report);
@@ -136,6 +149,7 @@ void QuerySearch::Private::begin()
     forget();
     plan = QueryPlan::of(plan.query, plan.rules, layout);
     cells.reset(plan, layout.columns);
+    sinceBegan.start();
     tally = {};
     position = {};
     passPosition = {};
@@ -192,7 +206,7 @@ void QuerySearch::Private::take(const Judged &part)
     hits.add(part.findings);
     pass->setPaused(hits.isFull());
     if (state == State::Reading)
-        publishSoon();
+        publishProgress();
 }
 
 void QuerySearch::Private::endPass()
@@ -232,15 +246,29 @@ void QuerySearch::Private::fail(const Error &failure)
     publishSoon();
 }
 
-void QuerySearch::Private::publishSoon()
+void QuerySearch::Private::publishSoon(qint64 interval)
 {
     if (state == State::Idle || restarting.isActive())
         return;
-    const bool hasFirstRows = table->byName.empty() && !hits.table()->byName.empty();
-    if (hasFirstRows || (state == State::Reading && isSettled()))
-        publishing.start(0);
-    else if (!publishing.isActive())
-        publishing.start(int(std::max<qint64>(searchReportInterval - sincePublished.elapsed(), 0)));
+    const int wait = isAwaited() ? 0 : int(std::max<qint64>(interval - sincePublished.elapsed(), 0));
+    if (!publishing.isActive() || publishing.remainingTime() > wait)
+        publishing.start(wait);
+}
+
+/// Painting the results costs more than finding them, so a long search reports less often.
+void QuerySearch::Private::publishProgress()
+{
+    const qint64 reading = state == State::Reading ? sinceBegan.elapsed() : 0;
+    publishSoon(std::clamp(reading / 2, searchReportInterval, longestProgressInterval));
+}
+
+void QuerySearch::Private::publishIfPaced()
+{
+    if (!isAwaited() && !pacer.ready())
+        return;
+    pacer.batchStarted();
+    pacer.batchApplied(); // it measures until the event loop comes round, and a slot may destroy the search
+    publish();
 }
 
 void QuerySearch::Private::publish()
@@ -306,13 +334,12 @@ void QuerySearch::setLayout(const QueryLayout &layout)
         d->hits.sort(layout);
         return;
     }
-    const std::shared_ptr<const HitTable> matches = d->hits.table();
-    if (d->state != State::Complete || !d->isSettled() ||
-        qsizetype(matches->byName.size()) > d->follower.maxNames())
+    const std::vector<const Hit *> &matches = d->hits.table()->byName;
+    if (d->state != State::Complete || !d->isSettled() || qsizetype(matches.size()) > d->follower.maxNames())
         return d->begin();
     std::vector<QByteArray> keys;
-    keys.reserve(matches->byName.size());
-    for (const Hit *const hit : matches->byName)
+    keys.reserve(matches.size());
+    for (const Hit *const hit : matches)
         keys.push_back(hit->key().toByteArray());
     d->plan = QueryPlan::of(d->plan.query, d->plan.rules, layout);
     d->hits.clear(layout);
