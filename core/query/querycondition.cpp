@@ -67,8 +67,8 @@ QueryCondition::QueryCondition(const QueryNode &node, bool matchCase, MatchBudge
         m_children.reserve(node.children.size());
         for (const QueryNode &child : node.children)
             m_readsValue = m_children.emplace_back(child, matchCase, budget).m_readsValue || m_readsValue;
-        std::ranges::stable_partition(m_children,
-                                      [](const QueryCondition &one) { return !one.m_readsValue; });
+        std::stable_partition(m_children.begin(), m_children.end(),
+                              [](const QueryCondition &one) { return !one.m_readsValue; });
     }
 }
 

@@ -162,9 +162,10 @@ private slots:
             return table->selectedKeys(ResultTable::maxSelected);
         };
         int compared = 0;
-        for (const QJsonValue &one : cases) {
+        for (const auto &item : cases) {
+            const QJsonValue one = item;
             QByteArrayList keys;
-            for (const QJsonValue &key : one[u"keys"].toArray())
+            for (const auto &key : one[u"keys"].toArray())
                 keys += key.toString().toUtf8();
             if (keys.isEmpty() || one[u"matchCase"].toBool())
                 continue;

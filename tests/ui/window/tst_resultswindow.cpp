@@ -27,6 +27,7 @@ class TestResultsWindow : public QObject, TransferFixture
     {
         open({watchWorkspace(), transferWorkspace()});
         std::vector<SampleKey> samples;
+        samples.reserve(size_t(count));
         for (int i = 0; i < count; ++i)
             samples.push_back(
                 {"/svc/" + QByteArray::number(100 + i), service(i % 3 == 0 ? "red" : "blue", i)});
