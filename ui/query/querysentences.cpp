@@ -177,7 +177,7 @@ QString meaningOfText(const QueryText &text)
         return QueryWords::tr("%1 matches the expression %2").arg(place, typed);
     if (text.pattern.kind == KeyPattern::Kind::Substring)
         return QueryWords::tr("%1 contains %2").arg(place, typed);
-    const QString fuzzy = QueryWords::tr("the key has the letters %1 in this order").arg(typed);
+    QString fuzzy = QueryWords::tr("the key has the letters %1 in this order").arg(typed);
     if (!text.inValues)
         return fuzzy;
     return QueryWords::tr("%1 or %2", "two conditions")

@@ -75,7 +75,7 @@ void ResultDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
         item.features |= QStyleOptionViewItem::HasDecoration; // an empty one, as the indent
         item.decorationSize = {indent - 8, 1};
     }
-    paintMarked(painter, std::move(item), marks, index.data(ResultModel::MutedLengthRole).toInt());
+    paintMarked(painter, item, marks, index.data(ResultModel::MutedLengthRole).toInt());
 }
 
 } // namespace etcdscope
