@@ -98,6 +98,7 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     if (!m_stateFolder.isEmpty() && !(m_commandLine.opensSession() && m_commandLine.runsAnErrand())) {
         m_restore = std::make_unique<SessionRestore>(
             *m_window, QDir(m_stateFolder).filePath(QStringLiteral("tabs.json")));
+        m_restore->heedConsentIn(m_profiles->store);
         connect(m_restore.get(), &SessionRestore::openRequested, this, &Application::openRemembered);
         connect(m_restore.get(), &SessionRestore::failed, this, &Application::tellOfTabs);
     }

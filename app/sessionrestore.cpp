@@ -3,6 +3,7 @@
 
 #include "core/base/wholefile.h"
 #include "core/net/unixendpoint.h"
+#include "core/profiles/profilestore.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/restoredpage.h"
 #include "ui/window/sessionview.h"
@@ -57,6 +58,11 @@ SessionRestore::~SessionRestore()
         m_writer.waitForDone();
         QFile::remove(m_path);
     }
+}
+
+void SessionRestore::heedConsentIn(const ProfileStore &profiles)
+{
+    m_profiles = &profiles;
 }
 
 bool SessionRestore::start()
@@ -241,6 +247,13 @@ RememberedTabs SessionRestore::current() const
             remembered.tabs.append(*page);
         else
             continue;
+        // A tab has the settings with which it was opened.
+        RememberedTab &tab = remembered.tabs.last();
+        if (const auto profile = m_profiles ? m_profiles->profile(tab.profile) : std::nullopt;
+            profile && !profile->keepWork) {
+            tab.keepWork = false;
+            tab.workspaces = {};
+        }
         if (widget->isVisibleTo(&m_window))
             remembered.current = int(remembered.tabs.size()) - 1;
     }

@@ -15,6 +15,7 @@
 namespace etcdscope {
 
 class MainWindow;
+class ProfileStore;
 class RestoredPage;
 class SessionView;
 
@@ -33,6 +34,9 @@ public:
     SessionRestore(MainWindow &window, const QString &path);
     ~SessionRestore() override;
 
+    /// From now on, a tab is saved without the names of keys as soon as its connection keeps nothing on disk.
+    /// `profiles` is borrowed and must outlive this object.
+    void heedConsentIn(const ProfileStore &profiles);
     /// Restores the saved tabs, if the user wants that, and returns whether there were any. From then on,
     /// changes are saved. If the user does not want tabs to be restored, nothing is saved either.
     bool start();
@@ -74,6 +78,7 @@ private:
     [[nodiscard]] static RememberedTab tabOf(SessionView &view);
 
     MainWindow &m_window;
+    const ProfileStore *m_profiles = nullptr;
     QString m_path;
     std::unique_ptr<FileClaim> m_claim; // held until the last write is done
     bool m_isAside = false;

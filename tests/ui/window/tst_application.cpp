@@ -196,8 +196,10 @@ void TestApplication::keyNamesAreOnDiskOnlyWithConsent()
                 return link && link->keys().feed().state() == LiveFeed::State::Live;
             },
             30'000);
-        if (!profilesMeanwhile.isEmpty() && write(path("profiles.json"), profilesMeanwhile))
+        if (!profilesMeanwhile.isEmpty() && write(path("profiles.json"), profilesMeanwhile)) {
             (void)QTest::qWaitFor([this] { return QDir(path("names")).isEmpty(); }, 30'000);
+            emit run.window->closing(); // saves the tab
+        }
         return isLive ? said + run.said() : QStringLiteral("not live");
     };
     QVERIFY(write(path("profiles.json"), consenting));
@@ -212,7 +214,8 @@ void TestApplication::keyNamesAreOnDiskOnlyWithConsent()
     QSettings(preferences, QSettings::IniFormat)
         .setValue(QStringLiteral("recent/k"), QByteArray("/quokkas/1"));
     visit(refusing);
-    QVERIFY(!filesWithNames().contains("names") && !filesWithNames().contains("ini"));
+    QVERIFY(QFile::exists(path("tabs.json")));
+    QCOMPARE(filesWithNames(), QByteArray());
     QCOMPARE(visit(), QString());
     QCOMPARE(filesWithNames(), QByteArray());
 }
