@@ -51,6 +51,8 @@ struct SourceChoice
 /// Where and when the keys of a source were read.
 struct SourceFacts
 {
+    static constexpr qsizetype maxNames = 5; ///< of keys that a message names
+
     Api api = Api::V3;
     quint64 clusterId = 0; ///< 0 = unknown
     Position position = {};
@@ -60,6 +62,7 @@ struct SourceFacts
     QByteArrayList notFound = {}; ///< those of SourceChoice::hidden that do not exist
     ImportFacts import = {};      ///< of a file
     QueryTally tally = {};        ///< of SourceChoice::query, as far as the source was read
+    QByteArrayList skipped = {};  ///< the first maxNames keys of QueryTally::skipped()
     /// Of a source that isFiltered(): a bit for each key that was looked at, set if it is wanted.
     std::optional<QBitArray> picks = {};
 

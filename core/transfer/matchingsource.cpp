@@ -103,6 +103,7 @@ void MatchingSource::readAhead()
         if (m_pass != Pass::Values) {
             SourceFacts facts = m_all->facts();
             facts.tally = std::move(m_facts.tally);
+            facts.skipped = std::move(m_facts.skipped);
             facts.picks = std::move(m_facts.picks);
             m_facts = std::move(facts);
         }
@@ -186,8 +187,13 @@ void MatchingSource::record(const Waiting &one)
     QBitArray &picks = *m_facts.picks;
     const qsizetype first = picks.size();
     picks.resize(first + one.part->keys.size());
-    for (qsizetype i = 0; i < one.part->keys.size(); ++i)
-        picks.setBit(first + i, one.judged->verdicts[std::size_t(i)] == QueryVerdict::Yes);
+    for (qsizetype i = 0; i < one.part->keys.size(); ++i) {
+        const QueryVerdict verdict = one.judged->verdicts[std::size_t(i)];
+        picks.setBit(first + i, verdict == QueryVerdict::Yes);
+        if (verdict != QueryVerdict::Yes && verdict != QueryVerdict::No &&
+            m_facts.skipped.size() < SourceFacts::maxNames)
+            m_facts.skipped += one.part->keys.key(i).toByteArray();
+    }
 }
 
 void MatchingSource::extendStretches(const Waiting &one)

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 namespace etcdscope {
 
@@ -54,6 +55,39 @@ KeyPair turnedPair(const KeyPair &pair)
             .hasOtherExpiry = pair.hasOtherExpiry};
 }
 
+/// The same selection below the other prefix. Empty if it has all keys with its prefix.
+KeyRanges mappedSelection(const KeyRanges &selection, const Mapping &mapping)
+{
+    const KeyRange whole = KeyRange::prefix(mapping.from);
+    if (selection.covers(whole))
+        return {};
+    const auto mapped = [&mapping](const QByteArray &key) -> QByteArray {
+        return mapping.to + key.mid(mapping.from.size());
+    };
+    std::vector<KeyRange> ranges;
+    for (const KeyRange &range : selection.within(whole)) {
+        if (range.extent == KeyRange::Extent::Single)
+            ranges.push_back(KeyRange::single(mapped(range.begin)));
+        else if (range.extent == KeyRange::Extent::Span && whole.contains(range.end))
+            ranges.push_back(KeyRange::span(mapped(range.begin), mapped(range.end)));
+        else
+            ranges.push_back(KeyRange::prefix(mapping.to).startingAt(mapped(range.begin)));
+    }
+    return KeyRanges(std::move(ranges));
+}
+
+/// Null unless each range is one key.
+std::shared_ptr<const std::set<QByteArray>> singleKeysOf(const KeyRanges &ranges)
+{
+    const auto keys = std::make_shared<std::set<QByteArray>>();
+    for (const KeyRange &range : ranges) {
+        if (range.extent != KeyRange::Extent::Single)
+            return nullptr;
+        keys->insert(keys->end(), range.begin);
+    }
+    return keys;
+}
+
 } // namespace
 
 Survey::Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const Mapping &mapping,
@@ -72,7 +106,14 @@ Survey::Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const M
     if (!choice.rules && lacksFormatRules(from))
         m_choice.rules = to.preferences().rules();
     m_choice.listsLeftOut = comparesFolder();
+    if (comparesFolder())
+        m_selectedThere = mappedSelection(ofDestination.ranges, {mapping.to, mapping.to});
+    else if (extent == Extent::BothWays)
+        m_selectedThere = mappedSelection(choice.ranges, mapping);
     if (!isQueryOfDestination()) {
+        // The v2 API may list more than was selected: hidden paths and directories.
+        if (extent == Extent::Source && from && from->store().features().pages && !choice.isFiltered())
+            expect(singleKeysOf(m_choice.ranges));
         readSource();
         return;
     }
@@ -94,12 +135,13 @@ void Survey::readNames(const std::shared_ptr<std::set<QByteArray>> &names)
             m_tally = m_destination->facts().tally;
             m_choice.query = m_ofDestination.query;
             m_choice.names = names;
+            expect(names);
             return readSource();
         }
         for (qsizetype i = 0; i < (*part)->keys.size(); ++i) {
             const QByteArray name =
                 m_mapping.from + (*part)->keys.key(i).toByteArray().mid(m_mapping.to.size());
-            if (!m_choice.file.isEmpty() || m_choice.ranges.contains(name))
+            if (m_choice.ranges.contains(name))
                 names->insert(names->end(), name);
         }
         m_lookedAt = m_destination->facts().lookedAt(0);
@@ -114,12 +156,31 @@ void Survey::readSource()
                                      m_ofDestination.at));
 }
 
+void Survey::expect(std::shared_ptr<const std::set<QByteArray>> names)
+{
+    m_expected = std::move(names);
+    if (m_expected)
+        m_nextExpected = m_expected->begin();
+}
+
+/// The source gives its keys in byte order, so it lacks the expected ones before `given`. Null = its end.
+void Survey::passExpected(const QByteArray *given)
+{
+    while (m_expected && m_nextExpected != m_expected->end() &&
+           m_firstNotInSource.size() < SourceFacts::maxNames) {
+        const QByteArray &name = *m_nextExpected++;
+        if (given && name == *given)
+            return;
+        m_firstNotInSource += name;
+    }
+}
+
 Survey::~Survey()
 {
     // 100,000 take some 20 ms to free.
-    QThreadPool::globalInstance()->start([rows = std::move(m_rows), names = std::move(m_sourceNames),
-                                          files = std::move(m_leftOutFiles),
-                                          chosen = std::move(m_choice.names)] {});
+    QThreadPool::globalInstance()->start(
+        [rows = std::move(m_rows), names = std::move(m_sourceNames), files = std::move(m_leftOutFiles),
+         chosen = std::move(m_choice.names), expected = std::move(m_expected)] {});
 }
 
 qint64 Survey::madePermanent(const CopyChoices &choices) const
@@ -151,6 +212,7 @@ void Survey::take(std::vector<KeyPair> &pairs)
     for (KeyPair &pair : pairs) {
         if (!isCounted(pair))
             continue;
+        passExpected(&pair.source.key);
         if (m_pass == Pass::Destination && pair.there)
             pair = turnedPair(pair);
         else
@@ -180,11 +242,14 @@ void Survey::take(std::vector<KeyPair> &pairs)
     m_pairing->next();
 }
 
-/// False for a pair that an earlier pass has counted, or that the query matches on neither side.
+/// False for a pair that an earlier pass has counted, that is not selected, or that the query matches on
+/// neither side.
 bool Survey::isCounted(const KeyPair &pair) const
 {
     if (m_pass == Pass::Files)
         return m_wantedFiles.contains(pair.name);
+    if (comparesFolder() && !m_selectedThere.isEmpty())
+        return m_selectedThere.contains(pair.name);
     return m_pass == Pass::Source || !pair.there ||
            (m_choice.isFiltered() && !m_sourceNames.contains(pair.source.key));
 }
@@ -224,9 +289,11 @@ void Survey::turnRound()
     m_startedAt = m_pairing->startedAt();
     m_choice.stamp = m_facts.stamp;
     m_choice.picks = m_facts.picks;
-    if (m_choice.names)
-        m_notInSource = qint64(m_choice.names->size()) - m_keysRead;
-    QThreadPool::globalInstance()->start([names = std::exchange(m_choice.names, nullptr)] {});
+    if (m_expected)
+        m_notInSource = qint64(m_expected->size()) - m_keysRead;
+    passExpected(nullptr);
+    m_choice.names.reset();
+    QThreadPool::globalInstance()->start([names = std::exchange(m_expected, nullptr)] {});
     if (m_choice.file.isEmpty() && (!m_from || !m_to))
         return end(TransferFailure{TransferFailure::Cause::Closed});
     if (m_from && m_from->store().features().history)
@@ -235,6 +302,8 @@ void Survey::turnRound()
         return end(std::nullopt);
     m_pass = Pass::Destination;
     SourceChoice back{.ranges = KeyRange::prefix(m_mapping.to), .query = m_choice.query};
+    if (!m_selectedThere.isEmpty())
+        back.ranges = m_selectedThere;
     if (m_from && lacksFormatRules(m_to))
         back.rules = m_from->preferences().rules();
     if (comparesFolder()) {

@@ -20,7 +20,8 @@ using SharedPair = std::shared_ptr<const KeyPair>;
 /// two places. It counts all keys, and keeps those that differ up to a limit. Destroying it cancels its work.
 ///
 /// Compared both ways, a key counts if the source's query matches it on either side. Its counterpart is the
-/// real one, whether that matches or not.
+/// real one, whether that matches or not. If only some keys with the prefix are selected, the other side is
+/// read only under their names.
 class Survey final : public Job
 {
     Q_OBJECT
@@ -38,9 +39,9 @@ public:
     };
 
     /// Starts at once. `from` is null for a file. Both key spaces may be closed at any time.
-    /// `expectedKeys` is for total(). Beside a folder, `ofDestination` may have a position and hidden paths.
-    /// If it has a query, that chooses the keys: those of the source whose counterparts match. This is only
-    /// for Extent::Source.
+    /// `expectedKeys` is for total(). Beside a folder, `ofDestination` may have a position, hidden paths and
+    /// a selection. If it has a query, that chooses the keys: those of the source whose counterparts match.
+    /// This is only for Extent::Source and a key space.
     Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const Mapping &mapping, Extent extent,
            qint64 expectedKeys = 0, const SourceChoice &ofDestination = {});
     ~Survey() override;
@@ -50,8 +51,11 @@ public:
     /// Keys of the destination for which a folder may have a file among those that it has skipped. They are
     /// in no row and no other count, so that nobody takes them for deleted.
     [[nodiscard]] qint64 notCompared() const { return m_notCompared; }
-    /// Keys that match the destination's query, and that the source lacks.
+    /// Keys that match the destination's query or were selected one by one, and that the source lacks. Only
+    /// for Extent::Source.
     [[nodiscard]] qint64 notInSource() const { return m_notInSource; }
+    /// The first SourceFacts::maxNames of them, as the source would name them.
+    [[nodiscard]] const QByteArrayList &firstNotInSource() const { return m_firstNotInSource; }
     /// Keys that the source has given, also outside of the mapping.
     [[nodiscard]] qint64 keysRead() const { return m_keysRead; }
     /// The same with those that do not match.
@@ -93,6 +97,8 @@ private:
 
     void readNames(const std::shared_ptr<std::set<QByteArray>> &names);
     void readSource();
+    void expect(std::shared_ptr<const std::set<QByteArray>> names);
+    void passExpected(const QByteArray *given);
     void follow(std::unique_ptr<Pairing> pairing);
     void take(std::vector<KeyPair> &pairs);
     [[nodiscard]] bool isCounted(const KeyPair &pair) const;
@@ -112,6 +118,10 @@ private:
     const Extent m_extent;
     const qint64 m_expectedKeys;
     const SourceChoice m_ofDestination;
+    KeyRanges m_selectedThere; // in a comparison, as the destination names them; empty = the whole prefix
+    std::shared_ptr<const std::set<QByteArray>> m_expected; // of the source; null = whatever it has
+    std::set<QByteArray>::const_iterator m_nextExpected;
+    QByteArrayList m_firstNotInSource;
     std::optional<TransferFailure> m_failure;
     std::unique_ptr<Pairing> m_pairing;
     // Keys cannot be looked up in a folder. So its names are kept, and the destination is read beside them.

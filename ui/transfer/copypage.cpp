@@ -7,6 +7,7 @@
 #include "ui/transfer/importtext.h"
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
+#include "ui/transfer/queryrows.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
@@ -268,17 +269,34 @@ void CopyPage::refresh()
     m_copy->setText(tr("Copy %Ln Key(s)…", nullptr, int(taken)));
     if (!found->rows().isEmpty() || !found->hasAllRows())
         m_list->showCopy(found->rows(), choices());
-    else if (found->counts().all() == 0 && found->choice().isFiltered())
+    else
+        showNoRows(*found);
+}
+
+void CopyPage::showNoRows(const Survey &found)
+{
+    const bool isEmpty = found.counts().all() == 0;
+    if (found.notInSource() > 0) // the warning names them
+        m_list->showNothing(tr("Nothing to copy"),
+                            isEmpty ? QString() : tr("The other keys are the same on both sides."));
+    else if (isEmpty && found.choice().isFiltered())
         m_list->showNothing(tr("No keys"),
-                            found->notInSource() > 0 ? QString() : tr("No key matches the query."));
-    else if (found->counts().all() == 0)
-        m_list->showNothing(tr("No keys"), found->mapping().from.isEmpty()
+                            found.isQueryOfDestination() ? tr("No key of this cluster matches the query.")
+                            : hasQueryForSnapshot()      ? tr("No key of the snapshot matches the query.")
+                                                         : tr("No key matches the query."));
+    else if (isEmpty)
+        m_list->showNothing(tr("No keys"), found.mapping().from.isEmpty()
                                                ? tr("The source is empty.")
                                                : tr("The source has no key with this prefix."));
-    else if (found->counts().keptValues() > 0)
+    else if (found.counts().keptValues() > 0)
         m_list->showNothing(tr("No new keys"), {});
-    else if (found->choice().isFiltered())
-        m_list->showNothing(tr("No differences"), tr("The keys that match are the same on both sides."));
+    else if (found.choice().isFiltered() || m_source->hasSelection())
+        m_list->showNothing(tr("No differences"),
+                            found.isQueryOfDestination()
+                                ? tr("The keys that match in this cluster are the same in the snapshot.")
+                            : found.choice().isFiltered()
+                                ? tr("The keys that match in the source are the same in the destination.")
+                                : tr("The selected keys are the same on both sides."));
     else
         m_list->showNothing(tr("No differences"),
                             tr("The destination has every key of the source, with the same value."));
@@ -295,9 +313,13 @@ QString CopyPage::question() const
         return (to.keys->store().api() == Api::V2 ? tr("Copy %Ln key(s) from v3 to v2 in %1?", nullptr, keys)
                                                   : tr("Copy %Ln key(s) from v2 to v3 in %1?", nullptr, keys))
             .arg(m_places.nameOf(to.keys->store().api() == Api::V2 ? *from : to));
-    return tr("Copy %Ln key(s) from %1 to %2?", nullptr, keys)
-        .arg(from ? m_places.nameOf(*from) : QFileInfo(survey()->choice().file).fileName(),
-             m_places.nameOf(to));
+    return tr("Copy %Ln key(s) from %1 to %2?", nullptr, keys).arg(sourceName(), m_places.nameOf(to));
+}
+
+QString CopyPage::sourceName() const
+{
+    const std::optional<Place> from = m_source->place();
+    return from ? m_places.nameOf(*from) : QFileInfo(survey()->choice().file).fileName();
 }
 
 void CopyPage::ask()
@@ -311,7 +333,11 @@ void CopyPage::ask()
     if (const Position at = m_source->choice().at; at.isValid())
         sourceText += u' ' + tr("The values are those of revision %1.").arg(formatNumber(at.value));
     if (survey()->choice().isFiltered())
-        sourceText += u' ' + tr("Only the keys that match the query are copied.");
+        sourceText +=
+            u' ' + tr("Only the keys that match this query in %1 are copied: %2.")
+                       .arg(survey()->isQueryOfDestination() ? m_places.nameOf(*m_destination->place())
+                                                             : sourceName(),
+                            queryMeaning(m_source->queryRows()->query()));
     if (const QString skipped = querySkippedSentence(survey()->tally()); !skipped.isEmpty())
         sourceText += u' ' + skipped;
     const EffectSheet::Effect said{

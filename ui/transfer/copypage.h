@@ -46,11 +46,13 @@ private:
     [[nodiscard]] QString effect() const;
     void preview();
     void refresh() override;
+    void showNoRows(const Survey &found);
     void surveyEnded(const Survey &ended) override;
     void followCard();
     void showEndOfCard();
     void offerAnswers(const ImportFault &fault);
     [[nodiscard]] QString question() const;
+    [[nodiscard]] QString sourceName() const;
     void ask();
 
     // copypagerun.cpp

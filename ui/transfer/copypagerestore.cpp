@@ -2,7 +2,6 @@
 // The part of CopyPage that restores the results of a query from a snapshot.
 #include "core/edit/keyspace.h"
 #include "core/query/query.h"
-#include "core/query/querytree.h"
 #include "ui/transfer/copypage.h"
 #include "ui/transfer/openplaces.h"
 #include "ui/transfer/placeform.h"
@@ -15,8 +14,6 @@
 #include <QFileDialog>
 #include <QPushButton>
 
-#include <algorithm>
-#include <array>
 #include <memory>
 #include <utility>
 
@@ -37,14 +34,6 @@ KeySpace *lastOpenedSnapshot(const OpenPlaces &places)
     return last;
 }
 
-/// `@modified > 500` means the keys that were changed since then. An older snapshot has none of those.
-bool asksAboutLifeOfKeys(const Query &query)
-{
-    using enum QuerySubject::Kind;
-    return std::ranges::any_of(std::array{Version, Created, Modified, Lease, TimeToLive},
-                               [&query](QuerySubject::Kind fact) { return query.uses(fact); });
-}
-
 } // namespace
 
 void CopyPage::presentRestore(const TransferRequest &request)
@@ -55,7 +44,7 @@ void CopyPage::presentRestore(const TransferRequest &request)
                       {.ranges = isSelected ? request.selection : KeyRanges(KeyRange::prefix(request.prefix)),
                        .query = isSelected ? QueryText() : request.query});
     m_existing->setCurrentIndex(int(CopyChoices::Existing::OverwriteUnchanged));
-    m_prefersDestination = asksAboutLifeOfKeys(m_source->queryRows()->query());
+    m_prefersDestination = true; // the results were found there
     m_awaitsSnapshot = !snapshot;
     refresh();
     if (snapshot)

@@ -62,9 +62,12 @@ void DifferencesPage::present(const TransferRequest &request)
     const Workspace *const own = m_places.find(request.keys)->workspace;
     const auto other =
         std::ranges::find_if(all, [own](const Place &place) { return place.workspace != own; });
-    TransferRequest whole = request;
-    whole.selection = {}; // the other side has no such selection
-    m_source->present(whole);
+    TransferRequest left = request;
+    if (request.query.isEmpty()) // "Compare Folder With…" also comes with a key of that folder
+        left.selection = {};
+    else if (!request.selection.isEmpty()) // these keys are meant, whatever their values are by now
+        left.query = {};
+    m_source->present(left);
     m_destination->choose(other == all.end() ? request.keys : other->keys, request.prefix);
 }
 
@@ -87,7 +90,8 @@ void DifferencesPage::refresh()
     setObjection(*m_compare, problem());
     m_deletes->setChecked(false); // it is asked for each comparison
     if (!found) {
-        const bool isBegun = isWorking() || !m_source->choice().query.isEmpty(); // the card needs the room
+        const bool isBegun = isWorking() || m_source->hasSelection() ||
+                             !m_source->choice().query.isEmpty(); // the card needs the room
         m_list->showNothing(
             isBegun ? QString() : tr("Compare two folders or clusters"),
             isBegun
@@ -121,6 +125,10 @@ void DifferencesPage::refresh()
         m_list->showNothing(tr("No keys"), tr("No key matches the query on either side."));
     else if (isSame && hasQuery)
         m_list->showNothing(tr("No differences"), tr("The keys that match are the same on both sides."));
+    else if (isSame && m_source->hasSelection())
+        m_list->showNothing(counts.all() == 0 ? tr("No keys") : tr("No differences"),
+                            counts.all() == 0 ? tr("Neither side has the selected keys.")
+                                              : tr("The selected keys are the same on both sides."));
     else if (isSame && hasFolder() && counts.all() > 0)
         m_list->showNothing(tr("No differences"),
                             tr("Both sides have the same names and values. Files have no TTL to compare."));

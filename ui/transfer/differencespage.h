@@ -20,6 +20,7 @@ public:
     DifferencesPage(OpenPlaces &places, Session &session, QWidget *parent);
 
     /// The left side is that of the request. The right side is another connection, if one is open.
+    /// Selected results of a query are compared by their names. Without a query, the whole prefix is meant.
     void present(const TransferRequest &request);
 
 private:

@@ -145,12 +145,8 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
     });
     connect(m_source->queryRows(), &QueryRows::entered, this, &ExportPage::count);
     connect(&m_preview, &ExportPreview::changed, this, &ExportPage::showPreview);
-    connect(m_count, &NoteLine::linkClicked, this, [this] {
-        if (!m_preview.isCounting())
-            return count();
-        m_preview.cancel();
-        showPreview();
-    });
+    connect(m_count, &NoteLine::linkClicked, this,
+            [this] { m_preview.isCounting() ? stopCounting() : count(); });
     connect(m_format, &QComboBox::currentIndexChanged, this, &ExportPage::refresh);
     connect(m_format, &QComboBox::currentIndexChanged, this, &ExportPage::showPreview);
     connect(m_plan, &FolderPlanView::changed, this, &ExportPage::refresh);
@@ -189,6 +185,8 @@ void ExportPage::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() == Qt::Key_Escape && m_folder && !isWorking())
         dropFolder();
+    else if (event->key() == Qt::Key_Escape && m_preview.isCounting() && !isWorking())
+        stopCounting();
     else
         TransferPage::keyPressEvent(event);
 }
@@ -212,6 +210,12 @@ void ExportPage::startPreview()
     m_preview.cancel();
     if (isVisible() && m_source->problem().isEmpty() && !waitsForEnter())
         m_preview.start(*m_source->keys(), m_source->choice());
+    showPreview();
+}
+
+void ExportPage::stopCounting()
+{
+    m_preview.cancel();
     showPreview();
 }
 
@@ -343,7 +347,7 @@ void ExportPage::finish(const ExportRun &run)
 {
     const Position position = run.facts().position;
     const QString path = QDir::toNativeSeparators(m_path);
-    const QString missing = TransferText::notFound(run.facts());
+    const QString missing = TransferText::leftOut(run.facts());
     if (run.state() == Job::State::Finished)
         m_source->queryRows()->showTally(run.facts().tally);
     if (run.state() == Job::State::Stopped)

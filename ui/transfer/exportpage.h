@@ -42,6 +42,7 @@ private:
     void count();
     [[nodiscard]] bool waitsForEnter() const;
     void startPreview();
+    void stopCounting();
     void showPreview();
     [[nodiscard]] ListCell cell(const QByteArray &row, int column) const;
     void askForFile();

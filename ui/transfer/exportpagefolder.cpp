@@ -87,7 +87,7 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
             Severity::Error,
             tr("The export to %1 has failed. %2 %3").arg(path, cause, FolderPlanView::unfinished(plan)));
     } else {
-        const QString missing = TransferText::notFound(m_compared);
+        const QString missing = TransferText::leftOut(m_compared);
         message().showMessage(
             missing.isEmpty() ? Severity::Information : Severity::Warning,
             tr("Exported %1 at %2 to %3. %4 %5")

@@ -86,6 +86,8 @@ public:
     [[nodiscard]] KeySpace *keys() const { return place() ? place()->keys : nullptr; }
     [[nodiscard]] QByteArray prefix() const; ///< empty for a folder
     [[nodiscard]] SourceChoice choice() const;
+    /// Whether choice() has only some of the keys with the prefix, see present().
+    [[nodiscard]] bool hasSelection() const { return !m_selection.isEmpty(); }
     /// Why the fields name no keys, as a sentence; empty when they do.
     [[nodiscard]] QString problem() const;
     /// The same without a look at the query.

@@ -11,6 +11,8 @@
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/keytext.h"
 
+#include <QEvent>
+#include <QKeyEvent>
 #include <QStringList>
 
 #include <utility>
@@ -36,6 +38,7 @@ QueryRows::QueryRows(const QString &name, FormLayout &form, QWidget *parent)
     m_field->setObjectName(name + QLatin1String("Query"));
     m_field->setAccessibleName(tr("Only keys that match"));
     m_field->setPlaceholderText(tr("text, or a condition such as status = active"));
+    m_field->installEventFilter(this);
     m_line->setObjectName(name + QLatin1String("QueryLine"));
     form.addRow(tr("Only keys that &match"), m_field);
     form.addRow(QString(), m_options);
@@ -78,6 +81,14 @@ QString QueryRows::problem() const
     if (query().kind() == Query::Kind::Mistaken) // the line has the sentence
         return tr("Correct the query first.");
     return tr("Finish the query first. %1").arg(queryMistakeSentence(query()));
+}
+
+bool QueryRows::eventFilter(QObject *, QEvent *event)
+{
+    if (event->type() != QEvent::KeyPress || static_cast<QKeyEvent *>(event)->key() != Qt::Key_Escape)
+        return false;
+    event->ignore();
+    return true;
 }
 
 void QueryRows::takeQuery()

@@ -60,6 +60,10 @@ signals:
     /// Answer with sample().
     void sampleWanted();
 
+protected:
+    /// Escape goes to the page and leaves the text. An empty field would mean all keys.
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
     void takeQuery();
     void showOptions();

@@ -140,8 +140,13 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
             tr("The file was exported with %1, but now has %2. It was filtered, edited or cut short.")
                 .arg(keysText(announced), formatNumber(survey.progress()));
     if (survey.notInSource() > 0)
-        sentences += tr("The snapshot lacks %Ln key(s) of those that match. A copy never deletes keys.",
-                        nullptr, int(survey.notInSource()));
+        sentences +=
+            (survey.isQueryOfDestination()
+                 ? tr("The snapshot lacks %Ln key(s) of those that match: %1. A copy never deletes keys.",
+                      nullptr, int(survey.notInSource()))
+                 : tr("The source lacks %Ln key(s) of those selected: %1. A copy never deletes keys.",
+                      nullptr, int(survey.notInSource())))
+                .arg(names(survey.firstNotInSource(), survey.notInSource()));
     if (survey.choice().file.isEmpty() && survey.sourceFacts().api == Api::V2)
         sentences += hiddenKeys();
     if (const QString missing = notFound(survey.sourceFacts()); !missing.isEmpty())
@@ -190,12 +195,30 @@ QString TransferText::hiddenKeys()
               "them under Hidden paths.");
 }
 
+QString TransferText::leftOut(const SourceFacts &facts)
+{
+    const qint64 skipped = facts.tally.skipped();
+    const QString ofQuery =
+        skipped == 0 ? QString()
+                     : tr("Skipped %Ln key(s) that the query could not check: %1.", nullptr, int(skipped))
+                           .arg(names(facts.skipped, skipped));
+    return QString(ofQuery + u' ' + notFound(facts)).trimmed();
+}
+
 QString TransferText::notFound(const SourceFacts &facts)
 {
-    QStringList names;
-    for (const QByteArray &path : facts.notFound)
-        names += shortName(path);
-    return names.isEmpty() ? QString() : tr("These hidden paths do not exist: %1.").arg(names.join(tr(", ")));
+    return facts.notFound.isEmpty()
+               ? QString()
+               : tr("These hidden paths do not exist: %1.").arg(names(facts.notFound, facts.notFound.size()));
+}
+
+QString TransferText::names(const QByteArrayList &first, qint64 total)
+{
+    QStringList shown;
+    for (const QByteArray &key : first)
+        shown += shortName(key);
+    const QString list = shown.join(tr(", "));
+    return total > first.size() ? tr("%1 and %2 more").arg(list, formatNumber(total - first.size())) : list;
 }
 
 QString TransferText::mapping(const Mapping &mapping)

@@ -35,8 +35,14 @@ public:
     [[nodiscard]] static QString outcome(const CopyRun &run);
     /// What a source with the v2 API lacks.
     [[nodiscard]] static QString hiddenKeys();
+    /// The keys that the query has skipped, and the hidden paths that do not exist; empty if there are none.
+    [[nodiscard]] static QString leftOut(const SourceFacts &facts);
+
+private:
     /// Empty if all hidden paths were found.
     [[nodiscard]] static QString notFound(const SourceFacts &facts);
+    /// "/a, /b and 3 more".
+    [[nodiscard]] static QString names(const QByteArrayList &first, qint64 total);
 };
 
 } // namespace etcdscope

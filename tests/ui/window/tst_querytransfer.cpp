@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <vector>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -38,9 +39,14 @@ class TestQueryTransfer : public QObject, TransferFixture
     }
 
     /// As the results in Keys do.
-    void request(TransferRequest::Kind kind, const QueryText &query) const
+    void request(TransferRequest::Kind kind, const QueryText &query, const QByteArrayList &selected = {},
+                 const QByteArray &prefix = {}) const
     {
-        const TransferRequest asked{.kind = kind, .keys = &keys(), .query = query};
+        std::vector<KeyRange> ranges;
+        for (const QByteArray &key : selected)
+            ranges.push_back(KeyRange::single(key));
+        const TransferRequest asked{
+            .kind = kind, .keys = &keys(), .prefix = prefix, .selection = KeyRanges(ranges), .query = query};
         Workspace::lead(
             w->view->workspace("transfer"),
             {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(asked)});
@@ -84,6 +90,7 @@ private slots:
         QVERIFY(tells("exportCount", "2 key(s) will") &&
                 tells("exportQueryLine", "1 value(s) are encrypted"));
         QCOMPARE(exportedKeys(), "/a/1 /a/3");
+        QVERIFY(w->says("exportMessage", "Skipped 1 key(s) that the query could not check: /a/secret."));
         QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
         QVERIFY(w->type("exportRevision", "3"));
         QCOMPARE(exportedKeys(), "/a/1 /a/2");
@@ -100,6 +107,33 @@ private slots:
         QVERIFY(tells("exportQueryOptions", "Names and values") && tells("exportCount", "3 key(s) will"));
         QVERIFY(w->click("exportQueryOptionsLink") && tells("exportCount", "1 key(s) will"));
         QCOMPARE(exportedKeys(), "/b/up");
+    }
+
+    void escapeStopsTheCountAndKeepsTheQuery()
+    {
+        putStates(*server, "/a/1=up /a/2=down");
+        for (const char *key : {"/s/1", "/s/2", "/s/3", "/s/4", "/s/5", "/s/6", "/s/7"})
+            server->etcdctl({"put", key, "k8s:enc:aescbc:v1:key1:0123456789abcdef"});
+        openTransfer();
+        request(TransferRequest::Kind::Export, {{u"state = up"_s}});
+        QVERIFY(tells("exportCount", "1 key(s) will"));
+        auto *const field = w->part<QLineEdit>("exportQuery");
+        QTest::keyClick(field, Qt::Key_Return);
+        QVERIFY(w->says("exportCount", "Counting"));
+        for (int press = 0; press < 2; ++press) {
+            QTest::keyClick(field, Qt::Key_Escape);
+            QVERIFY(w->says("exportCount", "not known"));
+            QCOMPARE(field->text(), u"state = up"_s);
+        }
+        QVERIFY(QDir().mkdir(path("git")) && w->choose("exportFormat", "Folder") && startExport("git") &&
+                tells("exportMessage", "Exported 1"));
+        QVERIFY(w->says("exportMessage",
+                        "7 key(s) that the query could not check: /s/1, /s/2, /s/3, /s/4, /s/5 and 2 more."));
+
+        request(TransferRequest::Kind::Compare, {{u"state = up"_s}});
+        QVERIFY(tells("leftQueryLine", "Understood"));
+        QTest::keyClick(w->part("leftQuery"), Qt::Key_Escape);
+        QCOMPARE(w->part<QLineEdit>("leftQuery")->text(), u"state = up"_s);
     }
 
     void theFieldCompletesAndOffersItsText()
@@ -177,6 +211,32 @@ private slots:
                  "extra=up left=up neither=off only=up right=down same=up spare=down");
     }
 
+    void selectedResultsAreComparedAlone()
+    {
+        putStates(*other, "/a/changed=up /a/only=up /a/same=up /a/unselected=up /a/unselected2=up");
+        putStates(*server, "/b/changed=down /b/extra=up /b/gone=up /b/same=up /b/unselected=down");
+        openTransfer();
+        QVERIFY(w->trigger("view.transfer") && w->choose("exportFormat", "Folder") &&
+                QDir().mkdir(path("git")) && w->type("exportPrefix", "/b/") && startExport("git") &&
+                tells("exportMessage", "Exported 5"));
+        openOther();
+        const auto compares = [this] {
+            return w->click("differencesStart") &&
+                   tells("differencesStatus", "1 same · 1 different · 1 only left · 1 only right");
+        };
+        request(TransferRequest::Kind::Compare, {{u"state = up"_s}},
+                {"/a/changed", "/a/gone", "/a/only", "/a/same"}, "/a/");
+        QVERIFY(tells("leftNote", "selected") && w->type("rightPrefix", "/b/") && compares());
+        QVERIFY(w->choose("rightPlace", "Folder") && w->type("rightFolder", QFile::encodeName(path("git"))) &&
+                compares());
+        QVERIFY(w->click("leftNoteLink") && w->click("differencesStart") &&
+                tells("differencesStatus", "1 same · 2 different · 2 only left · 2 only right"));
+
+        request(TransferRequest::Kind::Compare, {{u"state = up"_s}}, {"/a/same"}, "/a/");
+        QVERIFY(w->type("rightPrefix", "/b/") && w->click("differencesStart") &&
+                tells("differencesEmpty", "The selected keys are the same"));
+    }
+
     void aCopyWritesTheKeysOfItsPreview()
     {
         const qint64 lease = leaseWithKeys(*server, 600, {"/a/1"});
@@ -237,17 +297,30 @@ private slots:
         QVERIFY(dialog->close() && asked.size() == 1);
         openSnapshot();
         w->view = live;
-        QVERIFY(tells("copyQuerySide", "applied to the snapshot") && w->click("copyPreview") && copy());
+        QVERIFY(tells("copyQuerySide", "applied to this cluster") && w->click("copyPreview") &&
+                tells("copyEmpty", "No key of this cluster matches"));
+        QVERIFY(w->click("copyQuerySideLink") && w->click("copyStart") &&
+                tells("copyingEffect", "in monday are copied: state is “up”.") &&
+                w->confirm("copying", w->part("copyingTyped")) && tells("copyMessage", "Copied"));
         QCOMPARE(statesOf(*server, "/a/"), "broken=up deleted=up other=on spoiled=off");
 
-        const qint64 before = fieldOfKey(*server, "/a/deleted", "ModRevision");
-        putStates(*server, "/a/new=up /a/spoiled=down");
-        request(TransferRequest::Kind::Restore, {{u"@modified > %1"_s.arg(before)}});
+        putStates(*server, "/a/new=down /a/spoiled=down /a/young=down");
+        request(TransferRequest::Kind::Restore, {{u"state = down"_s}});
         QVERIFY(tells("copyQuerySide", "applied to this cluster") && w->click("copyPreview") &&
-                tells("copyWarning", "lacks 1 key") && copy());
-        QCOMPARE(statesOf(*server, "/a/"), "broken=up deleted=up new=up other=on spoiled=off");
-        QVERIFY(tells("copyEmpty", "No differences") && w->click("copyQuerySideLink") &&
-                tells("copyEmpty", "No key matches"));
+                tells("copyWarning", "lacks 2 key(s) of those that match: /a/new, /a/young."));
+        QVERIFY(w->click("copyStart") && tells("copyingEffect", "in source are copied: state is “down”.") &&
+                w->confirm("copying", w->part("copyingTyped")) && tells("copyMessage", "Copied"));
+        QCOMPARE(statesOf(*server, "/a/"), "broken=up deleted=up new=down other=on spoiled=off young=down");
+        QVERIFY(tells("copyEmpty", "Nothing to copy") && w->click("copyQuerySideLink") &&
+                tells("copyEmpty", "No key of the snapshot matches"));
+
+        request(TransferRequest::Kind::Restore, {{u"not state = on"_s}});
+        QVERIFY(w->click("copyPreview") && tells("copyStatus", "3 same"));
+        QVERIFY(w->says("copyEmpty", "The other keys are the same") &&
+                !w->says("copyEmpty", "No differences"));
+        request(TransferRequest::Kind::Restore, {{u"not state = on"_s}}, {"/a/new", "/a/spoiled"});
+        QVERIFY(w->click("copyPreview") && tells("copyWarning", "lacks 1 key(s) of those selected: /a/new."));
+        QVERIFY(w->says("copyEmpty", "Nothing to copy"));
     }
 
     void aCopyFromV2KeepsTheKeysOfItsPreview()
