@@ -60,6 +60,8 @@ struct QueryCell
     /// numbers, and a lease is hexadecimal. std::nullopt = the key lacks it, or it is not known.
     std::optional<QByteArray> text = {};
     bool isNumber = false;
+    /// Why `text` is not known: LacksFact, Encrypted or Undecodable. std::nullopt = it is known, or lacking.
+    std::optional<QueryVerdict> obstacle = {};
 };
 
 /// A line of a value as it is shown, with masks for the data of a Secret.

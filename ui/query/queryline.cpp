@@ -77,7 +77,7 @@ void QueryLine::rewrite()
     const Query &query = m_facts.query;
     m_links.clear();
     const QString scope = markupInTone(*this, Tone::Muted, m_facts.scope);
-    QStringList parts{openingMarkup()};
+    QStringList parts{openingMarkup(), markupInTone(*this, Tone::Warning, m_facts.warning)};
     if (m_facts.tally && query.kind() != Query::Kind::Mistaken)
         parts += tallyMarkup(*m_facts.tally);
     if (!m_facts.asText.isEmpty()) {

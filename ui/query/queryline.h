@@ -32,6 +32,7 @@ public:
         QString scope = {};                   ///< sentences of the caller: "Searched 412 values at r 57."
         /// The link that leads to the same text as plain text: "3 names contain this text". Empty = none.
         QString asText = {};
+        QString warning = {}; ///< sentences of the caller on what could not be searched, and why
     };
 
     explicit QueryLine(QWidget *parent = nullptr);
