@@ -1,6 +1,8 @@
 etcdscope_room(
   query
   SOURCES
+  bareliteral.cpp
+  bareliteral.h
   batchmatcher.cpp
   batchmatcher.h
   catalogsampler.cpp

@@ -42,6 +42,7 @@ Completions valueCompletions(const QueryNode &comparison, QuerySpan replaces, co
             field.values += QString::fromLatin1(decoder->id);
         for (const ValueWrapper &wrapper : valueWrappers())
             field.values += QString::fromLatin1(wrapper.id);
+        field.values += QStringLiteral("encrypted");
     }
     Completions beginning;
     Completions containing;

@@ -2,16 +2,19 @@
 #include "core/query/fieldcomparison.h"
 
 #include "core/base/printable.h"
+#include "core/query/querynumber.h"
 #include "core/query/verdictlogic.h"
 
 #include <QByteArray>
 
 #include <compare>
+#include <utility>
 
 namespace etcdscope {
 
 FieldComparison::FieldComparison(const QueryNode &node, bool matchCase, MatchBudget &budget)
-    : m_kind(node.kind)
+    : m_node(&node)
+    , m_kind(node.kind)
     , m_matchCase(matchCase)
     , m_number(ExactDecimal::read(node.number))
 {
@@ -22,12 +25,16 @@ FieldComparison::FieldComparison(const QueryNode &node, bool matchCase, MatchBud
         m_pattern = TextPattern::expression(node.literal, matchCase, budget);
     else if (m_kind == QueryNode::Kind::Contains || m_kind == QueryNode::Kind::Lacks)
         m_pattern = TextPattern::substring(literal, matchCase, budget);
+    // Beside a time, "5m" is no five thousandths. Beside a word, "3M" is a word too.
+    if (node.subject.kind == QuerySubject::Kind::Field || node.subject.kind == QuerySubject::Kind::Value)
+        m_readsQuantities =
+            m_number ? !node.isTime : !literal.isEmpty() && literal[0] >= '0' && literal[0] <= '9';
 }
 
-QueryVerdict FieldComparison::ofText(std::string_view text)
+QueryVerdict FieldComparison::ofText(std::string_view text, bool isString)
 {
     if (!m_pattern)
-        return verdictIf(holdsFor(text));
+        return verdictIf(holdsFor(text, isString));
     return isNegative() ? notVerdict(m_pattern->find(text)) : m_pattern->find(text);
 }
 
@@ -36,7 +43,7 @@ QueryVerdict FieldComparison::ofField(const FieldTree &tree, quint32 at)
     if (m_kind == QueryNode::Kind::Has)
         return QueryVerdict::Yes;
     if (tree[at].kind == FieldTree::Node::Kind::Scalar)
-        return ofText(tree[at].text);
+        return ofText(tree[at].text, tree[at].isString);
     if (!m_pattern) {
         if (tree[at].kind == FieldTree::Node::Kind::Alias)
             return QueryVerdict::Undecodable;
@@ -64,32 +71,65 @@ bool FieldComparison::isNegative() const
     return m_kind == QueryNode::Kind::NotEqual || m_kind == QueryNode::Kind::Lacks;
 }
 
-bool FieldComparison::holdsFor(std::string_view text)
+void FieldComparison::moveRemarksTo(QueryTally &tally)
+{
+    using enum QueryRemark::Kind;
+    if (std::exchange(m_metOtherType, false))
+        tally.note({m_number ? TextsNotCompared : NumbersNotCompared, m_node->subject, m_node->literal});
+    // The unit says nothing if both sides have it, and a processor is never measured in minutes.
+    if (std::exchange(m_metThousandths, false) && !m_node->literal.endsWith(u'm') &&
+        !m_node->subject.text().contains(u"cpu", Qt::CaseInsensitive))
+        tally.note({Thousandths, m_node->subject});
+}
+
+bool FieldComparison::holdsFor(std::string_view text, bool isString)
 {
     using enum QueryNode::Kind;
-    if (m_kind == Has)
-        return true;
-    const std::optional<ExactDecimal> number = ExactDecimal::read(text);
-    const auto textOrder = [&] {
-        return (m_matchCase ? text : caseFolded(text, m_buffer)).compare(m_literal) <=> 0;
-    };
-    const bool areNumbers = number && m_number;
-    const std::strong_ordering order = areNumbers ? number->compare(*m_number) : textOrder();
+    if (!m_node->isOrder())
+        return m_kind == Has || equals(text, isString) == (m_kind == Equal);
+    const std::optional<std::strong_ordering> order = orderOf(text, isString);
+    if (!order)
+        return false;
+    if (std::is_eq(*order))
+        return m_kind == LessOrEqual || m_kind == GreaterOrEqual;
+    return std::is_lt(*order) == (m_kind == Less || m_kind == LessOrEqual);
+}
+
+bool FieldComparison::equals(std::string_view text, bool isString)
+{
     // In German, the text 9.000 equals the literal 9.000, although they are different numbers.
-    const bool isEqual = std::is_eq(order) || (areNumbers && text == m_literal);
-    const bool isOrdered = number.has_value() == m_number.has_value();
-    switch (m_kind) {
-    case Less:
-        return isOrdered && std::is_lt(order);
-    case LessOrEqual:
-        return isEqual || (isOrdered && std::is_lt(order));
-    case Greater:
-        return isOrdered && std::is_gt(order);
-    case GreaterOrEqual:
-        return isEqual || (isOrdered && std::is_gt(order));
-    default:
-        return isEqual == (m_kind == Equal);
+    if (std::is_eq(textOrderOf(text)))
+        return true;
+    if (isString && !m_node->digits.empty())
+        return text == m_node->digits;
+    if (!m_number)
+        return false;
+    const std::optional<ExactDecimal> number = ExactDecimal::read(text);
+    return number && std::is_eq(number->compare(*m_number));
+}
+
+std::optional<std::strong_ordering> FieldComparison::orderOf(std::string_view text, bool isString)
+{
+    std::optional<ExactDecimal> number = ExactDecimal::read(text);
+    const std::optional<std::string> quantity =
+        !number && m_readsQuantities ? querysyntax::numberOfQuantity(text) : std::nullopt;
+    if (quantity)
+        number = ExactDecimal::read(*quantity);
+    if (number && m_number) {
+        m_metThousandths = m_metThousandths || text.ends_with('m');
+        return number->compare(*m_number);
     }
+    const std::strong_ordering order = textOrderOf(text);
+    if ((!number && !m_number) || std::is_eq(order))
+        return order;
+    // Nobody expects null or an empty text to be above a number.
+    m_metOtherType = m_metOtherType || number || (isString && !text.empty());
+    return std::nullopt;
+}
+
+std::strong_ordering FieldComparison::textOrderOf(std::string_view text)
+{
+    return (m_matchCase ? text : caseFolded(text, m_buffer)).compare(m_literal) <=> 0;
 }
 
 } // namespace etcdscope

@@ -5,9 +5,11 @@
 #include "core/query/exactdecimal.h"
 #include "core/query/fieldtree.h"
 #include "core/query/querymatcher.h"
+#include "core/query/querytally.h"
 #include "core/query/querytree.h"
 #include "core/query/textpattern.h"
 
+#include <compare>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -22,7 +24,7 @@ public:
     /// Borrows `node` and `budget`.
     FieldComparison(const QueryNode &node, bool matchCase, MatchBudget &budget);
 
-    [[nodiscard]] QueryVerdict ofText(std::string_view text);
+    [[nodiscard]] QueryVerdict ofText(std::string_view text, bool isString = false);
     [[nodiscard]] QueryVerdict ofField(const FieldTree &tree, quint32 at);
 
     /// Whether a list stands for its elements.
@@ -31,16 +33,26 @@ public:
     [[nodiscard]] bool isNegative() const;
     /// That of `~`, `!~` and `matches`; else null.
     [[nodiscard]] TextPattern *pattern() { return m_pattern ? &*m_pattern : nullptr; }
+    /// Gives `tally` what the comparisons since the last call have to remark.
+    void moveRemarksTo(QueryTally &tally);
 
 private:
-    [[nodiscard]] bool holdsFor(std::string_view text);
+    [[nodiscard]] bool holdsFor(std::string_view text, bool isString);
+    [[nodiscard]] bool equals(std::string_view text, bool isString);
+    /// std::nullopt if only one side is a number.
+    [[nodiscard]] std::optional<std::strong_ordering> orderOf(std::string_view text, bool isString);
+    [[nodiscard]] std::strong_ordering textOrderOf(std::string_view text);
 
+    const QueryNode *m_node;
     QueryNode::Kind m_kind;
     bool m_matchCase;
     std::string m_literal; // folded unless case matters
     std::optional<ExactDecimal> m_number;
     std::optional<TextPattern> m_pattern;
     std::string m_buffer;
+    bool m_readsQuantities = false;
+    bool m_metOtherType = false;
+    bool m_metThousandths = false;
 };
 
 } // namespace etcdscope

@@ -46,7 +46,7 @@ void FieldTree::read(const Datum &value)
 void FieldTree::readText(QByteArrayView text)
 {
     clear();
-    m_nodes.push_back({.text = asStdView(text), .next = 1});
+    m_nodes.push_back({.text = asStdView(text), .next = 1, .isString = true});
 }
 
 QByteArray FieldTree::notation(quint32 at, qsizetype maxBytes) const
@@ -86,6 +86,7 @@ void FieldTree::append(const Datum &datum)
         node.text = keep(meaning.isEmpty() ? notationLine(datum).toStdString() : meaning.toStdString());
         node.kind = datum.hasTag("alias") ? Node::Kind::Alias : Node::Kind::Scalar;
     }
+    node.isString = datum.kind == Datum::Kind::Text || datum.kind == Datum::Kind::Bytes;
     node.next = size();
     m_nodes[at] = node;
 }

@@ -35,6 +35,7 @@ public:
         const Datum *datum = nullptr; ///< null after readJson()
         quint32 next = 0;             ///< the node after this one and its items
         Kind kind = Kind::Scalar;
+        bool isString = false; ///< a text or bytes, even if it has only digits
 
         [[nodiscard]] bool hasItems() const { return kind == Kind::List || kind == Kind::Map; }
     };

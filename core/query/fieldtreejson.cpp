@@ -64,10 +64,11 @@ private:
 
     [[nodiscard]] char byteAt(const char *at) const { return at == m_end ? '\0' : *at; }
 
-    void addScalar(std::string_view text)
+    void addScalar(std::string_view text, bool isString = false)
     {
         Node &node = m_tree.m_nodes.emplace_back();
         node.text = text;
+        node.isString = isString;
         node.next = m_tree.size();
     }
 
@@ -151,7 +152,7 @@ private:
         const char *const at = afterCharacters(begin);
         if (byteAt(at) != '"')
             return escapedString(begin, at);
-        addScalar({begin, at});
+        addScalar({begin, at}, true);
         return at + 1;
     }
 
@@ -167,7 +168,7 @@ private:
         }
         if (byteAt(at) != '"')
             return nullptr;
-        addScalar(m_tree.keep(std::move(text)));
+        addScalar(m_tree.keep(std::move(text)), true);
         return at + 1;
     }
 

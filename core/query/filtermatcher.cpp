@@ -14,20 +14,11 @@ namespace etcdscope {
 
 namespace {
 
-void countFiltered(QueryTally &tally, QueryVerdict verdict)
-{
-    ++tally.searched;
-    tally.matches += verdict == QueryVerdict::Yes ? 1 : 0;
-    tally.encrypted += verdict == QueryVerdict::Encrypted ? 1 : 0;
-    tally.undecodable += verdict == QueryVerdict::Undecodable ? 1 : 0;
-    tally.tooCostly += verdict == QueryVerdict::TooCostly ? 1 : 0;
-    tally.lackingFacts += verdict == QueryVerdict::LacksFact ? 1 : 0;
-}
-
 QueryTally onlyFieldsOf(const QueryTally &tally)
 {
     QueryTally fields;
     fields.isPresent = tally.isPresent;
+    fields.remarks = tally.remarks;
     fields.seen = tally.seen;
     return fields;
 }
@@ -36,8 +27,8 @@ QueryTally onlyFieldsOf(const QueryTally &tally)
 
 void FilterOutcome::count(FilterVerdict verdict)
 {
-    countFiltered(byQuery, verdict.byQuery);
-    countFiltered(byText, verdict.byText);
+    byQuery.count(verdict.byQuery);
+    byText.count(verdict.byText);
 }
 
 void FilterOutcome::noteFields(const QueryTally &tally)

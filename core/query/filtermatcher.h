@@ -31,8 +31,8 @@ struct FilterOutcome
     QueryTally byText = {}; ///< only its counts
 
     void count(FilterVerdict verdict);
-    /// Takes the fields and samples of FilterMatcher::takeTally(), but not its counts: a row can be judged
-    /// several times.
+    /// Takes the fields, remarks and samples of FilterMatcher::takeTally(), but not its counts: a row can be
+    /// judged several times.
     void noteFields(const QueryTally &tally);
     /// The same outcome with its fields, for counting anew.
     [[nodiscard]] FilterOutcome withoutCounts() const;

@@ -112,11 +112,10 @@ private:
 
     void settle(qsizetype i, QueryVerdict verdict)
     {
-        QueryTally &tally = m_made.tally;
-        tally.searched += m_turn.batch.isKey(i) ? 1 : 0;
-        tally.matches += verdict == QueryVerdict::Yes ? 1 : 0;
-        tally.lackingFacts += verdict == QueryVerdict::LacksFact ? 1 : 0;
-        tally.tooCostly += verdict == QueryVerdict::TooCostly ? 1 : 0;
+        if (m_turn.batch.isKey(i))
+            m_made.tally.count(verdict);
+        if (verdict == QueryVerdict::LacksFact)
+            m_turn.matcher.noteUnknown(m_turn.batch.at(i));
         note(i, verdict == QueryVerdict::Yes);
     }
 

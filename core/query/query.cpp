@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/query.h"
 
+#include "core/query/bareliteral.h"
 #include "core/query/querynumber.h"
 #include "core/query/queryparser.h"
 #include "core/query/querysyntax.h"
 
+#include <QRegularExpression>
 #include <QStringList>
 
 #include <algorithm>
@@ -103,6 +105,11 @@ const QList<QuerySubject> &Query::subjects() const
     return m_parsed->condition.subjects;
 }
 
+const std::vector<JoinedValue> &Query::joinedValues() const
+{
+    return m_parsed->condition.joinedValues;
+}
+
 bool Query::couldBeText() const
 {
     if (kind() == Kind::Empty || kind() == Kind::Plain || !m_parsed->mayBeCondition())
@@ -167,16 +174,21 @@ QueryText Query::inLanguage(const QLocale &language) const
 {
     QueryText result = text();
     result.numbers = language;
-    const std::vector<QuerySpan> &numbers = m_parsed->condition.numbers;
-    for (auto span = numbers.rbegin(); span != numbers.rend(); ++span) {
-        const QString typed = result.pattern.text.sliced(span->begin, span->end - span->begin);
+    const auto &numbers = m_parsed->condition.numbers;
+    for (auto number = numbers.rbegin(); number != numbers.rend(); ++number) {
+        const auto [span, isListed] = *number;
+        const QString typed = result.pattern.text.sliced(span.begin, span.end - span.begin);
         auto meant = querysyntax::readTypedNumber(typed, text().numbers);
         const auto read = querysyntax::readTypedNumber(typed, language);
-        if (!meant && read)
-            result.pattern.text.replace(span->begin, typed.size(), querysyntax::inQuotes(typed));
-        else if (meant && (!read || read->exact != meant->exact))
-            result.pattern.text.replace(span->begin, typed.size(),
-                                        meant->english.replace(u'.', language.decimalPoint()));
+        if (!meant && read) {
+            result.pattern.text.replace(span.begin, typed.size(), querysyntax::inQuotes(typed));
+        } else if (meant && (!read || read->exact != meant->exact)) {
+            // In a list a comma would end the number. 1.1250 is a fraction in every language.
+            static const QRegularExpression likeGroup(QStringLiteral("\\.\\d{3}\\K(?!\\d)"));
+            result.pattern.text.replace(span.begin, typed.size(),
+                                        isListed ? meant->english.replace(likeGroup, QStringLiteral("0"))
+                                                 : meant->english.replace(u'.', language.decimalPoint()));
+        }
     }
     return result;
 }
@@ -188,13 +200,14 @@ QString queryLiteral(const QString &text)
                   !operatorAt(text, 0) && !text.endsWith(u'\\');
     for (qsizetype at = 0; isBare && at < text.size(); ++at) {
         isBare = text[at] != u'(' && text[at] != u')' &&
-                 !((at == 0 || text[at - 1].isSpace()) && keywordAt(text, at).isJoin());
+                 !((at == 0 || text[at - 1].isSpace()) && joinAt(text, at).isJoin());
     }
+    isBare = isBare && !BareLiteral::at(text, 0, {}).condition;
     // "5 s" would also find 5, and "1.500" is another number in German.
     const auto english = readTypedNumber(text, QLocale::c());
     const auto german = readTypedNumber(text, QLocale(QLocale::German));
     if (german && (!english || english->exact != german->exact || english->english != text ||
-                   english->unit != TypedNumber::Unit::None))
+                   (english->unit != TypedNumber::Unit::None && !english->isQuantity())))
         isBare = false;
     return isBare ? text : inQuotes(text);
 }

@@ -29,8 +29,12 @@ struct QueryMistake
         TooDeep,
         ExpectedCondition,
         ExpectedOperator,
-        ExpectedValue, ///< `detail` is the operator
-        ExpectedJoin,  ///< `and`, `or` or the end
+        ExpectedValue,   ///< `detail` is the operator
+        ExpectedJoin,    ///< `and`, `or` or the end
+        ExpectedComma,   ///< or the bracket that ends the list of `in`
+        UnknownOperator, ///< `detail` is the one that exists
+        ConditionInValue,
+        JoinInValue, ///< `detail` is JoinedValue::otherReading
         UnclosedQuote,
         UnclosedBracket,
         StrayBracket,
@@ -43,6 +47,13 @@ struct QueryMistake
     Kind kind = Kind::ExpectedCondition;
     QuerySpan span = {}; ///< empty where the text ends too early
     QString detail = {};
+};
+
+/// A value without quotes that has an `and` or `or` in it, as in `status = up or down`.
+struct JoinedValue
+{
+    QString value = {};
+    QString otherReading = {}; ///< the whole query, with `status = up or status = down`
 };
 
 /// A QueryText as it was understood. docs/design/query.md has the rules. It never changes, and copies share
@@ -73,6 +84,7 @@ public:
     [[nodiscard]] const std::vector<QueryToken> &tokens() const;
     /// Each once, in their order.
     [[nodiscard]] const QList<QuerySubject> &subjects() const;
+    [[nodiscard]] const std::vector<JoinedValue> &joinedValues() const;
 
     /// A Condition or a Mistaken query that may as well be meant as plain text, such as `env=prod`.
     [[nodiscard]] bool couldBeText() const;

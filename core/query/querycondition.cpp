@@ -25,9 +25,14 @@ QueryVerdict judgeNumber(std::optional<qint64> number, FieldComparison &comparis
     return comparison.ofText({digits.data(), size_t(end - digits.data())});
 }
 
-QueryVerdict judgeFormat(const Encoding &encoding, FieldComparison &comparison)
+QueryVerdict judgeFormat(QueriedValue &value, FieldComparison &comparison)
 {
     const auto join = comparison.isNegative() ? bothVerdicts : eitherVerdict;
+    // Encryption is a wrapper around formats that are not known.
+    if (const std::optional<QueryVerdict> obstacle = value.obstacle())
+        return *obstacle == QueryVerdict::Encrypted ? join(comparison.ofText("encrypted"), *obstacle)
+                                                    : *obstacle;
+    const Encoding &encoding = value.encoding();
     QueryVerdict verdict = join(comparison.ofText(asStdView(encoding.format)),
                                 comparison.ofText(decoderOf(encoding.format).name));
     for (const QByteArray &id : encoding.wrappers) {
@@ -99,6 +104,14 @@ void QueryCondition::collectReasons(QueriedValue &value, QueryVerdict wanted,
                              reasons);
 }
 
+void QueryCondition::moveRemarksTo(QueryTally &tally)
+{
+    if (m_comparison)
+        m_comparison->moveRemarksTo(tally);
+    for (QueryCondition &child : m_children)
+        child.moveRemarksTo(tally);
+}
+
 QueryVerdict QueryCondition::judgeChildren(QueriedValue &value)
 {
     if (m_node->kind == QueryNode::Kind::Not)
@@ -134,12 +147,10 @@ QueryVerdict QueryCondition::judgeFact(QueriedValue &value, FieldComparison &com
     case TimeToLive:
         return key.secondsLeft == QueriedKey::never ? QueryVerdict::No
                                                     : judgeNumber(key.secondsLeft, comparison);
-    case Format: {
-        const std::optional<QueryVerdict> obstacle = value.obstacle();
-        return obstacle ? *obstacle : judgeFormat(value.encoding(), comparison);
-    }
+    case Format:
+        return judgeFormat(value, comparison);
     default:
-        return comparison.ofText(asStdView(key.key));
+        return comparison.ofText(asStdView(key.key), true);
     }
 }
 

@@ -25,6 +25,8 @@ public:
     [[nodiscard]] QueryVerdict judge(QueriedValue &value);
     /// Appends the conditions without children that give this one its verdict, if that is `wanted`.
     void collectReasons(QueriedValue &value, QueryVerdict wanted, std::vector<QueryCondition *> &reasons);
+    /// See FieldComparison::moveRemarksTo().
+    void moveRemarksTo(QueryTally &tally);
 
     // Each is null in a condition that has none.
     [[nodiscard]] PlainTextSearch *text() { return m_text ? &*m_text : nullptr; }

@@ -28,6 +28,15 @@ std::optional<qint64> neverWithout(KeyLease lease)
     return lease == 0 ? std::optional(QueriedKey::never) : std::nullopt;
 }
 
+/// For the facts that do not depend on the value.
+bool lacksFact(const QueriedKey &key, QuerySubject::Kind fact)
+{
+    using enum QuerySubject::Kind;
+    return (fact == Version && !key.version) || (fact == Created && !key.created) ||
+           (fact == Modified && !key.modified) || (fact == Lease && !key.lease.isKnown()) ||
+           (fact == TimeToLive && !key.secondsLeft);
+}
+
 } // namespace
 
 QueriedKey QueriedKey::of(const EntryBatch &batch, qsizetype i)
@@ -92,15 +101,21 @@ public:
 
     void count(QueryVerdict verdict)
     {
-        using enum QueryVerdict;
-        ++tally.searched;
-        tally.matches += int(verdict == Yes);
-        tally.lackingFacts += int(verdict == LacksFact);
-        tally.encrypted += int(verdict == Encrypted);
-        tally.undecodable += int(verdict == Undecodable);
-        tally.tooCostly += int(verdict == TooCostly);
-        if (verdict == No && namesFields && value.isRead() && !value.obstacleToFields())
+        tally.count(verdict);
+        if (verdict == QueryVerdict::LacksFact)
+            noteUnknown(value.key());
+        if (verdict == QueryVerdict::No && namesFields && value.isRead() && !value.obstacleToFields())
             tally.withoutFields += int(!value.tree()[0].hasItems());
+    }
+
+    void noteUnknown(const QueriedKey &key)
+    {
+        for (const QuerySubject &subject : query.subjects()) {
+            if (lacksFact(key, subject.kind))
+                tally.note({QueryRemark::Kind::NotKnown, subject});
+        }
+        if (!key.value && key.decoded == nullptr && (query.needsValues() || (plain && searchesValues)))
+            tally.note({QueryRemark::Kind::NotKnown, {QuerySubject::Kind::Value}});
     }
 
     /// `and` and `or` do not ask for every field, so each is looked for here until some value has it.
@@ -191,8 +206,15 @@ QueryVerdict QueryMatcher::peek(const QueriedKey &key)
     return d->judge();
 }
 
+void QueryMatcher::noteUnknown(const QueriedKey &key)
+{
+    d->noteUnknown(key);
+}
+
 QueryTally QueryMatcher::takeTally()
 {
+    if (d->condition)
+        d->condition->moveRemarksTo(d->tally);
     d->absent.clear();
     return std::exchange(d->tally, {});
 }

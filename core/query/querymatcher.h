@@ -89,6 +89,9 @@ public:
     [[nodiscard]] QueryVerdict match(const QueriedKey &key);
     /// The same, but it counts nothing. For a first look without the value.
     [[nodiscard]] QueryVerdict peek(const QueriedKey &key);
+    /// Remarks in the tally what the query asks and `key` leaves out. For a caller that counts a LacksFact of
+    /// peek() by itself.
+    void noteUnknown(const QueriedKey &key);
     /// Returns what was counted since the last call. The samples get thinner over the life of the matcher.
     [[nodiscard]] QueryTally takeTally();
 

@@ -238,12 +238,59 @@ private:
     QString m_english;
 };
 
+std::optional<TypedNumber> readTypedQuantity(QStringView text, const QLocale &language)
+{
+    const qsizetype digits = text.size() - (text.endsWith(u'i') ? 2 : 1);
+    if (digits < 1 || !text[digits - 1].isDigit())
+        return std::nullopt;
+    const QString suffix = text.sliced(digits).toString();
+    const std::optional<TypedNumber> amount = NumberReader(text.first(digits), language).read();
+    const std::optional<std::string> exact =
+        amount ? numberOfQuantity(amount->exact + suffix.toStdString()) : std::nullopt;
+    if (!amount || !exact)
+        return std::nullopt;
+    const bool isFraction = QStringView(u"mun").contains(suffix.front());
+    return TypedNumber{*exact, isFraction ? TypedNumber::Unit::Fraction : TypedNumber::Unit::Quantity,
+                       amount->english + suffix};
+}
+
 } // namespace
+
+std::optional<std::string> numberOfQuantity(std::string_view text)
+{
+    const bool isBinary = text.ends_with('i');
+    text.remove_suffix(isBinary ? 1 : 0);
+    const size_t place = text.empty() ? std::string_view::npos
+                                      : std::string_view(isBinary ? "KMGTPE" : "numkMGTPE").find(text.back());
+    if (place == std::string_view::npos)
+        return std::nullopt;
+    text.remove_suffix(1);
+    const bool isNegative = text.starts_with('-');
+    text.remove_prefix(isNegative || text.starts_with('+') ? 1 : 0);
+    const auto areDigits = [](std::string_view part) {
+        return !part.empty() && part.find_first_not_of("0123456789") == std::string_view::npos;
+    };
+    const std::string_view whole = text.substr(0, text.find('.'));
+    const std::string_view fraction = text.substr(std::min(whole.size() + 1, text.size()));
+    if (!areDigits(whole) || (whole.size() < text.size() && !areDigits(fraction)))
+        return std::nullopt;
+    Amount amount{std::string(whole).append(fraction), -qint64(fraction.size())};
+    if (isBinary)
+        amount.multiply(1ULL << (10 * (place + 1)));
+    else
+        amount.exponent += 3 * (qint64(place) - (place < 3 ? 3 : 2));
+    return amount.text(isNegative);
+}
 
 std::optional<TypedNumber> readTypedNumber(QStringView text, const QLocale &language)
 {
-    const std::optional<TypedNumber> number = NumberReader(text.trimmed(), language).read();
-    return number ? number : NumberReader(text.trimmed(), QLocale::c()).read();
+    for (const QLocale &locale : {language, QLocale::c()}) {
+        if (std::optional<TypedNumber> number = NumberReader(text.trimmed(), locale).read())
+            return number;
+        if (std::optional<TypedNumber> quantity = readTypedQuantity(text.trimmed(), locale))
+            return quantity;
+    }
+    return std::nullopt;
 }
 
 } // namespace etcdscope::querysyntax

@@ -2,11 +2,13 @@
 #include "core/query/queryparser.h"
 
 #include "core/keys/keymatcher.h"
+#include "core/query/bareliteral.h"
 #include "core/query/querynumber.h"
 #include "core/query/querysyntax.h"
 #include "core/text/typednumbers.h"
 
 #include <algorithm>
+#include <array>
 #include <numeric>
 #include <string>
 #include <utility>
@@ -45,6 +47,15 @@ QString factNear(const QString &typed)
         }
     }
     return nearest;
+}
+
+/// The operators of other languages, each with ours.
+constexpr std::array<std::pair<QStringView, QStringView>, 5> foreignOperators{
+    {{u"=>", u">="}, {u"=<", u"<="}, {u"=~", u"matches"}, {u"===", u"="}, {u"!==", u"!="}}};
+
+QueryNode nodeAround(QueryNode::Kind kind, std::vector<QueryNode> children, QuerySpan span)
+{
+    return {.kind = kind, .children = std::move(children), .span = span};
 }
 
 /// Recursive descent. Each function returns std::nullopt or false after the first mistake.
@@ -113,7 +124,7 @@ private:
                 break;
             node.span.end = m_result.mistake ? child->span.end : m_at;
             node.children.push_back(std::move(*child));
-            const ScannedKeyword word = keywordAt(m_text, next());
+            const ScannedKeyword word = joinAt(m_text, next());
             if (m_result.mistake || word.keyword != join)
                 break;
             take(Token::Keyword, word.end);
@@ -135,7 +146,9 @@ private:
             return std::nullopt;
         }
         ++m_depth;
+        const bool wasNegated = std::exchange(m_isNegated, m_isNegated || !isBracket);
         Node node = isBracket ? inBrackets(begin) : one();
+        m_isNegated = wasNegated;
         --m_depth;
         if (!node || isBracket)
             return node;
@@ -168,7 +181,7 @@ private:
         QueryNode node{.span = {next(), next()}};
         const ScannedSubject found = subjectAt(m_text, next());
         const ScannedKeyword word = keywordAt(m_text, next());
-        const bool isCompared = operatorAt(m_text, skipBlanks(m_text, found.end)).has_value();
+        const bool isCompared = isComparedAt(m_text, found.end);
         if (!isCompared && word.keyword == Keyword::Has) {
             take(Token::Keyword, word.end);
             noteSubject();
@@ -218,18 +231,58 @@ private:
 
     bool comparison(QueryNode &node)
     {
+        if (const std::optional<ScannedList> opening = listAt(m_text, next()))
+            return list(node, *opening);
+        for (const auto &[foreign, ours] : foreignOperators) {
+            if (m_text.sliced(next()).startsWith(foreign))
+                return fail({Mistake::UnknownOperator, {next(), next() + foreign.size()}, ours.toString()});
+        }
         const std::optional<ScannedOperator> relation = operatorAt(m_text, next());
         if (!relation)
             return failAtWord(Mistake::ExpectedOperator);
         node.kind = relation->kind;
         const QString symbol = textOf({next(), relation->end});
         take(Token::Operator, relation->end);
+        return literal(node, symbol, false);
+    }
 
+    /// `a in (x, y)` becomes `a = x or a = y`. Its brackets count as operators, because the text may be plain
+    /// after all: `logged in (admin)`.
+    bool list(QueryNode &node, ScannedList opening)
+    {
+        using enum QueryNode::Kind;
+        std::vector<QueryNode> values;
+        for (qsizetype end = opening.end; values.empty() || isAt(m_text, next(), u','); end = next() + 1) {
+            const QString symbol = textOf({next(), end});
+            take(Token::Operator, end);
+            QueryNode &value = values.emplace_back(
+                QueryNode{.kind = Equal, .subject = node.subject, .span = {next(), next()}});
+            if (!literal(value, symbol, true))
+                return false;
+            value.span.end = m_at;
+        }
+        if (isEnd(m_at))
+            return fail({Mistake::UnclosedBracket, {opening.end - 1, opening.end}}, true);
+        if (!isAt(m_text, next(), u')'))
+            return failAtWord(Mistake::ExpectedComma);
+        take(Token::Operator, next() + 1);
+        const QuerySpan span{node.span.begin, m_at};
+        const QueryNode isPresent{.kind = Has, .subject = node.subject, .span = span};
+        node = values.size() == 1 ? values.front() : nodeAround(Or, values, span);
+        node.span = span;
+        if (opening.isNegated) // false where the field is lacking, like `!=`
+            node = nodeAround(And, {isPresent, nodeAround(Not, {node}, span)}, span);
+        return true;
+    }
+
+    bool literal(QueryNode &node, const QString &symbol, bool isListed)
+    {
         const qsizetype begin = next();
         const bool isQuoted = isQuoteAt(m_text, begin);
-        const ScannedString string = isQuoted ? stringAt(m_text, begin) : bareLiteral(node.subject.kind);
+        const BareLiteral bare = isQuoted ? BareLiteral() : bareLiteral(node, isListed);
+        const ScannedString string = isQuoted ? stringAt(m_text, begin) : stringOf(bare.span);
         node.literal = string.text;
-        if (isEnd(string.end) && !(isQuoted && string.isClosed)) {
+        if (!isListed && isEnd(string.end) && !(isQuoted && string.isClosed)) {
             m_result.openLiteral = node;
             m_result.openLiteral->span = {begin, m_text.size()};
         }
@@ -238,11 +291,15 @@ private:
         take(Token::Literal, string.end);
         if (!string.isClosed)
             return fail({Mistake::UnclosedQuote, {begin, string.end}}, true);
+        if (bare.condition)
+            return fail({Mistake::ConditionInValue, *bare.condition});
+        if (!bare.joins.empty() && !joinedValue(node, bare))
+            return false;
 
         if (node.kind == QueryNode::Kind::Contains || node.kind == QueryNode::Kind::Lacks)
             return true;
         if (node.kind != QueryNode::Kind::Matches)
-            return number(node, {begin, string.end}, isQuoted);
+            return number(node, {begin, string.end}, isQuoted, isListed);
         std::optional<QueryMistake> mistake = expressionMistake(node.literal);
         if (!mistake)
             return true;
@@ -251,52 +308,63 @@ private:
         return fail(*mistake);
     }
 
-    ScannedString bareLiteral(Subject kind)
+    BareLiteral bareLiteral(const QueryNode &node, bool isListed)
     {
+        const Subject kind = node.subject.kind;
         const bool mayHaveJoins = kind == Subject::Field || kind == Subject::Key || kind == Subject::Value;
-        const qsizetype begin = next();
-        qsizetype end = begin;
-        int brackets = 0;
-        for (qsizetype at = begin; at < m_text.size(); ++at) {
-            const ScannedKeyword word = keywordAt(m_text, at);
-            if (word.isJoin() && (at == begin || m_text[at - 1].isSpace())) {
-                // The first word is a value unless a condition follows: `state = OR`.
-                if (beginsPart(m_text, word.end) ||
-                    (at > begin && (!mayHaveJoins || isUnfinishedPart(m_text, word.end))))
-                    break;
-                if (at > begin)
-                    m_result.lastSubject = skipOpeners(m_text, word.end);
-            }
-            if (m_text[at] == u')' && brackets == 0 && m_brackets > 0)
-                break;
-            if (m_text[at] == u'\\' && at + 1 < m_text.size() && !m_text[at + 1].isSpace())
-                ++at; // an escaped bracket of an expression
-            else if (m_text[at] == u'(')
-                ++brackets;
-            else if (m_text[at] == u')' && brackets > 0)
-                --brackets;
-            if (!m_text[at].isSpace())
-                end = at + 1;
-        }
-        ScannedString literal{textOf({begin, end}), std::vector<qsizetype>(size_t(end - begin)), end, true};
-        std::iota(literal.places.begin(), literal.places.end(), begin);
-        return literal;
+        // An expression may have `[)]`, and its compiler finds a stray bracket.
+        BareLiteral bare =
+            BareLiteral::at(m_text, next(),
+                            {.atAnyJoin = isListed || !mayHaveJoins,
+                             .atComma = isListed,
+                             .atBracket = m_brackets > 0 || node.kind != QueryNode::Kind::Matches});
+        if (!bare.joins.empty())
+            m_result.lastSubject = skipOpeners(m_text, bare.joins.back().end);
+        return bare;
     }
 
-    bool number(QueryNode &node, QuerySpan literal, bool isQuoted)
+    [[nodiscard]] ScannedString stringOf(QuerySpan span) const
+    {
+        ScannedString string{textOf(span), std::vector<qsizetype>(size_t(span.end - span.begin)), span.end,
+                             true};
+        std::iota(string.places.begin(), string.places.end(), span.begin);
+        return string;
+    }
+
+    /// A join that is misread as a word must never widen the results, because Delete may get them.
+    bool joinedValue(const QueryNode &node, const BareLiteral &bare)
+    {
+        using enum QueryNode::Kind;
+        const QString before = textOf({0, node.span.begin});
+        const QString after = textOf({bare.span.end, m_text.size()});
+        QString split = bare.splitAtJoins(m_text, node);
+        const bool hasOr = std::ranges::any_of(
+            bare.joins, [this](QuerySpan join) { return joinAt(m_text, join.begin).keyword == Keyword::Or; });
+        const bool standsAlone = (before.trimmed().isEmpty() && isEnd(bare.span.end)) ||
+                                 (before.endsWith(u'(') && after.startsWith(u')'));
+        if (!standsAlone && (hasOr || m_isNegated))
+            split = u'(' + split + u')';
+        const QString otherReading = before + split + after;
+        if (m_isNegated || (node.kind != Equal && node.kind != Contains && node.kind != Matches))
+            return fail({Mistake::JoinInValue, {bare.joins.front().begin, bare.span.end}, otherReading});
+        m_result.joinedValues.push_back({node.literal, otherReading});
+        return true;
+    }
+
+    bool number(QueryNode &node, QuerySpan whole, bool isQuoted, bool isListed)
     {
         const Subject kind = node.subject.kind;
         if (kind == Subject::Lease) {
             const std::optional<qint64> id = readLeaseId(node.literal);
             node.number = id ? std::to_string(*id) : std::string();
-            return id || fail({Mistake::NotALease, literal});
+            return id || fail({Mistake::NotALease, whole});
         }
         const bool isRevision = kind == Subject::Created || kind == Subject::Modified;
         const bool needsNumber =
             isRevision || kind == Subject::Version || kind == Subject::Size || kind == Subject::TimeToLive;
         if (isQuoted && !needsNumber)
             return true;
-        QuerySpan span = isQuoted ? QuerySpan{literal.begin + 1, literal.end - 1} : literal;
+        QuerySpan span = isQuoted ? QuerySpan{whole.begin + 1, whole.end - 1} : whole;
         // The window writes "r 57" for a revision, and "i 57" for an index of v2.
         if (isRevision && QStringView(u"rRiI").contains(m_text[span.begin]))
             span.begin = skipBlanks(m_text.first(span.end), span.begin + 1);
@@ -304,11 +372,20 @@ private:
         const TypedNumber::Unit unit = kind == Subject::Size         ? TypedNumber::Unit::Size
                                        : kind == Subject::TimeToLive ? TypedNumber::Unit::Time
                                                                      : TypedNumber::Unit::None;
-        if (needsNumber && (!typed || (typed->unit != TypedNumber::Unit::None && typed->unit != unit)))
-            return fail({Mistake::NotANumber, literal, node.subject.text()});
-        if (typed)
+        const bool fits = typed && (typed->unit == TypedNumber::Unit::None || typed->unit == unit ||
+                                    (kind == Subject::Size && typed->unit == TypedNumber::Unit::Quantity));
+        if (needsNumber && !fits)
+            return fail({Mistake::NotANumber, whole, node.subject.text()});
+        const bool ordersFields = node.isOrder() && (kind == Subject::Field || kind == Subject::Value);
+        if (typed && typed->isQuantity() && !needsNumber && !ordersFields)
+            return true;
+        if (typed) {
             node.number = typed->exact;
-        m_result.numbers.push_back(span);
+            node.digits =
+                typed->unit == TypedNumber::Unit::None ? typed->english.toStdString() : std::string();
+            node.isTime = typed->unit == TypedNumber::Unit::Time;
+        }
+        m_result.numbers.push_back({span, isListed});
         return true;
     }
 
@@ -317,6 +394,7 @@ private:
     qsizetype m_at = 0; // after the last token
     int m_depth = 0;
     int m_brackets = 0;
+    bool m_isNegated = false;    // inside any `not`
     bool m_isUnfinished = false; // more text at the end could mend the mistake
     ParsedCondition m_result;
 };

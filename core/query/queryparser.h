@@ -15,13 +15,20 @@ namespace etcdscope::querysyntax {
 
 struct ParsedCondition
 {
+    struct Number
+    {
+        QuerySpan span = {};
+        bool isListed = false; ///< after `in`
+    };
+
     std::optional<QueryNode> root = {}; ///< with a mistake too, if that is in an unfinished last part
     std::optional<QueryMistake> mistake = {};
     std::vector<QueryToken> tokens = {};
     QList<QuerySubject> subjects = {}; ///< also those of a part with a mistake
     /// The literals that are numbers, or could be in another language; without quotes and the "r" of a
     /// revision.
-    std::vector<QuerySpan> numbers = {};
+    std::vector<Number> numbers = {};
+    std::vector<JoinedValue> joinedValues = {};
 
     // For completion.
     qsizetype lastSubject = 0;                 ///< the last place where a subject begins or could begin

@@ -63,9 +63,16 @@ bool followsOperator(QStringView text, qsizetype at)
            !keywordAt(text, next).isJoin();
 }
 
-bool isJoinAt(QStringView text, qsizetype at)
+bool isWordAt(QStringView text, qsizetype at, QStringView word)
 {
-    const ScannedKeyword word = keywordAt(text, at);
+    const qsizetype end = at + word.size();
+    return text.sliced(at).startsWith(word, Qt::CaseInsensitive) &&
+           (end == text.size() || text[end].isSpace() || text[end] == u'(' || isQuoteAt(text, end));
+}
+
+bool isJoinAt(QStringView text, qsizetype at, bool inGermanToo = false)
+{
+    const ScannedKeyword word = inGermanToo ? joinAt(text, at) : keywordAt(text, at);
     return word.isJoin() && !followsOperator(text, word.end);
 }
 
@@ -76,12 +83,16 @@ qsizetype skipNameCharacters(QStringView text, qsizetype at)
     return at;
 }
 
-/// A word with its apostrophes and brackets, such as `owner's` or `size(kB)`.
+/// A word with its apostrophes, brackets and escaped dots, such as `owner's`, `size(kB)` or `k8s\.io`.
 qsizetype skipWord(QStringView text, qsizetype at)
 {
     const qsizetype begin = at;
     for (;;) {
         at = skipNameCharacters(text, at);
+        if (at > begin && text.sliced(at).startsWith(u"\\.")) {
+            at += 2;
+            continue;
+        }
         const bool isApostrophe = at > begin && (isAt(text, at, u'\'') || isAt(text, at, u'’'));
         if (!isApostrophe && !isAt(text, at, u'('))
             return at;
@@ -92,13 +103,13 @@ qsizetype skipWord(QStringView text, qsizetype at)
     }
 }
 
-qsizetype skipBareName(QStringView text, qsizetype at)
+qsizetype skipBareName(QStringView text, qsizetype at, bool endsAtGermanJoin)
 {
     if (at == text.size() || !isNameCharacter(text[at]))
         return at;
     at = skipWord(text, at);
-    while (isAt(text, at, u' ') && !isAt(text, at + 1, u'@') && !isJoinAt(text, at + 1) &&
-           !followsOperator(text, at)) {
+    while (isAt(text, at, u' ') && !isAt(text, at + 1, u'@') && !isJoinAt(text, at + 1, endsAtGermanJoin) &&
+           !followsOperator(text, at) && !listAt(text, at + 1)) {
         const qsizetype end = skipWord(text, at + 1);
         if (end == at + 1)
             break;
@@ -107,39 +118,77 @@ qsizetype skipBareName(QStringView text, qsizetype at)
     return at;
 }
 
+bool isListIndex(QStringView name)
+{
+    return !name.isEmpty() && std::ranges::all_of(name, [](QChar c) { return c >= u'0' && c <= u'9'; });
+}
+
+/// `[0]` or `['name']`.
+ScannedString bracketsAt(QStringView text, qsizetype at)
+{
+    ScannedString name{.end = at + 1};
+    if (isQuoteAt(text, name.end)) {
+        name = stringAt(text, name.end);
+    } else {
+        while (name.end < text.size() && isListIndex(text.sliced(name.end, 1)))
+            name.text += text[name.end++];
+        name.isClosed = !name.text.isEmpty();
+    }
+    name.isClosed = name.isClosed && isAt(text, name.end, u']');
+    name.end += name.isClosed ? 1 : 0;
+    return name;
+}
+
+ScannedString nameAt(QStringView text, qsizetype at, bool endsAtGermanJoin)
+{
+    if (isAt(text, at, u'['))
+        return bracketsAt(text, at);
+    if (isQuoteAt(text, at))
+        return stringAt(text, at);
+    const qsizetype end = skipBareName(text, at, endsAtGermanJoin);
+    QString name = text.sliced(at, end - at).toString();
+    name.replace(QLatin1String("\\."), QLatin1String("."));
+    return {.text = name, .end = end, .isClosed = end > at};
+}
+
+/// kubectl writes `[*]` and jq `[]` for every element of a list, which a path means anyway.
+qsizetype skipWildcards(QStringView text, qsizetype at)
+{
+    while (text.sliced(at).startsWith(u"[]") || text.sliced(at).startsWith(u"[*]"))
+        at += text[at + 1] == u'*' ? 3 : 2;
+    return at;
+}
+
 ScannedSubject pathAt(QStringView text, qsizetype at)
 {
+    // A filter that is one comparison may name the column `Soll und Haben`.
+    const bool endsAtGermanJoin = at > skipBlanks(text, 0) || keywordAt(text, at).keyword == Keyword::Has;
     ScannedSubject found{.end = at};
+    if (text.sliced(at).startsWith(u"./"))
+        return found;
+    bool isAfterWildcard = false;
     do {
-        const bool isAfterDot = found.state == State::Whole && text[at] == u'.';
+        const bool isAfterDot = isAt(text, at, u'.');
         at += isAfterDot ? 1 : 0;
-        const qsizetype begin = at;
-        QString name;
-        bool isWhole = false;
-        if (isAt(text, at, u'[')) {
-            for (++at; at < text.size() && text[at] >= u'0' && text[at] <= u'9'; ++at)
-                name += text[at];
-            isWhole = !name.isEmpty() && isAt(text, at, u']');
-            if (!isWhole && at < text.size())
-                return found;
-            at += isWhole ? 1 : 0;
-        } else if (isQuoteAt(text, at)) {
-            ScannedString string = stringAt(text, at);
-            name = std::move(string.text);
-            isWhole = string.isClosed;
-            at = string.end;
-        } else {
-            at = skipBareName(text, at);
-            name = text.sliced(begin, at - begin).toString();
-            isWhole = at > begin;
-            if (!isWhole && !isAfterDot)
-                return found;
+        if (const qsizetype end = skipWildcards(text, at); end > at) {
+            at = end;
+            isAfterWildcard = true;
+            if (found.state == State::Whole)
+                found.end = end;
+            continue;
         }
-        found.subject.path += name.toUtf8();
-        found.state = isWhole ? State::Whole : State::Unfinished;
-        found.lastName = begin;
-        found.end = at;
-    } while (found.state == State::Whole && (isAt(text, at, u'.') || isAt(text, at, u'[')));
+        const ScannedString name = nameAt(text, at, endsAtGermanJoin);
+        const bool isBadBracket = isAt(text, at, u'[') && !name.isClosed && name.end < text.size();
+        const bool isNothing = name.end == at && !(isAfterDot && found.state == State::Whole);
+        // `a[*][0]` is not `a[0]`, and no path can say it.
+        if (isBadBracket || isNothing || (std::exchange(isAfterWildcard, false) && isListIndex(name.text)))
+            return found;
+        found.subject.path += name.text.toUtf8();
+        found.state = name.isClosed ? State::Whole : State::Unfinished;
+        found.lastName = at;
+        found.end = name.end;
+        at = name.end;
+    } while (found.state != State::Unfinished && (isAt(text, at, u'.') || isAt(text, at, u'[')));
     return found;
 }
 
@@ -149,8 +198,7 @@ bool beginsTest(QStringView text, qsizetype at)
     const ScannedSubject found = subjectAt(text, at);
     if (found.state == State::Whole && found.subject.kind != QuerySubject::Kind::Field)
         return true;
-    if ((found.state == State::Whole || found.state == State::UnknownFact) &&
-        operatorAt(text, skipBlanks(text, found.end)))
+    if ((found.state == State::Whole || found.state == State::UnknownFact) && isComparedAt(text, found.end))
         return true;
     const ScannedKeyword word = keywordAt(text, at);
     return word.keyword == Keyword::Has && subjectAt(text, skipBlanks(text, word.end)).state != State::None;
@@ -193,12 +241,17 @@ ScannedKeyword keywordAt(QStringView text, qsizetype at)
                                                                            {u"has", Has},
                                                                            {u"matches", Matches}}};
     for (const auto &[word, keyword] : words) {
-        const qsizetype end = at + word.size();
-        if (text.sliced(at).startsWith(word, Qt::CaseInsensitive) &&
-            (end == text.size() || text[end].isSpace() || text[end] == u'(' || isQuoteAt(text, end)))
-            return {keyword, end};
+        if (isWordAt(text, at, word))
+            return {keyword, at + word.size()};
     }
     return {None, at};
+}
+
+ScannedKeyword joinAt(QStringView text, qsizetype at)
+{
+    if (isWordAt(text, at, u"und"))
+        return {Keyword::And, at + 3};
+    return isWordAt(text, at, u"oder") ? ScannedKeyword{Keyword::Or, at + 4} : keywordAt(text, at);
 }
 
 std::optional<ScannedOperator> operatorAt(QStringView text, qsizetype at)
@@ -206,6 +259,26 @@ std::optional<ScannedOperator> operatorAt(QStringView text, qsizetype at)
     if (const ScannedKeyword word = keywordAt(text, at); word.keyword == Keyword::Matches)
         return ScannedOperator{QueryNode::Kind::Matches, word.end};
     return symbolAt(text, at);
+}
+
+std::optional<ScannedList> listAt(QStringView text, qsizetype at)
+{
+    const bool isNegated = isWordAt(text, at, u"not") || isWordAt(text, at, u"notin");
+    if (isNegated)
+        at = skipBlanks(text, at + 3);
+    if (!isWordAt(text, at, u"in"))
+        return std::nullopt;
+    at = skipBlanks(text, at + 2);
+    // `size in (kB) > 5` has a name with brackets.
+    if (!isAt(text, at, u'(') || followsOperator(text, skipWord(text, at)))
+        return std::nullopt;
+    return ScannedList{isNegated, at + 1};
+}
+
+bool isComparedAt(QStringView text, qsizetype at)
+{
+    at = skipBlanks(text, at);
+    return operatorAt(text, at) || listAt(text, at);
 }
 
 bool isNegationAt(QStringView text, qsizetype at)
@@ -283,7 +356,7 @@ bool readsAsCondition(QStringView text)
     qsizetype at = skipBlanks(text, string.end);
     while (isAt(text, at, u')'))
         at = skipBlanks(text, at + 1);
-    const ScannedKeyword word = keywordAt(text, at);
+    const ScannedKeyword word = joinAt(text, at);
     const bool isNegated = text.first(begin).contains(u"not", Qt::CaseInsensitive);
     if (word.isJoin())
         return isNegated || beginsPart(text, word.end);

@@ -30,6 +30,13 @@ struct ScannedOperator
     qsizetype end = 0;
 };
 
+/// `in (`, `not in (` or `notin (`.
+struct ScannedList
+{
+    bool isNegated = false;
+    qsizetype end = 0; ///< after the bracket
+};
+
 struct ScannedString
 {
     QString text = {};
@@ -59,7 +66,12 @@ struct ScannedSubject
 [[nodiscard]] qsizetype skipBlanks(QStringView text, qsizetype at);
 
 [[nodiscard]] ScannedKeyword keywordAt(QStringView text, qsizetype at);
+/// Like keywordAt(), and also `und` and `oder`, which the German window prints.
+[[nodiscard]] ScannedKeyword joinAt(QStringView text, qsizetype at);
 [[nodiscard]] std::optional<ScannedOperator> operatorAt(QStringView text, qsizetype at);
+[[nodiscard]] std::optional<ScannedList> listAt(QStringView text, qsizetype at);
+/// Whether an operator or a list follows, after any blanks.
+[[nodiscard]] bool isComparedAt(QStringView text, qsizetype at);
 /// Whether `not` stands here as a keyword, and not as the name of a field.
 [[nodiscard]] bool isNegationAt(QStringView text, qsizetype at);
 /// A quote must stand at `at`.

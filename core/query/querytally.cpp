@@ -2,8 +2,25 @@
 #include "core/query/querytally.h"
 
 #include "core/query/query.h"
+#include "core/query/querymatcher.h"
 
 namespace etcdscope {
+
+void QueryTally::count(QueryVerdict verdict)
+{
+    ++searched;
+    matches += int(verdict == QueryVerdict::Yes);
+    encrypted += int(verdict == QueryVerdict::Encrypted);
+    undecodable += int(verdict == QueryVerdict::Undecodable);
+    tooCostly += int(verdict == QueryVerdict::TooCostly);
+    lackingFacts += int(verdict == QueryVerdict::LacksFact);
+}
+
+void QueryTally::note(const QueryRemark &remark)
+{
+    if (!remarks.contains(remark))
+        remarks += remark;
+}
 
 void QueryTally::merge(const QueryTally &other)
 {
@@ -18,6 +35,8 @@ void QueryTally::merge(const QueryTally &other)
         isPresent += false;
     for (qsizetype i = 0; i < other.isPresent.size(); ++i)
         isPresent[i] = isPresent.at(i) || other.isPresent.at(i);
+    for (const QueryRemark &remark : other.remarks)
+        note(remark);
     seen.merge(other.seen);
     found.merge(other.found);
 }

@@ -67,7 +67,14 @@ struct QueryNode
     /// The literal as an exact number in the form of JSON, in bytes or seconds if it has a unit. For @lease,
     /// the id in decimal. Empty = it is no number.
     std::string number = {};
+    /// Of a number without a unit: as it was typed, but in English and without groups. A string equals only
+    /// this.
+    std::string digits = {};
+    bool isTime = false; ///< the number has a unit of time
     QuerySpan span = {};
+
+    /// `<`, `<=`, `>` and `>=`.
+    [[nodiscard]] bool isOrder() const { return kind >= Kind::Less && kind <= Kind::GreaterOrEqual; }
 };
 
 } // namespace etcdscope

@@ -29,9 +29,9 @@ etcdscope_sanitized_sources(
   profiles addresslist commandreader etcdctloptions etcdkeeperimport foreignconnections givenoptions pastedscript
   profiledocument profileimport profilejson shellwords unusedwords)
 etcdscope_sanitized_sources(
-  query catalogsampler completion exactdecimal fieldcatalog fieldcomparison fieldfinder fieldtree fieldtreejson
-  matchinglines plaintextsearch queriedvalue query querycells querycondition querymatcher querynumber queryparser
-  querysyntax querytally querytext querytree textpattern)
+  query bareliteral catalogsampler completion exactdecimal fieldcatalog fieldcomparison fieldfinder fieldtree
+  fieldtreejson matchinglines plaintextsearch queriedvalue query querycells querycondition querymatcher querynumber
+  queryparser querysyntax querytally querytext querytree textpattern)
 etcdscope_sanitized_sources(rpc gatewayjson status)
 etcdscope_sanitized_sources(snapshot boltreader keyorder packedreader packedsnapshot packedstream rawfile scratchfile
                             snapshotcontents snapshotreader storedrecords versionlog)

@@ -18,12 +18,12 @@ NAMES = ["a", "b", "A", "id", "status", "Status", "spec", "items", "first name",
          "名字", "x-y", "0", "@type", "or", 'say "hi"']
 WORDS = ["red", "Red", "RED", "green", "active", "inactive", "nginx:1.25", "nginx", "Cy D", "rock and roll", "", "Äpfel",
          "äpfel", "straße", "ΣΟΦΟΣ", "σοφος", "中文", "true", "null", "a (b)", "it's", 'say "hi"', "C:\\temp", "1,5",
-         "2024-05-01T10:00:00Z", "2025-01-01T00:00:00Z", "x=1", "10 min"]
+         "2024-05-01T10:00:00Z", "2025-01-01T00:00:00Z", "x=1", "10 min", "500m", "2k", "1Ki", "1.5Mi"]
 NUMBERS = ["0", "-0", "1", "1.0", "2", "-5", "7", "0.5", "1.5", "1.50", "200", "600", "1000", "1e3", "1024", "1.5E3", "9000",
            "9001", "1048576", "9007199254740992", "9007199254740993", "9223372036854775807", "-9223372036854775808",
            "18446744073709551614", "18446744073709551615", "0.1", "0.10000000000000001", "1e-7"]
 TYPED_NUMBERS = ["9,000", "1,024", "1 KiB", "1kB", "1 MiB", "1.5 kb", "10 min", "3 min 20 s", "500 ms", ".5", "+7", "007",
-                 "18,446,744,073,709,551,615", "9,007,199,254,740,993", "1.024e3"]
+                 "18,446,744,073,709,551,615", "9,007,199,254,740,993", "1.024e3", "600m", "1k", "0.5Ki", "1M"]
 EXPRESSIONS = ["^r", "e[de]", r"^\d+$", r"\d\d\d", "(red|green)$", "^.$", "n.*x", "^-", "ä", r"\.", "^$"]
 ORDERS = ["=", "=", "==", "!=", "<>", "<", "<=", ">", ">="]
 LEASES = {0x694d7f3a1c2b4e05: 3_600, 0x7abc000000000001: 36_000}  # far from the times in the queries
@@ -101,11 +101,17 @@ class Writer:
                 name, thing = self.chance.choice(thing)
                 name = self.any_case(name) if name != "@type" else name
                 needs_quotes = '"' in name or (name.lower() == "or" and not text)
-                text += "." * bool(text) + (self.quoted(name) if needs_quotes or self.chance.random() < 0.2 else name)
+                spelling = self.chance.random()
+                if spelling < 0.05:
+                    text += f"[{self.quoted(name)}]"
+                    continue
+                bare = name.replace(".", "\\.") if spelling > 0.7 else name
+                text += "." * (bool(text) or spelling > 0.9)
+                text += self.quoted(name) if needs_quotes or spelling < 0.2 else bare
             else:
                 index = self.chance.randrange(len(thing))
                 thing = thing[index]
-                text += self.chance.choice(["", "", f"[{index}]", f".{index}" if text else ""])
+                text += self.chance.choice(["", self.chance.choice(["", "[*]", "[]"]), f"[{index}]", f".{index}" if text else ""])
         return text, thing
 
     def compared(self, subject, operator, literal):
@@ -126,6 +132,9 @@ class Writer:
             whole = chance.choice(evaluator.names_and_scalars(thing) or ["e"])
             part = whole[chance.randrange(len(whole) + 1):][:3] or "e"
             return self.compared(path, chance.choice(["~", "~", "!~"]), self.literal(self.any_case(part)))
+        if kind < 0.46:
+            values = [self.quoted(text), self.literal(chance.choice(NUMBERS)), chance.choice(["red", "Cy D"])]
+            return f"{path} {chance.choice(['in', 'in', 'not in'])} ({', '.join(values)})"
         if kind < 0.6:
             text = chance.choice(chance.choice([WORDS, NUMBERS, TYPED_NUMBERS]))
         return self.compared(path, chance.choice(ORDERS), self.literal(self.any_case(text)))
@@ -139,13 +148,14 @@ class Writer:
             ("@key", order, self.literal(key.name)),
             ("@key", chance.choice(["~", "!~"]), self.literal(chance.choice(["/app/", "RED", "Größe", "1", "n/"]))),
             ("@key", "matches", self.quoted(chance.choice([r"\d5$", "^/app", "/[a-z]+-"]))),
-            ("@size", order, chance.choice([f"{len(key.value)}", f"{len(key.value)} B", "0.1 KiB", "0.2kB", '"100"'])),
+            ("@size", order, chance.choice([f"{len(key.value)}", f"{len(key.value)} B", "0.1 KiB", "0.2kB", "0.1Ki",
+                                            '"100"'])),
             ("@version", order, str(key.version)),
             ("@created", order, chance.choice(["", "r "]) + f"{key.created:,}"),
             ("@modified", order, chance.choice(["", "r "]) + str(key.modified)),
             ("@lease", chance.choice(["=", "!="]), f"{key.lease:x}"),
             ("@ttl", chance.choice(["<", ">", "<=", ">="]), chance.choice(["10 min", "2 h 30 min", "1 d", "7,200"])),
-            ("@format", chance.choice(["=", "!=", "~", "!~"]), chance.choice(["json", "gzip"]))])
+            ("@format", chance.choice(["=", "!=", "~", "!~"]), chance.choice(["json", "gzip", "encrypted"]))])
         return self.compared(self.any_case(fact), operator, literal)
 
     def condition(self, depth=3, is_joined=False):
@@ -159,7 +169,7 @@ class Writer:
             return f"{self.any_case('not')} {self.condition(depth - 1, True)}"
         if kind < 0.7:
             return f"({self.condition(depth - 1)})"
-        join = chance.choice(["and", "and", "or", "or", "or", "&&", "||"])
+        join = chance.choice(["and", "and", "or", "or", "or", "&&", "||", "und", "oder"])
         return f"{self.condition(depth - 1, True)} {self.any_case(join)} {self.condition(depth - 1, True)}"
 
 
@@ -169,9 +179,12 @@ def cases(client, seed, count):
     keys = fill(client, chance)
     writer = Writer(chance, keys)
     made = []
-    for _ in range(count):
+    while len(made) < count:
         text, match_case = writer.condition(), chance.random() < 0.2
-        query = evaluator.Query(text, match_case)
+        try:
+            query = evaluator.Query(text, match_case)
+        except evaluator.Mistake:  # such as a bare "rock and roll" after !=
+            continue
         verdicts = [query.verdict(key) for key in keys]
         made.append({"query": text, "matchCase": match_case, "skipped": verdicts.count(None),
                      "keys": [key.name for key, verdict in zip(keys, verdicts) if verdict]})

@@ -16,13 +16,17 @@ NUMERIC_FACTS = ("@size", "@version", "@created", "@modified", "@ttl")
 SIZES = {"b": 1, "bytes": 1} | {f"{letter}ib": 1024 ** power for power, letter in enumerate("kmgt", 1)} \
     | {f"{letter}b": 1000 ** power for power, letter in enumerate("kmgt", 1)}
 TIMES = {"ms": Fraction(1, 1000), "s": 1, "min": 60, "h": 3600, "d": 86400}
+QUANTITIES = {f"{letter}i": 1024 ** power for power, letter in enumerate("KMGTPE", 1)} \
+    | {letter: Fraction(1000) ** power for power, letter in enumerate("num kMGTPE", -3) if power}
+ORDERS = ("<", "<=", ">", ">=")
 QUOTES = {'"': '"', "'": "'", "“": "”", "‘": "’"}
 
 KEYWORD_END = r"""(?=[\s("'“‘]|$)"""
 OPERATOR = re.compile(rf"\s*(==|!=|<>|<=|>=|!~|=|<|>|~|matches{KEYWORD_END}(?=\s*\S))", re.I)
 SIGN = re.compile(r"\s*(=|!=|<|>|~|!~)")
-JOIN = re.compile(rf"\s+((and|or){KEYWORD_END}|(&&|\|\|)(?=\s))", re.I)
-WORD = re.compile(r"([\w\-$/:@#%+*?&]|[^\x00-\x7f\s“”‘’])+")
+JOIN = re.compile(rf"\s+((and|or|und|oder){KEYWORD_END}|(&&|\|\|)(?=\s))", re.I)
+LIST = re.compile(r"\s*(not\s*)?in\s*\((?![^\s()]+\)\s*(=|!=|<|>|~|!~))", re.I)
+WORD = re.compile(r"([\w\-$/:@#%+*?&]|\\\.|[^\x00-\x7f\s“”‘’])+")
 AMOUNT = r"[+-]?(?:(?:[1-9]\d{0,2}(?:,\d{3})+|\d+)(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?"
 
 
@@ -45,6 +49,8 @@ class Key:
 class Literal:
     text: str
     number: Fraction = None
+    digits: str = None  # of a number without a unit
+    meets_quantities: bool = False
 
 
 class Number(str):
@@ -75,12 +81,32 @@ def number_of_literal(text):
     return None
 
 
+def number_of_quantity(text, amount=r"[+-]?[0-9]+(?:\.[0-9]+)?"):
+    found = re.fullmatch(rf"({amount})(?<=[0-9])({'|'.join(QUANTITIES)})", text)
+    return exact(found[1]) * QUANTITIES[found[2]] if found else None
+
+
+def looks_like_condition(text):
+    """Whether a bare literal has an operator after a blank, or a path and an operator after a blank or a comma."""
+    if re.search(rf"\s({SIGN.pattern}|matches{KEYWORD_END}.|{LIST.pattern})", text, re.I):
+        return True
+    for word in re.split(r"[\s,]+", text)[1:]:
+        path = SIGN.split(word)[0].lstrip("(")
+        try:
+            ahead = Parser(path)
+            if SIGN.search(word) and re.search(r"[^\W\d_]", path) and ahead.subject() and ahead.at == len(path):
+                return True
+        except Mistake:
+            pass
+    return False
+
+
 class Parser:
     """Makes a tree of tuples: ("or", …), ("and", …), ("not", x), ("has", subject), ("text", string), and
     (operator, subject, Literal). A subject is the name of a fact, or a tuple of names."""
 
     def __init__(self, text, at=0):
-        self.text, self.at, self.brackets = text, at, 0
+        self.text, self.at, self.brackets, self.negations = text, at, 0, 0
 
     def take(self, pattern):
         found = re.compile(pattern, re.I).match(self.text, self.at) if isinstance(pattern, str) \
@@ -101,19 +127,22 @@ class Parser:
 
     def any_of(self):
         parts = [self.all_of()]
-        while self.keyword("or") or self.take(r"\s+\|\|\s"):
+        while self.keyword("(or|oder)") or self.take(r"\s+\|\|\s"):
             parts.append(self.all_of())
         return ("or", *parts)
 
     def all_of(self):
         parts = [self.one()]
-        while self.keyword("and") or self.take(r"\s+&&\s"):
+        while self.keyword("(and|und)") or self.take(r"\s+&&\s"):
             parts.append(self.one())
         return ("and", *parts)
 
     def one(self):
         if self.keyword("not"):
-            return ("not", self.one())
+            self.negations += 1
+            inner = self.one()
+            self.negations -= 1
+            return ("not", inner)
         if self.take(r"\s*\("):
             self.brackets += 1
             inner = self.any_of()
@@ -124,10 +153,19 @@ class Parser:
         start = self.at
         if self.keyword("has"):
             subject = self.subject()
-            if not OPERATOR.match(self.text, self.at):
+            if not OPERATOR.match(self.text, self.at) and not LIST.match(self.text, self.at):
                 return ("has", subject)
             self.at = start  # "has" belongs to the name
         subject = self.subject()
+        if opening := self.take(LIST):
+            values = [("=", subject, self.literal(subject, "=", True))]
+            while self.take(r"\s*,"):
+                values.append(("=", subject, self.literal(subject, "=", True)))
+            if not self.take(r"\s*\)"):
+                raise Mistake("a list is open")
+            return ("and", ("has", subject), ("not", ("or", *values))) if opening[1] else ("or", *values)
+        if self.take(r"\s*(=[<>~]|[=!]==)"):
+            raise Mistake("an operator of another language")
         if operator := self.take(OPERATOR):
             name = {"==": "=", "<>": "!="}.get(operator[1], operator[1].lower())
             return (name, subject, self.literal(subject, name))
@@ -153,9 +191,15 @@ class Parser:
             raise Mistake("no path")
         path = []
         while True:
-            if index := self.take(r"\[(\d+)\]"):
+            if self.take(r"""\.?\[\*?\](?![\[.]["'“‘]?\d+\b)"""):
+                continue
+            if index := self.take(r"\.?\[(\d+)\]"):
                 path.append(index[1])
-            elif not path or self.take(r"\."):
+            elif self.take(r"""\.?\[(?=["'“‘])"""):
+                path.append(self.string())
+                if not self.take(r"\]"):
+                    raise Mistake("a square bracket is open")
+            elif self.take(r"\.") or not path:
                 path.append(self.name())
             else:
                 return tuple(path)
@@ -167,10 +211,12 @@ class Parser:
         if not self.take(WORD):
             raise Mistake(f"no name at {self.at}")
         while self.text.startswith(" ", self.at) and (word := WORD.match(self.text, self.at + 1)):
-            if word[0] == "&&" or word[0].lower() in ("and", "or", "matches") and not SIGN.match(self.text, word.end()):
+            endings = ("and", "or", "matches") + (("und", "oder") if self.text[:start].strip() else ())
+            if word[0] == "&&" or word[0].lower() in endings and not SIGN.match(self.text, word.end()) \
+                    or LIST.match(self.text, self.at):
                 break
             self.at = word.end()
-        return self.text[start:self.at]
+        return self.text[start:self.at].replace("\\.", ".")
 
     def begins_part(self, at):
         """Whether a condition or a string begins there."""
@@ -180,26 +226,32 @@ class Parser:
         if ahead.take(r"""\s*["'“‘]""") or ahead.keyword("has"):
             return True
         try:
-            return isinstance(ahead.subject(), str) or bool(ahead.take(OPERATOR))
+            return isinstance(ahead.subject(), str) or bool(ahead.take(OPERATOR) or ahead.take(LIST))
         except Mistake:
             return False
 
-    def bare(self, subject):
+    def bare(self, subject, operator, is_listed):
+        self.take(r"\s*")
         start, own_brackets = self.at, 0
         while self.at < len(self.text):
             sign = self.text[self.at]
-            if sign == ")" and not own_brackets and self.brackets:
+            if not own_brackets and (sign == ")" and (self.brackets or operator != "matches") or sign == "," and is_listed):
                 break
             own_brackets = max(0, own_brackets + {"(": 1, ")": -1}.get(sign, 0))
-            join = JOIN.match(self.text, self.at)
-            if join and (subject in FACTS and subject not in ("@key", "@value") or self.begins_part(join.end())):
-                break
+            if join := JOIN.match(self.text, self.at):
+                if is_listed or subject in FACTS and subject not in ("@key", "@value") or self.begins_part(join.end()):
+                    break
+                if self.negations or operator not in ("=", "~", "matches"):
+                    raise Mistake("a join in a value")
             self.at += 1
-        return self.text[start:self.at].strip()
+        text = self.text[start:self.at].strip()
+        if looks_like_condition(text):
+            raise Mistake("a condition in a value")
+        return text
 
-    def literal(self, subject, operator):
+    def literal(self, subject, operator, is_listed=False):
         quoted = self.string()
-        text = self.bare(subject) if quoted is None else quoted
+        text = self.bare(subject, operator, is_listed) if quoted is None else quoted
         if not text and quoted is None:
             raise Mistake("no value")
         if operator in ("~", "!~", "matches"):
@@ -207,10 +259,21 @@ class Parser:
         if subject == "@lease":
             return Literal(text, int(text, 16))
         if subject in NUMERIC_FACTS:
-            if (number := number_of_literal(re.sub("^r ", "", text))) is None:
+            number = number_of_literal(re.sub("^r ", "", text))
+            if number is None and subject == "@size" and text[-1:] not in "num":
+                number = number_of_quantity(text, AMOUNT)
+            if number is None:
                 raise Mistake("no number")
             return Literal(text, number)
-        return Literal(text, number_of_literal(text) if quoted is None else None)
+        orders_fields = operator in ORDERS and subject not in ("@key", "@format")
+        number = number_of_literal(text) if quoted is None else None
+        if number is None and quoted is None and orders_fields:
+            number = number_of_quantity(text, AMOUNT)
+        if number is None:
+            return Literal(text, meets_quantities=orders_fields and bool(re.match("[0-9]", text)))
+        is_time = re.search(rf"[\d. ]({'|'.join(TIMES)})$", text, re.I)
+        digits = text.replace(",", "") if re.fullmatch(AMOUNT, text, re.I) else None
+        return Literal(text, number, digits, orders_fields and not is_time)
 
 
 # --- values ---
@@ -221,7 +284,7 @@ ENCRYPTED = object()
 def decode(value):
     """The tree or the text of a value, and its formats."""
     if value.startswith(b"k8s:enc:"):
-        return ENCRYPTED, []
+        return ENCRYPTED, ["encrypted"]
     if value.startswith(b"\x1f\x8b"):
         tree, formats = decode(gzip.decompress(value))
         return tree, formats + ["gzip"]
@@ -310,11 +373,12 @@ class Query:
                  "@modified": key.modified, "@ttl": key.ttl}
         if subject in facts:
             return facts[subject] is not None and (kind == "has" or self.holds(kind, str(facts[subject]), literal))
-        if tree is ENCRYPTED:
-            return None
         if subject == "@format":
             positive = {"!=": "=", "!~": "~"}.get(kind, kind)
-            return kind == "has" or any(self.holds(positive, name, literal) for name in formats) == (positive == kind)
+            is_named = kind == "has" or any(self.holds(positive, name, literal) for name in formats)
+            return None if tree is ENCRYPTED and not is_named else is_named == (positive == kind)
+        if tree is ENCRYPTED:
+            return None
         if subject != "@value" and "text" in formats:
             return None if re.match(r'[\s\[]*\{\s*"(\\.|[^"\\])*"\s*:', tree) else False
         found = [tree] if subject == "@value" else follow(tree, subject)
@@ -331,12 +395,14 @@ class Query:
             return any(re.search(literal.text, text, 0 if self.match_case else re.I) for text in names_and_scalars(thing))
         text = text_of(thing)
         number = exact(text) if re.fullmatch(r"[+-]?[0-9]+(\.[0-9]+)?([eE][+-]?[0-9]{1,15})?", text) else None
-        is_equal = self.fold(text) == self.fold(literal.text) or number is not None and number == literal.number
+        is_same_text = self.fold(text) == self.fold(literal.text)
         if operator in ("=", "!="):
-            return is_equal == (operator == "=")
-        if is_equal and operator in ("<=", ">="):
-            return True
+            if type(thing) is str and literal.digits:
+                return (is_same_text or text == literal.digits) == (operator == "=")
+            return (is_same_text or number is not None and number == literal.number) == (operator == "=")
+        if number is None and literal.meets_quantities:
+            number = number_of_quantity(text)
         if (number is None) != (literal.number is None):
-            return False
+            return is_same_text and operator in ("<=", ">=")
         left, right = (self.fold(text), self.fold(literal.text)) if number is None else (number, literal.number)
-        return left < right if operator[0] == "<" else left > right
+        return operator in ("<=", ">=") if left == right else (left < right) == (operator[0] == "<")

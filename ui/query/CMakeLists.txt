@@ -9,6 +9,7 @@ etcdscope_room(
   keptqueries.h
   queryfield.cpp
   queryfield.h
+  queryhints.cpp
   queryline.cpp
   queryline.h
   querysentences.cpp

@@ -142,16 +142,15 @@ QStringList QueryLine::tallyMarkup(const QueryTally &tally)
         if (tally.matches == 0 && m_facts.scope.isEmpty() && m_facts.query.kind() != Query::Kind::Empty)
             parts +=
                 markupInTone(*this, Tone::Muted, tr("Keys searched: %1.").arg(formatNumber(tally.searched)));
-        for (const MissingField &field : queryMissingFields(m_facts.query, tally)) {
+        for (const QueryHint &hint : queryHints(m_facts.query, tally)) {
             QStringList links;
-            for (qsizetype i = 0; i < field.nearest.size(); ++i) {
+            for (qsizetype i = 0; i < hint.proposals.size(); ++i) {
                 QueryText mended = m_facts.query.text();
-                mended.pattern.text = field.queries[i];
-                links += linkMarkup(QStringLiteral("field%1").arg(m_links.size()), field.nearest[i], mended);
+                mended.pattern.text = hint.queries[i];
+                links += linkMarkup(QStringLiteral("field%1").arg(m_links.size()), hint.proposals[i], mended);
             }
-            parts << markupInTone(*this, Tone::Warning, field.sentence) << didYouMeanSentence(links);
+            parts << markupInTone(*this, Tone::Warning, hint.sentence) << didYouMeanSentence(links);
         }
-        parts += queryWithoutFieldsSentence(tally).toHtmlEscaped();
     }
     return parts << markupInTone(*this, Tone::Warning, querySkippedSentence(tally));
 }

@@ -41,7 +41,7 @@ public:
     [[nodiscard]] QString text() const; ///< all that it says, as plain text
 
 signals:
-    /// The user has followed a link to this query: the plain text, the nearest field, or word by word.
+    /// The user has followed a link to this query: the plain text, that of a hint, or word by word.
     void queryProposed(const etcdscope::QueryText &text);
 
 protected:

@@ -61,6 +61,9 @@ QString groupedNumber(const std::string &number)
     while (end < text.size() && text[end].isDigit())
         ++end;
     text.replace(u'.', locale.decimalPoint());
+    // Values are shown as they are stored, so a German 3.142 would look like a fraction.
+    if (end - first <= 6 && locale.groupSeparator() == u".")
+        return shortened(text);
     for (end -= 3; end > first; end -= 3)
         text.insert(end, locale.groupSeparator());
     return shortened(text);
@@ -91,7 +94,7 @@ QString subjectWords(const QuerySubject &subject)
     case Value:
         return QueryWords::tr("the value");
     }
-    return shortened(subject.text(), 200);
+    return shownQueryText(subject.text());
 }
 
 bool comparesNumbers(const QueryNode &node)
@@ -146,17 +149,21 @@ QString meaningOfNode(const QueryNode &node)
     case Text:
         return QueryWords::tr("the key or its value contains %1").arg(inQuotes(node.literal));
     case Has:
+        if (node.subject.kind == QuerySubject::Kind::Lease)
+            return QueryWords::tr("the key has a lease");
+        if (node.subject.kind == QuerySubject::Kind::TimeToLive)
+            return QueryWords::tr("the key has a time to live");
         return QueryWords::tr("%1 is present").arg(subjectWords(node.subject));
     case Equal:
         return QueryWords::tr("%1 is %2").arg(subjectWords(node.subject), literalWords(node));
     case NotEqual:
         return QueryWords::tr("%1 is not %2").arg(subjectWords(node.subject), literalWords(node));
     case Less:
-        return compared(QueryWords::tr("%1 is below %2"), QueryWords::tr("%1 sorts before %2"));
+        return compared(QueryWords::tr("%1 is below %2", "a number"), QueryWords::tr("%1 sorts before %2"));
     case LessOrEqual:
         return compared(QueryWords::tr("%1 is at most %2"), QueryWords::tr("%1 sorts no later than %2"));
     case Greater:
-        return compared(QueryWords::tr("%1 is above %2"), QueryWords::tr("%1 sorts after %2"));
+        return compared(QueryWords::tr("%1 is above %2", "a number"), QueryWords::tr("%1 sorts after %2"));
     case GreaterOrEqual:
         return compared(QueryWords::tr("%1 is at least %2"), QueryWords::tr("%1 sorts no earlier than %2"));
     case Contains:
@@ -195,26 +202,54 @@ QString wordBefore(const Query &query, qsizetype position)
     return word.isEmpty() ? word : inQuotes(word);
 }
 
-QString withOtherField(const Query &query, const QuerySubject &field, const QString &other)
-{
-    QString text = query.text().pattern.text;
-    qsizetype shift = 0;
-    for (const QueryToken &token : query.tokens()) {
-        if (token.kind != QueryToken::Kind::Field || QuerySubject::read(textAt(query, token.span)) != field)
-            continue;
-        const qsizetype length = token.span.end - token.span.begin;
-        text.replace(token.span.begin + shift, length, other);
-        shift += other.size() - length;
-    }
-    return text;
-}
-
 int pluralCount(qint64 count)
 {
     return int(std::min<qint64>(count, std::numeric_limits<int>::max()));
 }
 
+QString unknownFactsSentence(const QueryTally &tally)
+{
+    QString unknown;
+    for (const QueryRemark &remark : tally.remarks) {
+        if (remark.kind != QueryRemark::Kind::NotKnown)
+            continue;
+        const QString one = subjectWords(remark.subject);
+        unknown = unknown.isEmpty() ? one : QueryWords::tr("%1 or %2", "two conditions").arg(unknown, one);
+    }
+    if (unknown.isEmpty())
+        return QueryWords::tr("%Ln key(s) were skipped, because what the query asks is not known here.",
+                              nullptr, pluralCount(tally.lackingFacts));
+    return QueryWords::tr("%Ln key(s) were skipped, because %1 is not known here.", nullptr,
+                          pluralCount(tally.lackingFacts))
+        .arg(unknown);
+}
+
+QString remarkSentence(const QueryRemark &remark)
+{
+    const QString subject = shownQueryText(remark.subject.text());
+    switch (remark.kind) {
+    case QueryRemark::Kind::NotKnown:
+        break;
+    case QueryRemark::Kind::NumbersNotCompared:
+        return QueryWords::tr("%1 holds numbers, which were not compared with the text %2.")
+            .arg(subject, inQuotes(remark.literal));
+    case QueryRemark::Kind::TextsNotCompared:
+        return QueryWords::tr(
+                   "%1 holds texts, which were not compared with the number %2. In quotation marks it "
+                   "is a text.")
+            .arg(subject, shortened(remark.literal));
+    case QueryRemark::Kind::Thousandths:
+        return QueryWords::tr("In %1, “m” was read as thousandths, not as minutes.").arg(subject);
+    }
+    return {};
+}
+
 } // namespace
+
+QString shownQueryText(const QString &text)
+{
+    return shortened(text, 200);
+}
 
 QString queryMistakeSentence(const Query &query)
 {
@@ -244,12 +279,30 @@ QString queryMistakeSentence(const Query &query)
         return QueryWords::tr("Expected a value after %1 (at character %2).").arg(before, at);
     case ExpectedJoin:
         return QueryWords::tr("Expected “and”, “or” or the end after %1 (at character %2).").arg(before, at);
+    case ExpectedComma:
+        return QueryWords::tr("Expected a comma or a closing bracket after %1 (at character %2).")
+            .arg(before, at);
+    case UnknownOperator:
+        return QueryWords::tr("%1 is not an operator (at character %2).").arg(marked, at) + u' ' +
+               didYouMeanSentence({inQuotes(mistake->detail)});
+    case ConditionInValue:
+        return QueryWords::tr(
+                   "%1 looks like another condition (at character %2). Put “and” or “or” before it, or "
+                   "put the value in quotation marks.")
+            .arg(marked, at);
+    case JoinInValue:
+        return QueryWords::tr(
+                   "%1 is not a condition (at character %2). If it belongs to the value, put the value "
+                   "in quotation marks.")
+                   .arg(marked, at) +
+               u' ' + didYouMeanSentence({shownQueryText(mistake->detail)});
     case UnclosedQuote:
         return QueryWords::tr("Expected a closing quotation mark for the one at character %1.").arg(at);
     case UnclosedBracket:
         return QueryWords::tr("Expected a closing bracket for the one at character %1.").arg(at);
     case StrayBracket:
-        return QueryWords::tr("Expected an opening bracket for the one at character %1.").arg(at);
+        return QueryWords::tr("Expected an opening bracket for the one at character %1.").arg(at) + u' ' +
+               QueryWords::tr("If it belongs to a value, put the value in quotation marks.");
     case UnknownFact:
         return QueryWords::tr("%1 is not a fact of a key (at character %2).").arg(marked, at) + u' ' +
                (mistake->detail.isEmpty()
@@ -277,7 +330,8 @@ bool isUnfinished(const Query &query)
     if (query.kind() == Query::Kind::Condition || mistake->kind == UnclosedQuote ||
         mistake->kind == UnclosedBracket)
         return true;
-    if (mistake->kind == TooLong || mistake->kind == TooDeep || mistake->kind == StrayBracket)
+    if (mistake->kind == TooLong || mistake->kind == TooDeep || mistake->kind == StrayBracket ||
+        mistake->kind == UnknownOperator || mistake->kind == ConditionInValue)
         return false;
     return QStringView(query.text().pattern.text).mid(mistake->span.end).trimmed().isEmpty();
 }
@@ -304,34 +358,15 @@ QString querySkippedSentence(const QueryTally &tally)
         sentences += QueryWords::tr("%Ln key(s) were skipped, because the expression took too long.", nullptr,
                                     pluralCount(tally.tooCostly));
     if (tally.lackingFacts > 0)
-        sentences += QueryWords::tr("%Ln key(s) were skipped, because what the query asks is not known here.",
-                                    nullptr, pluralCount(tally.lackingFacts));
+        sentences += unknownFactsSentence(tally);
+    // A long query could fill the page with them.
+    constexpr qsizetype maxRemarks = 3;
+    QStringList remarks;
+    for (const QueryRemark &remark : tally.remarks)
+        remarks += remarkSentence(remark);
+    remarks.removeAll(QString());
+    sentences += remarks.mid(0, maxRemarks);
     return sentences.join(u' ');
-}
-
-QString queryWithoutFieldsSentence(const QueryTally &tally)
-{
-    if (tally.withoutFields == 0 || tally.withoutFields < tally.searched - tally.skipped())
-        return {};
-    return QueryWords::tr(
-        "The values are plain text or bytes, which have no fields. @value is the whole value.");
-}
-
-QList<MissingField> queryMissingFields(const Query &query, const QueryTally &tally)
-{
-    QList<MissingField> fields;
-    if (query.kind() != Query::Kind::Condition || tally.searched <= tally.skipped())
-        return fields;
-    for (const QuerySubject &field : tally.missingFields(query)) {
-        MissingField missing{QueryWords::tr("No value has the field %1.").arg(subjectWords(field))};
-        for (const FieldPath &path : tally.seen.nearest(field.path)) {
-            const QuerySubject other{QuerySubject::Kind::Field, path};
-            missing.nearest += subjectWords(other);
-            missing.queries += withOtherField(query, field, other.text());
-        }
-        fields += missing;
-    }
-    return fields;
 }
 
 QString didYouMeanSentence(const QStringList &names)
@@ -346,25 +381,6 @@ QString didYouMeanSentence(const QStringList &names)
     default:
         return QueryWords::tr("Did you mean %1, %2 or %3?").arg(names[0], names[1], names[2]);
     }
-}
-
-QString queryMissingSentence(const Query &query, const QueryTally &tally)
-{
-    QStringList sentences;
-    for (const MissingField &field : queryMissingFields(query, tally))
-        sentences << field.sentence << didYouMeanSentence(field.nearest);
-    sentences += queryWithoutFieldsSentence(tally);
-    sentences.removeAll(QString());
-    return sentences.join(u' ');
-}
-
-QString queryWithNearestField(const Query &query, const QueryTally &tally)
-{
-    for (const MissingField &field : queryMissingFields(query, tally)) {
-        if (!field.queries.isEmpty())
-            return field.queries.first();
-    }
-    return {};
 }
 
 } // namespace etcdscope

@@ -17,26 +17,25 @@ namespace etcdscope {
 [[nodiscard]] QString queryMistakeSentence(const Query &query);
 /// How it was understood, as a clause without a full stop: "kind is “Pod” and last is above 9,000".
 [[nodiscard]] QString queryMeaning(const Query &query);
-/// "25 values are encrypted and were skipped."
+/// "25 values are encrypted and were skipped." Also names the values that an order could not compare.
 [[nodiscard]] QString querySkippedSentence(const QueryTally &tally);
-/// "No value has the field metadata.label.team. Did you mean metadata.labels.team?"
-[[nodiscard]] QString queryMissingSentence(const Query &query, const QueryTally &tally);
-/// The query with the field that queryMissingSentence() proposes; empty if it proposes none.
-[[nodiscard]] QString queryWithNearestField(const Query &query, const QueryTally &tally);
 
-/// The parts of queryMissingSentence() for one field, for a caller that makes links of them.
-struct MissingField
+/// A likely reason why a complete search has found less than was meant.
+struct QueryHint
 {
-    QString sentence = {};    ///< "No value has the field metadata.label.team."
-    QStringList nearest = {}; ///< as a query writes them
-    QStringList queries = {}; ///< for each of `nearest`, the query with that field
+    QString sentence = {};      ///< "No value has the field metadata.label.team."
+    QStringList proposals = {}; ///< up to three, as they are shown: "metadata.labels.team"
+    QStringList queries = {};   ///< the whole query for each of `proposals`
 };
 
-[[nodiscard]] QList<MissingField> queryMissingFields(const Query &query, const QueryTally &tally);
+[[nodiscard]] QList<QueryHint> queryHints(const Query &query, const QueryTally &tally);
+/// All hints: "No value has the field metadata.label.team. Did you mean metadata.labels.team?"
+[[nodiscard]] QString queryMissingSentence(const Query &query, const QueryTally &tally);
+
+/// A query or a part of it for a sentence: cut if it is long, and with its control characters escaped.
+[[nodiscard]] QString shownQueryText(const QString &text);
 /// "Did you mean a or b?" Takes up to three names.
 [[nodiscard]] QString didYouMeanSentence(const QStringList &names);
-/// Said if a query names a field, and all values are plain text or bytes.
-[[nodiscard]] QString queryWithoutFieldsSentence(const QueryTally &tally);
 /// Whether typing on at the end can mend the mistake. False if there is none.
 [[nodiscard]] bool isUnfinished(const Query &query);
 

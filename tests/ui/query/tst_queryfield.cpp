@@ -208,6 +208,8 @@ private slots:
         row("id != 18446744073709551615", u"id is not 18,446,744,073,709,551,615"_s);
         row("@size >= 1 MiB", u"the size is at least 1,048,576 B"_s);
         row("@ttl < 10 min", u"the time to live is below 600 s"_s);
+        row("has @lease", u"the key has a lease"_s);
+        row("memory > 2Ki", u"memory is above 2,048"_s);
         row("name < m", u"name sorts before “m”"_s);
         row("a = %2 and b = \x1b", u"a is “%2” and b is “\\x1b”"_s);
         row("not found", u"the key contains “not found”"_s);
@@ -220,6 +222,13 @@ private slots:
         QCOMPARE(queryMeaning(queryOf(text)), meaning);
     }
 
+    void aGermanNumberDoesNotLookLikeAFraction()
+    {
+        QLocale::setDefault(QLocale(QLocale::German));
+        QCOMPARE(queryMeaning(queryOf(u"a > 3.142 und b < 1234567,5"_s)),
+                 u"a is above 3142 and b is below 1.234.567,5"_s);
+    }
+
     void saysWhatWasExpectedAndWhere_data()
     {
         QTest::addColumn<QString>("text");
@@ -229,6 +238,10 @@ private slots:
         QTest::newRow("fact") << u"@sise > 1"_s << u"(at character 1). Did you mean @size?"_s;
         QTest::newRow("number") << u"@size > big"_s << u"number for @size, not “big” (at character 9)"_s;
         QTest::newRow("expression") << u"a matches '['"_s << u"Not a regular expression: "_s;
+        QTest::newRow("operator") << u"a => 1"_s << u"(at character 3). Did you mean “>=”?"_s;
+        QTest::newRow("condition") << u"a != x adn b = y"_s << u"“b =” looks like another condition"_s;
+        QTest::newRow("join") << u"a != x or y"_s << u"quotation marks. Did you mean a != x and a != y?"_s;
+        QTest::newRow("list") << u"a in (x or y)"_s << u"comma or a closing bracket after “x”"_s;
         QTest::newRow("long") << QString(u"a = "_s + QString(4'996, u'x'))
                               << u"has 5,000 bytes, and the limit is 4,096 bytes"_s;
     }
@@ -251,10 +264,56 @@ private slots:
                      u"Keys searched: 2. No value has the field label.team. Did you mean labels.team"),
                  qPrintable(m_page->line->text()));
         QCOMPARE(follow(u"field0"_s).pattern.text, u"labels.team = red or labels.team = blue"_s);
-        QCOMPARE(queryWithNearestField(query, *facts.tally), follow(u"field0"_s).pattern.text);
         facts.isComplete = false;
         m_page->line->setFacts(facts);
         QVERIFY(!m_page->line->text().contains(u"No value"));
+    }
+
+    void theLineSaysWhyLittleWasFound_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("sentence");
+        QTest::addColumn<QString>("proposal");
+        const auto row = [](const char *text, const char *sentence, const char *proposal = "") {
+            QTest::newRow(text) << QString::fromUtf8(text) << QString::fromUtf8(sentence)
+                                << QString::fromUtf8(proposal);
+        };
+        row("kind = Pod and nginx", "“Pod and nginx” was read as one value.", "kind = Pod and \"nginx\"");
+        row("kind = Pod or Job", "was read as one value.", "kind = Pod or kind = Job");
+        row("Size > 150", "No value has the field Size.", "@size > 150");
+        row("revision > 7", "No value has the field revision.", "@modified > 7");
+        row("@key = key", "@key is the whole name", "@key ~ key");
+        row("kind: Pod", "it was searched as text.", "kind = Pod");
+        row("data.pw ~ hunter", "The data of a Secret is compared in Base64.");
+        row("price > 1,5", "price holds numbers, which were not compared with the text “1,5”.");
+        row("at > 2026", "at holds texts, which were not compared with the number 2026.");
+        row("wait < 60", "In wait, “m” was read as thousandths");
+        row("@ttl < 5 h", "were skipped, because the time to live is not known here.");
+    }
+
+    void theLineSaysWhyLittleWasFound()
+    {
+        QFETCH(QString, text);
+        QFETCH(QString, sentence);
+        QFETCH(QString, proposal);
+        const Query query = queryOf(text);
+        const QueryTally tally =
+            tallyOf(query, {R"({"kind":"Pod","price":2,"at":"2026-05-01","wait":"5m"})",
+                            R"({"apiVersion":"v1","kind":"Secret","data":{"pw":"aHVudGVyMg=="}})"});
+        m_page->line->setFacts({.query = query, .tally = tally});
+        QVERIFY2(m_page->line->text().contains(sentence), qPrintable(m_page->line->text()));
+        QCOMPARE(follow(u"field0"_s).pattern.text, proposal);
+    }
+
+    void theLineHasNoHintForWhatWasFound()
+    {
+        for (const QString &text : {u"band = rock and roll"_s, u"cpu < 1"_s, u"none > 1 or cpu > 1m"_s}) {
+            const QueryTally tally =
+                tallyOf(queryOf(text), {R"({"band":"rock and roll","cpu":"5m","none":null})"});
+            QCOMPARE(tally.matches, 1);
+            QCOMPARE(queryMissingSentence(queryOf(text), tally), QString());
+            QCOMPARE(querySkippedSentence(tally), QString());
+        }
     }
 
     void theLineSaysWhatWasNotSearched()

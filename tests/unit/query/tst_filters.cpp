@@ -81,6 +81,11 @@ private slots:
         QCOMPARE(table.outcome.byQuery.searched, 5);
     }
 
+    void aTableRemarksWhatItCouldNotCompare()
+    {
+        QCOMPARE(filtered(sampleTable(), u"n > 1,5"_s).outcome.byQuery.remarks.size(), 1);
+    }
+
     void rowsFollowTheTimeThatIsLeft()
     {
         TableContents table = filtered(sampleTable(), u"@ttl < 1 min"_s);

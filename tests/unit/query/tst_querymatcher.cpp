@@ -71,8 +71,15 @@ private slots:
             "s = up; s != ärger up; s < 5; s > 5; s matches ^up; has yes; yes != 1; yes !~ 1");
         row("numbers",
             json("{'id': 18446744073709551615, 'n': 1.50, 't': '007', 'z': -0, 'big': 1e999999999}"),
-            "id > 18446744073709551614; n = 1.5; n = 15e-1; n <= 1.5; t = 7; z = 0; big > 1e400; n != x",
-            "id = 18446744073709551614; n < 1.5; n > x; n < x; t = '7'");
+            "id > 18446744073709551614; n = 1.5; n = 15e-1; n <= 1.5; t >= 7; z = 0; big > 1e400; n != x",
+            "id = 18446744073709551614; n < 1.5; n > x; n < x; t = '7'; t = 7");
+        row("digits in strings", json("{'v': '1.1', 'w': '1.10', 'n': '9000', 'b': '1024'}"),
+            "v = 1.1; v != 1.10; w = 1.10; n = 9,000; b = 1 KiB; v in (1.0, 1.1)",
+            "v = 1.10; w = 1.1; v not in (1.1); none not in (1)");
+        row("quantities", json("{'s': '512Mi', 'l': '16Gi', 'c': '500m', 'n': 2, 'x': '7Ei'}"),
+            "s < 4Gi; l > 4Gi; l > 1 GiB; s >= 0.5Gi; c < 1; c < 600m; n > 600m; n < 1k; x > 8E; c < a; "
+            "@size < 2Ki",
+            "s > 4Gi; c >= 500M; c < 10 min; c > 10 min; s > 4gi; s > '4Gi'; c = 0.5");
         row("lists", json("{'c': [{'i': 'a', 'p': [[1], 2]}, {'i': 'b'}], 'none': [], 'l': [1,2]}"),
             "c.i = b; c.i != a; c.0.i = a; c[1].i = b; c.p = 1; c.p.1 = 2; has none; l = [1, 2]; c ~ p",
             "c.0.i = b; has c.2; none != 1; l != [1, 2]; c.p.0 = 2");
@@ -159,6 +166,9 @@ private slots:
         QCOMPARE(verdict(typed("not kind = Pod"), encrypted), Encrypted);
         QCOMPARE(verdict(typed("kind = Pod and @size < 2"), encrypted), No);
         QCOMPARE(verdict(typed("kind = Pod or @size > 2"), encrypted), Yes);
+        QCOMPARE(verdict(typed("@format = encrypted"), encrypted), Yes);
+        QCOMPARE(verdict(typed("@format != encrypted"), encrypted), No);
+        QCOMPARE(verdict(typed("@format != json"), encrypted), Encrypted);
         QCOMPARE(verdict(typed("password"), encrypted), Encrypted);
         QCOMPARE(verdict(typed("aescbc"), encrypted), Yes);
         QCOMPARE(verdict(typed("not a = 1"), damaged), Undecodable);
@@ -179,6 +189,7 @@ private slots:
         QCOMPARE((QList{tally.searched, tally.matches, tally.encrypted, tally.undecodable, tally.lackingFacts,
                         tally.withoutFields}),
                  (QList<qint64>{6, 1, 1, 2, 1, 1}));
+        QVERIFY(tally.remarks == (QList<QueryRemark>{{.subject = {QuerySubject::Kind::Value}}}));
         QCOMPARE(matcher.takeTally().searched, 0);
     }
 

@@ -23,6 +23,7 @@ private slots:
     void conditions();
     void numbers();
     void mistakesAreMarkedAtTheirPlace();
+    void aValueWithAJoinHasAnotherReading();
     void anUnfinishedLastPartIsIgnored();
     void limits();
     void tokensAndSubjects();
@@ -64,7 +65,7 @@ QString randomQueryText(QRandomGenerator &random, int pieces)
     static const QStringList all =
         QString::fromUtf8(
             "a|b|Zü|and|or|not|has|matches|&&| | | | | and | or | = | > |(|)|[|]|0|1.500|9,000|1,5| s|"
-            ".|\"|'|“|”|\\|=|<|>|~|!|@|@size|@created|@lease|r|/|-|e|\n|🦊")
+            ".|\"|'|“|”|\\|=|<|>|~|!|@|@size|@created|@lease|r|/|-|e|\n|🦊|,| in (| und |[*]|Ki")
             .split(u'|');
     QString text;
     for (int left = random.bounded(pieces + 1); left > 0; --left)
@@ -104,9 +105,33 @@ QStringList completedTexts(const char *withCursor, const FieldCatalog &catalog)
 void TestQueryParser::plainTextStaysPlain()
 {
     QCOMPARE(Query().kind(), Query::Kind::Empty);
-    for (const char *text : {" ", "not found", "rock and roll", "/config/env=prod", "\"name\": \"ann\"",
-                             "<b>", "\"ann\"", "image: nginx", "has", "no matches", "status.", "@example.com",
-                             "= 5", "(a)", "a and b = 1", "\"rock\" and roll", "{\"a\": 1}", "not"}) {
+    for (const char *text : {" ",
+                             "not found",
+                             "rock and roll",
+                             "/config/env=prod",
+                             "\"name\": \"ann\"",
+                             "<b>",
+                             "\"ann\"",
+                             "image: nginx",
+                             "has",
+                             "no matches",
+                             "status.",
+                             "@example.com",
+                             "= 5",
+                             "(a)",
+                             "a and b = 1",
+                             "\"rock\" and roll",
+                             "{\"a\": 1}",
+                             "not",
+                             ".env",
+                             "./a = 1",
+                             "a[*]",
+                             "[] = 1",
+                             "['a']",
+                             "a\\.b",
+                             "a[*][0] = 1",
+                             "logged in",
+                             "Krieg und Frieden"}) {
         const Query query = parsedQuery(text);
         QVERIFY2(query.kind() == Query::Kind::Plain && query.tokens().empty() && !query.couldBeText(), text);
     }
@@ -144,6 +169,17 @@ void TestQueryParser::conditions()
              {"[0] = x", "0 = x"},
              {"labels.\"app.kubernetes.io/name\" = x", "labels.\"app.kubernetes.io/name\" = x"},
              {"@KEY ~ /a/", "@key ~ /a/"},
+             {".a.b = x and .c[*].d = y and .e[].f[] = z", "(a.b = x and c.d = y and e.f = z)"},
+             {"a['b.c/d'][\"e\"] = x", "a.\"b.c/d\".e = x"},
+             {"a.b\\.c/d = x", "a.\"b.c/d\" = x"},
+             {".[].a = x", "a = x"},
+             {"k = x and a in (y, 'z,', b c)", "(k = x and (a = y or a = z, or a = b c))"},
+             {"a IN(x)", "a = x"},
+             {"a not in (x,y)", "(has a and not (a = x or a = y))"},
+             {"a notin (x)", "(has a and not a = x)"},
+             {"a = x und b > 1 oder has c und \"d\"", "((a = x and b > 1) or (has c and \"d\"))"},
+             {"a = Krieg und Frieden und b = x", "(a = \"Krieg und Frieden\" and b = x)"},
+             {"a matches [)] (?=x)", "a matches \"[)] (?=x)\""},
              // What the filter of a table has always taken.
              {"name = =dee", "name = \"=dee\""},
              {"status = <b>x</b>", "status = \"<b>x</b>\""},
@@ -151,7 +187,9 @@ void TestQueryParser::conditions()
              {"band = rock and roll and a = x", "(band = \"rock and roll\" and a = x)"},
              {"state = OR", "state = \"OR\""},
              {"state = or or state = and", "(state = \"or\" or state = \"and\")"},
-             {"face = :)", "face = \":)\""},
+             {"url = /a?b=c, d -> e", "url = /a?b=c, d -> e"},
+             {"size in (kB) > 5", "\"size in (kB)\" > 5"},
+             {"Soll und Haben = x", "\"Soll und Haben\" = x"},
              {"first name = ann", "\"first name\" = ann"},
              {"has children = true", "\"has children\" = true"},
              {"total matches > x", "\"total matches\" > x"},
@@ -191,7 +229,12 @@ void TestQueryParser::numbers()
                            {"n > 1,5", ""},
                            {"n > 0,125", ""},
                            {"n > 1.2.3", ""},
-                           {"n > 500m", ""},
+                           {"n > 500m", "0.5"},
+                           {"n > 1.5Gi", "1610612736"},
+                           {"n > 2E", "2000000000000000000"},
+                           {"n = 500m", ""},
+                           {"n > 4gi", ""},
+                           {"@size > 2Ki", "2048"},
                            {"n > 1e", ""},
                            {"n > \"5\"", ""},
                            {"n ~ 5", ""},
@@ -249,6 +292,27 @@ void TestQueryParser::mistakesAreMarkedAtTheirPlace()
              {"a = «\"x and b = 1»", UnclosedQuote},
              {"«(»a = 1 or b = 2", UnclosedBracket},
              {"(a = 1)«)»", StrayBracket},
+             {"a != x«)»", StrayBracket},
+             {"a = x «)»", StrayBracket},
+             {"a «=>» 1", UnknownOperator, ">="},
+             {"a«=<»1", UnknownOperator, "<="},
+             {"a «=~» x", UnknownOperator, "matches"},
+             {"a «!==» x", UnknownOperator, "!="},
+             {"a=x «b.c=»y", ConditionInValue},
+             {"a=x and b!=y,«c.d=»z", ConditionInValue},
+             {"a != x adn «b =» y", ConditionInValue},
+             {"a = x «b in (»y)", ConditionInValue},
+             {"a = x «b matches» y", ConditionInValue},
+             {"k = x and a != y «and z»", JoinInValue, "k = x and a != y and \"z\""},
+             {"a !~ x «or y»", JoinInValue, "a !~ x and a !~ y"},
+             {"a > 1 «&& on»", JoinInValue, "a > 1 && \"on\""},
+             {"not a = x «oder y»", JoinInValue, "not (a = x oder a = y)"},
+             {"not (k = x and a ~ y «and z»)", JoinInValue, "not (k = x and (a ~ y and \"z\"))"},
+             {"a in (x «or» y)", ExpectedComma},
+             {"a in (x,«)»", ExpectedValue, ","},
+             {"a in «(»x, y", UnclosedBracket},
+             {"@size > «5m»", NotANumber, "@size"},
+             {"@ttl < «5m»", NotANumber, "@ttl"},
              {"«@sise» > 1", UnknownFact, "@size"},
              {"a = 1 and «@mod_revision» > 1", UnknownFact, "@modified"},
              {"«@colour» = 1", UnknownFact},
@@ -271,6 +335,21 @@ void TestQueryParser::mistakesAreMarkedAtTheirPlace()
     QCOMPARE(expression.kind(), Query::Kind::Mistaken);
     QCOMPARE(expression.mistake()->kind, BadExpression);
     QVERIFY(!expression.couldBeText());
+}
+
+void TestQueryParser::aValueWithAJoinHasAnotherReading()
+{
+    for (const auto &[text, other] : ParserRows{
+             {"kind = Pod and image: nginx", "kind = Pod and \"image: nginx\""},
+             {"kind = Pod and not nginx", "kind = Pod and not \"nginx\""},
+             {"s = up or down or gone", "s = up or s = down or s = gone"},
+             {"not has a and s ~ up or down", "not has a and (s ~ up or s ~ down)"},
+         }) {
+        const Query query = parsedQuery(text);
+        QVERIFY2(!query.mistake() && query.joinedValues().size() == 1, text);
+        QCOMPARE(query.joinedValues().front().otherReading, QString::fromUtf8(other));
+    }
+    QVERIFY(parsedQuery("a = \"x and y\"").joinedValues().empty());
 }
 
 void TestQueryParser::anUnfinishedLastPartIsIgnored()
@@ -345,7 +424,8 @@ void TestQueryParser::tokensAndSubjects()
 
 void TestQueryParser::textIsOffered()
 {
-    for (const char *text : {"env=prod", "env=", "YWJjZA==", "has failed", "no matches found", "@version"})
+    for (const char *text :
+         {"env=prod", "env=", "YWJjZA==", "has failed", "no matches found", "@version", "logged in (admin)"})
         QVERIFY2(parsedQuery(text).couldBeText(), text);
     for (const char *text : {"@size > 1", "@size >", "@sise > 1", "(a = 1)"})
         QVERIFY2(!parsedQuery(text).couldBeText(), text);
@@ -369,11 +449,18 @@ void TestQueryParser::otherLanguages()
     QCOMPARE(english.numbers, QLocale::c());
     QCOMPARE(parsedQuery("a > 9,000 or a = 1.125 or a = 1.5").inLanguage(german).pattern.text,
              QStringLiteral("a > 9000 or a = 1,125 or a = 1.5"));
+    QCOMPARE(parsedQuery("a in (1.125,2)").inLanguage(german).pattern.text,
+             QStringLiteral("a in (1.1250,2)"));
     // Text must not turn into a number either.
     QCOMPARE(parsedQuery("a = 1,5").inLanguage(german).pattern.text, QStringLiteral("a = \"1,5\""));
 
-    for (const auto &[text, literal] : ParserRows{
-             {"80", "80"}, {"1.5", "1.5"}, {"1.500", "\"1.500\""}, {"5 s", "\"5 s\""}, {" a", "\" a\""}})
+    for (const auto &[text, literal] : ParserRows{{"80", "80"},
+                                                  {"1.5", "1.5"},
+                                                  {"1.500", "\"1.500\""},
+                                                  {"5 s", "\"5 s\""},
+                                                  {" a", "\" a\""},
+                                                  {"500m", "500m"},
+                                                  {"a,b=c", "\"a,b=c\""}})
         QCOMPARE(queryLiteral(QString::fromUtf8(text)), QString::fromUtf8(literal));
 }
 
@@ -405,6 +492,8 @@ void TestQueryParser::completions()
              {"status.|", "status.phase"},
              {"kind = Pod and status.|", "kind = Pod and status.phase"},
              {"kind = Pod and not ki|", "kind = Pod and not kind"},
+             {"kind != Job and ki|", "kind != Job and kind"},
+             {".spec.containers[*].|", ".spec.containers[*].image"},
              {"(ki|d = Pod)", "(kind = Pod)"},
              {"ima|", "spec.containers.image"},
              {"spec.containers[0].|", "spec.containers[0].image"},

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/bareliteral.h"
+
+#include "core/query/querysyntax.h"
+#include "core/query/querytree.h"
+
+#include <QChar>
+#include <QString>
+#include <QStringView>
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <utility>
+
+namespace etcdscope::querysyntax {
+
+namespace {
+
+/// A letter is needed, so that `->` and `(?=` are text.
+bool isWholePath(QStringView word)
+{
+    while (word.startsWith(u'('))
+        word = word.sliced(1);
+    const ScannedSubject found = subjectAt(word, 0);
+    return found.state != ScannedSubject::State::Unfinished && found.end == word.size() &&
+           std::ranges::any_of(word, [](QChar c) { return c.isLetter(); });
+}
+
+/// `text` ends with the literal. Its first word may have any signs, as in `url = /a?b=c`.
+std::optional<QuerySpan> conditionInside(QStringView text, qsizetype begin)
+{
+    qsizetype word = begin;
+    qsizetype wordBefore = begin;
+    bool mayBePath = false;
+    for (qsizetype at = begin + 1; at < text.size(); ++at) {
+        const bool isAfterBlank = text[at - 1].isSpace();
+        if ((isAfterBlank || text[at - 1] == u',') && !text[at].isSpace()) {
+            wordBefore = std::exchange(word, at);
+            mayBePath = true;
+        }
+        if (const std::optional<ScannedList> list = isAfterBlank ? listAt(text, at) : std::nullopt)
+            return QuerySpan{wordBefore, list->end};
+        const std::optional<ScannedOperator> found = operatorAt(text, at);
+        if (!found ||
+            (found->kind == QueryNode::Kind::Matches && (!isAfterBlank || found->end == text.size())))
+            continue;
+        if (isAfterBlank)
+            return QuerySpan{wordBefore, found->end};
+        if (std::exchange(mayBePath, false) && isWholePath(text.sliced(word, at - word)))
+            return QuerySpan{word, found->end};
+    }
+    return std::nullopt;
+}
+
+QString asSearchedText(QStringView words)
+{
+    const qsizetype begin = isNegationAt(words, 0) ? skipBlanks(words, keywordAt(words, 0).end) : 0;
+    return begin == words.size() ? inQuotes(words)
+                                 : words.first(begin).toString() + inQuotes(words.sliced(begin));
+}
+
+} // namespace
+
+BareLiteral BareLiteral::at(QStringView text, qsizetype begin, Ends ends)
+{
+    BareLiteral literal{.span = {begin, begin}};
+    int brackets = 0;
+    for (qsizetype i = begin; i < text.size(); ++i) {
+        const ScannedKeyword word = i == begin || text[i - 1].isSpace() ? joinAt(text, i) : ScannedKeyword();
+        if (word.isJoin()) {
+            // The first word is a value unless a condition follows: `state = OR`.
+            if (beginsPart(text, word.end) ||
+                (i > begin && (ends.atAnyJoin || isUnfinishedPart(text, word.end))))
+                break;
+            if (i > begin)
+                literal.joins.push_back({i, word.end});
+        }
+        if (brackets == 0 && ((text[i] == u')' && ends.atBracket) || (text[i] == u',' && ends.atComma)))
+            break;
+        if (text[i] == u'\\' && i + 1 < text.size() && !text[i + 1].isSpace())
+            ++i; // an escaped bracket of an expression
+        else if (text[i] == u'(')
+            ++brackets;
+        else if (text[i] == u')' && brackets > 0)
+            --brackets;
+        if (!text[i].isSpace())
+            literal.span.end = i + 1;
+    }
+    literal.condition = conditionInside(text.first(literal.span.end), begin);
+    return literal;
+}
+
+QString BareLiteral::splitAtJoins(QStringView text, const QueryNode &comparison) const
+{
+    using enum QueryNode::Kind;
+    const auto part = [text](qsizetype begin, qsizetype end) { return text.sliced(begin, end - begin); };
+    const QString lead = part(comparison.span.begin, span.begin).toString();
+    const bool isNegative = comparison.kind == NotEqual || comparison.kind == Lacks;
+    QString split = part(comparison.span.begin, joins.front().begin).trimmed().toString();
+    for (size_t i = 0; i < joins.size(); ++i) {
+        const QStringView words =
+            part(joins[i].end, i + 1 < joins.size() ? joins[i + 1].begin : span.end).trimmed();
+        if (words.isEmpty())
+            continue;
+        const bool isOtherValue =
+            joinAt(text, joins[i].begin).keyword == Keyword::Or && !comparison.isOrder();
+        // `a != x or y` means neither of them.
+        const QStringView join =
+            isOtherValue && isNegative ? QStringView(u"and") : part(joins[i].begin, joins[i].end);
+        split += u' ' + join.toString() + u' ';
+        if (isOtherValue)
+            split += lead + words.toString();
+        else
+            split += asSearchedText(words);
+    }
+    return split;
+}
+
+} // namespace etcdscope::querysyntax
