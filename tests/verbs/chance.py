@@ -111,7 +111,8 @@ class Writer:
             else:
                 index = self.chance.randrange(len(thing))
                 thing = thing[index]
-                text += self.chance.choice(["", self.chance.choice(["", "[*]", "[]"]), f"[{index}]", f".{index}" if text else ""])
+                every = self.chance.choice(["", "[*]", "[]"])
+                text += self.chance.choice(["", every, f"[{index}]", f".{index}" if text else ""])
         return text, thing
 
     def compared(self, subject, operator, literal):
