@@ -93,6 +93,7 @@ target_link_libraries(
           etcdscope_keys
           etcdscope_query
           etcdscope_edit
+          etcdscope_history
           etcdscope_transfer
           etcdscope_coordination
           etcdscope_preferences

@@ -13,6 +13,7 @@
 #include "core/session/link.h"
 #include "core/transfer/exportlines.h"
 #include "core/transfer/keysource.h"
+#include "ui/keys/search/searchtext.h"
 #include "ui/query/keptqueries.h"
 #include "ui/query/querysentences.h"
 #include "ui/widgets/format.h"
@@ -170,6 +171,8 @@ private:
     {
         const SourceFacts &facts = m_keys->facts();
         QStringList sentences{queryMissingSentence(m_query, facts.tally), querySkippedSentence(facts.tally)};
+        if (m_source.isSnapshot() && !m_source.at().isValid())
+            sentences += snapshotTimeText(m_query);
         if (m_matches == 0) {
             sentences.prepend(nothingFoundSentence(m_query, facts.tally, facts.position));
             sentences << m_source.omissions() << adviceSentences(m_query);

@@ -63,6 +63,18 @@ QString helpOfVerb(const VerbCall &call)
            u'\n' + call.parser->helpText().section(u'\n', 1) + u'\n' + call.verb.details + u'\n';
 }
 
+QString parsingProblem(const QCommandLineParser &parser)
+{
+    const QStringList unknown = parser.unknownOptionNames();
+    if (unknown.isEmpty())
+        return parser.errorText();
+    // The parser would list each letter of -pSECRET.
+    QString problem = VerbText::tr("Unknown option “%1”.").arg(unknown.first());
+    if (unknown.first() == u"w" || unknown.first() == u"write-out") // of etcdctl
+        problem += u' ' + VerbText::tr("For JSON, use --json.");
+    return problem;
+}
+
 } // namespace
 
 QString verbsHelp()
@@ -96,11 +108,7 @@ int runVerb(const QStringList &arguments)
     const SignalGuard guard;
     Console console;
     if (!call.isUnderstood) {
-        // The parser would list each letter of -pSECRET.
-        const QStringList unknown = call.parser->unknownOptionNames();
-        refuseUsage(console, *call.parser,
-                    unknown.isEmpty() ? call.parser->errorText()
-                                      : VerbText::tr("Unknown option “%1”.").arg(unknown.first()));
+        refuseUsage(console, *call.parser, parsingProblem(*call.parser));
         return int(ExitStatus::Error);
     }
     const std::unique_ptr<QObject> work = call.verb.start(*call.parser, console);

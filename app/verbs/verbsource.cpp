@@ -17,6 +17,7 @@
 #include "core/snapshot/snapshotopening.h"
 #include "core/store/snapshotinfo.h"
 #include "core/tunnel/tunnelfailure.h"
+#include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/tunneltext.h"
 
@@ -204,10 +205,10 @@ void VerbSource::chooseRanges()
     if (link().access() && !m_session->user().isEmpty())
         m_rights = link().access()->rightsOf(m_session->user());
     if (!m_rights.isActive())
-        return finishOpening();
+        return checkRevision();
     m_rights.then(this, [this](const Result<AccessRights> &rights) {
         // The name in a certificate need not be a user. If it matters, reading the keys will fail.
-        rights ? narrowRanges(*rights) : finishOpening();
+        rights ? narrowRanges(*rights) : checkRevision();
     });
 }
 
@@ -216,8 +217,10 @@ void VerbSource::narrowRanges(const AccessRights &rights)
 {
     const KeyRanges readable = m_ranges.within(rights.readable);
     const KeyRanges denied = m_ranges.minus(readable);
+    if (!rights.everything)
+        m_readable = rights.readable;
     if (rights.everything || readable.isEmpty() || denied.isEmpty())
-        return finishOpening();
+        return checkRevision();
     const QByteArray &first = denied.front().begin;
     m_probe = link().keys().store().get(first.isEmpty() ? successorOf(first) : first);
     m_probe.then(this, [this, readable](const Result<ReadResult> &read) {
@@ -226,7 +229,25 @@ void VerbSource::narrowRanges(const AccessRights &rights)
             m_console.say(
                 tr("This user may only read %1. Other keys are left out.").arg(describeRanges(readable)));
         }
-        finishOpening();
+        checkRevision();
+    });
+}
+
+void VerbSource::checkRevision()
+{
+    const qint64 wanted = m_request.at.value;
+    if (!m_request.at.isValid() || m_ranges.isEmpty())
+        return finishOpening();
+    m_span = readHistorySpan(link().keys().store(), m_ranges.front(), wanted);
+    m_span.then(this, [this, wanted](const Result<HistorySpan> &span) {
+        if (span && wanted > span->newest)
+            m_console.fail(tr("Revision %1 does not exist yet. The newest is %2.")
+                               .arg(formatNumber(wanted), formatNumber(span->newest)));
+        else if (span && wanted < span->oldest)
+            m_console.fail(tr("Revision %1 has been compacted. The oldest that is left is %2.")
+                               .arg(formatNumber(wanted), formatNumber(span->oldest)));
+        else
+            finishOpening(); // reading the keys tells of an error
     });
 }
 
@@ -254,6 +275,26 @@ QStringList VerbSource::omissions() const
     return sentences;
 }
 
+/// Empty unless the server has refused a user whose name is known.
+QString VerbSource::refusalText(const Error &error) const
+{
+    if (error.kind == ErrorKind::Unauthenticated && !m_settings.login.user.isEmpty() &&
+        (error.serverMessage.contains(u"authentication failed") || error.v2Code == 110))
+        return tr("The password is wrong, or there is no user “%1”.")
+            .arg(printable(m_settings.login.user.toUtf8()));
+    if (error.kind != ErrorKind::PermissionDenied || m_session->user().isEmpty() || m_ranges.isEmpty())
+        return {};
+    const QString user = printable(m_session->user());
+    if (m_readable && m_readable->isEmpty())
+        return tr("The user “%1” may not read any keys.").arg(user);
+    if (m_readable && m_ranges.within(*m_readable).isEmpty())
+        return tr("The user “%1” may not read %2, only %3.")
+            .arg(user, describeRanges(m_ranges), describeRanges(*m_readable));
+    return m_ranges.covers(KeyRange::all())
+               ? tr("The user “%1” may not read all keys. Choose some with --prefix.").arg(user)
+               : tr("The user “%1” may not read all of %2.").arg(user, describeRanges(m_ranges));
+}
+
 QString VerbSource::failureText(const Error &error) const
 {
     if (m_session->snapshot())
@@ -262,6 +303,8 @@ QString VerbSource::failureText(const Error &error) const
         return failure->cause == TunnelFailure::Cause::NeedsAnswer
                    ? tr("ssh has a question, but there is no terminal to ask on.")
                    : tunnelText(*failure);
+    if (const QString refusal = refusalText(error); !refusal.isEmpty())
+        return endpointVia(*m_session) + QStringLiteral(": ") + refusal;
     // The remedies of errorText() are about the window.
     QString text = endpointVia(*m_session) + QStringLiteral(": ") + errorSentence(error);
     if (!m_request.profile.id.isNull())

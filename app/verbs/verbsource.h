@@ -4,6 +4,7 @@
 #include "app/verbs/sourceoptions.h"
 #include "core/base/call.h"
 #include "core/base/error.h"
+#include "core/history/historyspan.h"
 #include "core/net/srvlookup.h"
 #include "core/profiles/secretstore.h"
 #include "core/session/sessionsettings.h"
@@ -19,6 +20,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 
 namespace etcdscope {
 
@@ -46,6 +48,7 @@ public:
     /// The requested keys, as far as the connection shows them and the user may read them.
     [[nodiscard]] const KeyRanges &ranges() const { return m_ranges; }
     [[nodiscard]] Position at() const { return m_request.at; }
+    [[nodiscard]] bool isSnapshot() const { return !m_request.snapshot.isEmpty(); }
     /// Sentences about keys of the source that are always left out, for a verb that has found nothing.
     [[nodiscard]] QStringList omissions() const;
     /// Why a read has failed, in sentences.
@@ -65,7 +68,9 @@ private:
     void followSession();
     void chooseRanges();
     void narrowRanges(const AccessRights &rights);
+    void checkRevision();
     void finishOpening();
+    [[nodiscard]] QString refusalText(const Error &error) const;
 
     SourceRequest m_request;
     Console &m_console;
@@ -75,11 +80,13 @@ private:
     std::unique_ptr<SnapshotOpening> m_snapshot;
     std::unique_ptr<Session> m_session;
     KeyRanges m_ranges;
+    std::optional<KeyRanges> m_readable; // by the roles of a user who may not read everything
     qsizetype m_failedAttempts = 0;
     Call<SrvEndpoints> m_endpoints;
     Call<QString> m_secret;
     Call<AccessRights> m_rights;
     Call<ReadResult> m_probe;
+    Call<HistorySpan> m_span;
 };
 
 } // namespace etcdscope

@@ -140,6 +140,7 @@ private:
         const QueryCell group = m_plan.groupedBy ? cells.front() : QueryCell();
         item.hasGroup = group.text.has_value();
         item.isGroupNumber = group.isNumber;
+        item.groupObstacle = group.obstacle;
         m_findings.append(item, m_entries.key(i), m_plan.orderedBy ? sortKeyOf(cells.back()) : QByteArray(),
                           group.text.value_or(QByteArray()));
     }

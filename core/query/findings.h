@@ -9,6 +9,7 @@
 #include <QByteArrayView>
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace etcdscope {
@@ -32,6 +33,7 @@ public:
         quint32 keySize = 0;
         quint16 orderSize = 0;
         quint16 groupSize = 0;
+        std::optional<QueryVerdict> groupObstacle = {}; ///< see QueryCell::obstacle
     };
 
     /// Fills in the offset and the sizes of `item`. `order` is from sortKeyOf().

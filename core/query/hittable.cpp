@@ -178,8 +178,8 @@ void HitSorter::file(const Changes &changes)
         place = nearPartitionPoint(place, old.end(),
                                    [key](const Hit *hit) { return hit->key().compare(key) < 0; });
         const Hit *const before = place != old.end() && (*place)->key() == key ? *place : nullptr;
-        const quint16 group =
-            item.hasGroup ? groupNamed(findings.group(item), item.isGroupNumber) : lackingGroup;
+        const quint16 group = item.hasGroup ? groupNamed(findings.group(item), item.isGroupNumber)
+                                            : groupWithout(item.groupObstacle);
         QByteArrayView order = findings.order(item);
         if (m_longOrderBytes > maxLongOrderBytes)
             order.truncate(std::min(order.size(), shortOrderSize));
@@ -199,6 +199,17 @@ void HitSorter::file(const Changes &changes)
         if (before)
             remove(*before);
     }
+}
+
+quint16 HitSorter::groupWithout(std::optional<QueryVerdict> obstacle)
+{
+    if (!obstacle)
+        return lackingGroup;
+    const quint16 number = obstacle == QueryVerdict::Encrypted     ? encryptedGroup
+                           : obstacle == QueryVerdict::Undecodable ? undecodableGroup
+                                                                   : unknownGroup;
+    m_groups[number].name.obstacle = obstacle;
+    return number;
 }
 
 quint16 HitSorter::groupNamed(QByteArrayView name, bool isNumber)
@@ -269,8 +280,8 @@ void HitSorter::rankGroups(HitTable &table, const QueryLayout &layout)
 {
     const bool isReversed = layout.isDescending && layout.sortedBy == layout.groupedBy;
     std::vector<quint16> numbers(m_groups.size());
-    std::iota(numbers.rbegin(), numbers.rend(), quint16(0)); // ends with the rest, and the keys that lack it
-    std::sort(numbers.begin(), numbers.end() - 2, [&](quint16 left, quint16 right) {
+    std::iota(numbers.rbegin(), numbers.rend(), quint16(0)); // ends with the groups without a name
+    std::sort(numbers.begin(), numbers.end() - unnamedGroups, [&](quint16 left, quint16 right) {
         const Group &one = m_groups[isReversed ? right : left];
         const Group &other = m_groups[isReversed ? left : right];
         const int order = one.order.compare(other.order);

@@ -8,6 +8,7 @@
 #include <QHash>
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace etcdscope {
@@ -93,10 +94,16 @@ private:
         qint64 count = 0;
         qint64 bytes = 0;
     };
-    static constexpr quint16 lackingGroup = 0;
-    static constexpr quint16 restGroup = 1;
+    // The groups without a name, from the last row upwards.
+    static constexpr quint16 unknownGroup = 0;
+    static constexpr quint16 undecodableGroup = 1;
+    static constexpr quint16 encryptedGroup = 2;
+    static constexpr quint16 lackingGroup = 3;
+    static constexpr quint16 restGroup = 4;
+    static constexpr quint16 unnamedGroups = 5;
 
     void file(const Changes &changes);
+    [[nodiscard]] quint16 groupWithout(std::optional<QueryVerdict> obstacle);
     [[nodiscard]] quint16 groupNamed(QByteArrayView name, bool isNumber);
     [[nodiscard]] const Hit *store(Hit hit, QByteArrayView key, QByteArrayView order);
     void count(const Hit &hit, qint64 sign);
@@ -110,7 +117,7 @@ private:
     qint64 m_liveBytes = 0;
     qint64 m_deadBytes = 0;
     qint64 m_longOrderBytes = 0;
-    std::vector<Group> m_groups = std::vector<Group>(2);
+    std::vector<Group> m_groups = std::vector<Group>(unnamedGroups);
     QHash<QByteArray, quint16> m_groupNumbers;
     std::vector<quint16> m_freeGroups;
     std::vector<const Hit *> m_added; // by these changes, in the order of their names

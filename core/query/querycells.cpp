@@ -19,9 +19,14 @@ namespace etcdscope {
 
 namespace {
 
+QueryCell unknownCell()
+{
+    return {.obstacle = QueryVerdict::LacksFact};
+}
+
 QueryCell cellOfNumber(std::optional<qint64> number)
 {
-    return number ? QueryCell{QByteArray::number(*number), true} : QueryCell();
+    return number ? QueryCell{QByteArray::number(*number), true} : unknownCell();
 }
 
 QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact)
@@ -30,7 +35,7 @@ QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact)
     const QueriedKey &key = value.key();
     switch (fact) {
     case Size:
-        return value.isKnown() ? cellOfNumber(value.bytes().size()) : QueryCell();
+        return value.isKnown() ? cellOfNumber(value.bytes().size()) : unknownCell();
     case Version:
         return cellOfNumber(key.version);
     case Created:
@@ -38,12 +43,14 @@ QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact)
     case Modified:
         return cellOfNumber(key.modified);
     case Lease:
+        if (!key.lease.isKnown())
+            return unknownCell();
         return key.lease.idIfKnown() == 0 ? QueryCell()
                                           : QueryCell{QByteArray::number(quint64(key.lease.idIfKnown()), 16)};
     case TimeToLive:
         return key.secondsLeft == QueriedKey::never ? QueryCell() : cellOfNumber(key.secondsLeft);
     case Format:
-        return value.isKnown() ? QueryCell{encodingName(value.encoding()).toUtf8()} : QueryCell();
+        return value.isKnown() ? QueryCell{encodingName(value.encoding()).toUtf8()} : unknownCell();
     default:
         return {printable(key.key).toUtf8()};
     }
@@ -52,6 +59,8 @@ QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact)
 QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder)
 {
     const std::vector<quint32> &found = finder.find(tree, true);
+    if (found.empty() && finder.metAlias())
+        return {.obstacle = QueryVerdict::Undecodable};
     if (found.empty())
         return finder.find(tree, false).empty() ? QueryCell() : QueryCell{QByteArray("[]")};
     QByteArray text("");
@@ -86,7 +95,10 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
         QueryCell &cell = cells.emplace_back();
         if (!isField(column)) {
             cell = cellOfFact(value, column.kind);
-        } else if (hasFields) {
+        } else if (const auto obstacle = column.kind == QuerySubject::Kind::Field ? value.obstacleToFields()
+                                                                                  : value.obstacle()) {
+            cell.obstacle = obstacle;
+        } else {
             FieldFinder finder(column.path);
             cell = cellOfField(masked ? *masked : value.tree(), finder);
             // A rule may read a Secret in another format, with other fields.

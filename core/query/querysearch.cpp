@@ -74,6 +74,7 @@ public:
     bool hasFailed = false; // the pass, which is tried again
     Position position;
     Position passPosition;
+    Position tallyPosition;
     QueryFollower follower;
     HitList hits;
     std::shared_ptr<const HitTable> table; // the rows
@@ -153,6 +154,7 @@ void QuerySearch::Private::begin()
     tally = {};
     position = {};
     passPosition = {};
+    tallyPosition = {};
     if (state != State::Idle)
         judge(Purpose::First, std::nullopt);
     publish();
@@ -185,7 +187,7 @@ void QuerySearch::Private::judge(Purpose why, std::optional<std::vector<QByteArr
         follower.follow(since);
         passPosition = since;
         if (purpose == Purpose::First)
-            position = since;
+            position = tallyPosition = since;
     });
     connect(pass.get(), &QueryPass::judged, &q, [this](const Judged &part) { take(part); });
     connect(pass.get(), &QueryPass::finished, &q,
@@ -214,6 +216,7 @@ void QuerySearch::Private::endPass()
     if (purpose == Purpose::Changes && !pass->isByName()) {
         nextTally.matches = tally.matches;
         tally = std::exchange(nextTally, {});
+        tallyPosition = passPosition;
         hits.endPass();
     } else if (purpose != Purpose::Changes) {
         hits.hurry();
@@ -434,6 +437,11 @@ KeyRanges QuerySearch::denied() const
 Position QuerySearch::position() const
 {
     return d->position;
+}
+
+Position QuerySearch::searchedAt() const
+{
+    return d->tallyPosition.isValid() ? d->tallyPosition : d->position;
 }
 
 bool QuerySearch::isLive() const

@@ -32,8 +32,8 @@ struct QueryLayout
 
 struct QueryGroup
 {
-    QueryCell name = {};
-    qint64 first = 0; ///< its first row
+    QueryCell name = {}; ///< keys that lack it, and those with each obstacle, have a group without a text
+    qint64 first = 0;    ///< its first row
     qint64 count = 0;
     std::optional<qint64> bytes = {}; ///< of its values; std::nullopt = they are not read yet
     bool isRest = false; ///< it has all keys whose names got no group, see QuerySearch::maxGroups
@@ -92,9 +92,10 @@ public:
     [[nodiscard]] const std::optional<Error> &error() const;
     /// `matches` is rowCount(). The other counts are those of the last pass over all keys.
     [[nodiscard]] const QueryTally &tally() const;
-    [[nodiscard]] qint64 expected() const;   ///< keys that the pass will look at; 0 = unknown
-    [[nodiscard]] KeyRanges denied() const;  ///< what the server has refused to this user
-    [[nodiscard]] Position position() const; ///< up to which the results are true
+    [[nodiscard]] qint64 expected() const;     ///< keys that the pass will look at; 0 = unknown
+    [[nodiscard]] KeyRanges denied() const;    ///< what the server has refused to this user
+    [[nodiscard]] Position position() const;   ///< up to which the results are true
+    [[nodiscard]] Position searchedAt() const; ///< of the pass that tally() counts
     /// False while the results do not follow changes, because the watch is lost or has fallen behind.
     [[nodiscard]] bool isLive() const;
 

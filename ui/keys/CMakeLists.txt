@@ -93,6 +93,8 @@ etcdscope_room(
   results/backtoresults.h
   results/catalogsample.cpp
   results/catalogsample.h
+  results/columncheck.cpp
+  results/columncheck.h
   results/columnfitter.cpp
   results/columnfitter.h
   results/conditionsearch.cpp

@@ -95,6 +95,9 @@ public:
     /// `missing` says above the tree which keys are missing in it; an empty text says nothing. `refusal`
     /// takes the place of the tree when the server refuses every key.
     void setRights(const QString &missing, const QString &refusal);
+    /// Whether the user's rights leave keys out, which every search then says.
+    void setLimitedByRights(bool isLimited);
+    [[nodiscard]] bool isLimitedByRights() const;
     /// Whether an empty tree offers to make a key; true in the beginning.
     void setWritable(bool writable);
     /// The cluster has keys of another API too, in a tree of their own.
@@ -145,6 +148,7 @@ private:
     void copyNames(NameCopier &copier);
     void searchChanged();
     [[nodiscard]] std::optional<QByteArray> folderNamed(const QByteArray &name) const;
+    [[nodiscard]] bool looksLikeKey() const;
     [[nodiscard]] bool meansExactKey() const;
     void enter(bool exactly);
     void step(bool forward);

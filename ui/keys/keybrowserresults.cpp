@@ -55,11 +55,23 @@ void KeyBrowser::connectResults()
         m_search->setQuery(text, true);
         m_search->focusEnd();
     });
+    connect(m_status, &QueryStatus::outdated, this, &KeyBrowser::updateResults);
     auto *const copier = new NameCopier(m_keys.index(), this);
     connect(copier, &NameCopier::noted, this, &KeyBrowser::noted);
     connect(m_bar, &ResultBar::requested, this, [this, copier](ResultAction action) {
         action == ResultAction::CopyNames ? copyNames(*copier) : emit resultsRequested(action);
     });
+}
+
+void KeyBrowser::setLimitedByRights(bool isLimited)
+{
+    m_status->setLimitedByRights(isLimited);
+    updateResults();
+}
+
+bool KeyBrowser::isLimitedByRights() const
+{
+    return m_status->isLimitedByRights();
 }
 
 bool KeyBrowser::isWide() const

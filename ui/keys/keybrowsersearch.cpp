@@ -81,6 +81,24 @@ std::optional<QByteArray> KeyBrowser::folderNamed(const QByteArray &name) const
     return m_keys.index().findDirectory(prefix) ? std::optional(prefix) : std::nullopt;
 }
 
+/// Whether a text that matches no name is the path of a key, rather than something to look for in the values.
+bool KeyBrowser::looksLikeKey() const
+{
+    const KeyIndex &index = m_keys.index();
+    const LiveFeed &feed = m_keys.feed();
+    if (m_search->searchesValues() && feed.isComplete())
+        return false;
+    const QByteArray typed = m_search->typedKey().bytes;
+    const qsizetype separator = typed.indexOf(index.separator());
+    if (m_search->text().startsWith(QLatin1Char(index.separator())) || m_search->text().startsWith(u"\\x") ||
+        (separator >= 0 && index.findDirectory(typed.first(separator + 1))))
+        return true;
+    const bool knowsTopLevel =
+        feed.isComplete() || (feed.mode() == LoadMode::OnDemand && feed.state() == LiveFeed::State::Live &&
+                              index.unlistedCount(rootDirectory) == 0);
+    return !knowsTopLevel && !typed.contains(' ');
+}
+
 /// Whether Enter opens what was typed instead of the first match.
 bool KeyBrowser::meansExactKey() const
 {
@@ -90,7 +108,7 @@ bool KeyBrowser::meansExactKey() const
     if (isWide()) // a condition with a mistake
         return m_keys.index().find(typed) || folderNamed(typed);
     return m_search->isAddress() || m_keys.index().find(typed) || folderNamed(typed) ||
-           (m_results->firstKey().isEmpty() && !m_found->isSearching());
+           (m_results->firstKey().isEmpty() && !m_found->isSearching() && looksLikeKey());
 }
 
 void KeyBrowser::enter(bool exactly)
@@ -111,8 +129,10 @@ void KeyBrowser::enter(bool exactly)
     } else if (const QByteArray first = m_results->firstKey(); !first.isEmpty()) {
         m_entered.clear();
         revealResult(first);
-    } else {
+    } else if (m_found->isSearching()) {
         m_entered = m_search->text(); // the first match opens as soon as it is found
+    } else if (m_search->query().kind() == Query::Kind::Plain && !m_search->searchesValues()) {
+        m_search->searchValuesToo();
     }
 }
 

@@ -381,7 +381,10 @@ void KeyPanel::updateNote()
     const BulkRun *run = m_keys.bulk().current();
     const bool wellDone =
         run && run->state() == BulkRun::State::Finished && run->count(BulkRun::Outcome::Done) == run->total();
-    if (!run || wellDone || (m_run && m_stack->currentWidget() == m_run)) {
+    // Above the preview of another operation, an old outcome would read as a part of it.
+    const bool isPreview = m_stack->currentWidget() == m_delete || m_stack->currentWidget() == m_rename ||
+                           m_stack->currentWidget() == m_deleteKey;
+    if (!run || wellDone || (isPreview && !run->isActive()) || (m_run && m_stack->currentWidget() == m_run)) {
         m_note->dismiss();
         return;
     }

@@ -199,6 +199,7 @@ void KeySpaceView::rightsChanged()
                            feed.lastError()->kind == ErrorKind::PermissionDenied;
     const SessionRights &rights = m_link.rights();
     m_openKey->setRights(rights.rights());
+    m_browser->setLimitedByRights(isLimitedByRights(m_session, m_link));
     m_browser->setRights(isRefused ? QString() : missingText(rights),
                          isRefused ? refusalText(m_session, rights) : QString());
 }

@@ -3,7 +3,9 @@
 
 #include "core/session/session.h"
 #include "ui/keys/history/timetravelpage.h"
+#include "ui/keys/keybrowser.h"
 #include "ui/keys/keyspaceview.h"
+#include "ui/keys/search/searchbar.h"
 #include "ui/keys/tree/keyspacehead.h"
 #include "ui/keys/tree/restoredtree.h"
 #include "ui/widgets/glyphs.h"
@@ -89,6 +91,8 @@ void KeysWorkspace::travel(const Destination &destination)
     m_past = new TimeTravelPage(keys, destination.isFolder ? destination.item : QByteArray(),
                                 *destination.revision, place, this);
     connect(m_past, &TimeTravelPage::left, this, [this] {
+        if (m_past)
+            takeQueryOfPast();
         returnToNow();
         if (isVisible())
             focusFirst();
@@ -98,6 +102,15 @@ void KeysWorkspace::travel(const Destination &destination)
     m_past->show();
     focusFirst();
     emit frontChanged();
+}
+
+void KeysWorkspace::takeQueryOfPast()
+{
+    const PastTree::Place past = m_past->place();
+    const PastTree::Place now = PastTree::placeIn(openView().browser());
+    if (past.search.isEmpty() || (past.search == now.search && (now.isRun || !past.isRun)))
+        return;
+    openView().browser().search().setQuery(past.search, past.isRun);
 }
 
 void KeysWorkspace::returnToNow()

@@ -65,6 +65,7 @@ public:
 
 private:
     void travel(const Destination &destination);
+    void takeQueryOfPast();
     void returnToNow();
     void addJoined();
     void makeHeads();

@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/session/session.h"
+#include "core/session/v2finder.h"
 #include "ui/keys/search/searchtext.h"
 #include "ui/workspace/errortext.h"
 
@@ -59,6 +60,18 @@ QString missingText(const SessionRights &rights)
     if (names.isEmpty())
         return {};
     return RightsWords::tr("This user may not read %1. Some keys are not shown.").arg(joined(names));
+}
+
+/// Roles do not count while authentication is off. Then more is shown than they allow.
+bool isLimitedByRights(const Session &session, Link &link)
+{
+    const std::optional<AccessRights> &rights = link.rights().rights();
+    if (!rights || rights->everything)
+        return false;
+    const QByteArrayList &prefixes = session.settings().prefixes;
+    const KeyRanges wanted =
+        KeyRanges::prefixes(link.api() == Api::V2 ? V2Finder::rooted(prefixes) : prefixes);
+    return !wanted.minus(rights->readable).minus(link.keys().feed().ranges()).isEmpty();
 }
 
 QString refusalText(const Session &session, const SessionRights &rights)

@@ -6,6 +6,7 @@
 namespace etcdscope {
 
 class KeyRanges;
+class Link;
 class Session;
 class SessionRights;
 struct KeyRange;
@@ -16,6 +17,8 @@ struct KeyRange;
 [[nodiscard]] QString scopeNames(const KeyRanges &ranges);
 /// What should be shown and may not be read; empty when there is nothing of the kind.
 [[nodiscard]] QString missingText(const SessionRights &rights);
+/// Whether the user's rights, and not only the session's prefixes, keep keys out of the link's tree.
+[[nodiscard]] bool isLimitedByRights(const Session &session, Link &link);
 /// Why there is nothing to show at all: the server refused every key that was asked for.
 [[nodiscard]] QString refusalText(const Session &session, const SessionRights &rights);
 

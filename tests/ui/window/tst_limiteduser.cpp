@@ -174,6 +174,12 @@ void TestLimitedUser::seesWhatHeMayRead()
     QVERIFY(!view->session().lastError());
     QTRY_VERIFY(view->session().firstLink()->pulse().roundTrip());
     QCOMPARE(missing()->isVisible(), prefixes == QByteArrayList{"/app/"});
+
+    view->findChild<QLineEdit *>(QStringLiteral("keyFilter"))->setText(QStringLiteral("@version > 5"));
+    const auto *const line = view->findChild<QWidget *>(QStringLiteral("queryStatus"))->findChild<QLabel *>();
+    QTRY_VERIFY(line->text().contains(u"Searched"));
+    QCOMPARE(line->text().contains(u"may only read some of the keys"),
+             prefixes != QByteArrayList{"/app/team2/"});
 }
 
 void TestLimitedUser::prefixWithoutRightIsNamed()

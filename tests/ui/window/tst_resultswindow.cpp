@@ -211,6 +211,89 @@ private slots:
         ETCDSCOPE_SOON(column() == "/svc/109 /svc/106 /svc/103 /svc/100");
     }
 
+    void enterSearchesTheValuesForTextThatNoNameHas()
+    {
+        show();
+        QVERIFY(w->type("keyFilter", "nginx:1.7"));
+        press(Qt::Key_Return);
+        ETCDSCOPE_SOON(!w->row("valueResults", "/svc/107").isEmpty());
+        QCOMPARE(w->part<QLineEdit>("keyFilter")->text(), u"nginx:1.7"_s);
+        QVERIFY(w->type("keyFilter", "image: apache") && tells("filterNote", "0 of 12 values"));
+        press(Qt::Key_Return);
+        QCOMPARE(w->part<QLineEdit>("keyFilter")->text(), u"image: apache"_s);
+
+        ctl("put bare/one 1");
+        ETCDSCOPE_SOON(keys().index().find("bare/one"));
+        QVERIFY(w->click("searchValues"));
+        for (const char *path : {"bare/two", "/svc/new one"}) {
+            QVERIFY(w->type("keyFilter", path));
+            press(Qt::Key_Return);
+            ETCDSCOPE_SOON(w->view->findChild<KeysWorkspace *>()->current().key() == path);
+        }
+    }
+
+    void unreadableValuesAndMissingColumnsAreSaid()
+    {
+        show(60);
+        put({{"/svc/broken", "{\"team\": "},
+             {"/svc/plain", "text"},
+             {"/svc/secret", "k8s:enc:aescbc:v1:key1:\x80\x81"}});
+        QVERIFY(run("@key ~ /svc/") && lineSays("63 key"));
+        QVERIFY(w->click("resultGroup") && w->type("resultOtherField", "team"));
+        QTest::keyClick(w->part("resultOtherField"), Qt::Key_Return);
+        const auto heads = [this] {
+            QStringList names;
+            for (int row = 0; table() && row < table()->model()->rowCount(); ++row)
+                names += table()->model()->index(row, 0).data(ResultModel::GroupNameRole).toString();
+            return names.join(u',');
+        };
+        ETCDSCOPE_SOON(heads() == u"blue,red,Without team,Encrypted,Not readable");
+        QVERIFY(w->select("queryResults", "Encrypted"));
+        QTest::keyClick(table(), Qt::Key_Right);
+        QVERIFY(column().contains("/svc/secret") && table()->model()->rowCount() == 6);
+
+        QVERIFY(run("team = red") && w->click("resultColumns") && w->type("resultOtherField", "spec.imgae"));
+        QTest::keyClick(w->part("resultOtherField"), Qt::Key_Return);
+        QVERIFY(lineSays("No result has the field spec.imgae. Did you mean spec.image?"));
+        put({{"/svc/typo", "{\"team\":\"red\",\"spec\":{\"imgae\":1}}"}});
+        ETCDSCOPE_SOON(!w->part<QueryLine>("queryLine")->text().contains(u"No result has"));
+    }
+
+    void theSearchedKeysStayWithTheirRevision()
+    {
+        show();
+        QVERIFY(run("team = red") && lineSays("Searched 12 key(s) at revision 2."));
+        ctl("del /svc/101");
+        QVERIFY(lineSays("Searched 12 key(s) at revision 2, and the changes up to revision 3."));
+    }
+
+    void aDeletePreviewSaysTheMeaningAndNoOldOutcome()
+    {
+        show();
+        QVERIFY(run("team = red") && w->click("resultDelete") && tells("bulkDeleteFacts", "Preview at"));
+        QVERIFY(w->says("bulkDeleteBoundary", "Understood as: team is “red”."));
+        put({{"/svc/100", service("green", 0)}});
+        QVERIFY(w->confirm("bulkDelete"));
+        ETCDSCOPE_SOON(contentsOf(*server).size() == 9 && !keys().bulk().isBusy());
+        QVERIFY(w->click("resultBack") && run("team = blue") && w->click("resultDelete"));
+        QVERIFY(w->part("deleteSheet") && !w->part("bulkNote"));
+    }
+
+    void aQueryOfThePastComesBackToNow()
+    {
+        show();
+        put({{"/leased", "x"}},
+            LeaseChoice::attach(ctl("lease grant 600").split(' ').value(1).toLongLong(nullptr, 16)));
+        ctl("del /svc/103");
+        QVERIFY(run("team = red") && lineSays("3 key") && w->trigger("keys.travel"));
+        ETCDSCOPE_SOON(w->part("timeTravelPage") && column().contains("/svc/103"));
+        QVERIFY(w->type("keyFilter", "@ttl < 5 h"));
+        press(Qt::Key_Return);
+        QVERIFY(lineSays("time to live is not known") && w->click("travelBack"));
+        QCOMPARE(w->part<QLineEdit>("keyFilter")->text(), u"@ttl < 5 h"_s);
+        ETCDSCOPE_SOON(column() == "/leased");
+    }
+
     void everyActionReachesAllResults()
     {
         show(270);

@@ -142,6 +142,11 @@ void TestTwoApis::v2AloneCountsByIndex()
                 .endsWith(QStringLiteral("v2 API")));
     QTRY_VERIFY(status("status.endpoint").endsWith(QStringLiteral("(leader)")));
     QTRY_VERIFY(status("status.roundTrip").endsWith(QStringLiteral("ms")));
+
+    m_view->findChild<QLineEdit *>(QStringLiteral("keyFilter"))->setText(QStringLiteral("@key ~ _hidden"));
+    const auto *const line =
+        m_view->findChild<QWidget *>(QStringLiteral("queryStatus"))->findChild<QLabel *>();
+    QTRY_VERIFY2(line->text().contains(u"Hidden keys"), qPrintable(line->text()));
 }
 
 void TestTwoApis::draftsLieApart()

@@ -43,6 +43,7 @@ PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Pl
     values->setChecked(true);
     new KeyColumns(tree, m_keys.store().features(), *values);
     m_browser->setWritable(false);
+    m_browser->setLimitedByRights(m_place.isLimitedByRights);
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_browser);
@@ -85,7 +86,7 @@ void PastTree::follow()
 PastTree::Place PastTree::placeIn(KeyBrowser &browser)
 {
     return {browser.currentTarget().bytes, browser.tree().openDirectories(200),
-            browser.search().query().text(), browser.isConditionRun()};
+            browser.search().query().text(), browser.isConditionRun(), browser.isLimitedByRights()};
 }
 
 PastTree::Place PastTree::place() const

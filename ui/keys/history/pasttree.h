@@ -28,6 +28,7 @@ public:
         QByteArrayList expanded = {};
         QueryText search = {};
         bool isRun = false; ///< `search` is a condition that does not wait for Enter
+        bool isLimitedByRights = false;
     };
 
     /// `present` and `marks` are borrowed. Nothing is read before the feed of keys() is started.

@@ -39,6 +39,8 @@ public:
                    QWidget *parent);
     ~TimeTravelPage() override;
 
+    [[nodiscard]] PastTree::Place place() const { return m_tree ? m_tree->place() : m_place; }
+
 signals:
     /// The person wants the present again.
     void left();

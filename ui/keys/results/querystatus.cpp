@@ -2,8 +2,10 @@
 #include "ui/keys/results/querystatus.h"
 
 #include "core/edit/keyspace.h"
+#include "ui/keys/results/columncheck.h"
 #include "ui/keys/results/conditionsearch.h"
 #include "ui/keys/rightstext.h"
+#include "ui/keys/search/searchtext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
@@ -22,6 +24,7 @@ QueryStatus::QueryStatus(KeySpace &keys, ConditionSearch &search, QWidget *paren
     : QWidget(parent)
     , m_keys(keys)
     , m_search(search)
+    , m_columns(new ColumnCheck(keys, search, this))
     , m_line(new QueryLine(this))
     , m_progress(new QProgressBar(this))
     , m_stop(new QPushButton(this))
@@ -41,6 +44,7 @@ QueryStatus::QueryStatus(KeySpace &keys, ConditionSearch &search, QWidget *paren
     row->addWidget(m_progress);
     row->addWidget(m_stop);
     connect(m_line, &QueryLine::queryProposed, this, &QueryStatus::queryProposed);
+    connect(m_columns, &ColumnCheck::changed, this, &QueryStatus::outdated);
     connect(m_stop, &QPushButton::clicked, this, [this] {
         if (m_search.search().state() == QuerySearch::State::Reading)
             m_search.stop();
@@ -52,7 +56,10 @@ QueryStatus::QueryStatus(KeySpace &keys, ConditionSearch &search, QWidget *paren
 
 void QueryStatus::showText(const Query &query, const QString &skipped)
 {
-    present({.query = query, .scope = skipped}, false);
+    present({.query = query,
+             .scope = skipped,
+             .warning = query.kind() == Query::Kind::Plain ? rightsText({}) : QString()},
+            false);
 }
 
 void QueryStatus::showCondition(qint64 names, bool listsText)
@@ -72,6 +79,11 @@ void QueryStatus::showCondition(qint64 names, bool listsText)
     facts.count =
         facts.isComplete ? keysText(search.rowCount()) : tr("%1 so far").arg(formatNumber(search.rowCount()));
     facts.scope = searchedText();
+    QStringList warnings{rightsText(search.denied()), m_columns->sentences()};
+    if (m_keys.leases() && !m_keys.store().features().changes) // the past has no leases
+        warnings += snapshotTimeText(search.query());
+    warnings.removeAll(QString());
+    facts.warning = warnings.join(u' ');
     present(facts, !facts.isComplete);
 }
 
@@ -96,9 +108,12 @@ QString QueryStatus::searchedText() const
     const StoreFeatures features = m_keys.store().features();
     const qint64 searched = search.tally().searched;
     QStringList sentences;
-    if (search.state() == QuerySearch::State::Complete)
-        sentences +=
-            tr("Searched %1 at %2.").arg(keysText(searched), positionText(features, search.position().value));
+    const QString at = positionText(features, search.searchedAt().value);
+    if (search.state() == QuerySearch::State::Complete && search.position() > search.searchedAt())
+        sentences += tr("Searched %1 at %2, and the changes up to %3.")
+                         .arg(keysText(searched), at, positionText(features, search.position().value));
+    else if (search.state() == QuerySearch::State::Complete)
+        sentences += tr("Searched %1 at %2.").arg(keysText(searched), at);
     else if (search.expected() >= searched && search.expected() > 0)
         sentences += tr("%1 of %2 read.").arg(formatNumber(searched), formatNumber(search.expected()));
     else
@@ -107,13 +122,23 @@ QString QueryStatus::searchedText() const
         sentences += search.error() ? errorSentence(*search.error()) : tr("Stopped.");
     if (search.state() == QuerySearch::State::Complete && features.changes && !search.isLive())
         sentences += tr("Later changes are not shown yet.");
-    if (const QString scope = scopeNames(m_keys.feed().ranges()); !scope.isEmpty())
+    if (const QString scope = scopeNames(m_keys.feed().ranges().minus(search.denied())); !scope.isEmpty())
         sentences += tr("Only %1 was searched.").arg(scope);
-    if (const KeyRanges denied = search.denied(); !denied.isEmpty())
-        sentences += scopeNames(denied).isEmpty() ? tr("This user may not read the keys.")
-                                                  : tr("This user may not read %1.").arg(scopeNames(denied));
+    if (features.hiddenKeys)
+        sentences += hiddenKeysText();
     if (m_hasOthers)
         sentences += tr("Only the %1 were searched.", "v3 keys").arg(spaceName(m_keys.store()));
+    return sentences.join(u' ');
+}
+
+QString QueryStatus::rightsText(const KeyRanges &denied) const
+{
+    QStringList sentences;
+    if (m_isLimitedByRights)
+        sentences += tr("This user may only read some of the keys. The others were not searched.");
+    if (!denied.isEmpty())
+        sentences += scopeNames(denied).isEmpty() ? tr("This user may not read the keys.")
+                                                  : tr("This user may not read %1.").arg(scopeNames(denied));
     return sentences.join(u' ');
 }
 

@@ -11,7 +11,9 @@ class QPushButton;
 
 namespace etcdscope {
 
+class ColumnCheck;
 class ConditionSearch;
+class KeyRanges;
 class KeySpace;
 
 /// The row below the field: the QueryLine with what was searched, and a button that stops or continues the
@@ -32,9 +34,14 @@ public:
     void showCondition(qint64 names, bool listsText);
     /// The cluster serves another API too, whose keys are not searched.
     void setHasOthers() { m_hasOthers = true; }
+    /// Whether the user's rights leave keys out of every search. It is said from the next show…() on.
+    void setLimitedByRights(bool isLimited) { m_isLimitedByRights = isLimited; }
+    [[nodiscard]] bool isLimitedByRights() const { return m_isLimitedByRights; }
 
 signals:
     void queryProposed(const etcdscope::QueryText &text);
+    /// showCondition() would say something else, although the search has not changed.
+    void outdated();
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -42,14 +49,17 @@ protected:
 private:
     [[nodiscard]] QString waitingText(bool listsText) const;
     [[nodiscard]] QString searchedText() const;
+    [[nodiscard]] QString rightsText(const KeyRanges &denied) const;
     void present(const QueryLine::Facts &facts, bool hasProgress);
 
     KeySpace &m_keys;
     ConditionSearch &m_search;
+    ColumnCheck *m_columns;
     QueryLine *m_line;
     QProgressBar *m_progress;
     QPushButton *m_stop;
     bool m_hasOthers = false;
+    bool m_isLimitedByRights = false;
 };
 
 } // namespace etcdscope

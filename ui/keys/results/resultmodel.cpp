@@ -20,10 +20,21 @@ namespace etcdscope {
 
 namespace {
 
+constexpr qint64 maxUnfoldedResults = 50; // with more, the first group would hide the others
+
+QString obstacleTitle(QueryVerdict obstacle)
+{
+    return obstacle == QueryVerdict::Encrypted     ? ResultModel::tr("Encrypted")
+           : obstacle == QueryVerdict::Undecodable ? ResultModel::tr("Not readable")
+                                                   : ResultModel::tr("Not known");
+}
+
 QByteArray groupId(const QueryGroup &group)
 {
     if (group.isRest)
         return "*";
+    if (group.name.obstacle)
+        return '?' + QByteArray::number(int(*group.name.obstacle));
     return group.name.text ? QByteArray('=' + *group.name.text) : QByteArray("!");
 }
 
@@ -48,6 +59,7 @@ void ResultModel::restart()
     m_rows = 0;
     m_heads.clear();
     m_markers.clear();
+    resetFolding();
     if (m_search.query().kind() == Query::Kind::Condition)
         collectMarkers(m_search.query().root());
     endResetModel();
@@ -75,12 +87,13 @@ void ResultModel::update()
 {
     updateColumns();
     if (std::exchange(m_groupedBy, m_search.layout().groupedBy) != m_search.layout().groupedBy)
-        m_folded.clear();
+        resetFolding();
+    chooseFolding();
     m_heads.clear();
     qint64 rows = m_search.groups().empty() ? m_search.rowCount() : 0;
     for (const QueryGroup &group : m_search.groups()) {
         m_heads.push_back(int(rows));
-        rows += 1 + (!m_folded.isEmpty() && m_folded.contains(groupId(group)) ? 0 : group.count);
+        rows += 1 + (isGroupFolded(group) ? 0 : group.count);
     }
     if (rows > m_rows) {
         beginInsertRows({}, m_rows, int(rows) - 1);
@@ -95,6 +108,22 @@ void ResultModel::update()
     if (m_rows > 0)
         emit dataChanged(index(0, 0), index(m_rows - 1, columnCount() - 1));
     emit changed();
+}
+
+void ResultModel::resetFolding()
+{
+    m_toggled.clear();
+    m_startsFolded = false;
+    m_isFoldingChosen = false;
+}
+
+/// Only while the groups are first read, so that later changes fold nothing under the user's eyes.
+void ResultModel::chooseFolding()
+{
+    if (std::exchange(m_isFoldingChosen,
+                      m_isFoldingChosen || m_search.state() == QuerySearch::State::Complete))
+        return;
+    m_startsFolded = m_search.groups().size() > 1 && m_search.rowCount() > maxUnfoldedResults;
 }
 
 void ResultModel::updateColumns()
@@ -188,9 +217,14 @@ int ResultModel::rowOf(const Mark &mark) const
     return isFolded(head) ? -1 : head + 1 + int(result - group->first);
 }
 
+bool ResultModel::isGroupFolded(const QueryGroup &group) const
+{
+    return m_startsFolded != (!m_toggled.isEmpty() && m_toggled.contains(groupId(group)));
+}
+
 bool ResultModel::isFolded(int head) const
 {
-    return !m_folded.isEmpty() && isHead(head) && m_folded.contains(markOf(head).id);
+    return isHead(head) && isGroupFolded(m_search.groups()[size_t(groupAt(head))]);
 }
 
 void ResultModel::setFolded(int head, bool isFolded)
@@ -198,10 +232,11 @@ void ResultModel::setFolded(int head, bool isFolded)
     if (!isHead(head))
         return;
     emit aboutToChange();
-    if (isFolded)
-        m_folded.insert(markOf(head).id);
+    m_isFoldingChosen = true;
+    if (isFolded != m_startsFolded)
+        m_toggled.insert(markOf(head).id);
     else
-        m_folded.remove(markOf(head).id);
+        m_toggled.remove(markOf(head).id);
     update();
 }
 
@@ -259,6 +294,7 @@ QVariant ResultModel::headData(int row, int role) const
     const QueryGroup &group = m_search.groups()[size_t(groupAt(row))];
     const QuerySubject subject = m_groupedBy.value_or(QuerySubject{QuerySubject::Kind::Key});
     const QString name = group.isRest                 ? tr("Other values")
+                         : group.name.obstacle        ? obstacleTitle(*group.name.obstacle)
                          : !group.name.text           ? tr("Without %1").arg(subjectTitle(subject))
                          : group.name.text->isEmpty() ? tr("Empty text")
                                                       : resultCellText(subject, group.name, m_features);

@@ -20,7 +20,7 @@ namespace etcdscope {
 class ConditionSearch;
 
 /// The results of a condition as a table: the key, then the chosen columns. Each group has a row as its head,
-/// and can be folded.
+/// and can be folded. The groups of many results start folded.
 ///
 /// A million rows cannot be compared at each change. So rows only come and go at the end, and all others get
 /// new contents. A view keeps its place with markOf() and rowOf(), between aboutToChange() and changed().
@@ -74,9 +74,12 @@ signals:
 private:
     void restart();
     void update();
+    void resetFolding();
+    void chooseFolding();
     void updateColumns();
     void findCommonFolder();
     void collectMarkers(const QueryNode &node);
+    [[nodiscard]] bool isGroupFolded(const QueryGroup &group) const;
     [[nodiscard]] qsizetype groupAt(int row) const;
     [[nodiscard]] qint64 resultAt(int row) const;
     [[nodiscard]] QVariant headData(int row, int role) const;
@@ -87,8 +90,10 @@ private:
     const char m_separator;
     QList<QuerySubject> m_columns; // after the key
     std::optional<QuerySubject> m_groupedBy;
-    std::vector<int> m_heads; // the row of each group
-    QSet<QByteArray> m_folded;
+    std::vector<int> m_heads;   // the row of each group
+    QSet<QByteArray> m_toggled; // the groups that are not as m_startsFolded says
+    bool m_startsFolded = false;
+    bool m_isFoldingChosen = false;
     std::vector<std::pair<QuerySubject, KeyMatcher>> m_markers;
     QByteArray m_commonFolder;
     int m_rows = 0;

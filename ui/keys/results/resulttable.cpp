@@ -96,9 +96,10 @@ void ResultTable::step(bool forward)
 {
     const int rows = m_model.rowCount();
     int row = currentIndex().isValid() ? currentIndex().row() : forward ? -1 : rows;
+    const bool hasKeys = m_model.headsIn(0, rows - 1) < rows;
     for (int tried = 0; tried < rows; ++tried) {
         row = (row + (forward ? 1 : -1) + rows) % rows;
-        if (!m_model.isHead(row))
+        if (!hasKeys || !m_model.isHead(row))
             break;
     }
     selectionModel()->setCurrentIndex(m_model.index(row, 0),

@@ -35,7 +35,8 @@ public:
     [[nodiscard]] qint64 selectedCount() const; ///< without heads
     /// In the order of their rows; no more than `limit`.
     [[nodiscard]] QByteArrayList selectedKeys(qsizetype limit) const;
-    /// Goes to the next or previous key, and from the last to the first.
+    /// Goes to the next or previous key, and from the last to the first. Among folded groups, to the next
+    /// head.
     void step(bool forward);
     /// Selects only the current key, and emits chosen().
     void chooseCurrent();

@@ -157,6 +157,18 @@ QString valuesText(KeySpace &keys, const QuerySearch &search)
     return {};
 }
 
+QString hiddenKeysText()
+{
+    return SearchWords::tr("Hidden keys (names starting with “_”) and empty directories were not searched.");
+}
+
+QString snapshotTimeText(const Query &query)
+{
+    if (!query.uses(QuerySubject::Kind::TimeToLive))
+        return {};
+    return SearchWords::tr("In a snapshot, @ttl is the time that was granted, not the time that was left.");
+}
+
 QString noResultTitle(KeySpace &keys, const SearchResults &results)
 {
     if (results.source() == SearchResults::Source::Loaded)
@@ -190,6 +202,8 @@ QString noResultText(KeySpace &keys, const SearchResults &results)
         sentences += partText(keys);
         sentences += SearchWords::tr("Other keys may match.");
     }
+    if (keys.store().features().hiddenKeys)
+        sentences += hiddenKeysText();
     return sentences.join(QLatin1Char(' '));
 }
 

@@ -7,6 +7,7 @@
 namespace etcdscope {
 
 class KeySpace;
+class Query;
 class QuerySearch;
 class SearchResults;
 
@@ -24,5 +25,10 @@ class SearchResults;
 
 /// A prefix for a button or a line: printable, cut in the middle when it is long.
 [[nodiscard]] QString shortPrefix(const QByteArray &prefix);
+
+/// What a search leaves out in a store with StoreFeatures::hiddenKeys.
+[[nodiscard]] QString hiddenKeysText();
+/// What @ttl means at the last revision of a snapshot; empty if the query has no @ttl.
+[[nodiscard]] QString snapshotTimeText(const Query &query);
 
 } // namespace etcdscope
