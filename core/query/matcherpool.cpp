@@ -11,6 +11,8 @@ namespace etcdscope {
 QueriedKey QueriedBatch::at(qsizetype i) const
 {
     QueriedKey key = QueriedKey::of(*entries, i);
+    if (entries->at(i).isPrevious)
+        key.key = entries->key(i + 1); // only the change itself has the name
     if (!hasValues)
         key.value.reset();
     if (const qint64 lease = key.lease.idIfKnown(); lease != 0) {

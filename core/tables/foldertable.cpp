@@ -37,6 +37,11 @@ FolderTable::FolderTable(KeySpace &keys)
 {
     m_update.setSingleShot(true);
     connect(&m_update, &QTimer::timeout, this, &FolderTable::update);
+    m_patience.setSingleShot(true);
+    connect(&m_patience, &QTimer::timeout, this, [this] {
+        m_isSlow = true;
+        emit changed();
+    });
     connect(&m_expiries, &TableExpiryReader::changed, this, &FolderTable::schedule);
     connect(&keys.stage(), &Stage::changed, this, &FolderTable::schedule);
     connect(&keys.preferences(), &Preferences::changed, this, &FolderTable::schedule);
@@ -54,6 +59,8 @@ void FolderTable::open(const TableScope &scope)
         *std::exchange(m_isCancelled, nullptr) = true;
     m_read.clear();
     m_query = {};
+    m_patience.stop();
+    m_isSlow = m_isStopped = false;
     m_expiries.forget();
     m_reader = std::make_unique<FolderReader>(m_keys, scope);
     connect(m_reader.get(), &FolderReader::stateChanged, this, &FolderTable::schedule);
@@ -104,17 +111,64 @@ void FolderTable::setPaused(bool paused)
     m_isPaused = paused;
     if (paused && m_isCancelled)
         *m_isCancelled = true;
+    if (paused)
+        m_patience.stop();
     if (m_reader)
-        m_reader->setPaused(paused);
+        m_reader->setPaused(paused || m_isStopped);
     if (m_isStale)
         schedule();
 }
 
 void FolderTable::setQuery(const TableQuery &query)
 {
-    if (std::exchange(m_query, query).filter != query.filter && m_isCancelled)
-        *m_isCancelled = true;
+    const bool isOtherFilter = std::exchange(m_query, query).filter != query.filter;
     schedule();
+    if (!isOtherFilter)
+        return;
+    if (m_isCancelled)
+        *m_isCancelled = true;
+    endStop();
+    if (query.filter.isEmpty())
+        m_patience.stop();
+    if (m_isSlow)
+        emit changed();
+}
+
+FolderTable::Filtering FolderTable::filtering() const
+{
+    if (m_isStopped)
+        return Filtering::Stopped;
+    if (m_isSlow && !m_query.filter.isEmpty())
+        return Filtering::Slow;
+    return hasFormerFilter() ? Filtering::Begun : Filtering::Done;
+}
+
+bool FolderTable::stopFilter()
+{
+    if (m_query.filter.isEmpty() || m_isStopped || filtering() == Filtering::Done)
+        return false;
+    m_isStopped = m_isSlow = true;
+    m_patience.stop();
+    if (m_isCancelled)
+        *m_isCancelled = true;
+    setPaused(m_isPaused);
+    emit changed();
+    return true;
+}
+
+void FolderTable::resumeFilter()
+{
+    if (!m_isStopped)
+        return;
+    endStop();
+    schedule();
+    emit changed();
+}
+
+void FolderTable::endStop()
+{
+    if (std::exchange(m_isStopped, false))
+        setPaused(m_isPaused);
 }
 
 void FolderTable::chooseKeyType(const std::optional<KeyType> &type)
@@ -168,8 +222,11 @@ void FolderTable::schedule()
 
 void FolderTable::update()
 {
-    if (m_isCancelled || m_isPaused || !m_reader)
+    if (m_isCancelled || m_isPaused || m_isStopped || !m_reader)
         return;
+    // The updates of a large table that changes all the time must not keep the line flickering.
+    if (!m_query.filter.isEmpty() && !m_isSlow && !m_patience.isActive())
+        m_patience.start(hasFormerFilter() ? 300 : 1'000);
     m_isStale = false;
     m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     const auto news = std::make_shared<TableContents::Update>(
@@ -191,6 +248,8 @@ void FolderTable::update()
                 return schedule();
             }
             m_contents = contents;
+            m_patience.stop();
+            m_isSlow = false;
             if (contents->outcome.query.uses(QuerySubject::Kind::TimeToLive))
                 m_expiries.refresh(scope().prefix, contents->leases);
             else

@@ -27,6 +27,13 @@ public:
     /// What readAll() holds at most.
     static constexpr FolderReader::Limit most{200'000, 64 * 1024 * 1024};
 
+    enum class Filtering {
+        Done,    ///< contents() have the rows of query()
+        Begun,   ///< they do not yet, but the user has hardly waited
+        Slow,    ///< the user waits for them
+        Stopped, ///< nothing is read or filtered until another filter or resumeFilter()
+    };
+
     /// `keys` is borrowed.
     explicit FolderTable(KeySpace &keys);
     ~FolderTable() override;
@@ -41,6 +48,13 @@ public:
 
     [[nodiscard]] const TableQuery &query() const { return m_query; }
     void setQuery(const TableQuery &query);
+    /// Whatever acts on rows has to refuse unless this is Done.
+    [[nodiscard]] Filtering filtering() const;
+    /// Whether contents() were made with another filter than that of query().
+    [[nodiscard]] bool hasFormerFilter() const { return m_contents->query.filter != m_query.filter; }
+    /// Returns false if no filter runs.
+    bool stopFilter();
+    void resumeFilter();
     /// Both are kept in the preferences; std::nullopt = as proposed.
     void chooseKeyType(const std::optional<KeyType> &type);
     void chooseFields(const std::optional<QList<FieldPath>> &fields);
@@ -62,6 +76,7 @@ signals:
 private:
     void readUpTo(const FolderReader::Limit &limit);
     void readFirst();
+    void endStop();
     void schedule();
     void update();
     [[nodiscard]] TableChoices choices() const;
@@ -75,6 +90,9 @@ private:
     std::vector<RangeContents> m_read;                // not yet in m_contents
     std::shared_ptr<std::atomic<bool>> m_isCancelled; // of the worker; null = none runs
     QTimer m_update;
+    QTimer m_patience; // until a filter is slow
+    bool m_isSlow = false;
+    bool m_isStopped = false;
     bool m_isStale = false;
     bool m_isPaused = false;
     bool m_isReading = false;

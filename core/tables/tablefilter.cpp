@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/tables/tablefilter.h"
 
+#include "core/base/printable.h"
 #include "core/query/querytree.h"
+#include "core/tables/keytype.h"
 #include "core/tables/tablelayout.h"
 #include "core/values/fields.h"
 
@@ -11,7 +13,9 @@
 
 namespace etcdscope {
 
-Query queryOfTable(QueryText typed, const TableLayout &layout)
+namespace {
+
+Query withQuotedColumn(QueryText typed, const TableLayout &layout)
 {
     static const QRegularExpression comparison(QStringLiteral("^\\s*(!?[=~]|[<>])"));
     typed.inValues = true;
@@ -34,6 +38,39 @@ Query queryOfTable(QueryText typed, const TableLayout &layout)
             return quoted;
     }
     return query;
+}
+
+/// Goes from the end, so that the places in `query` stay right for `text`.
+void prefixKeyNames(const Query &query, const QueryNode &node, const QString &prefix, QString &text)
+{
+    for (auto child = node.children.rbegin(); child != node.children.rend(); ++child)
+        prefixKeyNames(query, *child, prefix, text);
+    if (node.subject.kind != QuerySubject::Kind::Key ||
+        (node.kind != QueryNode::Kind::Equal && node.kind != QueryNode::Kind::NotEqual) ||
+        QString::fromUtf8(fromPrintable(node.literal))
+            .startsWith(QString::fromUtf8(fromPrintable(prefix)), Qt::CaseInsensitive))
+        return;
+    for (const QueryToken &token : query.tokens()) {
+        if (token.kind == QueryToken::Kind::Literal && token.span.begin >= node.span.begin &&
+            token.span.end <= node.span.end) {
+            text.replace(token.span.begin, token.span.end - token.span.begin,
+                         queryLiteral(prefix + node.literal));
+            return;
+        }
+    }
+}
+
+} // namespace
+
+Query queryOfTable(const QueryText &typed, const TableLayout &layout)
+{
+    Query query = withQuotedColumn(typed, layout);
+    if (query.kind() != Query::Kind::Condition || !query.uses(QuerySubject::Kind::Key) ||
+        layout.keyType != KeyType())
+        return query;
+    QueryText whole = query.text();
+    prefixKeyNames(query, query.root(), printable(layout.scope.prefix), whole.pattern.text);
+    return Query(whole);
 }
 
 } // namespace etcdscope

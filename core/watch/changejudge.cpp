@@ -6,12 +6,31 @@
 #include "core/preferences/formatrules.h"
 #include "core/preferences/preferences.h"
 #include "core/query/verdictlogic.h"
+#include "core/watch/eventmatcher.h"
 
 #include <cstddef>
 #include <memory>
 #include <utility>
 
 namespace etcdscope {
+
+namespace {
+
+/// Puts the former key in the place of each deletion, with the revision of the deletion.
+std::shared_ptr<const EntryBatch> withDeletionsAsKeys(const EntryBatch &changes)
+{
+    auto keys = std::make_shared<EntryBatch>();
+    for (qsizetype i = 0; i < changes.size(); ++i) {
+        const qsizetype from = changes.at(i).isDelete && i > 0 && changes.at(i - 1).isPrevious ? i - 1 : i;
+        EntryBatch::Item item = changes.at(from);
+        item.isPrevious = changes.at(i).isPrevious;
+        item.modRevision = changes.at(i).modRevision;
+        keys->append(changes.key(i), changes.value(from), item);
+    }
+    return keys;
+}
+
+} // namespace
 
 ChangeJudge::ChangeJudge(const Query &query, KeySpace *keys)
     : m_query(query)
@@ -37,7 +56,8 @@ void ChangeJudge::ask()
 {
     m_matcher = std::make_unique<BatchMatcher>(
         m_query, m_keys ? m_keys->preferences().rules() : FormatRules(), m_keys ? m_keys->leases() : nullptr);
-    m_matching = m_matcher->match(m_batch);
+    m_matching = m_matcher->match(m_query.uses(QuerySubject::Kind::Modified) ? withDeletionsAsKeys(*m_batch)
+                                                                             : m_batch);
     m_matching.then(this, [this](Result<MatchedBatch> matched) {
         if (!matched) {
             m_again.start();
@@ -56,15 +76,19 @@ QueryVerdict ChangeJudge::verdictOf(qsizetype i)
     if (item.kind == Entry::Kind::Directory) {
         if (m_names.peek({.key = m_batch->key(i)}) == QueryVerdict::Yes)
             return QueryVerdict::Yes;
-        // The store does not name the keys that go with a directory.
-        return item.isDelete ? QueryVerdict::LacksFact : QueryVerdict::No;
+        return verdictIf(item.isDelete && mayMatchInDirectory(m_query, m_batch->key(i), item.modRevision));
     }
     const QueryVerdict after = m_verdicts[size_t(i)];
-    if (i > 0 && m_batch->at(i - 1).isPrevious)
+    const bool hasPrevious = i > 0 && m_batch->at(i - 1).isPrevious;
+    if (item.isDelete && hasPrevious && m_batch->at(i - 1).kind == Entry::Kind::Directory)
+        return QueryVerdict::Yes; // the one key that is watched went with its directory
+    if (hasPrevious)
         return eitherVerdict(after, m_verdicts[size_t(i) - 1]);
     if (!item.isDelete && item.version <= 1)
         return after;
-    return eitherVerdict(after, m_names.peek({.key = m_batch->key(i)})); // the former value was compacted
+    // The former value was compacted.
+    const QueryVerdict before = m_names.peek({.key = m_batch->key(i)});
+    return eitherVerdict(item.isDelete ? m_names.peek(QueriedKey::of(*m_batch, i)) : after, before);
 }
 
 } // namespace etcdscope

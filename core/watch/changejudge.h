@@ -32,7 +32,8 @@ public:
     /// finished() follows. If the time of a lease cannot be had, it tries again until it can.
     void start(std::shared_ptr<const EntryBatch> batch);
     [[nodiscard]] bool isBusy() const { return m_isBusy; }
-    /// After finished(): whether the key matches before or after the change at `i` of the batch.
+    /// After finished(): whether the key matches before or after the change at `i` of the batch. The
+    /// deletion of a directory matches if a key in it may have.
     [[nodiscard]] QueryVerdict verdictOf(qsizetype i);
 
 signals:

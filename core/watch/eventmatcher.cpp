@@ -1,18 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/watch/eventmatcher.h"
 
+#include "core/base/printable.h"
 #include "core/query/querymatcher.h"
+#include "core/query/querytext.h"
+#include "core/query/querytree.h"
 #include "core/query/verdictlogic.h"
 #include "core/store/entry.h"
+#include "core/values/changeline.h"
 #include "core/values/coding.h"
 #include "core/values/valuedecoder.h"
 
 #include <QByteArray>
 #include <QByteArrayView>
+#include <QChar>
+#include <QString>
 
+#include <algorithm>
 #include <atomic>
 #include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
 namespace etcdscope {
@@ -54,23 +62,91 @@ QueriedKey keyBeforeEvent(const WatchEvent &event)
     return key;
 }
 
+QueriedKey keyAtDeletion(const WatchEvent &event)
+{
+    QueriedKey key = keyBeforeEvent(event);
+    key.modified = event.revision;
+    return key;
+}
+
+bool mayHoldInDirectory(const QueryNode &node, const QString &directory, qint64 revision)
+{
+    using enum QueryNode::Kind;
+    const auto mayHold = [&](const QueryNode &child) {
+        return mayHoldInDirectory(child, directory, revision);
+    };
+    if (node.kind == And)
+        return std::ranges::all_of(node.children, mayHold);
+    if (node.kind == Or)
+        return std::ranges::any_of(node.children, mayHold);
+    if (node.subject.kind == QuerySubject::Kind::Key && node.kind == Equal)
+        return QString::fromUtf8(fromPrintable(node.literal)).startsWith(directory, Qt::CaseInsensitive);
+    if (node.subject.kind != QuerySubject::Kind::Modified)
+        return true;
+    const qint64 bound = QByteArray::fromStdString(node.number).toLongLong();
+    return node.kind == Greater ? revision > bound
+                                : (node.kind != Equal && node.kind != GreaterOrEqual) || revision >= bound;
+}
+
 } // namespace
 
 EventMatcher::EventMatcher(const Query &query, const EventRules &rules,
-                           const std::shared_ptr<std::atomic<bool>> &isCancelled)
-    : m_ofV3(query, rules.ofV3, isCancelled)
+                           const std::shared_ptr<std::atomic<bool>> &isCancelled, RowTexts rowTexts)
+    : m_query(query)
+    , m_rules(rules)
+    , m_rowTexts(std::move(rowTexts))
+    , m_ofV3(query, rules.ofV3, isCancelled)
     , m_ofV2(query, rules.ofV2, isCancelled)
 {
+    QueryText text = asPlainText(query.text());
+    text.inValues = false;
+    // Laying out every row is slow. What could be a condition is only looked for there if it names a field
+    // as a row does: "args: env=prod".
+    if (m_rowTexts &&
+        (query.kind() == Query::Kind::Plain || (query.couldBeText() && text.pattern.text.contains(u": "))))
+        m_inRow.emplace(Query(text), FormatRules(), isCancelled);
+    m_isOneWord = std::ranges::all_of(text.pattern.text, [](QChar c) { return c.isLetterOrNumber(); });
 }
 
 EventMatcher::~EventMatcher() = default;
 
 FilterVerdict EventMatcher::match(const WatchEvent &event)
 {
+    FilterVerdict verdict = matchKey(event);
+    QueryVerdict &ofText = m_query.kind() == Query::Kind::Plain ? verdict.byQuery : verdict.byText;
+    if (m_inRow && ofText != QueryVerdict::Yes && rowHasText(event))
+        ofText = QueryVerdict::Yes;
+    return verdict;
+}
+
+bool EventMatcher::rowHasText(const WatchEvent &event)
+{
+    const std::optional<QByteArray> after = event.isDeletion() ? std::nullopt : std::optional(event.value);
+    const Encoding encoding = m_rules.of(event).ruleOf(event.key).encoding;
+    // The line of JSON has only words of its values, which were searched already.
+    const bool skipsLine = m_isOneWord && encoding.isAutomatic() &&
+                           after.value_or(event.previous.value_or(QByteArray())).startsWith("{\"");
+    const ChangeLine line = skipsLine ? ChangeLine() : changeLine(event.previous, after, encoding);
+    return std::ranges::any_of(m_rowTexts(event, line), [this](const QString &text) {
+        return !text.isEmpty() && m_inRow && m_inRow->peek({.shownName = text}) == QueryVerdict::Yes;
+    });
+}
+
+FilterVerdict EventMatcher::matchKey(const WatchEvent &event)
+{
     FilterMatcher &matcher = event.isOfV2 ? m_ofV2 : m_ofV3;
-    if (event.isDirectory)
-        return matcher.matchFolder({.key = event.key});
-    const FilterVerdict after = event.isDeletion() ? FilterVerdict() : matcher.match(keyAfterEvent(event));
+    if (event.isDirectory) {
+        FilterVerdict verdict = matcher.matchFolder({.key = event.key, .modified = event.revision});
+        if (event.isDeletion() && m_query.kind() == Query::Kind::Condition &&
+            mayMatchInDirectory(m_query, event.key, event.revision))
+            verdict.byQuery = QueryVerdict::Yes;
+        return verdict;
+    }
+    FilterVerdict after;
+    if (!event.isDeletion())
+        after = matcher.match(keyAfterEvent(event));
+    else if (m_query.uses(QuerySubject::Kind::Modified))
+        after = matcher.match(keyAtDeletion(event));
     if (event.kind == WatchEvent::Kind::Created)
         return after;
     const FilterVerdict before = matcher.match(keyBeforeEvent(event));
@@ -85,6 +161,12 @@ QueryTally EventMatcher::takeTally()
             all.merge(tally);
     }
     return all;
+}
+
+bool mayMatchInDirectory(const Query &query, QByteArrayView directory, qint64 revision)
+{
+    return query.kind() != Query::Kind::Condition ||
+           mayHoldInDirectory(query.root(), QString::fromUtf8(directory), revision);
 }
 
 FieldCatalog catalogOfEvents(const std::vector<WatchEvent> &events, const EventRules &rules)

@@ -3,6 +3,7 @@
 
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
+#include "ui/query/querysentences.h"
 #include "ui/tables/rowsheet.h"
 #include "ui/tables/tablemodel.h"
 #include "ui/tables/tableview.h"
@@ -143,6 +144,7 @@ void TableActions::refresh()
             action,
             {{!hidden.isEmpty(), hidden},
              {changes && !m_parts.keys.store().features().changes, unchangeableText()},
+             {edits && m_parts.table.filtering() > FolderTable::Filtering::Begun, whyRowsAreUnknown()},
              {(edits || action == open) && !none.isEmpty(), none},
              {edits && row && row->isFolder(), tr("Rename or delete a folder in the tree.")},
              {action == m_edit && !isField,
@@ -171,8 +173,28 @@ void TableActions::stageDeletion()
     m_remove->isEnabled() ? m_remove->trigger() : warn(ActionRegistry::reasonOf(m_remove));
 }
 
+QString TableActions::whyRowsAreUnknown() const
+{
+    const FolderTable::Filtering filtering = m_parts.table.filtering();
+    if (filtering == FolderTable::Filtering::Done)
+        return {};
+    return filtering == FolderTable::Filtering::Stopped ? tr("The filter was stopped.")
+                                                        : tr("The filter was still running.");
+}
+
+QString TableActions::whyMatchesAreUnknown() const
+{
+    const Query shown = m_parts.table.contents()->outcome.shownQuery();
+    if (!whyRowsAreUnknown().isEmpty() || !shown.mistake())
+        return whyRowsAreUnknown();
+    const Query typed(m_parts.table.query().filter); // its places are those in the field
+    return tr("The filter has a mistake. %1").arg(queryMistakeSentence(typed.mistake() ? typed : shown));
+}
+
 void TableActions::stage(RowStager::Edit edit)
 {
+    if (const QString why = whyRowsAreUnknown(); !why.isEmpty())
+        return warn(tr("Nothing was staged. %1").arg(why));
     const TableContents &table = *m_parts.model.contents();
     const std::vector<int> places = m_parts.view.selectedPlaces();
     if (qsizetype(places.size()) > RowStager::mostRows)
@@ -217,9 +239,9 @@ void TableActions::sortBy(int column)
 void TableActions::copy(TableFormat format)
 {
     std::vector<int> places = m_parts.view.selectedPlaces();
+    if (const QString why = places.empty() ? whyMatchesAreUnknown() : whyRowsAreUnknown(); !why.isEmpty())
+        return warn(tr("Nothing was copied. %1").arg(why));
     if (places.empty()) {
-        if (m_parts.model.contents()->outcome.shownQuery().mistake())
-            return warn(tr("Nothing was copied. The filter has a mistake."));
         places.resize(m_parts.model.rowCount());
         std::iota(places.begin(), places.end(), 0);
     }

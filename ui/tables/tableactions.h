@@ -46,6 +46,11 @@ public:
     /// Does what the Delete key does in the table.
     void stageDeletion();
 
+    /// Returns a sentence if the rows are not those of the filter, because it runs or was stopped.
+    [[nodiscard]] QString whyRowsAreUnknown() const;
+    /// The same, or else the mistake of the filter.
+    [[nodiscard]] QString whyMatchesAreUnknown() const;
+
     [[nodiscard]] const QList<QAction *> &all() const { return m_all; }
     [[nodiscard]] RowStager &stager() { return m_stager; }
 

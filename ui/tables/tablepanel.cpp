@@ -37,6 +37,7 @@
 #include <QFrame>
 #include <QHideEvent>
 #include <QItemSelectionModel>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPointer>
@@ -218,7 +219,16 @@ bool TablePanel::exportMatches()
     constexpr size_t maxSingleKeys = 10'000;
     const TableContents &contents = *m_table.contents();
     const Query query = contents.outcome.shownQuery();
-    if (!isVisible() || query.kind() == Query::Kind::Empty)
+    if (!isVisible() || m_table.query().filter.isEmpty())
+        return false;
+    const auto refuse = [this](const QString &why) {
+        m_sheets->message().showMessage(MessageBar::Severity::Warning,
+                                        tr("Nothing was exported. %1").arg(why));
+        return true;
+    };
+    if (const QString why = m_actions->whyMatchesAreUnknown(); !why.isEmpty())
+        return refuse(why);
+    if (query.kind() == Query::Kind::Empty) // only blanks
         return false;
     const auto request = std::make_shared<TransferRequest>(
         TransferRequest{TransferRequest::Kind::Export, &m_keys, m_table.scope().prefix});
@@ -233,15 +243,17 @@ bool TablePanel::exportMatches()
     } else {
         request->query = query.text();
     }
-    if (!query.mistake() && !(request->selection.isEmpty() && request->query.isEmpty()))
-        Workspace::lead(
-            this, {.workspace = "transfer", .item = {}, .api = m_keys.store().api(), .transfer = request});
-    else
-        m_sheets->message().showMessage(MessageBar::Severity::Warning,
-                                        query.mistake()
-                                            ? tr("Nothing was exported. The filter has a mistake.")
-                                            : tr("Nothing was exported. No row matches."));
+    if (request->selection.isEmpty() && request->query.isEmpty())
+        return refuse(tr("No row matches."));
+    Workspace::lead(this,
+                    {.workspace = "transfer", .item = {}, .api = m_keys.store().api(), .transfer = request});
     return true;
+}
+
+void TablePanel::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() != Qt::Key_Escape || event->modifiers() != Qt::NoModifier || !m_table.stopFilter())
+        QWidget::keyPressEvent(event);
 }
 
 void TablePanel::showEvent(QShowEvent *)
@@ -261,8 +273,13 @@ void TablePanel::hideEvent(QHideEvent *)
 void TablePanel::refresh()
 {
     const TableContents &contents = *m_table.contents();
-    m_model->setContents(m_table.contents());
-    if (const int place = contents.placeOf(m_awaited); place >= 0) {
+    // Rows of another filter would be taken for the matches of this one.
+    const bool hidesRows = m_table.hasFormerFilter() && m_table.filtering() > FolderTable::Filtering::Begun;
+    m_model->setContents(hidesRows
+                             ? std::make_shared<const TableContents>(TableContents{
+                                   .layout = contents.layout, .query = m_table.query(), .keepsPlaces = false})
+                             : m_table.contents());
+    if (const int place = m_model->contents()->placeOf(m_awaited); place >= 0) {
         m_awaited.clear();
         m_view->setCurrentIndex(m_model->index(place, 0));
     } else if (!m_awaited.isEmpty() && !m_table.isReading()) {
@@ -288,7 +305,9 @@ void TablePanel::sayProgress()
         m_progress->setText(text, link);
         m_progressLink = act;
     };
-    if (m_table.error())
+    if (m_table.filtering() > FolderTable::Filtering::Begun && !m_table.error()) // m_line says it
+        say({});
+    else if (m_table.error())
         say(tr("Some rows may be outdated or missing. %1").arg(errorSentence(*m_table.error())),
             tr("Try Again"), [this] { m_table.retry(); });
     else if (m_table.isReading())

@@ -11,6 +11,7 @@
 #include <optional>
 
 class QHideEvent;
+class QKeyEvent;
 class QLabel;
 class QShowEvent;
 
@@ -54,6 +55,7 @@ signals:
     void folderRequested(const QByteArray &prefix);
 
 protected:
+    void keyPressEvent(QKeyEvent *event) override;
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 

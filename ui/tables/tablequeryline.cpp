@@ -3,17 +3,23 @@
 
 #include "core/query/query.h"
 #include "core/query/querytext.h"
+#include "core/query/querytree.h"
 #include "core/tables/foldertable.h"
+#include "core/tables/keytype.h"
 #include "core/tables/tablecontents.h"
+#include "core/tables/tablefilter.h"
 #include "ui/query/filterfacts.h"
 #include "ui/query/queryfield.h"
 #include "ui/query/queryline.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
+#include "ui/workspace/keytext.h"
 
 #include <QHBoxLayout>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QString>
+#include <QStringList>
 #include <QVBoxLayout>
 
 namespace etcdscope {
@@ -22,11 +28,18 @@ TableQueryLine::TableQueryLine(FolderTable &table, QueryField &field, QWidget *p
     : QWidget(parent)
     , m_table(table)
     , m_line(new QueryLine(this))
+    , m_stop(new QPushButton(this))
     , m_readAll(new QPushButton(tr("Read All"), this))
     , m_allKeys(new QPushButton(tr("Search All Keys"), this))
 {
     m_line->setObjectName(QStringLiteral("tableQueryLine"));
     m_line->setContentsMargins(12, 4, 12, 4);
+    m_stop->setObjectName(QStringLiteral("tableFilterStop"));
+    setButtonRole(*m_stop, ButtonRole::Link);
+    auto *const lineRow = new QHBoxLayout;
+    lineRow->setContentsMargins(0, 0, 12, 0);
+    lineRow->addWidget(m_line, 1);
+    lineRow->addWidget(m_stop);
     m_readAll->setObjectName(QStringLiteral("tableReadAll"));
     m_allKeys->setObjectName(QStringLiteral("tableSearchAllKeys"));
     auto *const links = new QHBoxLayout;
@@ -40,13 +53,18 @@ TableQueryLine::TableQueryLine(FolderTable &table, QueryField &field, QWidget *p
     auto *const column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(m_line);
+    column->addLayout(lineRow);
     column->addLayout(links);
 
     connect(m_line, &QueryLine::queryProposed, &field, [&field](const QueryText &text) {
         field.setFocus(Qt::OtherFocusReason);
         field.setQuery(text);
     });
+    connect(m_stop, &QPushButton::clicked, &table, [&table] {
+        if (!table.stopFilter())
+            table.resumeFilter();
+    });
+    connect(&field, &QLineEdit::returnPressed, &table, &FolderTable::resumeFilter);
     connect(m_readAll, &QPushButton::clicked, &field, [&table, &field] {
         field.setFocus(Qt::OtherFocusReason);
         table.readAll();
@@ -58,17 +76,39 @@ TableQueryLine::TableQueryLine(FolderTable &table, QueryField &field, QWidget *p
 
 void TableQueryLine::refresh()
 {
+    const bool isStopped = m_table.filtering() == FolderTable::Filtering::Stopped;
+    const bool isOpen = isStopped || m_table.filtering() == FolderTable::Filtering::Slow;
+    m_stop->setText(isStopped ? tr("Search Again") : tr("Stop"));
+    m_stop->setVisible(isOpen);
+    if (!isOpen)
+        return showOutcome();
+    m_line->setFacts({.query = queryOfTable(m_table.query().filter, m_table.contents()->layout),
+                      .isComplete = false,
+                      .scope = isStopped ? tr("Stopped before all rows were searched.") : tr("Searching…")});
+    m_readAll->hide();
+    m_allKeys->hide();
+}
+
+void TableQueryLine::showOutcome()
+{
     const TableContents &contents = *m_table.contents();
     const auto read = qint64(contents.rows.size());
     const Query query = contents.outcome.shownQuery();
     const bool isSearched = query.kind() == Query::Kind::Plain || query.kind() == Query::Kind::Condition;
     const bool isPart = isSearched && !m_table.isComplete();
-    QString scope;
+    QStringList scope;
     if (isPart && m_table.total() > read && !m_table.scope().isSlot)
-        scope = tr("Searched only %1 of %2 rows.").arg(formatNumber(read), formatNumber(m_table.total()));
+        scope += tr("Searched only %1 of %2 rows.").arg(formatNumber(read), formatNumber(m_table.total()));
     else if (isPart)
-        scope = tr("Searched only the first %Ln row(s).", nullptr, int(read));
-    m_line->setFacts(FilterFacts::of(contents.outcome, scope, m_table.isComplete()));
+        scope += tr("Searched only the first %Ln row(s).", nullptr, int(read));
+    if (query.uses(QuerySubject::Kind::Key) && !m_table.scope().prefix.isEmpty() &&
+        (contents.shown.empty() || contents.layout.keyType != KeyType()))
+        scope += tr("@key is the whole name as it is stored, and begins with “%1”.")
+                     .arg(shortName(m_table.scope().prefix));
+    QueryLine::Facts facts = FilterFacts::of(contents.outcome, scope.join(u' '), m_table.isComplete());
+    if (facts.tally)
+        facts.tally->searched -= contents.folders;
+    m_line->setFacts(facts);
     m_readAll->setVisible(isPart && !m_table.isReading() && m_table.canReadMore());
     m_allKeys->setVisible(isPart && !m_table.isReading() && !query.mistake());
 }

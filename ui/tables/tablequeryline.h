@@ -11,7 +11,8 @@ class FolderTable;
 class QueryField;
 class QueryLine;
 
-/// The line below the filter of a table. If only a part of the table was searched, it offers the rest.
+/// The line below the filter of a table. It can stop a slow filter. If only a part of the table was searched,
+/// it offers the rest.
 class TableQueryLine final : public QWidget
 {
     Q_OBJECT
@@ -26,9 +27,11 @@ signals:
 
 private:
     void refresh();
+    void showOutcome();
 
     FolderTable &m_table;
     QueryLine *m_line;
+    QPushButton *m_stop;
     QPushButton *m_readAll;
     QPushButton *m_allKeys;
 };

@@ -13,6 +13,7 @@
 #include "ui/workspace/storetext.h"
 
 #include <QDateTime>
+#include <QDeadlineTimer>
 #include <QGuiApplication>
 #include <QStringList>
 
@@ -24,6 +25,7 @@ namespace etcdscope {
 namespace {
 
 constexpr qsizetype matchedBytes = 2 * 1024 * 1024; // at a time, as WatchEvent::bytes()
+constexpr int matchedMilliseconds = 250;            // at a time, so that a slow search shows its progress
 
 } // namespace
 
@@ -52,23 +54,38 @@ Encoding EventModel::encodingOf(const WatchEvent &event) const
 
 void EventModel::setFilter(const Filter &filter)
 {
-    if (filter == m_filter)
+    if (std::exchange(m_filter, filter) != filter)
+        restart();
+}
+
+void EventModel::stop()
+{
+    if (!std::exchange(m_isSearching, false))
         return;
+    m_isStopped = true;
+    m_matching.cancel();
+    *m_isCancelled = true;
+    publish();
+}
+
+void EventModel::restart()
+{
     m_slicer.cancel();
     m_matching.cancel();
     *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>(false)) = true;
-    QueryText text = filter.query;
+    QueryText text = m_filter.query;
     text.inValues = true;
     beginResetModel();
-    m_filter = filter;
+    m_isStopped = false;
     m_outcome = {Query(text)};
     m_isSearching = m_outcome.query.kind() != Query::Kind::Empty;
-    m_matcher =
-        m_isSearching ? std::make_shared<EventMatcher>(m_outcome.query, m_rules(), m_isCancelled) : nullptr;
+    m_matcher = m_isSearching
+                    ? std::make_shared<EventMatcher>(m_outcome.query, m_rules(), m_isCancelled, &rowTexts)
+                    : nullptr;
     m_rows.clear();
     m_otherRows.clear();
     m_found.clear();
-    m_next = filter.from;
+    m_next = m_filter.from;
     endResetModel();
     scan();
 }
@@ -109,6 +126,8 @@ void EventModel::scan()
 /// The worker gets copies, which share their bytes with the log.
 void EventModel::matchNext()
 {
+    if (m_isStopped)
+        return publish(); // the log forgets events
     if (m_matching.isActive())
         return;
     m_next = std::max(m_next, m_log.first());
@@ -124,14 +143,18 @@ void EventModel::matchNext()
         this,
         [events = std::move(events), matcher = m_matcher, isCancelled = m_isCancelled] {
             Judged judged;
-            for (size_t i = 0; i < events.size() && !*isCancelled; ++i)
+            const QDeadlineTimer end(matchedMilliseconds);
+            for (size_t i = 0; i < events.size() && !*isCancelled && (i == 0 || !end.hasExpired()); ++i)
                 judged.verdicts.push_back(events[i].isMarker() ? std::nullopt
                                                                : std::optional(matcher->match(events[i])));
             judged.tally = matcher->takeTally();
             return judged;
         },
         [this, numbers = std::move(numbers), isLast = m_next == m_log.end()](const Judged &judged) {
-            m_isSearching = m_isSearching && !isLast;
+            const bool isCut = judged.verdicts.size() < numbers.size();
+            if (isCut)
+                m_next = numbers[judged.verdicts.size()];
+            m_isSearching = isCut || (m_isSearching && !isLast);
             take(numbers, judged);
         });
 }
@@ -232,10 +255,24 @@ QString EventModel::cellText(const WatchEvent &event, const QModelIndex &index) 
     case KindColumn:
         return kindText(event);
     }
-    return valueText(event, numberAt(index.row()));
+    return valueText(event, [&] {
+        return m_lines->line({.id = QByteArray::number(numberAt(index.row())),
+                              .before = event.previous,
+                              .after = event.isDeletion() ? std::nullopt : std::optional(event.value),
+                              .encoding = encodingOf(event)});
+    });
 }
 
-QString EventModel::valueText(const WatchEvent &event, qint64 number) const
+/// "status: up → down" also stands for "status: down".
+QStringList EventModel::rowTexts(const WatchEvent &event, const ChangeLine &line)
+{
+    QStringList texts{kindText(event), valueText(event, [&line] { return line; })};
+    if (!line.field.isEmpty())
+        texts << LineText::before(line) << LineText::after(line);
+    return texts;
+}
+
+QString EventModel::valueText(const WatchEvent &event, const std::function<ChangeLine()> &line)
 {
     if (event.isDeletion() && event.lease != 0)
         return expiryText(event);
@@ -243,11 +280,7 @@ QString EventModel::valueText(const WatchEvent &event, qint64 number) const
         return {};
     if (!event.isDeletion() && event.previous == event.value)
         return tr("the same value");
-    const QString text = LineText::change(
-        m_lines->line({.id = QByteArray::number(number),
-                       .before = event.previous,
-                       .after = event.isDeletion() ? std::nullopt : std::optional(event.value),
-                       .encoding = encodingOf(event)}));
+    const QString text = LineText::change(line());
     return event.isDeletion() ? tr("was %1").arg(text) : text;
 }
 

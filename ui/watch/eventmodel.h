@@ -10,6 +10,7 @@
 #include <QAbstractTableModel>
 #include <QModelIndex>
 #include <QObject>
+#include <QStringList>
 #include <QVariant>
 
 #include <atomic>
@@ -56,8 +57,13 @@ public:
     void setFilter(const Filter &filter);
     /// What the query has found since it was set.
     [[nodiscard]] const FilterOutcome &outcome() const { return m_outcome; }
-    /// Whether the query has not yet reached the newest event for the first time.
+    /// Whether the query has not yet reached the newest event, or has fallen behind since.
     [[nodiscard]] bool isSearching() const { return m_isSearching; }
+    /// Keeps the rows so far, and judges no further event until another filter or restart().
+    void stop();
+    [[nodiscard]] bool isStopped() const { return m_isStopped; }
+    /// Searches all events anew.
+    void restart();
     /// The fields of the newest values of the source.
     [[nodiscard]] Call<FieldCatalog> sampleFields();
     /// Null if the log has just forgotten it.
@@ -102,7 +108,8 @@ private:
     void publish();
     [[nodiscard]] bool isOfSource(const WatchEvent &event) const;
     [[nodiscard]] QString cellText(const WatchEvent &event, const QModelIndex &index) const;
-    [[nodiscard]] QString valueText(const WatchEvent &event, qint64 number) const;
+    [[nodiscard]] static QString valueText(const WatchEvent &event, const std::function<ChangeLine()> &line);
+    [[nodiscard]] static QStringList rowTexts(const WatchEvent &event, const ChangeLine &line);
 
     const EventLog &m_log;
     Rules m_rules = [] { return EventRules(); };
@@ -116,6 +123,7 @@ private:
     FilterOutcome m_outcome;
     std::deque<qint64> m_otherRows; // of the reading that is not shown
     bool m_isSearching = false;
+    bool m_isStopped = false;
     std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     std::shared_ptr<EventMatcher> m_matcher;
     Call<void> m_matching;

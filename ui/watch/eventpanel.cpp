@@ -10,6 +10,7 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/rowtable.h"
@@ -20,11 +21,15 @@
 #include <QCheckBox>
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QHBoxLayout>
 #include <QItemSelection>
 #include <QItemSelectionModel>
 #include <QItemSelectionRange>
+#include <QKeyEvent>
+#include <QLineEdit>
 #include <QList>
 #include <QModelIndex>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QSizePolicy>
 #include <QSplitter>
@@ -45,6 +50,7 @@ EventPanel::EventPanel(const EventLog &log, QWidget *parent)
     , m_count(new CutLabel(this))
     , m_follow(new QCheckBox(tr("Follow"), this))
     , m_line(new QueryLine(this))
+    , m_stop(new QPushButton(this))
     , m_table(new RowTable(*m_model, {13, 11, 0, 17, 0}, this))
     , m_nothing(new EmptyView(this))
     , m_view(new ValueChangeView(QStringLiteral("event"), this))
@@ -55,6 +61,12 @@ EventPanel::EventPanel(const EventLog &log, QWidget *parent)
     m_filter->setAccessibleName(m_filter->placeholderText());
     m_line->setObjectName(QStringLiteral("eventQueryLine"));
     m_line->setContentsMargins(12, 4, 12, 4);
+    m_stop->setObjectName(QStringLiteral("eventSearchStop"));
+    setButtonRole(*m_stop, ButtonRole::Link);
+    auto *const lineRow = new QHBoxLayout;
+    lineRow->setContentsMargins(0, 0, 12, 0);
+    lineRow->addWidget(m_line, 1);
+    lineRow->addWidget(m_stop);
     m_count->setObjectName(QStringLiteral("eventCount"));
     m_follow->setObjectName(QStringLiteral("eventFollow"));
     m_follow->setToolTip(tr("Keeps the newest event in view"));
@@ -76,11 +88,12 @@ EventPanel::EventPanel(const EventLog &log, QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_head);
-    layout->addWidget(m_line);
+    layout->addLayout(lineRow);
     layout->addWidget(parts, 1);
     layout->addWidget(m_nothing, 1);
 
     connectFilter();
+    connectStop();
     connect(m_follow, &QCheckBox::toggled, this, &EventPanel::showState);
     connectTable();
     choose(-1);
@@ -109,6 +122,34 @@ void EventPanel::connectFilter()
     });
     for (const auto signal : {&FilterField::listRequested, &FilterField::left})
         connect(m_filter, signal, m_table, qOverload<>(&QWidget::setFocus));
+}
+
+void EventPanel::connectStop()
+{
+    m_quick.setSingleShot(true);
+    m_quick.setInterval(200);
+    connect(&m_quick, &QTimer::timeout, this, &EventPanel::showState);
+    connect(m_model, &QAbstractItemModel::modelReset, this, [this] {
+        if (m_model->isSearching() && m_stop->isHidden() && !m_quick.isActive())
+            m_quick.start();
+    });
+    const auto searchAgain = [this] {
+        if (m_model->isStopped()) {
+            m_model->restart();
+            showState();
+        }
+    };
+    connect(m_filter, &QLineEdit::returnPressed, this, searchAgain);
+    connect(m_stop, &QPushButton::clicked, this,
+            [this, searchAgain] { m_model->isStopped() ? searchAgain() : m_model->stop(); });
+}
+
+void EventPanel::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape && event->modifiers() == Qt::NoModifier && m_model->isSearching())
+        m_model->stop();
+    else
+        QWidget::keyPressEvent(event);
 }
 
 void EventPanel::keepQueriesIn(Preferences &preferences)
@@ -192,6 +233,8 @@ void EventPanel::showState()
         m_nothing->setContent(tr("Not searched yet"), {});
     } else if (rows == 0 && m_filter->text().isEmpty()) {
         m_nothing->setContent(m_waiting.first, m_waiting.second);
+    } else if (rows == 0 && m_model->isStopped()) {
+        m_nothing->setContent(tr("No matches so far"), {});
     } else if (rows == 0) {
         m_nothing->setContent(m_model->isSearching() ? tr("Searching…") : tr("No matching events"), {});
     }
@@ -205,9 +248,17 @@ void EventPanel::showOutcome()
     const FilterOutcome &outcome = m_model->outcome();
     const int searched = int(outcome.byQuery.searched);
     // A finished search gives no number: a screen reader would speak the line anew for each event.
-    const QString scope = m_model->isSearching() ? tr("Searched %Ln event(s) so far.", nullptr, searched)
-                                                 : tr("Searched the new and the former value of each event.");
-    m_line->setFacts(FilterFacts::of(outcome, scope, !m_model->isSearching() && searched > 0));
+    QString scope = tr("Searched the new and the former value of each event.");
+    if (m_model->isSearching())
+        scope = tr("Searched %Ln event(s) so far.", nullptr, searched);
+    else if (m_model->isStopped())
+        scope = tr("Stopped after %Ln event(s). Later ones are not searched.", nullptr, searched);
+    const bool isOpen = m_model->isSearching() || m_model->isStopped();
+    m_line->setFacts(FilterFacts::of(outcome, scope, !isOpen && searched > 0));
+    if (!isOpen)
+        m_quick.stop();
+    m_stop->setText(m_model->isStopped() ? tr("Search Again") : tr("Stop"));
+    m_stop->setVisible(m_model->isStopped() || (isOpen && !m_quick.isActive()));
 }
 
 void EventPanel::setSource(int source)

@@ -4,11 +4,14 @@
 #include "core/watch/eventlog.h"
 #include "ui/watch/eventmodel.h"
 
+#include <QTimer>
 #include <QWidget>
 
 #include <optional>
 
 class QCheckBox;
+class QKeyEvent;
+class QPushButton;
 
 namespace etcdscope {
 
@@ -53,8 +56,12 @@ public:
 signals:
     void chosenChanged();
 
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
 private:
     void connectFilter();
+    void connectStop();
     void connectTable();
     void choose(int row);
     void showState();
@@ -68,6 +75,8 @@ private:
     CutLabel *m_count;
     QCheckBox *m_follow;
     QueryLine *m_line;
+    QPushButton *m_stop;
+    QTimer m_quick; // runs while a new search may still end before the user notices it
     RowTable *m_table;
     EmptyView *m_nothing;
     ValueChangeView *m_view;

@@ -102,6 +102,67 @@ private slots:
         QVERIFY(goTo("/f/") && finds("status = up", "a b"));
     }
 
+    void aTableNamesKeysFoldersAndMistakes()
+    {
+        ctl("put /f/a 1");
+        ctl("put /f/sub/b 1");
+        open({transferWorkspace()});
+        QVERIFY(goTo("/f/") && finds("@key = a", "a") && tableSays("/f/a"));
+        QVERIFY(finds("@key matches ^a", "") && tableSays("whole name"));
+        QVERIFY(finds("@size > 5", "") && tableSays("Keys searched: 1."));
+        QVERIFY(finds("@size > many", ""));
+        for (const char *action : {"table.copyCsv", "keys.export"})
+            QVERIFY2(w->trigger(action) && w->says("tableMessage", "character 9"), action);
+    }
+
+    void aNarrowTableGivesItsFilterARow()
+    {
+        ctl("put /f/a 1");
+        open();
+        QVERIFY(goTo("/f/") && finds("", "a"));
+        w->view->findChild<TablePanel *>()->setFixedWidth(400);
+        QVERIFY(finds("@size > 0", "a"));
+        ETCDSCOPE_SOON(w->part("tableFilter")->width() > 300 && w->part("tableColumns"));
+    }
+
+    void aSlowFilterOfATableCanBeStopped()
+    {
+        writeSlowValues();
+        open({transferWorkspace()});
+        QVERIFY(goTo("/slow/") && finds("n < 2", "0 1"));
+        const auto refuses = [this](const char *why) {
+            return w->trigger("table.copyCsv") &&
+                   w->says("tableMessage", "copied. The filter was "_ba + why) && w->trigger("keys.export") &&
+                   w->says("tableMessage", "exported. The filter was "_ba + why);
+        };
+        QVERIFY(w->type("tableFilter", slowQuery));
+        QTest::keyClick(w->part("tableFilter"), Qt::Key_Return);
+        QVERIFY(refuses("still running") && tableSays("Searching"));
+        QVERIFY(column("tableRows", 0).isEmpty() && !w->says("folderFacts", "match"));
+        QTest::keyClick(w->part("tableRows"), Qt::Key_Escape);
+        QVERIFY(tableSays("Stopped") && refuses("stopped"));
+        QVERIFY(w->click("tableFilterStop") && tableSays("Searching"));
+        QVERIFY(w->click("tableFilterStop") && tableSays("Stopped"));
+        ctl(R"(put /slow/new {"n":0})");
+        QVERIFY(finds("n < 2", "0 1 new") && !w->part("tableFilterStop"));
+    }
+
+    void aSlowSearchOfEventsCanBeStopped()
+    {
+        writeSlowValues();
+        const Watcher &watcher = showWatch().watch(link(), {.since = {1}});
+        ETCDSCOPE_SOON(watcher.count() == slowValues);
+        QVERIFY(w->type("eventFilter", slowQuery) && lineSays("eventQueryLine", "so far"));
+        QVERIFY(w->says("eventCount", "0 events"));
+        ETCDSCOPE_SOON(w->part("eventSearchStop"));
+        QTest::keyClick(w->part("eventFollow"), Qt::Key_Escape);
+        QVERIFY(lineSays("eventQueryLine", "Stopped after") && w->says("eventsNothing", "so far"));
+        QVERIFY(w->click("eventSearchStop") && lineSays("eventQueryLine", "so far"));
+        QVERIFY(w->click("eventSearchStop") && lineSays("eventQueryLine", "Stopped after"));
+        QVERIFY(lists("n < 2", "2 3"));
+        ETCDSCOPE_SOON(!w->part("eventSearchStop"));
+    }
+
     void numbersFollowTheLanguageOfTheWindow()
     {
         const auto restore = qScopeGuard([usual = QLocale()] { QLocale::setDefault(usual); });
@@ -130,6 +191,8 @@ private slots:
         write();
         showWatch().watch(link(), {.since = {1}});
         QVERIFY(lists("s = up", "2 4 7 8") && lists("@version = 2 and @key = /a", "4 5"));
+        QVERIFY(lists("s: down", "4 5 7") && lists("deleted", "8") && lists("up → down", "4"));
+        QVERIFY(lists("@modified > 6", "7 8"));
         QVERIFY(lists("env=prod", "6") && lineSays("eventQueryLine", "searched as text"));
         ctl(R"(put /e {"env":"prod"})");
         ETCDSCOPE_SOON(column("eventTable", 1) == "9");
@@ -183,6 +246,39 @@ private slots:
         ETCDSCOPE_SOON(column("eventTable", 1) == "12");
     }
 
+    void aWatchJudgesTheFactsOfADeletion()
+    {
+        write();
+        for (const auto &row : {std::pair{"@key = /b", "3 7 8"},
+                                {"@key != /b", "2 4 5 6"},
+                                {"@key = /a and s = up", "2 4"},
+                                {"@modified > 7", "8"}}) {
+            const Watcher &watcher =
+                showWatch().watch(link(), {.since = {1}, .query = {{QString::fromUtf8(row.first)}}});
+            ETCDSCOPE_SOON(column("eventTable", 1) == row.second);
+            QCOMPARE(watcher.skipped(), 0);
+        }
+    }
+
+    void aWatchOfV2ListsTheDeletionOfADirectory()
+    {
+        if (!EtcdServer::hasV2() || !OtherClient::hasPythonModule("etcd"))
+            QSKIP("no v2 API, or no python-etcd");
+        begin(v2Options().arguments);
+        settings.api = Profile::ApiChoice::V2;
+        WatchWorkspace &workspace = showWatch();
+        const Watcher &watcher =
+            workspace.watch(link(), {.range = KeyRange::prefix("/svc/"), .query = {{u"s = up"_s}}});
+        ETCDSCOPE_SOON(watcher.state() == Watcher::State::Running);
+        QVERIFY(OtherClient::python(*server,
+                                    "import etcd\nclient = etcd.Client(port=port)\n"
+                                    "client.write('/svc/t/a', '{\"s\": \"up\"}')\n"
+                                    "client.delete('/svc/t', recursive=True)\nprint('came', 'through')")
+                    .says("came through"));
+        ETCDSCOPE_SOON(column("eventTable", 2) == "/svc/t/a /svc/t/");
+        QCOMPARE(watcher.skipped(), 0);
+    }
+
     void onceWaitsForAMatchAndSkipsNothing()
     {
         write();
@@ -208,6 +304,16 @@ private slots:
     }
 
 private:
+    static constexpr int slowValues = 100;
+    static constexpr const char *slowQuery = R"-(x matches "(a+)+$")-";
+
+    /// Each value takes all the time that slowQuery may have.
+    void writeSlowValues() const
+    {
+        QVERIFY(python("for n in range(" + QByteArray::number(slowValues) +
+                       "):\n"
+                       "    etcd.put(f'/slow/{n}', json.dumps({'n': n, 'x': ('a' * 14 + '!') * 4000}))"));
+    }
     /// Revisions 2 to 8.
     void write() const
     {

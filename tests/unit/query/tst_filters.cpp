@@ -49,6 +49,9 @@ private slots:
         row("n > 1", "b");
         row("not n > 1", "a c");
         row("@key ~ zone", "zone=eu/");
+        row("@key = a", "a");
+        row("@key = /t/a or (@key = 'b') or @key = c", "a b c");
+        row("@key != a and has n", "b");
         row("@lease = 0", "a c");
         row("env=prod", "c", true);
         row("zone=eu", "zone=eu/", true);
@@ -119,6 +122,24 @@ private slots:
         QCOMPARE(verdict(isUp, {.key = "k", .value = down}), QueryVerdict::LacksFact);
         QCOMPARE(verdict(isUp, {.kind = Deleted, .key = "k"}), QueryVerdict::LacksFact);
         QCOMPARE(verdict(u"@key = k"_s, {.kind = Deleted, .key = "k"}), QueryVerdict::Yes);
+    }
+
+    void aDeletionHasItsRevisionAndItsDirectory()
+    {
+        const auto matches = [this](const char *typed, const WatchEvent &event) {
+            const Query query(QueryText{{QString::fromUtf8(typed)}, true});
+            return EventMatcher(query, {}, m_isCancelled).match(event).byQuery == QueryVerdict::Yes;
+        };
+        WatchEvent gone{.kind = WatchEvent::Kind::Deleted,
+                        .revision = 9,
+                        .key = "/d/k",
+                        .previous = R"({"s":"up"})",
+                        .before = {.modified = 5}};
+        QVERIFY(matches("@modified > 8 and s = up", gone) && matches("@modified = 5", gone));
+        QVERIFY(!matches("@modified > 9", gone));
+        gone = {.kind = WatchEvent::Kind::Deleted, .isDirectory = true, .revision = 9, .key = "/d/"};
+        QVERIFY(matches("s = up", gone) && matches("@key = /e/k or @key = /d/k", gone));
+        QVERIFY(!matches("@key = /e/k and s = up", gone) && !matches("@modified > 9", gone));
     }
 
     void completionHasFieldsButNoSecrets()

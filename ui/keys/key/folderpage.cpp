@@ -142,7 +142,7 @@ void FolderPage::refresh()
         button->setVisible(!scope.isSlot);
 
     QList<Fact> facts;
-    if (!contents.query.filter.isEmpty())
+    if (!contents.query.filter.isEmpty() && source.filtering() <= FolderTable::Filtering::Begun)
         facts += Fact{tr("%1 rows match"), tr("%1 of %2")
                                                .arg(formatNumber(qint64(contents.shown.size())),
                                                     formatNumber(qint64(contents.rows.size())))};
@@ -159,7 +159,7 @@ void FolderPage::refresh()
         facts += Fact{tr("%1 with a lease"), formatNumber(contents.leased)};
     if (contents.keys > 0 && contents.keys == all && source.isComplete() && m_keys.store().features().history)
         facts += Fact{tr("newest value %1"), tr("r %1").arg(formatNumber(contents.newest)), contents.newest};
-    if (source.isReading())
+    if (source.isReading() && source.filtering() != FolderTable::Filtering::Stopped)
         facts += Fact{tr("reading…"), QString()};
     m_facts->setFacts(facts);
 }
