@@ -11,6 +11,7 @@
 #include "ui/query/filterfacts.h"
 #include "ui/query/queryfield.h"
 #include "ui/query/queryline.h"
+#include "ui/query/querysentences.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/keytext.h"
@@ -102,7 +103,8 @@ void TableQueryLine::showOutcome()
     else if (isPart)
         scope += tr("Searched only the first %Ln row(s).", nullptr, int(read));
     if (query.uses(QuerySubject::Kind::Key) && !m_table.scope().prefix.isEmpty() &&
-        (contents.shown.empty() || contents.layout.keyType != KeyType()))
+        (contents.shown.empty() || contents.layout.keyType != KeyType()) &&
+        !queryMissingSentence(query, contents.outcome.byQuery).contains(u"@key"))
         scope += tr("@key is the whole name as it is stored, and begins with “%1”.")
                      .arg(shortName(m_table.scope().prefix));
     QueryLine::Facts facts = FilterFacts::of(contents.outcome, scope.join(u' '), m_table.isComplete());

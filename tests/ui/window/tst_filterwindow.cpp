@@ -110,7 +110,7 @@ private slots:
         QVERIFY(goTo("/f/") && finds("@key = a", "a") && tableSays("/f/a"));
         QVERIFY(finds("@key matches ^a", "") && tableSays("whole name"));
         QVERIFY(finds("@size > 5", "") && tableSays("Keys searched: 1."));
-        QVERIFY(finds("@size > many", ""));
+        QVERIFY(finds("@size > many", "") && !w->says("folderFacts", "match"));
         for (const char *action : {"table.copyCsv", "keys.export"})
             QVERIFY2(w->trigger(action) && w->says("tableMessage", "character 9"), action);
     }
@@ -191,7 +191,7 @@ private slots:
         write();
         showWatch().watch(link(), {.since = {1}});
         QVERIFY(lists("s = up", "2 4 7 8") && lists("@version = 2 and @key = /a", "4 5"));
-        QVERIFY(lists("s: down", "4 5 7") && lists("deleted", "8") && lists("up → down", "4"));
+        QVERIFY(lists("s: down", "4 5 7") && lists("deleted", "8") && lists("s: up", "4 7"));
         QVERIFY(lists("@modified > 6", "7 8"));
         QVERIFY(lists("env=prod", "6") && lineSays("eventQueryLine", "searched as text"));
         ctl(R"(put /e {"env":"prod"})");

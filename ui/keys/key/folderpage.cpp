@@ -142,7 +142,8 @@ void FolderPage::refresh()
         button->setVisible(!scope.isSlot);
 
     QList<Fact> facts;
-    if (!contents.query.filter.isEmpty() && source.filtering() <= FolderTable::Filtering::Begun)
+    if (!contents.query.filter.isEmpty() && source.filtering() <= FolderTable::Filtering::Begun &&
+        contents.outcome.shownQuery().kind() != Query::Kind::Mistaken)
         facts += Fact{tr("%1 rows match"), tr("%1 of %2")
                                                .arg(formatNumber(qint64(contents.shown.size())),
                                                     formatNumber(qint64(contents.rows.size())))};
