@@ -199,7 +199,7 @@ void QuerySearch::Private::take(const Judged &part)
     if (purpose == Purpose::First)
         tally.merge(part.tally);
     else if (pass->isByName()) // a field may have come that no value had
-        tally.merge({.isPresent = part.tally.isPresent});
+        tally.merge({.isPresent = part.tally.isPresent, .remarks = part.tally.remarks});
     else
         nextTally.merge(part.tally);
     tally.matches = qint64(table->byName.size());

@@ -71,9 +71,10 @@ MatchingSource::MatchingSource(const SourceChoice &choice, KeySpace *keys)
     all.query = m_query.text();
     if (keys) {
         connect(keys, &KeySpace::closing, this, [this] { fail({TransferFailure::Cause::Closed}); });
+        Leases *const leases = choice.at.isValid() ? nullptr : keys->leases(); // they only know the present
         if (!choice.picks && !choice.names)
             m_matcher = std::make_unique<BatchMatcher>(
-                m_query, choice.rules.value_or(keys->preferences().rules()), keys->leases());
+                m_query, choice.rules.value_or(keys->preferences().rules()), leases);
         const StoreFeatures features = keys->store().features();
         const bool wantsMany = choice.picks && choice.picks->count(true) > choice.picks->size() / 4;
         if (!choice.namesOnly && !wantsMany && features.history && !readsValues(m_query, features)) {

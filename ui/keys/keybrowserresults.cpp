@@ -98,10 +98,8 @@ void KeyBrowser::updateResults()
         m_status->showCondition(
             m_found->isSearching() || !m_search->query().couldBeText() ? 0 : m_found->search().matches(),
             !isWide());
-    else if (m_search->query().kind() == Query::Kind::Plain)
-        m_status->showText(m_search->query(), querySkippedSentence(m_values->tally()));
     else
-        m_status->showText({}, {});
+        m_status->showText(m_search->query(), *m_values, m_found->rowCount());
     if (isWide())
         m_queryPage->follow();
     m_layoutButtons->setVisible(isWide());

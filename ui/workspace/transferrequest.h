@@ -30,9 +30,6 @@ struct TransferRequest
     QueryText query = {};     ///< only the keys of the source that match; empty = all
     QString file = {};        ///< for Import; empty = the user has still to choose it
     qint64 revision = 0;      ///< of the source; 0 = the newest
-    /// For Restore: the keys that match `query` in `keys` now are meant, not those that match in the
-    /// snapshot.
-    bool isQueryOfDestination = false;
 };
 
 } // namespace etcdscope

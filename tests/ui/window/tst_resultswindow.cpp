@@ -221,6 +221,7 @@ private slots:
         QVERIFY(w->type("keyFilter", "image: apache") && tells("filterNote", "0 of 12 values"));
         press(Qt::Key_Return);
         QCOMPARE(w->part<QLineEdit>("keyFilter")->text(), u"image: apache"_s);
+        QVERIFY(lineSays("Did you mean image = apache"));
 
         ctl("put bare/one 1");
         ETCDSCOPE_SOON(keys().index().find("bare/one"));

@@ -6,6 +6,7 @@
 #include "ui/keys/results/conditionsearch.h"
 #include "ui/keys/rightstext.h"
 #include "ui/keys/search/searchtext.h"
+#include "ui/query/querysentences.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
@@ -54,12 +55,18 @@ QueryStatus::QueryStatus(KeySpace &keys, ConditionSearch &search, QWidget *paren
     hide();
 }
 
-void QueryStatus::showText(const Query &query, const QString &skipped)
+void QueryStatus::showText(const Query &query, const QuerySearch &values, qint64 names)
 {
-    present({.query = query,
-             .scope = skipped,
-             .warning = query.kind() == Query::Kind::Plain ? rightsText({}) : QString()},
-            false);
+    if (query.kind() != Query::Kind::Plain)
+        return present({}, false);
+    QueryLine::Facts facts{
+        .query = query, .scope = querySkippedSentence(values.tally()), .warning = rightsText({})};
+    if (names == 0 && values.state() == QuerySearch::State::Complete &&
+        !queryHints(query, values.tally()).isEmpty()) {
+        facts.tally = values.tally(); // the line says itself what was skipped
+        facts.scope = completeText(values);
+    }
+    present(facts, false);
 }
 
 void QueryStatus::showCondition(qint64 names, bool listsText)
@@ -102,18 +109,26 @@ QString QueryStatus::waitingText(bool listsText) const
     return sentences.join(u' ');
 }
 
+/// The count is that of the last pass over all keys, so it stands with the position of that pass.
+QString QueryStatus::completeText(const QuerySearch &search) const
+{
+    const StoreFeatures features = m_keys.store().features();
+    const QString keys = keysText(search.tally().searched);
+    const QString at = positionText(features, search.searchedAt().value);
+    return search.position() > search.searchedAt()
+               ? tr("Searched %1 at %2, and the changes up to %3.")
+                     .arg(keys, at, positionText(features, search.position().value))
+               : tr("Searched %1 at %2.").arg(keys, at);
+}
+
 QString QueryStatus::searchedText() const
 {
     const QuerySearch &search = m_search.search();
     const StoreFeatures features = m_keys.store().features();
     const qint64 searched = search.tally().searched;
     QStringList sentences;
-    const QString at = positionText(features, search.searchedAt().value);
-    if (search.state() == QuerySearch::State::Complete && search.position() > search.searchedAt())
-        sentences += tr("Searched %1 at %2, and the changes up to %3.")
-                         .arg(keysText(searched), at, positionText(features, search.position().value));
-    else if (search.state() == QuerySearch::State::Complete)
-        sentences += tr("Searched %1 at %2.").arg(keysText(searched), at);
+    if (search.state() == QuerySearch::State::Complete)
+        sentences += completeText(search);
     else if (search.expected() >= searched && search.expected() > 0)
         sentences += tr("%1 of %2 read.").arg(formatNumber(searched), formatNumber(search.expected()));
     else

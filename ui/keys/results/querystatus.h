@@ -15,6 +15,7 @@ class ColumnCheck;
 class ConditionSearch;
 class KeyRanges;
 class KeySpace;
+class QuerySearch;
 
 /// The row below the field: the QueryLine with what was searched, and a button that stops or continues the
 /// search for a condition. It is hidden while it has nothing to say.
@@ -27,8 +28,8 @@ public:
     /// Both are borrowed.
     QueryStatus(KeySpace &keys, ConditionSearch &search, QWidget *parent);
 
-    /// For plain text. `skipped` says which values could not be searched.
-    void showText(const Query &query, const QString &skipped);
+    /// For plain text, which `names` contain. `values` is its search in the values, if there is one.
+    void showText(const Query &query, const QuerySearch &values, qint64 names);
     /// For the typed condition. `names` contain its text. `listsText`: the matches of the text are listed,
     /// not the results of a condition.
     void showCondition(qint64 names, bool listsText);
@@ -48,6 +49,7 @@ protected:
 
 private:
     [[nodiscard]] QString waitingText(bool listsText) const;
+    [[nodiscard]] QString completeText(const QuerySearch &search) const;
     [[nodiscard]] QString searchedText() const;
     [[nodiscard]] QString rightsText(const KeyRanges &denied) const;
     void present(const QueryLine::Facts &facts, bool hasProgress);

@@ -46,8 +46,6 @@ Destination resultDestination(ResultAction action, const ResultScope &scope, Key
     request->selection = KeyRanges(std::move(selected));
     request->query = scope.query;
     request->revision = revision;
-    // Without results, the user looks for keys that are gone or have changed.
-    request->isQueryOfDestination = action == ResultAction::Restore && scope.count != 0;
     return {.workspace = "transfer", .item = {}, .api = keys.store().api(), .transfer = request};
 }
 
