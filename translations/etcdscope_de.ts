@@ -2729,6 +2729,57 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     </message>
 </context>
 <context>
+    <name>HintWords</name>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revision</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>Lease</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>No value has the field %1.</source>
+        <translation>Kein Wert hat das Feld %1.</translation>
+    </message>
+    <message>
+        <source>@key is the whole name, with its prefix.</source>
+        <translation>@key ist der ganze Name samt Präfix.</translation>
+    </message>
+    <message>
+        <source>This is no condition, so it was searched as text.</source>
+        <translation>Das ist keine Bedingung und wurde als Text gesucht.</translation>
+    </message>
+    <message>
+        <source>The values are plain text or bytes, which have no fields. @value is the whole value.</source>
+        <translation>Die Werte sind Text oder Bytes ohne Felder. @value ist der ganze Wert.</translation>
+    </message>
+    <message>
+        <source>“%1” was read as one value.</source>
+        <translation>„%1“ wurde als ein Wert gelesen.</translation>
+    </message>
+    <message>
+        <source>The data of a Secret is compared in Base64.</source>
+        <translation>Die Daten eines Secrets werden in Base64 verglichen.</translation>
+    </message>
+</context>
+<context>
     <name>ImportFaultText</name>
     <message>
         <source>, </source>
@@ -4537,10 +4588,6 @@ Lease %2, dezimal %3</translation>
         <translation>%1 ist nicht %2</translation>
     </message>
     <message>
-        <source>%1 is below %2</source>
-        <translation>%1 ist kleiner als %2</translation>
-    </message>
-    <message>
         <source>%1 sorts before %2</source>
         <translation>%1 steht alphabetisch vor %2</translation>
     </message>
@@ -4551,10 +4598,6 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>%1 sorts no later than %2</source>
         <translation>%1 steht alphabetisch nicht nach %2</translation>
-    </message>
-    <message>
-        <source>%1 is above %2</source>
-        <translation>%1 ist größer als %2</translation>
     </message>
     <message>
         <source>%1 sorts after %2</source>
@@ -4681,14 +4724,6 @@ Lease %2, dezimal %3</translation>
         </translation>
     </message>
     <message>
-        <source>The values are plain text or bytes, which have no fields. @value is the whole value.</source>
-        <translation>Die Werte sind Text oder Bytes ohne Felder. @value ist der ganze Wert.</translation>
-    </message>
-    <message>
-        <source>No value has the field %1.</source>
-        <translation>Kein Wert hat das Feld %1.</translation>
-    </message>
-    <message>
         <source>Did you mean %1?</source>
         <translation>Meinten Sie %1?</translation>
     </message>
@@ -4699,6 +4734,63 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>Did you mean %1, %2 or %3?</source>
         <translation>Meinten Sie %1, %2 oder %3?</translation>
+    </message>
+    <message>
+        <source>the key has a lease</source>
+        <translation>der Schlüssel hat eine Lease</translation>
+    </message>
+    <message>
+        <source>the key has a time to live</source>
+        <translation>der Schlüssel hat eine TTL</translation>
+    </message>
+    <message>
+        <source>%1 is below %2</source>
+        <comment>a number</comment>
+        <translation>%1 liegt unter %2</translation>
+    </message>
+    <message>
+        <source>%1 is above %2</source>
+        <comment>a number</comment>
+        <translation>%1 liegt über %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were skipped, because %1 is not known here.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wurde übersprungen, weil %1 hier nicht bekannt ist.</numerusform>
+            <numerusform>%Ln Schlüssel wurden übersprungen, weil %1 hier nicht bekannt ist.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 holds numbers, which were not compared with the text %2.</source>
+        <translation>%1 enthält Zahlen; sie wurden nicht mit dem Text %2 verglichen.</translation>
+    </message>
+    <message>
+        <source>%1 holds texts, which were not compared with the number %2. In quotation marks it is a text.</source>
+        <translation>%1 enthält Texte; sie wurden nicht mit der Zahl %2 verglichen. In Anführungszeichen ist sie ein Text.</translation>
+    </message>
+    <message>
+        <source>In %1, “m” was read as thousandths, not as minutes.</source>
+        <translation>In %1 wurde „m“ als Tausendstel gelesen, nicht als Minuten.</translation>
+    </message>
+    <message>
+        <source>Expected a comma or a closing bracket after %1 (at character %2).</source>
+        <translation>Nach %1 fehlt ein Komma oder die schließende Klammer (bei Zeichen %2).</translation>
+    </message>
+    <message>
+        <source>%1 is not an operator (at character %2).</source>
+        <translation>%1 ist kein Operator (bei Zeichen %2).</translation>
+    </message>
+    <message>
+        <source>%1 looks like another condition (at character %2). Put “and” or “or” before it, or put the value in quotation marks.</source>
+        <translation>%1 sieht wie eine weitere Bedingung aus (bei Zeichen %2). Schreiben Sie „and“ oder „or“ davor, oder den Wert in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>%1 is not a condition (at character %2). If it belongs to the value, put the value in quotation marks.</source>
+        <translation>%1 ist keine Bedingung (bei Zeichen %2). Gehört es zum Wert, setzen Sie ihn in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>If it belongs to a value, put the value in quotation marks.</source>
+        <translation>Gehört sie zu einem Wert, setzen Sie ihn in Anführungszeichen.</translation>
     </message>
 </context>
 <context>
@@ -5032,6 +5124,14 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>Other keys may match.</source>
         <translation>Andere Schlüssel könnten passen.</translation>
+    </message>
+    <message>
+        <source>Hidden keys (names starting with “_”) and empty directories were not searched.</source>
+        <translation>Versteckte Schlüssel (Namen mit „_“ am Anfang) und leere Verzeichnisse wurden nicht durchsucht.</translation>
+    </message>
+    <message>
+        <source>In a snapshot, @ttl is the time that was granted, not the time that was left.</source>
+        <translation>In einem Snapshot ist @ttl die gewährte Zeit, nicht die Restzeit.</translation>
     </message>
 </context>
 <context>
@@ -6359,11 +6459,29 @@ eine CSV-Tabelle auf Ihren Klick auf „Vorschau“.</translation>
         <translation>Die Datei hatte beim Export %1, jetzt aber %2. Sie wurde gefiltert, bearbeitet oder gekürzt.</translation>
     </message>
     <message numerus="yes">
-        <source>The snapshot lacks %Ln key(s) of those that match. A copy never deletes keys.</source>
+        <source>The snapshot lacks %Ln key(s) of those that match: %1. A copy never deletes keys.</source>
         <translation>
-            <numerusform>%Ln Treffer fehlt im Snapshot. Eine Kopie löscht nie Schlüssel.</numerusform>
-            <numerusform>%Ln Treffer fehlen im Snapshot. Eine Kopie löscht nie Schlüssel.</numerusform>
+            <numerusform>%Ln Treffer fehlt im Snapshot: %1. Eine Kopie löscht nie Schlüssel.</numerusform>
+            <numerusform>%Ln Treffer fehlen im Snapshot: %1. Eine Kopie löscht nie Schlüssel.</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>The source lacks %Ln key(s) of those selected: %1. A copy never deletes keys.</source>
+        <translation>
+            <numerusform>%Ln ausgewählter Schlüssel fehlt in der Quelle: %1. Eine Kopie löscht nie Schlüssel.</numerusform>
+            <numerusform>%Ln ausgewählte Schlüssel fehlen in der Quelle: %1. Eine Kopie löscht nie Schlüssel.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) that the query could not check: %1.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel übersprungen, den die Abfrage nicht prüfen konnte: %1.</numerusform>
+            <numerusform>%Ln Schlüssel übersprungen, die die Abfrage nicht prüfen konnte: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
     </message>
 </context>
 <context>
@@ -6877,6 +6995,10 @@ eine CSV-Tabelle auf Ihren Klick auf „Vorschau“.</translation>
     <message>
         <source>Try &apos;etcdscope %1 --help&apos;.</source>
         <translation>Versuchen Sie „etcdscope %1 --help“.</translation>
+    </message>
+    <message>
+        <source>For JSON, use --json.</source>
+        <translation>Für JSON gibt es --json.</translation>
     </message>
 </context>
 <context>
@@ -8631,6 +8753,20 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::ColumnCheck</name>
+    <message>
+        <source>No result has the field %1.</source>
+        <translation>Kein Treffer hat das Feld %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The field %1 is not in the %Ln result(s) checked for it.</source>
+        <translation>
+            <numerusform>Das Feld %1 fehlt in %Ln geprüften Treffer.</numerusform>
+            <numerusform>Das Feld %1 fehlt in allen %Ln geprüften Treffern.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CommandPalette</name>
     <message>
         <source>No matching command.</source>
@@ -9678,14 +9814,6 @@ Nicht verfügbar: %2</translation>
         <translation>Kein Schlüssel passt zur Abfrage.</translation>
     </message>
     <message>
-        <source>The keys that match are the same on both sides.</source>
-        <translation>Die Treffer sind auf beiden Seiten gleich.</translation>
-    </message>
-    <message>
-        <source>Only the keys that match the query are copied.</source>
-        <translation>Nur die Treffer der Abfrage werden kopiert.</translation>
-    </message>
-    <message>
         <source>Open the snapshot from which these keys shall be restored.</source>
         <translation>Öffnen Sie den Snapshot, aus dem diese Schlüssel wiederhergestellt werden sollen.</translation>
     </message>
@@ -9712,6 +9840,38 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Apply It to This Cluster</source>
         <translation>Auf diesen Cluster anwenden</translation>
+    </message>
+    <message>
+        <source>Nothing to copy</source>
+        <translation>Nichts zu kopieren</translation>
+    </message>
+    <message>
+        <source>The other keys are the same on both sides.</source>
+        <translation>Die übrigen Schlüssel sind auf beiden Seiten gleich.</translation>
+    </message>
+    <message>
+        <source>No key of this cluster matches the query.</source>
+        <translation>Kein Schlüssel dieses Clusters passt zur Abfrage.</translation>
+    </message>
+    <message>
+        <source>No key of the snapshot matches the query.</source>
+        <translation>Kein Schlüssel des Snapshots passt zur Abfrage.</translation>
+    </message>
+    <message>
+        <source>The keys that match in this cluster are the same in the snapshot.</source>
+        <translation>Die Treffer in diesem Cluster sind im Snapshot gleich.</translation>
+    </message>
+    <message>
+        <source>The keys that match in the source are the same in the destination.</source>
+        <translation>Die Treffer der Quelle sind im Ziel gleich.</translation>
+    </message>
+    <message>
+        <source>The selected keys are the same on both sides.</source>
+        <translation>Die ausgewählten Schlüssel sind auf beiden Seiten gleich.</translation>
+    </message>
+    <message>
+        <source>Only the keys that match this query in %1 are copied: %2.</source>
+        <translation>Kopiert werden nur die Treffer dieser Abfrage in %1: %2.</translation>
     </message>
 </context>
 <context>
@@ -9895,6 +10055,10 @@ Nicht verfügbar: %2</translation>
         <source>Keys are deleted in batches. Other clients may see a partial result.</source>
         <translation>Die Schlüssel werden in Blöcken gelöscht. Andere Clients können ein Teilergebnis sehen.</translation>
     </message>
+    <message>
+        <source>Understood as: %1.</source>
+        <translation>Verstanden als: %1.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DiffView</name>
@@ -10060,6 +10224,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The keys that match are the same on both sides.</source>
         <translation>Die Treffer sind auf beiden Seiten gleich.</translation>
+    </message>
+    <message>
+        <source>Neither side has the selected keys.</source>
+        <translation>Keine Seite hat die ausgewählten Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The selected keys are the same on both sides.</source>
+        <translation>Die ausgewählten Schlüssel sind auf beiden Seiten gleich.</translation>
     </message>
 </context>
 <context>
@@ -10516,6 +10688,25 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Not searched yet</source>
         <translation>Noch nicht gesucht</translation>
+    </message>
+    <message>
+        <source>No matches so far</source>
+        <translation>Bisher keine Treffer</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stopped after %Ln event(s). Later ones are not searched.</source>
+        <translation>
+            <numerusform>Nach %Ln Ereignis angehalten. Spätere werden nicht durchsucht.</numerusform>
+            <numerusform>Nach %Ln Ereignissen angehalten. Spätere werden nicht durchsucht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Search Again</source>
+        <translation>Erneut suchen</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stopp</translation>
     </message>
 </context>
 <context>
@@ -16727,6 +16918,14 @@ Nicht verfügbar: %2</translation>
         <source>Continue</source>
         <translation>Fortsetzen</translation>
     </message>
+    <message>
+        <source>Searched %1 at %2, and the changes up to %3.</source>
+        <translation>%1 bei %2 durchsucht, dazu die Änderungen bis %3.</translation>
+    </message>
+    <message>
+        <source>This user may only read some of the keys. The others were not searched.</source>
+        <translation>Dieser Benutzer darf nur einen Teil der Schlüssel lesen. Die übrigen wurden nicht durchsucht.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReadOnlySwitch</name>
@@ -17310,6 +17509,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Expanded group</source>
         <translation>Aufgeklappte Gruppe</translation>
+    </message>
+    <message>
+        <source>Encrypted</source>
+        <translation>Verschlüsselt</translation>
+    </message>
+    <message>
+        <source>Not readable</source>
+        <translation>Nicht lesbar</translation>
+    </message>
+    <message>
+        <source>Not known</source>
+        <translation>Unbekannt</translation>
     </message>
 </context>
 <context>
@@ -19237,8 +19448,20 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <translation>Nichts zu wiederholen.</translation>
     </message>
     <message>
-        <source>Nothing was copied. The filter has a mistake.</source>
-        <translation>Nichts wurde kopiert. Der Filter hat einen Fehler.</translation>
+        <source>The filter was stopped.</source>
+        <translation>Der Filter wurde angehalten.</translation>
+    </message>
+    <message>
+        <source>The filter was still running.</source>
+        <translation>Der Filter lief noch.</translation>
+    </message>
+    <message>
+        <source>The filter has a mistake. %1</source>
+        <translation>Der Filter hat einen Fehler. %1</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. %1</source>
+        <translation>Nichts wurde kopiert. %1</translation>
     </message>
 </context>
 <context>
@@ -19427,12 +19650,12 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <translation>Zur Zeile</translation>
     </message>
     <message>
-        <source>Nothing was exported. The filter has a mistake.</source>
-        <translation>Nichts wurde exportiert. Der Filter hat einen Fehler.</translation>
+        <source>Nothing was exported. %1</source>
+        <translation>Nichts wurde exportiert. %1</translation>
     </message>
     <message>
-        <source>Nothing was exported. No row matches.</source>
-        <translation>Nichts wurde exportiert. Keine Zeile passt.</translation>
+        <source>No row matches.</source>
+        <translation>Keine Zeile passt.</translation>
     </message>
 </context>
 <context>
@@ -19455,6 +19678,26 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
             <numerusform>Nur %Ln Zeile am Anfang durchsucht.</numerusform>
             <numerusform>Nur die ersten %Ln Zeilen durchsucht.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Search Again</source>
+        <translation>Erneut suchen</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stopp</translation>
+    </message>
+    <message>
+        <source>Stopped before all rows were searched.</source>
+        <translation>Angehalten, bevor alle Zeilen durchsucht waren.</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message>
+        <source>@key is the whole name as it is stored, and begins with “%1”.</source>
+        <translation>@key ist der ganze gespeicherte Name und beginnt mit „%1“.</translation>
     </message>
 </context>
 <context>
@@ -21035,6 +21278,34 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>ssh has a question, but there is no terminal to ask on.</source>
         <translation>ssh hat eine Frage, aber es gibt kein Terminal zum Nachfragen.</translation>
+    </message>
+    <message>
+        <source>Revision %1 does not exist yet. The newest is %2.</source>
+        <translation>Revision %1 gibt es noch nicht. Die neueste ist %2.</translation>
+    </message>
+    <message>
+        <source>Revision %1 has been compacted. The oldest that is left is %2.</source>
+        <translation>Revision %1 wurde kompaktiert. Die älteste verbliebene ist %2.</translation>
+    </message>
+    <message>
+        <source>The password is wrong, or there is no user “%1”.</source>
+        <translation>Das Passwort ist falsch, oder es gibt keinen Benutzer „%1“.</translation>
+    </message>
+    <message>
+        <source>The user “%1” may not read any keys.</source>
+        <translation>Der Benutzer „%1“ darf keine Schlüssel lesen.</translation>
+    </message>
+    <message>
+        <source>The user “%1” may not read %2, only %3.</source>
+        <translation>Der Benutzer „%1“ darf %2 nicht lesen, nur %3.</translation>
+    </message>
+    <message>
+        <source>The user “%1” may not read all keys. Choose some with --prefix.</source>
+        <translation>Der Benutzer „%1“ darf nicht alle Schlüssel lesen. Wählen Sie einige mit --prefix.</translation>
+    </message>
+    <message>
+        <source>The user “%1” may not read all of %2.</source>
+        <translation>Der Benutzer „%1“ darf nicht alles in %2 lesen.</translation>
     </message>
 </context>
 <context>

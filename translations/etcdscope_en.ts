@@ -278,6 +278,13 @@
             <numerusform>%Ln keys were skipped, because what the query asks is not known here.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were skipped, because %1 is not known here.</source>
+        <translation>
+            <numerusform>%Ln key was skipped, because %1 is not known here.</numerusform>
+            <numerusform>%Ln keys were skipped, because %1 is not known here.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>RightsWords</name>
@@ -567,10 +574,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The snapshot lacks %Ln key(s) of those that match. A copy never deletes keys.</source>
+        <source>The snapshot lacks %Ln key(s) of those that match: %1. A copy never deletes keys.</source>
         <translation>
-            <numerusform>The snapshot lacks %Ln key of those that match. A copy never deletes keys.</numerusform>
-            <numerusform>The snapshot lacks %Ln keys of those that match. A copy never deletes keys.</numerusform>
+            <numerusform>The snapshot lacks %Ln key of those that match: %1. A copy never deletes keys.</numerusform>
+            <numerusform>The snapshot lacks %Ln keys of those that match: %1. A copy never deletes keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The source lacks %Ln key(s) of those selected: %1. A copy never deletes keys.</source>
+        <translation>
+            <numerusform>The source lacks %Ln key of those selected: %1. A copy never deletes keys.</numerusform>
+            <numerusform>The source lacks %Ln keys of those selected: %1. A copy never deletes keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) that the query could not check: %1.</source>
+        <translation>
+            <numerusform>Skipped %Ln key that the query could not check: %1.</numerusform>
+            <numerusform>Skipped %Ln keys that the query could not check: %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -691,6 +712,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::ColumnCheck</name>
+    <message numerus="yes">
+        <source>The field %1 is not in the %Ln result(s) checked for it.</source>
+        <translation>
+            <numerusform>The field %1 is not in the %Ln result checked for it.</numerusform>
+            <numerusform>The field %1 is not in the %Ln results checked for it.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CompletionPopup</name>
     <message numerus="yes">
         <source>%Ln key(s)</source>
@@ -800,6 +831,13 @@
         <translation>
             <numerusform>Searched %Ln event so far.</numerusform>
             <numerusform>Searched %Ln events so far.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Stopped after %Ln event(s). Later ones are not searched.</source>
+        <translation>
+            <numerusform>Stopped after %Ln event. Later ones are not searched.</numerusform>
+            <numerusform>Stopped after %Ln events. Later ones are not searched.</numerusform>
         </translation>
     </message>
 </context>

@@ -2717,6 +2717,57 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     </message>
 </context>
 <context>
+    <name>HintWords</name>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>No value has the field %1.</source>
+        <translation>没有任何值包含字段 %1。</translation>
+    </message>
+    <message>
+        <source>@key is the whole name, with its prefix.</source>
+        <translation>@key 是包含前缀的完整键名。</translation>
+    </message>
+    <message>
+        <source>This is no condition, so it was searched as text.</source>
+        <translation>这不是条件，因此已按文本搜索。</translation>
+    </message>
+    <message>
+        <source>The values are plain text or bytes, which have no fields. @value is the whole value.</source>
+        <translation>这些值是纯文本或字节，没有字段。@value 表示整个值。</translation>
+    </message>
+    <message>
+        <source>“%1” was read as one value.</source>
+        <translation>“%1”被当作一个值。</translation>
+    </message>
+    <message>
+        <source>The data of a Secret is compared in Base64.</source>
+        <translation>Secret 的数据按 Base64 形式比较。</translation>
+    </message>
+</context>
+<context>
     <name>ImportFaultText</name>
     <message>
         <source>, </source>
@@ -4508,10 +4559,6 @@ Lease %2, in decimal %3</source>
         <translation>%1 不是 %2</translation>
     </message>
     <message>
-        <source>%1 is below %2</source>
-        <translation>%1 小于 %2</translation>
-    </message>
-    <message>
         <source>%1 sorts before %2</source>
         <translation>%1 排在 %2 之前</translation>
     </message>
@@ -4522,10 +4569,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>%1 sorts no later than %2</source>
         <translation>%1 不排在 %2 之后</translation>
-    </message>
-    <message>
-        <source>%1 is above %2</source>
-        <translation>%1 大于 %2</translation>
     </message>
     <message>
         <source>%1 sorts after %2</source>
@@ -4648,14 +4691,6 @@ Lease %2, in decimal %3</source>
         </translation>
     </message>
     <message>
-        <source>The values are plain text or bytes, which have no fields. @value is the whole value.</source>
-        <translation>这些值是纯文本或字节，没有字段。@value 表示整个值。</translation>
-    </message>
-    <message>
-        <source>No value has the field %1.</source>
-        <translation>没有任何值包含字段 %1。</translation>
-    </message>
-    <message>
         <source>Did you mean %1?</source>
         <translation>是否要找 %1？</translation>
     </message>
@@ -4666,6 +4701,62 @@ Lease %2, in decimal %3</source>
     <message>
         <source>Did you mean %1, %2 or %3?</source>
         <translation>是否要找 %1、%2 或 %3？</translation>
+    </message>
+    <message>
+        <source>the key has a lease</source>
+        <translation>键有租约</translation>
+    </message>
+    <message>
+        <source>the key has a time to live</source>
+        <translation>键有 TTL</translation>
+    </message>
+    <message>
+        <source>%1 is below %2</source>
+        <comment>a number</comment>
+        <translation>%1 小于 %2</translation>
+    </message>
+    <message>
+        <source>%1 is above %2</source>
+        <comment>a number</comment>
+        <translation>%1 大于 %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were skipped, because %1 is not known here.</source>
+        <translation>
+            <numerusform>此处无法得知%1，已跳过 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 holds numbers, which were not compared with the text %2.</source>
+        <translation>%1 含有数字，这些数字未与文本 %2 比较。</translation>
+    </message>
+    <message>
+        <source>%1 holds texts, which were not compared with the number %2. In quotation marks it is a text.</source>
+        <translation>%1 含有文本，这些文本未与数字 %2 比较。加上引号即为文本。</translation>
+    </message>
+    <message>
+        <source>In %1, “m” was read as thousandths, not as minutes.</source>
+        <translation>%1 中的“m”按千分之一解读，而不是分钟。</translation>
+    </message>
+    <message>
+        <source>Expected a comma or a closing bracket after %1 (at character %2).</source>
+        <translation>%1 之后应有逗号或右括号（第 %2 个字符）。</translation>
+    </message>
+    <message>
+        <source>%1 is not an operator (at character %2).</source>
+        <translation>%1 不是运算符（第 %2 个字符）。</translation>
+    </message>
+    <message>
+        <source>%1 looks like another condition (at character %2). Put “and” or “or” before it, or put the value in quotation marks.</source>
+        <translation>%1 像是另一个条件（第 %2 个字符）。请在它前面写“and”或“or”，或给值加上引号。</translation>
+    </message>
+    <message>
+        <source>%1 is not a condition (at character %2). If it belongs to the value, put the value in quotation marks.</source>
+        <translation>%1 不是条件（第 %2 个字符）。如果它是值的一部分，请给值加上引号。</translation>
+    </message>
+    <message>
+        <source>If it belongs to a value, put the value in quotation marks.</source>
+        <translation>如果它是值的一部分，请给值加上引号。</translation>
     </message>
 </context>
 <context>
@@ -4992,6 +5083,14 @@ Lease %2, in decimal %3</source>
     <message>
         <source>Other keys may match.</source>
         <translation>其他键仍可能匹配。</translation>
+    </message>
+    <message>
+        <source>Hidden keys (names starting with “_”) and empty directories were not searched.</source>
+        <translation>未搜索隐藏键（名称以“_”开头）和空目录。</translation>
+    </message>
+    <message>
+        <source>In a snapshot, @ttl is the time that was granted, not the time that was left.</source>
+        <translation>在快照中，@ttl 是授予的时间，而不是剩余时间。</translation>
     </message>
 </context>
 <context>
@@ -6286,10 +6385,26 @@ a spreadsheet waits for you to click Preview.</source>
         <translation>该文件导出时有 %1，但现在有 %2 个。它已被筛选、编辑或截断。</translation>
     </message>
     <message numerus="yes">
-        <source>The snapshot lacks %Ln key(s) of those that match. A copy never deletes keys.</source>
+        <source>The snapshot lacks %Ln key(s) of those that match: %1. A copy never deletes keys.</source>
         <translation>
-            <numerusform>匹配的键中有 %Ln 个不在快照中。复制从不删除键。</numerusform>
+            <numerusform>匹配的键中有 %Ln 个不在快照中：%1。复制从不删除键。</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>The source lacks %Ln key(s) of those selected: %1. A copy never deletes keys.</source>
+        <translation>
+            <numerusform>选中的键中有 %Ln 个不在来源中：%1。复制从不删除键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) that the query could not check: %1.</source>
+        <translation>
+            <numerusform>已跳过查询无法判断的 %Ln 个键：%1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
     </message>
 </context>
 <context>
@@ -6803,6 +6918,10 @@ a spreadsheet waits for you to click Preview.</source>
     <message>
         <source>Try &apos;etcdscope %1 --help&apos;.</source>
         <translation>请尝试“etcdscope %1 --help”。</translation>
+    </message>
+    <message>
+        <source>For JSON, use --json.</source>
+        <translation>如需 JSON，请使用 --json。</translation>
     </message>
 </context>
 <context>
@@ -8543,6 +8662,19 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ColumnCheck</name>
+    <message>
+        <source>No result has the field %1.</source>
+        <translation>没有任何结果包含字段 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The field %1 is not in the %Ln result(s) checked for it.</source>
+        <translation>
+            <numerusform>已检查的 %Ln 个结果中都没有字段 %1。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CommandPalette</name>
     <message>
         <source>No matching command.</source>
@@ -9580,14 +9712,6 @@ Not available: %2</source>
         <translation>没有与查询匹配的键。</translation>
     </message>
     <message>
-        <source>The keys that match are the same on both sides.</source>
-        <translation>匹配的键在两侧相同。</translation>
-    </message>
-    <message>
-        <source>Only the keys that match the query are copied.</source>
-        <translation>仅复制与查询匹配的键。</translation>
-    </message>
-    <message>
         <source>Open the snapshot from which these keys shall be restored.</source>
         <translation>请打开要从中恢复这些键的快照。</translation>
     </message>
@@ -9614,6 +9738,38 @@ Not available: %2</source>
     <message>
         <source>Apply It to This Cluster</source>
         <translation>应用于此集群</translation>
+    </message>
+    <message>
+        <source>Nothing to copy</source>
+        <translation>没有可复制的内容</translation>
+    </message>
+    <message>
+        <source>The other keys are the same on both sides.</source>
+        <translation>其余的键在两侧相同。</translation>
+    </message>
+    <message>
+        <source>No key of this cluster matches the query.</source>
+        <translation>此集群中没有与查询匹配的键。</translation>
+    </message>
+    <message>
+        <source>No key of the snapshot matches the query.</source>
+        <translation>快照中没有与查询匹配的键。</translation>
+    </message>
+    <message>
+        <source>The keys that match in this cluster are the same in the snapshot.</source>
+        <translation>此集群中匹配的键与快照中的相同。</translation>
+    </message>
+    <message>
+        <source>The keys that match in the source are the same in the destination.</source>
+        <translation>来源中匹配的键与目标中的相同。</translation>
+    </message>
+    <message>
+        <source>The selected keys are the same on both sides.</source>
+        <translation>选中的键在两侧相同。</translation>
+    </message>
+    <message>
+        <source>Only the keys that match this query in %1 are copied: %2.</source>
+        <translation>仅复制在 %1 中与此查询匹配的键：%2。</translation>
     </message>
 </context>
 <context>
@@ -9797,6 +9953,10 @@ Not available: %2</source>
         <source>Keys are deleted in batches. Other clients may see a partial result.</source>
         <translation>键将分批删除。其他客户端可能会看到部分结果。</translation>
     </message>
+    <message>
+        <source>Understood as: %1.</source>
+        <translation>理解为：%1。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DiffView</name>
@@ -9962,6 +10122,14 @@ Not available: %2</source>
     <message>
         <source>The keys that match are the same on both sides.</source>
         <translation>匹配的键在两侧相同。</translation>
+    </message>
+    <message>
+        <source>Neither side has the selected keys.</source>
+        <translation>两侧都没有选中的键。</translation>
+    </message>
+    <message>
+        <source>The selected keys are the same on both sides.</source>
+        <translation>选中的键在两侧相同。</translation>
     </message>
 </context>
 <context>
@@ -10415,6 +10583,24 @@ Not available: %2</source>
     <message>
         <source>Not searched yet</source>
         <translation>尚未搜索</translation>
+    </message>
+    <message>
+        <source>No matches so far</source>
+        <translation>目前没有匹配项</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stopped after %Ln event(s). Later ones are not searched.</source>
+        <translation>
+            <numerusform>已在 %Ln 个事件后停止。之后的事件不会被搜索。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Search Again</source>
+        <translation>重新搜索</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
     </message>
 </context>
 <context>
@@ -16596,6 +16782,14 @@ Not available: %2</source>
         <source>Continue</source>
         <translation>继续</translation>
     </message>
+    <message>
+        <source>Searched %1 at %2, and the changes up to %3.</source>
+        <translation>已在%2 搜索 %1，并跟踪变更至%3。</translation>
+    </message>
+    <message>
+        <source>This user may only read some of the keys. The others were not searched.</source>
+        <translation>此用户只能读取部分键，其余的键未被搜索。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReadOnlySwitch</name>
@@ -17172,6 +17366,18 @@ Not available: %2</source>
     <message>
         <source>Expanded group</source>
         <translation>已展开的分组</translation>
+    </message>
+    <message>
+        <source>Encrypted</source>
+        <translation>加密</translation>
+    </message>
+    <message>
+        <source>Not readable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>Not known</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -19090,8 +19296,20 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>没有可重做的操作。</translation>
     </message>
     <message>
-        <source>Nothing was copied. The filter has a mistake.</source>
-        <translation>未复制任何内容。筛选条件有误。</translation>
+        <source>The filter was stopped.</source>
+        <translation>筛选已停止。</translation>
+    </message>
+    <message>
+        <source>The filter was still running.</source>
+        <translation>筛选仍在进行。</translation>
+    </message>
+    <message>
+        <source>The filter has a mistake. %1</source>
+        <translation>筛选条件有误。%1</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. %1</source>
+        <translation>未复制任何内容。%1</translation>
     </message>
 </context>
 <context>
@@ -19279,12 +19497,12 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>转到该行</translation>
     </message>
     <message>
-        <source>Nothing was exported. The filter has a mistake.</source>
-        <translation>未导出任何内容。筛选条件有误。</translation>
+        <source>Nothing was exported. %1</source>
+        <translation>未导出任何内容。%1</translation>
     </message>
     <message>
-        <source>Nothing was exported. No row matches.</source>
-        <translation>未导出任何内容。没有匹配的行。</translation>
+        <source>No row matches.</source>
+        <translation>没有匹配的行。</translation>
     </message>
 </context>
 <context>
@@ -19306,6 +19524,26 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>
             <numerusform>只搜索了前 %Ln 行。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Search Again</source>
+        <translation>重新搜索</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Stopped before all rows were searched.</source>
+        <translation>已停止，尚未搜索完所有行。</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>@key is the whole name as it is stored, and begins with “%1”.</source>
+        <translation>@key 是存储的完整名称，以“%1”开头。</translation>
     </message>
 </context>
 <context>
@@ -20878,6 +21116,34 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>ssh has a question, but there is no terminal to ask on.</source>
         <translation>ssh 需要提问，但没有可供询问的终端。</translation>
+    </message>
+    <message>
+        <source>Revision %1 does not exist yet. The newest is %2.</source>
+        <translation>修订版本 %1 尚不存在。最新的是 %2。</translation>
+    </message>
+    <message>
+        <source>Revision %1 has been compacted. The oldest that is left is %2.</source>
+        <translation>修订版本 %1 已被压缩。现存最早的是 %2。</translation>
+    </message>
+    <message>
+        <source>The password is wrong, or there is no user “%1”.</source>
+        <translation>密码错误，或用户“%1”不存在。</translation>
+    </message>
+    <message>
+        <source>The user “%1” may not read any keys.</source>
+        <translation>用户“%1”无权读取任何键。</translation>
+    </message>
+    <message>
+        <source>The user “%1” may not read %2, only %3.</source>
+        <translation>用户“%1”无权读取 %2，只能读取 %3。</translation>
+    </message>
+    <message>
+        <source>The user “%1” may not read all keys. Choose some with --prefix.</source>
+        <translation>用户“%1”无权读取所有键。请用 --prefix 选择一部分。</translation>
+    </message>
+    <message>
+        <source>The user “%1” may not read all of %2.</source>
+        <translation>用户“%1”无权读取 %2 中的全部键。</translation>
     </message>
 </context>
 <context>
