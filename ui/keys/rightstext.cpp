@@ -3,7 +3,6 @@
 
 #include "core/base/printable.h"
 #include "core/session/session.h"
-#include "core/session/v2finder.h"
 #include "ui/keys/search/searchtext.h"
 #include "ui/workspace/errortext.h"
 
@@ -68,9 +67,7 @@ bool isLimitedByRights(const Session &session, Link &link)
     const std::optional<AccessRights> &rights = link.rights().rights();
     if (!rights || rights->everything)
         return false;
-    const QByteArrayList &prefixes = session.settings().prefixes;
-    const KeyRanges wanted =
-        KeyRanges::prefixes(link.api() == Api::V2 ? V2Finder::rooted(prefixes) : prefixes);
+    const KeyRanges wanted = KeyRanges::prefixes(session.settings().prefixes);
     return !wanted.minus(rights->readable).minus(link.keys().feed().ranges()).isEmpty();
 }
 
