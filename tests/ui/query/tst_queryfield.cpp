@@ -482,13 +482,13 @@ private slots:
         QLocale::setDefault(QLocale(QLocale::German));
         field().setQuery({.pattern = {u"a > 9,000 and b ~ 1.500 and c < 1.500"_s}});
         QCOMPARE(field().text(), u"a > 9000 and b ~ 1.500 and c < 1,500"_s);
-        QVERIFY(queryMeaning(field().query()).startsWith(u"a is above 9.000"));
+        QVERIFY(queryMeaning(field().query()).startsWith(u"a is above 9000 "));
         field().setQuery({.pattern = {u"a = 9,000"_s}});
         type(u" and b = x"_s);
-        QCOMPARE(queryMeaning(field().query()), u"a is 9.000 and b is “x”"_s);
+        QCOMPARE(queryMeaning(field().query()), u"a is 9000 and b is “x”"_s);
         field().selectAll();
         type(u"a > 2.000"_s);
-        QCOMPARE(queryMeaning(field().query()), u"a is above 2.000"_s);
+        QCOMPARE(queryMeaning(field().query()), u"a is above 2000"_s);
     }
 
     void theStarKeepsRunsRenamesAndRemoves()
