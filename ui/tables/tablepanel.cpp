@@ -37,7 +37,6 @@
 #include <QFrame>
 #include <QHideEvent>
 #include <QItemSelectionModel>
-#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPointer>
@@ -248,12 +247,6 @@ bool TablePanel::exportMatches()
     Workspace::lead(this,
                     {.workspace = "transfer", .item = {}, .api = m_keys.store().api(), .transfer = request});
     return true;
-}
-
-void TablePanel::keyPressEvent(QKeyEvent *event)
-{
-    if (event->key() != Qt::Key_Escape || event->modifiers() != Qt::NoModifier || !m_table.stopFilter())
-        QWidget::keyPressEvent(event);
 }
 
 void TablePanel::showEvent(QShowEvent *)

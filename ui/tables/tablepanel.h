@@ -11,7 +11,6 @@
 #include <optional>
 
 class QHideEvent;
-class QKeyEvent;
 class QLabel;
 class QShowEvent;
 
@@ -44,6 +43,8 @@ public:
     /// The table that is open already stays as it is.
     void open(const TableScope &scope);
     void focusFilter();
+    /// Returns false if no filter runs.
+    [[nodiscard]] bool stopFilter() { return m_table.stopFilter(); }
     /// Leads to the export of the rows that match the filter, or says why it cannot. Returns false and does
     /// nothing while the table is hidden or has no filter.
     [[nodiscard]] bool exportMatches();
@@ -55,7 +56,6 @@ signals:
     void folderRequested(const QByteArray &prefix);
 
 protected:
-    void keyPressEvent(QKeyEvent *event) override;
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 

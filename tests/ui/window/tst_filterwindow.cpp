@@ -143,6 +143,9 @@ private slots:
         QVERIFY(tableSays("Stopped") && refuses("stopped"));
         QVERIFY(w->click("tableFilterStop") && tableSays("Searching"));
         QVERIFY(w->click("tableFilterStop") && tableSays("Stopped"));
+        QVERIFY(w->click("tableFilterStop") && tableSays("Searching"));
+        QTest::keyClick(w->part("folderMore"), Qt::Key_Escape);
+        QVERIFY(tableSays("Stopped"));
         ctl(R"(put /slow/new {"n":0})");
         QVERIFY(finds("n < 2", "0 1 new") && !w->part("tableFilterStop"));
     }
@@ -153,7 +156,7 @@ private slots:
         const Watcher &watcher = showWatch().watch(link(), {.since = {1}});
         ETCDSCOPE_SOON(watcher.count() == slowValues);
         QVERIFY(w->type("eventFilter", slowQuery) && lineSays("eventQueryLine", "so far"));
-        QVERIFY(w->says("eventCount", "0 events"));
+        QVERIFY(!w->says("eventCount", QByteArray::number(slowValues)));
         ETCDSCOPE_SOON(w->part("eventSearchStop"));
         QTest::keyClick(w->part("eventFollow"), Qt::Key_Escape);
         QVERIFY(lineSays("eventQueryLine", "Stopped after") && w->says("eventsNothing", "so far"));

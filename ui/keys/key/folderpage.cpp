@@ -167,10 +167,10 @@ void FolderPage::refresh()
 
 void FolderPage::keyPressEvent(QKeyEvent *event)
 {
-    if (event->key() == Qt::Key_Escape && event->modifiers() == Qt::NoModifier)
-        emit left();
-    else
+    if (event->key() != Qt::Key_Escape || event->modifiers() != Qt::NoModifier)
         QWidget::keyPressEvent(event);
+    else if (!m_table->stopFilter())
+        emit left();
 }
 
 } // namespace etcdscope
