@@ -340,13 +340,15 @@ void CopyPage::ask()
                             queryMeaning(m_source->queryRows()->query()));
     if (const QString skipped = querySkippedSentence(survey()->tally()); !skipped.isEmpty())
         sourceText += u' ' + skipped;
+    QString text = sourceText + u'\n' + effect();
+    if (counts.taken(choices()) > 1)
+        text += u'\n' + (m_destination->keys()->workPath().isEmpty()
+                             ? tr("Many keys take several transactions. Until this tab is closed, you can "
+                                  "stop, resume and undo the copy.")
+                             : tr("Many keys take several transactions. You can stop, resume and undo the "
+                                  "copy."));
     const EffectSheet::Effect said{
-        .text = sourceText + u'\n' + effect() + u'\n' +
-                (m_destination->keys()->workPath().isEmpty()
-                     ? tr("Many keys take several transactions. Until this tab is closed, you can "
-                          "stop, resume and undo the copy.")
-                     : tr("Many keys take several transactions. You can stop, resume and undo the "
-                          "copy.")),
+        .text = text,
         .danger = overwritten > WriteTarget::mostWithoutTyping
                       ? tr("This overwrites more than %1.").arg(keysText(WriteTarget::mostWithoutTyping))
                       : QString(),

@@ -276,8 +276,9 @@ void ExportPage::refresh()
         keys && keys->feed().ranges() != KeyRanges::prefixes({}))
         about += tr("Keys that this session does not show are left out.");
     if (KeySpace *const keys = m_source->keys(); keys && keys->store().features().explicitDirectories)
-        about += isToFolder() ? tr("Empty directories are left out.")
-                              : tr("Empty directories are exported in addition to the keys.");
+        about += isToFolder() || m_source->choice().isFiltered()
+                     ? tr("Empty directories are left out.")
+                     : tr("Empty directories are exported in addition to the keys.");
     m_about->setText(about.join(u' '));
     const bool isAsking = m_folder && !isWorking();
     m_previewParts->setVisible(!isAsking);

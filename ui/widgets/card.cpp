@@ -48,6 +48,9 @@ protected:
         if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize) {
             if (const int height = sizeHint().height(); std::exchange(m_asked, height) != height)
                 updateGeometry();
+            // A scroll bar makes the content narrower and so higher, and would then stay for its own sake.
+            const bool fits = m_asked <= height() && widget()->minimumSizeHint().height() <= height();
+            setVerticalScrollBarPolicy(fits ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
         }
         return QScrollArea::event(event);
     }

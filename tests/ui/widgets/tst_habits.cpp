@@ -15,6 +15,8 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QStandardItemModel>
 #include <QTest>
 #include <QTreeView>
@@ -107,6 +109,21 @@ private slots:
         QTRY_VERIFY(placeIn(card, button).bottom() > 600);
         QCOMPARE(card.height(), 700);
         QVERIFY(card.rect().contains(placeIn(card, button)));
+
+        // This text needs a line more beside the scroll bar than without it.
+        const auto *const bar = card.findChild<QScrollArea *>()->verticalScrollBar();
+        QTRY_VERIFY(bar->isVisible());
+        const int narrow = text->width();
+        QLabel *const probe = makeSentences(u"probe"_s, &card);
+        for (int words = 400;
+             words < 1'000 && probe->heightForWidth(narrow) <= probe->heightForWidth(narrow + bar->width());
+             ++words)
+            probe->setText(u"i "_s.repeated(words));
+        text->setText(u"word"_s);
+        QTRY_VERIFY(placeIn(card, button).bottom() < 120 && !bar->isVisible());
+        const int top = placeIn(card, button).top();
+        text->setText(probe->text());
+        QTRY_VERIFY(placeIn(card, button).top() > top && !bar->isVisible());
     }
 
     void buttonsThatDoNotFitTakeAnotherLine()

@@ -226,7 +226,7 @@ private slots:
         };
         request(TransferRequest::Kind::Compare, {{u"state = up"_s}},
                 {"/a/changed", "/a/gone", "/a/only", "/a/same"}, "/a/");
-        QVERIFY(tells("leftNote", "selected") && w->type("rightPrefix", "/b/") && compares());
+        QVERIFY(tells("leftNote", "selected or filtered") && w->type("rightPrefix", "/b/") && compares());
         QVERIFY(w->choose("rightPlace", "Folder") && w->type("rightFolder", QFile::encodeName(path("git"))) &&
                 compares());
         QVERIFY(w->click("leftNoteLink") && w->click("differencesStart") &&
@@ -309,7 +309,8 @@ private slots:
         QVERIFY(tells("copyQuerySide", "applied to this cluster") && w->click("copyPreview") &&
                 tells("copyWarning", "lacks 2 key(s) of those that match: /a/new, /a/young."));
         QVERIFY(w->click("copyStart") && tells("copyingEffect", "in source are copied: state is “down”.") &&
-                w->confirm("copying", w->part("copyingTyped")) && tells("copyMessage", "Copied"));
+                !w->says("copyingEffect", "Many keys") && w->confirm("copying", w->part("copyingTyped")) &&
+                tells("copyMessage", "Copied"));
         QCOMPARE(statesOf(*server, "/a/"), "broken=up deleted=up new=down other=on spoiled=off young=down");
         QVERIFY(tells("copyEmpty", "Nothing to copy") && w->click("copyQuerySideLink") &&
                 tells("copyEmpty", "No key of the snapshot matches"));
@@ -339,6 +340,8 @@ private slots:
         QVERIFY(setStates("up", "down"));
         settings.api = Profile::ApiChoice::V2;
         openTransfer();
+        request(TransferRequest::Kind::Export, {{u"state = up"_s}});
+        QVERIFY(tells("exportAbout", "Empty directories are left out"));
         openOther();
         QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") &&
                 w->type("fromQuery", "state = up") && preview("source", "/app/", "/app/") &&
