@@ -4,7 +4,6 @@
 #include "core/kubernetes/storedobject.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace etcdscope {
 
@@ -188,21 +187,6 @@ bool WriteBatch::lacksValues() const
     return items.front().writes.back().wanted == Wanted::Copy;
 }
 
-std::optional<KeyRange> WriteBatch::createdSpan() const
-{
-    if (items.size() <= mostReadAtOnce)
-        return std::nullopt;
-    QByteArrayView last;
-    for (const Item &item : items) {
-        const Write &write = item.writes.front();
-        if (item.writes.size() > 1 || write.expected || write.wanted != Wanted::Value ||
-            write.guard == Guard::Nothing || QByteArrayView(write.key) <= last)
-            return std::nullopt;
-        last = write.key;
-    }
-    return KeyRange::span(items.front().writes.front().key, successorOf(last.toByteArray()));
-}
-
 Call<TransactionResult> WriteBatch::send(KeyStore &store)
 {
     const StoreFeatures features = store.features();
@@ -218,9 +202,6 @@ Call<TransactionResult> WriteBatch::send(KeyStore &store)
     Transaction transaction;
     for (const Item &item : items)
         addTo(transaction, item.writes, mayCompareValues);
-    if (const std::optional<KeyRange> span = std::exchange(emptySpan, std::nullopt))
-        transaction.conditions = {
-            {.key = span->begin, .target = Condition::Target::Existence, .number = 0, .rangeEnd = span->end}};
     // Without a comparison, the user may have no right to read. The reads of a large group or batch would go
     // through the raft log, although they hardly ever run.
     if (!transaction.conditions.empty() && items.front().writes.size() <= 2 && items.size() <= mostReadAtOnce)

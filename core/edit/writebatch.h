@@ -29,18 +29,12 @@ struct WriteBatch
     bool isUnsure = false;          ///< an earlier transaction with these writes may still take effect
     std::optional<Error> loss = {}; ///< why no answer came
     QElapsedTimer sent = {};
-    /// A range around the keys, all of them new, that is expected to be empty. The next send() compares it
-    /// in place of each key, which saves the server a third of its time. Later ones compare each key.
-    std::optional<KeyRange> emptySpan = {};
 
     /// Returns an empty batch that can take over items of this one.
     [[nodiscard]] WriteBatch next() const;
     /// Whether the batch holds copies without values (Write::Wanted::Copy). Read and judge such a batch
     /// before sending it: judge() fills in the values of the originals.
     [[nodiscard]] bool lacksValues() const;
-
-    /// The range from the first key to the last, if the batch only creates keys, many and in byte order.
-    [[nodiscard]] std::optional<KeyRange> createdSpan() const;
 
     /// Commits all writes in one transaction. If a key is not as the person saw it, the transaction writes
     /// nothing and reads the keys instead. For a group of more than two writes, call read() then.

@@ -212,8 +212,6 @@ std::optional<WriteBatch> WriteRun::nextBatch()
         }
         ++span.first;
     }
-    if (const auto created = m_isEmpty ? batch.createdSpan() : std::nullopt; created && m_isEmpty(*created))
-        batch.emptySpan = created;
     return batch.items.empty() ? std::nullopt : std::optional(std::move(batch));
 }
 

@@ -12,7 +12,6 @@
 
 #include <array>
 #include <deque>
-#include <functional>
 #include <list>
 #include <memory>
 #include <optional>
@@ -70,9 +69,6 @@ public:
     void keepOrder() { m_mostFlights = 1; }
     /// Sends each group in a transaction of its own. Call it before start().
     void keepGroupsApart() { m_largestBatch = 1; }
-    /// Lets a transaction that creates keys compare the range around them, where `isEmpty` says that the user
-    /// may read it and that it has no key. etcd would read every key in it. A wrong answer only costs time.
-    void compareEmptyRanges(std::function<bool(const KeyRange &)> isEmpty) { m_isEmpty = std::move(isEmpty); }
     /// Sends the first writes before it returns, unless the journal is kept on disk or checkWrites() takes
     /// longer. If the user declines its question, the run fails; resume() asks again.
     void start();
@@ -178,7 +174,6 @@ private:
     std::vector<Exception> m_exceptions;
     qint64 m_settledByReading = 0;
     Position m_position;
-    std::function<bool(const KeyRange &)> m_isEmpty;
     std::optional<Error> m_error;
     std::deque<Span> m_work;
     std::list<WriteBatch> m_again; // to be sent again, or to be read if their answers were lost

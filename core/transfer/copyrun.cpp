@@ -30,19 +30,6 @@ QString jobPath(const KeySpace &to)
     return to.workPath().isEmpty() ? QString() : to.workPath() + QLatin1String(".copy");
 }
 
-bool isKnownEmpty(KeySpace &keys, const KeyRange &range)
-{
-    const LiveFeed &feed = keys.feed();
-    if (feed.state() != LiveFeed::State::Live || !feed.isComplete() || !feed.ranges().covers(range))
-        return false;
-    bool isEmpty = true;
-    keys.index().visit(range.begin, [&](QByteArrayView key, const KeyIndex::Row &) {
-        isEmpty = !range.contains(key);
-        return false;
-    });
-    return isEmpty;
-}
-
 } // namespace
 
 CopyRun::CopyRun(CopyJob job, KeySpace &to)
@@ -327,8 +314,6 @@ void CopyRun::write(const std::vector<KeyPair> &pairs)
     m_writes = std::make_unique<WriteRun>(m_to.store(), m_to.journal(),
                                           std::make_unique<WriteList>(std::move(groups)),
                                           WriteRun::Persistence::UntilDone, nullptr, RunTag{m_job.run});
-    if (m_to.store().features().rangeConditions)
-        m_writes->compareEmptyRanges([this](const KeyRange &range) { return isKnownEmpty(m_to, range); });
     connect(m_writes.get(), &Job::finished, this, &CopyRun::takeOutcomes, Qt::QueuedConnection);
     m_hasRested = false;
     m_writes->start();

@@ -35,7 +35,6 @@ private slots:
     void aConflictTellsWhatIsThereOfEachKey();
     void aConflictHoldsNoOtherGroupBack();
     void aValueOfAnotherHistoryIsAConflict();
-    void anEmptyRangeIsComparedOnce();
 
 private:
     WriteRun &start(std::vector<std::vector<Write>> groups, Persistence persistence)
@@ -133,31 +132,6 @@ void TestWriteRun::aValueOfAnotherHistoryIsAConflict()
     m_store.commits.back().finish(answerWith(true));
     QCOMPARE(run.outcomeOf(1), KeyOutcome::Done);
     QCOMPARE(run.state(), RunState::Finished);
-}
-
-/// Another key in the range is no conflict, and a key that was taken meanwhile is not overwritten.
-void TestWriteRun::anEmptyRangeIsComparedOnce()
-{
-    std::vector<std::vector<Write>> groups;
-    for (int i = 10; i < 30; ++i)
-        groups.push_back({Write::create(QByteArray::number(i), "v")});
-    WriteRun run(m_store, m_journal, std::make_unique<WriteList>(std::move(groups)), Persistence::UntilDone);
-    run.compareEmptyRanges([](const KeyRange &) { return true; });
-    run.start();
-    const std::vector<Condition> first = m_store.transactions.back().conditions;
-    QCOMPARE(first.size(), size_t(1));
-    QCOMPARE(first[0].key, "10");
-    QCOMPARE(first[0].rangeEnd, successorOf("29"));
-
-    m_store.commits.back().finish(answerWith(false));
-    std::vector<StepResult> now(20);
-    now[3].entries = {entryAt("13", "theirs", 50, 1)};
-    m_store.commits.back().finish(answerWith(true, now));
-    QCOMPARE(m_store.transactions.back().conditions.size(), size_t(19));
-    QCOMPARE(m_store.transactions.back().success.size(), size_t(19));
-    m_store.commits.back().finish(answerWith(true));
-    QCOMPARE(run.outcomeOf(3), KeyOutcome::Occupied);
-    QCOMPARE(run.count(KeyOutcome::Done), 19);
 }
 
 ETCDSCOPE_TEST_MAIN(TestWriteRun, QCoreApplication)
