@@ -16273,10 +16273,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die v2-API listet keine Namen auf, die mit „_“ beginnen. Geben Sie deren volle Pfade ein, getrennt durch Leerzeichen oder Kommas.</translation>
     </message>
     <message>
-        <source>Only the keys that you have selected.</source>
-        <translation>Nur die von Ihnen ausgewählten Schlüssel.</translation>
-    </message>
-    <message>
         <source>Choose a file.</source>
         <translation>Wählen Sie eine Datei.</translation>
     </message>
@@ -16319,6 +16315,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Choose a folder.</source>
         <translation>Wählen Sie einen Ordner.</translation>
+    </message>
+    <message>
+        <source>Only the keys that you have selected or filtered.</source>
+        <translation>Nur die ausgewählten oder gefilterten Schlüssel.</translation>
     </message>
 </context>
 <context>

@@ -16139,10 +16139,6 @@ Not available: %2</source>
         <translation>v2 API 不列出以“_”开头的名称。请输入它们的完整路径，用空格或逗号分隔。</translation>
     </message>
     <message>
-        <source>Only the keys that you have selected.</source>
-        <translation>仅限你选中的键。</translation>
-    </message>
-    <message>
         <source>Choose a file.</source>
         <translation>请选择文件。</translation>
     </message>
@@ -16185,6 +16181,10 @@ Not available: %2</source>
     <message>
         <source>Choose a folder.</source>
         <translation>请选择文件夹。</translation>
+    </message>
+    <message>
+        <source>Only the keys that you have selected or filtered.</source>
+        <translation>仅限你选中或筛选出的键。</translation>
     </message>
 </context>
 <context>
