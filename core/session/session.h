@@ -19,6 +19,7 @@
 
 namespace etcdscope {
 
+class ClusterMonitor;
 class SshAnswerer;
 class Tunnel;
 class V2Finder;
@@ -120,6 +121,9 @@ public:
     [[nodiscard]] TlsFileForms tlsFileForms() const { return m_network.fileForms(); }
     [[nodiscard]] NetworkAccess &pollNetwork() { return m_network.polls(); }
     [[nodiscard]] JobList &jobs() { return m_jobs; }
+    /// The monitor of the first link's cluster, made at the first call. It is inactive until somebody
+    /// activates it. Null while the session is not open, and for a store that is no server.
+    [[nodiscard]] ClusterMonitor *monitor();
 
 signals:
     void stateChanged();

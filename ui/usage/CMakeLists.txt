@@ -1,0 +1,24 @@
+etcdscope_room(
+  ui_usage
+  SOURCES
+  usagebreakdown.h
+  USES
+  base
+  net
+  values
+  preferences
+  store
+  keys
+  query
+  edit
+  cluster
+  session
+  usage
+  widgets
+  ui_workspace
+  ui_query
+  ui_usagetext
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)

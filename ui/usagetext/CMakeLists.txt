@@ -1,0 +1,15 @@
+etcdscope_room(
+  ui_usagetext
+  SOURCES
+  usagesentences.h
+  USES
+  base
+  store
+  query
+  usage
+  widgets
+  ui_workspace
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)
