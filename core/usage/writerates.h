@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/keys/watchedchanges.h"
 #include "core/store/entry.h"
 
 #include <QByteArray>
@@ -54,7 +55,9 @@ public:
 
     /// Changes arrive as they happen from now on, or no longer. A time without them counts for no rate.
     void setWatching(bool isWatching, qint64 now);
-    void add(const EntryBatch &changes, qint64 now);
+    /// Changes that are caught up, or that come while nothing is watched, count only for deletedAfter().
+    void add(const WatchedChanges &changes, qint64 now);
+    void add(const EntryBatch &changes, qint64 now) { add({.batch = &changes, .end = changes.size()}, now); }
     /// For another history.
     void clear();
 
