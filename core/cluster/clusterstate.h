@@ -126,6 +126,17 @@ struct HashCheck
     [[nodiscard]] bool isComparable() const; ///< all have compacted to the same revision
 };
 
+/// When a member's database reaches its quota if it goes on growing as it does. See forecast.h.
+struct QuotaForecast
+{
+    static constexpr double warningSeconds = 4 * 3'600;
+
+    quint64 memberId = 0;
+    double bytesPerSecond = 0;
+    double secondsLeft = 0;
+    qint64 time = 0; ///< when it was made, as steadyNow()
+};
+
 /// Everything that is known of a cluster. A plain value.
 struct ClusterState
 {
@@ -142,6 +153,7 @@ struct ClusterState
     bool isEndpointRefusing = false;   ///< an endpoint of the session answers, but does not tell its status
     HashCheck hashes;
     QDateTime clientCertificateEnd;
+    std::optional<QuotaForecast> quotaWarning; ///< the forecast, while it is worth a warning
 
     [[nodiscard]] const MemberState *find(quint64 id) const;
     [[nodiscard]] MemberState *find(quint64 id)

@@ -7,19 +7,13 @@
 
 namespace etcdscope {
 
-/// When a member's database reaches its quota if it goes on growing as it does.
-struct QuotaForecast
-{
-    static constexpr double warningSeconds = 4 * 3'600;
-
-    quint64 memberId = 0;
-    double bytesPerSecond = 0;
-    double secondsLeft = 0;
-};
-
 /// For the member that is full first. Free pages count as room, and compactions that come regularly are
 /// allowed for. std::nullopt in the first minute, without a quota, and if nothing grows. `now` is as
 /// steadyNow().
 [[nodiscard]] std::optional<QuotaForecast> quotaForecast(const ClusterState &state, qint64 now);
+
+/// The next ClusterState::quotaWarning. It begins below QuotaForecast::warningSeconds. So that it does not
+/// flap, it ends only when the forecast has been well above that, or gone, for half a minute.
+[[nodiscard]] std::optional<QuotaForecast> quotaWarning(const ClusterState &state, qint64 now);
 
 } // namespace etcdscope

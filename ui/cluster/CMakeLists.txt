@@ -20,6 +20,7 @@ etcdscope_room(
   findinglist.h
   findingtext.cpp
   findingtext.h
+  findingtextusage.cpp
   hashtext.cpp
   hashtext.h
   maintenance/alarmspage.cpp

@@ -3,7 +3,6 @@
 
 #include "core/base/background.h"
 #include "core/base/wholefile.h"
-#include "core/session/clustersources.h"
 #include "core/session/session.h"
 #include "ui/cluster/alerttext.h"
 #include "ui/cluster/clusterboard.h"
@@ -40,7 +39,7 @@ namespace etcdscope {
 ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
     : AlertingWorkspace(parent)
     , m_session(session)
-    , m_monitor(clusterSourcesOf(session))
+    , m_monitor(*session.monitor())
     , m_target(new WriteTarget(session, this))
     , m_sheets(new SheetStack(QStringLiteral("cluster"), this))
 {
@@ -69,7 +68,9 @@ ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, Q
 
 ClusterWorkspace::~ClusterWorkspace()
 {
-    delete m_sheets; // its pages borrow the monitor
+    m_monitor.disconnect(this);
+    m_monitor.setActive(false);
+    delete m_sheets; // its pages borrow the members of this class
 }
 
 void ClusterWorkspace::buildActions(ActionRegistry &registry)
@@ -345,8 +346,13 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
         return;
     case FindingText::Step::Recover:
         return trigger(m_actions.recover);
-    case FindingText::Step::ShowSpace:
-        return trigger(m_actions.space);
+    case FindingText::Step::ShowUsage:
+    case FindingText::Step::Compact:
+    case FindingText::Step::Watch:
+    case FindingText::Step::OpenKey:
+        if (const std::optional<Destination> destination = finding.destination())
+            emit itemRequested(*destination);
+        return;
     case FindingText::Step::ShowDowngrade:
         return trigger(m_actions.downgrade);
     case FindingText::Step::Defragment:

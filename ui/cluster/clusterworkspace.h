@@ -81,7 +81,7 @@ private:
     void send(MemberSheet &sheet);
 
     Session &m_session;
-    ClusterMonitor m_monitor;
+    ClusterMonitor &m_monitor;
     WriteTarget *m_target;
     SheetStack *m_sheets;
     ClusterActions m_actions;
