@@ -56,6 +56,8 @@ struct UsageRow
     qint64 count = 0; ///< of what a rest stands for; 0 = not known
     /// The most storedBytes() first, the rests last.
     std::vector<UsageRow> children = {};
+    /// Of Ungrouped: why the group of its keys is not known. std::nullopt = they are known to have none.
+    std::optional<QueryVerdict> obstacle = {};
 };
 
 /// What makes the rows.
