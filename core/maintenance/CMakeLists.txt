@@ -13,6 +13,4 @@ etcdscope_room(
   base
   store
   keys
-  cluster
-  LIBRARIES
-  OpenSSL::Crypto)
+  cluster)
