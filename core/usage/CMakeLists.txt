@@ -2,7 +2,10 @@ etcdscope_room(
   usage
   SOURCES
   estimatedusage.h
+  exactusage.cpp
   exactusage.h
+  fileusage.cpp
+  fileusage.h
   sessionusage.h
   usagecollector.h
   usageculprit.h

@@ -38,10 +38,12 @@ public:
     };
 
     ExactUsage(std::shared_ptr<const SnapshotContents> contents, Choice choice);
-    /// Receives the snapshot into a file that has no name, and checks its checksum.
+    /// Receives the snapshot into a file that has no name, and checks its checksum. A lack of space is
+    /// the fault NoSpace, another failure to write NotUnpacked, and a wrong checksum Damaged.
     ExactUsage(std::unique_ptr<SnapshotStream> stream, Choice choice);
     ~ExactUsage() override;
 
+    /// Null unless SnapshotOpening has made `snapshot`.
     [[nodiscard]] static std::shared_ptr<const SnapshotContents> contentsOf(const SnapshotInfo &snapshot);
     /// Asks the disk, so call it on a worker.
     [[nodiscard]] static Room roomFor(qint64 bytes);

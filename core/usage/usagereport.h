@@ -113,6 +113,13 @@ struct UsageReport
     // The whole file, whatever the request: fileBytes = total.valueBytes() + freeBytes + overheadBytes().
     qint64 fileBytes = 0;                 ///< 0 = the member does not say
     std::optional<qint64> freeBytes = {}; ///< etcd before 3.4 does not say
+    /// The part of freeBytes behind the last page of a member's own file. bbolt grows its file 16 MiB ahead,
+    /// also after a defragmentation, and the quota does not count that.
+    qint64 reservedBytes = 0;
+    /// The size of the file after a defragmentation alone, and with a compaction to `at` before it; 0 = not
+    /// known.
+    qint64 defragmentedBytes = 0;
+    qint64 compactedBytes = 0;
     UsageFigures total = {};
     std::vector<Gain> gains = {}; ///< by revision; the last is for `at`
     // The most valueBytes() first, without children. Folders are of any depth.
