@@ -1,9 +1,12 @@
 etcdscope_room(
   ui_usagetext
   SOURCES
+  culpritsentence.cpp
+  usagesentences.cpp
   usagesentences.h
   USES
   base
+  kubernetes
   store
   query
   usage

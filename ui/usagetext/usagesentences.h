@@ -5,7 +5,10 @@
 #include "core/usage/usagereport.h"
 #include "core/usage/usagesurvey.h"
 
+#include <QByteArray>
 #include <QString>
+
+#include <optional>
 
 namespace etcdscope {
 
@@ -39,11 +42,16 @@ enum class UsagePart { Current, Old, Deleted, Overhead, Free };
 /// "A compaction to revision 57 frees about 1,390 MiB inside the file."
 [[nodiscard]] QString compactionSentence(const UsageReport &report, qint64 revision);
 /// "A defragmentation shrinks the file by 46 MiB. Compact first, and it shrinks to about 150 MiB."
-[[nodiscard]] QString defragmentationSentence(const UsageReport &report);
+/// That compaction is to `revision`; 0 = the newest.
+[[nodiscard]] QString defragmentationSentence(const UsageReport &report, qint64 revision = 0);
 /// "Only keys that alice may read are counted." Empty unless the report is partial. `user` is empty if the
 /// connection's prefixes are the cause.
 [[nodiscard]] QString partialUsageSentence(const UsageReport &report, const QString &user);
 /// Why a survey has failed, and what helps.
 [[nodiscard]] QString surveyFailureSentence(const UsageSurvey &survey);
+/// A snapshot does not fit into the folder, and what helps. `neededBytes` is 0 or less if it is not known.
+[[nodiscard]] QString lackOfRoomSentence(qint64 neededBytes, qint64 freeBytes, const QString &folder);
+/// "74 %", or "less than 1 %". `share` is from 0 to 1.
+[[nodiscard]] QString percentText(double share);
 
 } // namespace etcdscope
