@@ -7,8 +7,6 @@ etcdscope_room(
   maintenancerun.h
   snapshotsave.cpp
   snapshotsave.h
-  spaceusage.cpp
-  spaceusage.h
   USES
   base
   store

@@ -27,6 +27,8 @@ etcdscope_room(
   maintenance/alarmspage.h
   maintenance/downgradepage.cpp
   maintenance/downgradepage.h
+  maintenance/gaintext.cpp
+  maintenance/gaintext.h
   maintenance/maintenancetools.cpp
   maintenance/maintenancetools.h
   maintenance/plansheet.cpp
@@ -37,8 +39,6 @@ etcdscope_room(
   maintenance/runpage.h
   maintenance/snapshotpage.cpp
   maintenance/snapshotpage.h
-  maintenance/spacepage.cpp
-  maintenance/spacepage.h
   maintenance/toolpage.cpp
   maintenance/toolpage.h
   memberpage.cpp
@@ -57,10 +57,12 @@ etcdscope_room(
   cluster
   maintenance
   session
+  usage
   commands
   widgets
   ui_workspace
   ui_values
+  ui_usagetext
   LIBRARIES
   Qt6::Gui
   Qt6::Network

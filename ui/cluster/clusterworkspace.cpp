@@ -4,6 +4,7 @@
 #include "core/base/background.h"
 #include "core/base/wholefile.h"
 #include "core/session/session.h"
+#include "core/usage/sessionusage.h"
 #include "ui/cluster/alerttext.h"
 #include "ui/cluster/clusterboard.h"
 #include "ui/cluster/hashtext.h"
@@ -40,6 +41,7 @@ ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, Q
     : AlertingWorkspace(parent)
     , m_session(session)
     , m_monitor(*session.monitor())
+    , m_usage(isV3() ? SessionUsage::of(session) : nullptr)
     , m_target(new WriteTarget(session, this))
     , m_sheets(new SheetStack(QStringLiteral("cluster"), this))
 {
@@ -48,7 +50,8 @@ ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, Q
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_sheets);
     buildActions(registry);
-    m_tools = new MaintenanceTools(session, m_monitor, *m_target, *m_sheets, m_actions, registry);
+    m_tools =
+        new MaintenanceTools(session, m_monitor, m_usage.get(), *m_target, *m_sheets, m_actions, registry);
     connect(m_tools, &MaintenanceTools::pageRequested, this, &ClusterWorkspace::showPage);
     connect(m_tools, &MaintenanceTools::copyRequested, this, &ClusterWorkspace::copy);
     connect(m_tools, &MaintenanceTools::messageRequested, this, &Workspace::messageRequested);
@@ -144,6 +147,21 @@ void ClusterWorkspace::showJob(const Job &job)
     showPage(m_tools->pageOf(job));
 }
 
+void ClusterWorkspace::showItem(const Destination &destination)
+{
+    QAction *const action = destination.item == "compact"      ? m_actions.compact
+                            : destination.item == "defragment" ? m_actions.defragment
+                            : destination.item == "recover"    ? m_actions.recover
+                                                               : nullptr;
+    if (!action)
+        return;
+    updateActions();
+    trigger(action);
+    if (auto *const sheet = qobject_cast<PlanSheet *>(m_sheets->sheet());
+        sheet && action->isEnabled() && destination.revision > 0)
+        sheet->keepSince(destination.revision.value_or(0));
+}
+
 bool ClusterWorkspace::isV3() const
 {
     return m_session.firstLink()->api() == Api::V3;
@@ -228,11 +246,12 @@ void ClusterWorkspace::refresh()
         const LiveFeed &feed = link.keys().feed();
         const bool servesKeys = feed.isPolling() || (feed.state() == LiveFeed::State::Live &&
                                                      link.silence() <= StorePulse::longestSilence);
-        setAlert(AlertText::of(state(), QDateTime::currentDateTimeUtc(), servesKeys));
+        const QDateTime now = QDateTime::currentDateTimeUtc();
+        setAlert(AlertText::of(state(), now, servesKeys), AlertText::ofForecast(state(), now));
     }
     if (!isVisible())
         return updateActions();
-    board().refresh();
+    board().refresh(m_usage ? m_usage->notes() : std::vector<ClusterFinding>());
     board().setWork(m_tools->headline());
     updateActions();
     for (const MemberState &one : state().members) {

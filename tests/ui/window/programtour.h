@@ -255,10 +255,10 @@ protected:
     {
         // These show something although their texts do not end with "…".
         static const QByteArrayList showing{
-            "keys.history",        "keys.travel",           "keys.table",      "keys.typedTables",
-            "changes.transaction", "cluster.showMember",    "cluster.metrics", "maintenance.space",
-            "maintenance.alarms",  "maintenance.downgrade", "help.palette",    "help.shortcuts",
-            "help.about",          "help.manual",           "table.new"};
+            "keys.history",          "keys.travel",        "keys.table",      "keys.typedTables",
+            "changes.transaction",   "cluster.showMember", "cluster.metrics", "maintenance.alarms",
+            "maintenance.downgrade", "help.palette",       "help.shortcuts",  "help.about",
+            "help.manual",           "table.new"};
         prepare();
         settle();
         const auto actions = m_run->window->actions().actions();
