@@ -6,12 +6,24 @@ etcdscope_room(
   exactusage.h
   fileusage.cpp
   fileusage.h
+  resourcepath.cpp
+  resourcepath.h
   sessionusage.h
+  usagecollector.cpp
   usagecollector.h
+  usageculprit.cpp
   usageculprit.h
+  usagegroups.cpp
+  usagegroups.h
   usagenotes.h
+  usageranking.cpp
+  usageranking.h
+  usagereport.cpp
   usagereport.h
+  usagerowquery.cpp
   usagesurvey.h
+  usagetree.cpp
+  usagetree.h
   writerates.h
   USES
   base

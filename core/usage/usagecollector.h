@@ -7,6 +7,7 @@
 
 #include <atomic>
 #include <memory>
+#include <optional>
 
 namespace etcdscope {
 
@@ -29,7 +30,11 @@ public:
     /// Keys come once each, in runs of keys that follow each other in byte order. Runs may come in any order.
     /// `key` has the facts of the newest put.
     void add(const QueriedKey &key, const UsageFigures &figures);
-    /// The next key need not follow the last one.
+    /// Keys of which only the folder is known; empty = the root. They count in its rest. No filter matches
+    /// them. Call it after the last add(). A small folder may have been forgotten by then, and its named keys
+    /// stay in the rest of its parent.
+    void addUnnamed(const QByteArray &folder, const UsageFigures &figures);
+    /// The next key need not follow the last one. The folders at both ends of each run stay in memory.
     void endRun();
     /// Fills in request, separator, total, root, tally, the leaders, isKubernetes and hasManagers.
     void finish(UsageReport &report);
@@ -41,7 +46,7 @@ private:
 };
 
 /// Returns the query that finds the keys of a row with a name, with the filter of the request. std::nullopt
-/// if the language cannot say that.
+/// if the language cannot say that. For the group of a field, it also finds lists with that element.
 [[nodiscard]] std::optional<QueryText> queryOfRow(const UsageReport &report, const UsageRow &row);
 
 /// The newest manager in the `managedFields` of a Kubernetes object; empty = the value has none.
