@@ -125,6 +125,7 @@ target_link_libraries(
           etcdscope_ui_changes
           etcdscope_ui_transfer
           etcdscope_ui_cluster
+          etcdscope_ui_usage
           etcdscope_ui_access
           etcdscope_ui_connections
           etcdscope_ui_settings

@@ -1,7 +1,21 @@
 etcdscope_room(
   ui_usage
   SOURCES
+  measuresheet.cpp
+  measuresheet.h
+  usagebar.cpp
+  usagebar.h
   usagebreakdown.h
+  usagefacts.cpp
+  usagefacts.h
+  usagegains.cpp
+  usagegains.h
+  usagehead.cpp
+  usagehead.h
+  usagesummary.cpp
+  usagesummary.h
+  usageworkspace.cpp
+  usageworkspace.h
   USES
   base
   net
@@ -18,6 +32,7 @@ etcdscope_room(
   ui_workspace
   ui_query
   ui_usagetext
+  ui_cluster
   LIBRARIES
   Qt6::Gui
   Qt6::Network
