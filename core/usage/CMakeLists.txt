@@ -1,6 +1,8 @@
 etcdscope_room(
   usage
   SOURCES
+  deletedledger.cpp
+  deletedledger.h
   estimatedusage.h
   exactusage.cpp
   exactusage.h
@@ -13,8 +15,12 @@ etcdscope_room(
   usagecollector.h
   usageculprit.cpp
   usageculprit.h
+<<<<<<< HEAD
   usagegroups.cpp
   usagegroups.h
+=======
+  usagenotes.cpp
+>>>>>>> 43dfe898 (wip)
   usagenotes.h
   usageranking.cpp
   usageranking.h
@@ -22,8 +28,14 @@ etcdscope_room(
   usagereport.h
   usagerowquery.cpp
   usagesurvey.h
+<<<<<<< HEAD
   usagetree.cpp
   usagetree.h
+=======
+  writecounters.cpp
+  writecounters.h
+  writerates.cpp
+>>>>>>> 43dfe898 (wip)
   writerates.h
   USES
   base

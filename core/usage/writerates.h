@@ -6,6 +6,7 @@
 
 #include <QByteArray>
 
+#include <cstddef>
 #include <memory>
 #include <vector>
 
@@ -27,9 +28,14 @@ struct WriteRate
     bool isFolder = false;
     Rates now = {};  ///< of the last minute, or of all the time that was watched if that is less
     Rates hour = {}; ///< likewise of the last hour
-    /// Bytes a second in each minute since counting began, the newest last. NaN = it was not watched then.
+    /// As `now`, but only of the time from `since` on. So it is the pace of a writer that has just begun.
+    /// Unlike `now`, it does not add up to that of a folder.
+    Rates current = {};
+    /// Bytes a second in each of the last `minutes` since counting began, the newest last. NaN = it was not
+    /// watched then.
     std::vector<float> history = {};
     qint64 since = 0; ///< milliseconds since 1970: from when it has been written without a minute's pause
+    qint64 last = 0;  ///< likewise of the last change; both are 0 if the last minute had none
     /// Up to this many more writes of the last hour may have been to it, before it got a counter of its own.
     qint64 uncertainWrites = 0;
     qint64 lease = 0; ///< of the last write of a key
@@ -41,7 +47,7 @@ class WriteRates final
     Q_DISABLE_COPY_MOVE(WriteRates)
 
 public:
-    /// A key or a folder that was deleted while it was watched.
+    /// The keys of a folder that were deleted while it was watched. An empty name = in no known folder.
     struct Deleted
     {
         QByteArray name = {};
@@ -53,7 +59,8 @@ public:
     explicit WriteRates(char separator);
     ~WriteRates();
 
-    /// Changes arrive as they happen from now on, or no longer. A time without them counts for no rate.
+    /// Changes arrive as they happen from now on, or no longer. A time without them counts for no rate. For a
+    /// loss that was noticed late, `now` may lie in the past.
     void setWatching(bool isWatching, qint64 now);
     /// Changes that are caught up, or that come while nothing is watched, count only for deletedAfter().
     void add(const WatchedChanges &changes, qint64 now);
@@ -74,8 +81,10 @@ public:
     /// The deepest key or folder with a third of the bytes, or else of the changes, of the last minute. All
     /// keys if there is none.
     [[nodiscard]] WriteRate busiest(qint64 now) const;
-    /// What was put and deleted again after `oldest`, by folder, as far as it was seen. No key counts twice.
+    /// What was put and deleted again after `oldest`, by folder, as far as it was seen. No key counts in two
+    /// folders. Among many keys, the sizes are estimates.
     [[nodiscard]] std::vector<Deleted> deletedAfter(Position oldest) const;
+    [[nodiscard]] size_t memoryUsage() const; ///< in bytes
 
 private:
     class Private;

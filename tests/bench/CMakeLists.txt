@@ -26,6 +26,7 @@ foreach(bench bench_index bench_fill bench_call bench_churn bench_put bench_watc
     etcdscope_edit)
 endforeach()
 target_link_libraries(bench_values PRIVATE etcdscope_query)
+etcdscope_bench(bench_rates Qt6::Network etcdscope_net etcdscope_rpc etcdscope_proto etcdscope_v3 etcdscope_usage)
 
 # The program itself, under the name by which scripts start it with --measure.
 add_executable(etcdscope-measure "${CMAKE_SOURCE_DIR}/app/main.cpp")
