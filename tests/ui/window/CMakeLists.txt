@@ -10,6 +10,7 @@ etcdscope_tests(
   edit
   profiles
   session
+  usage
   commands
   playground
   models
