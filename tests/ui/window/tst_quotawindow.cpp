@@ -4,6 +4,7 @@
 #include "core/session/session.h"
 #include "core/usage/sessionusage.h"
 #include "tests/support/etcdserver.h"
+#include "tests/support/otherclient.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/drivenwindow.h"
 #include "ui/cluster/clusterworkspace.h"
