@@ -15,12 +15,9 @@ etcdscope_room(
   usagecollector.h
   usageculprit.cpp
   usageculprit.h
-<<<<<<< HEAD
   usagegroups.cpp
   usagegroups.h
-=======
   usagenotes.cpp
->>>>>>> 43dfe898 (wip)
   usagenotes.h
   usageranking.cpp
   usageranking.h
@@ -28,14 +25,11 @@ etcdscope_room(
   usagereport.h
   usagerowquery.cpp
   usagesurvey.h
-<<<<<<< HEAD
   usagetree.cpp
   usagetree.h
-=======
   writecounters.cpp
   writecounters.h
   writerates.cpp
->>>>>>> 43dfe898 (wip)
   writerates.h
   USES
   base

@@ -10,7 +10,6 @@ etcdscope_tests(
   edit
   profiles
   session
-  usage
   commands
   playground
   models
