@@ -3,13 +3,22 @@ etcdscope_room(
   SOURCES
   deletedledger.cpp
   deletedledger.h
+  deletedsearch.cpp
+  deletedsearch.h
+  estimatedusage.cpp
   estimatedusage.h
   exactusage.cpp
   exactusage.h
   fileusage.cpp
   fileusage.h
+  historyestimate.cpp
+  historyestimate.h
+  listedpage.h
+  pastversions.cpp
+  pastversions.h
   resourcepath.cpp
   resourcepath.h
+  sessionusage.cpp
   sessionusage.h
   usagecollector.cpp
   usagecollector.h

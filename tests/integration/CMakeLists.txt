@@ -55,6 +55,7 @@ etcdscope_test_classes(
   hostileserver
   keywriter
   livefeed
+  liveusage
   olderport
   ondemand
   prefixsearch
