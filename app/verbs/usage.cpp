@@ -128,6 +128,7 @@ private:
         EstimatedUsage::Choice choice{.ranges = m_source.ranges(), .rules = keys.preferences().rules()};
         if (m_member.memberId != 0)
             choice.member = m_member;
+        choice.askMember = [this] { return m_source.link().maintenance()->status(); };
         follow(std::make_unique<EstimatedUsage>(keys, std::move(choice)));
     }
 
