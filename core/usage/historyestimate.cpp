@@ -267,6 +267,8 @@ UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
     // The watch and the search may have seen the same keys. The search has seen the whole history.
     std::erase_if(m_watched, [&found](const DeletedFolder &seen) {
         return std::ranges::any_of(found, [&seen](const DeletedFolder &one) {
+            if (one.prefix.isEmpty() || seen.prefix.isEmpty())
+                return one.prefix == seen.prefix;
             return one.prefix.startsWith(seen.prefix) || seen.prefix.startsWith(one.prefix);
         });
     });

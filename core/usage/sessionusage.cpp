@@ -102,7 +102,7 @@ public:
     void followFeed()
     {
         const LiveFeed &feed = keys.feed();
-        rates->setWatching(feed.state() == LiveFeed::State::Live, steadyNow());
+        rates->setWatching(feed.state() == LiveFeed::State::Live, steadyNow() - feed.staleFor());
         if (!checkedAt.isValid() && feed.state() == LiveFeed::State::Live)
             checkedAt = feed.position();
         // A session learns the rights of its user only when the server has refused keys.
