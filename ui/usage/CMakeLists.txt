@@ -3,17 +3,35 @@ etcdscope_room(
   SOURCES
   measuresheet.cpp
   measuresheet.h
+  treemaplayout.cpp
+  treemaplayout.h
   usagebar.cpp
   usagebar.h
+  usagebreakdown.cpp
   usagebreakdown.h
+  usagecells.cpp
+  usagecells.h
   usagefacts.cpp
   usagefacts.h
   usagegains.cpp
   usagegains.h
+  usagegroupbar.cpp
+  usagegroupbar.h
   usagehead.cpp
   usagehead.h
+  usagemapcaption.cpp
+  usagemapcaption.h
+  usagemodel.cpp
+  usagemodel.h
+  usagenode.h
+  usagerowactions.cpp
+  usagerowactions.h
   usagesummary.cpp
   usagesummary.h
+  usagetable.cpp
+  usagetable.h
+  usagetreemap.cpp
+  usagetreemap.h
   usageworkspace.cpp
   usageworkspace.h
   USES

@@ -92,7 +92,7 @@ etcdscope_test_classes(ui_window CLASSES findverb LABELS ui integration TIMEOUT 
 etcdscope_test_classes(ui_window CLASSES folderwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES importwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES resultswindow LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_window CLASSES usagewindow LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES usagebreakdown usagewindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES frame LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES charts leaderkeys LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES charsetswindow savedwatches viewerswindow LABELS ui integration)
