@@ -2,11 +2,9 @@
 #pragma once
 
 #include "core/base/call.h"
-#include "core/store/keystore.h"
 
 #include <QObject>
 #include <QPointer>
-#include <QTimer>
 
 class QAction;
 class QToolButton;
@@ -36,9 +34,6 @@ private:
     void stopLeader();
     void startMembers();
     void fillQuota();
-    void startRunaway();
-    void writeRunaway();
-    void endRunaway(const QString &reason);
     void showEnded(const PlaygroundMember &member);
     void showFilled(const Result<void> &outcome);
     void updateActions();
@@ -49,14 +44,9 @@ private:
     QAction *m_stopLeader = nullptr;
     QAction *m_startMembers = nullptr;
     QAction *m_fillQuota = nullptr;
-    QAction *m_startRunaway = nullptr;
-    QAction *m_stopRunaway = nullptr;
     QPointer<QToolButton> m_button;
     Call<void> m_findingLeader;
     Call<void> m_filling;
-    QTimer m_runaway;
-    int m_runawayTurns = 0;
-    Call<TransactionResult> m_runawayWrite;
     bool m_isFull = false;
 };
 

@@ -6,7 +6,6 @@
 #include "app/verbs/find.h"
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/terminal.h"
-#include "app/verbs/usage.h"
 #include "ui/connections/profiletext.h"
 
 #include <QCommandLineParser>
@@ -29,7 +28,7 @@ struct VerbText
 
 std::vector<Verb> allVerbs()
 {
-    return {findVerb(), usageVerb()};
+    return {findVerb()};
 }
 
 struct VerbCall
@@ -44,8 +43,7 @@ struct VerbCall
 std::optional<VerbCall> verbCallIn(const QStringList &arguments)
 {
     for (const Verb &verb : allVerbs()) {
-        const qsizetype place = arguments.indexOf(verb.name);
-        if (place < 0 || arguments.value(place - 1) == u"--workspace") // one has the name of a verb
+        if (!arguments.contains(verb.name))
             continue;
         auto parser = std::make_unique<QCommandLineParser>();
         parser->setApplicationDescription(verb.summary);
@@ -61,8 +59,7 @@ std::optional<VerbCall> verbCallIn(const QStringList &arguments)
 QString helpOfVerb(const VerbCall &call)
 {
     return VerbText::tr("Usage: etcdscope %1 [options] %2", "a verb, its arguments")
-               .arg(call.verb.name, call.verb.arguments)
-               .trimmed() +
+               .arg(call.verb.name, call.verb.arguments) +
            u'\n' + call.parser->helpText().section(u'\n', 1) + u'\n' + call.verb.details + u'\n';
 }
 
@@ -82,11 +79,9 @@ QString parsingProblem(const QCommandLineParser &parser)
 
 QString verbsHelp()
 {
-    constexpr qsizetype width = 10; // of "find QUERY"
     QString text = u'\n' + VerbText::tr("Verbs, which need no display (see etcdscope VERB --help):") + u'\n';
     for (const Verb &verb : allVerbs())
-        text += QStringLiteral("  %1  %2\n")
-                    .arg(QString(verb.name + u' ' + verb.arguments).leftJustified(width), verb.summary);
+        text += QStringLiteral("  %1 %2  %3\n").arg(verb.name, verb.arguments, verb.summary);
     return text;
 }
 

@@ -26,7 +26,6 @@ public:
         Snapshot,
         Recording,
         Comparison,
-        Usage,
     };
     enum class State {
         Ready, ///< not started

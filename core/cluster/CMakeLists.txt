@@ -9,8 +9,6 @@ etcdscope_room(
   clusterstate.h
   findings.cpp
   findings.h
-  forecast.cpp
-  forecast.h
   metrics.cpp
   metrics.h
   storepulse.cpp

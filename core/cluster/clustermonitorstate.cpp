@@ -3,7 +3,6 @@
 // How a ClusterMonitor turns the answers into a ClusterState.
 #include "core/base/steadytime.h"
 #include "core/cluster/clustermonitor.h"
-#include "core/cluster/forecast.h"
 
 #include <algorithm>
 #include <utility>
@@ -201,7 +200,6 @@ void ClusterMonitor::record()
         while (one.history.front().time < now - historySpan)
             one.history.pop_front();
     }
-    m_state.quotaWarning = quotaWarning(m_state, now);
     emit recorded();
 }
 

@@ -70,7 +70,6 @@ etcdscope_room(
   slab.h
   valuepreviews.cpp
   valuepreviews.h
-  watchedchanges.h
   USES
   base
   store

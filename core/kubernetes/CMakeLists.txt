@@ -1,8 +1,6 @@
 etcdscope_room(
   kubernetes
   SOURCES
-  objectkey.cpp
-  objectkey.h
   protobuffields.h
   storedobject.cpp
   storedobject.h

@@ -7,8 +7,12 @@ etcdscope_room(
   maintenancerun.h
   snapshotsave.cpp
   snapshotsave.h
+  spaceusage.cpp
+  spaceusage.h
   USES
   base
   store
   keys
-  cluster)
+  cluster
+  LIBRARIES
+  OpenSSL::Crypto)

@@ -5,8 +5,6 @@ etcdscope_room(
   boltreader.h
   checkedsnapshot.cpp
   checkedsnapshot.h
-  footprints.cpp
-  footprints.h
   keyorder.cpp
   keyorder.h
   packedreader.cpp
@@ -15,7 +13,6 @@ etcdscope_room(
   packedsnapshot.h
   packedstream.cpp
   packedstream.h
-  pageuse.h
   rawfile.cpp
   rawfile.h
   scratchfile.cpp

@@ -25,10 +25,6 @@ etcdscope_room(
   readsteps.h
   services.h
   snapshotinfo.h
-  snapshotreceiver.cpp
-  snapshotreceiver.h
   snapshotstream.h
   USES
-  base
-  LIBRARIES
-  OpenSSL::Crypto)
+  base)

@@ -2,11 +2,8 @@
 #pragma once
 
 #include "core/cluster/findings.h"
-#include "ui/workspace/workspace.h"
 
 #include <QCoreApplication>
-
-#include <optional>
 
 namespace etcdscope {
 
@@ -19,10 +16,7 @@ public:
     enum class Step {
         None,
         Recover,
-        ShowUsage,
-        Compact,
-        Watch,
-        OpenKey,
+        ShowSpace,
         ShowDowngrade,
         Defragment,
         ShowMember,
@@ -37,11 +31,6 @@ public:
                                         bool mayLackLogin);
     /// The words on the button; empty for Step::None.
     [[nodiscard]] QString button() const;
-    /// Where the steps ShowUsage, Compact, Watch and OpenKey lead. Only the Cluster workspace takes the
-    /// others.
-    [[nodiscard]] std::optional<Destination> destination() const;
-    /// "14 min", "2 h 30 min": the time of a forecast, the rounder the further off it is.
-    [[nodiscard]] static QString timeLeft(double seconds);
 
     QString headline;
     QString advice;
@@ -51,7 +40,6 @@ public:
 private:
     [[nodiscard]] static FindingText ofCluster(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofSpace(const ClusterFinding &finding, const ClusterState &state);
-    [[nodiscard]] static FindingText ofUsage(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofMember(const ClusterFinding &finding, const ClusterState &state,
                                               bool mayLackLogin);
 };

@@ -27,7 +27,6 @@ enum class Glyph {
     Clock,
     Flag,
     Cluster,
-    Usage,
     Check,
     Download,
     Compact,

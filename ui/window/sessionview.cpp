@@ -306,15 +306,11 @@ void SessionView::buildEntries(std::vector<WorkspaceSpec> workspaces, ActionRegi
 {
     workspaces.push_back({.id = "log", .title = tr("Log"), .icon = glyphIcon(Glyph::Log), .make = nullptr});
     m_entries.reserve(workspaces.size());
-    int numbered = 0;
     for (WorkspaceSpec &spec : workspaces) {
         const int index = int(m_entries.size());
         QList<QKeySequence> shortcuts;
-        if (!spec.shortcut.isEmpty())
-            shortcuts.append(spec.shortcut);
-        else if (numbered < 9)
-            shortcuts.append(
-                QKeySequence(QKeyCombination(Qt::ControlModifier, Qt::Key(Qt::Key_1 + numbered++))));
+        if (index < 9)
+            shortcuts.append(QKeySequence(QKeyCombination(Qt::ControlModifier, Qt::Key(Qt::Key_1 + index))));
         QAction *action = actions.add(this, {.id = "view." + spec.id,
                                              .text = spec.title,
                                              .group = tr("View"),

@@ -138,7 +138,6 @@ private:
         WorkspaceSpec spec;
         Workspace *workspace = nullptr;
         QAction *action = nullptr;
-        bool isMarked = false; // by an alert
     };
 
     void buildEntries(std::vector<WorkspaceSpec> workspaces, ActionRegistry &actions);

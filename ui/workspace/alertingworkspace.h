@@ -21,14 +21,7 @@ public:
     {
     }
 
-    [[nodiscard]] const Alert &alert() const
-    {
-        return m_elsewhere.severity >= m_here.severity ? m_elsewhere : m_here;
-    }
-    /// The worst of those that another workspace shows. It may be alert().
-    [[nodiscard]] const Alert &alertElsewhere() const { return m_elsewhere; }
-    /// The worst of those that this workspace shows. It may be alert().
-    [[nodiscard]] const Alert &alertHere() const { return m_here; }
+    [[nodiscard]] const Alert &alert() const { return m_alert; }
     /// Brings the page with the findings to the front of this workspace.
     virtual void showFindings() = 0;
 
@@ -36,17 +29,14 @@ signals:
     void alertChanged();
 
 protected:
-    /// If both are as severe, `elsewhere` counts as worse.
-    void setAlert(const Alert &here, const Alert &elsewhere = {})
+    void setAlert(const Alert &alert)
     {
-        const bool isNew = std::exchange(m_here, here) != here;
-        if (std::exchange(m_elsewhere, elsewhere) != elsewhere || isNew)
+        if (std::exchange(m_alert, alert) != alert)
             emit alertChanged();
     }
 
 private:
-    Alert m_here;
-    Alert m_elsewhere;
+    Alert m_alert;
 };
 
 } // namespace etcdscope
