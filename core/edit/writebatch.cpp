@@ -200,6 +200,8 @@ Call<TransactionResult> WriteBatch::send(KeyStore &store)
         size <= features.requestLimit &&
         (features.transactions || canCompareWithoutTransaction(items.front().writes.front()));
     Transaction transaction;
+    transaction.conditions.reserve(items.size());
+    transaction.success.reserve(items.size());
     for (const Item &item : items)
         addTo(transaction, item.writes, mayCompareValues);
     // Without a comparison, the user may have no right to read. The reads of a large group or batch would go

@@ -198,6 +198,8 @@ std::optional<WriteBatch> WriteRun::nextBatch()
                      .hasValues = m_writes->hasValues(),
                      .isUnsure = m_isUnsure};
     TransactionRoom room(m_store.features());
+    if (!m_work.empty())
+        batch.items.reserve(std::min<size_t>(m_outcomes.size(), m_store.features().transactionLimit));
     while (!m_work.empty() && batch.items.size() < m_largestBatch) {
         Span &span = m_work.front();
         if (span.first >= span.last) {

@@ -102,66 +102,66 @@ etcdserverpb::DeleteRangeRequest toMessage(const DeleteQuery &query)
 
 Txn &Txn::when(const etcdserverpb::Compare &comparison)
 {
-    *m_message.add_compare() = comparison;
+    *m_message->add_compare() = comparison;
     return *this;
 }
 
 Txn &Txn::then(const RangeQuery &query)
 {
-    *m_message.add_success()->mutable_request_range() = toMessage(query);
+    *m_message->add_success()->mutable_request_range() = toMessage(query);
     return *this;
 }
 
 Txn &Txn::then(const PutQuery &query)
 {
-    *m_message.add_success()->mutable_request_put() = toMessage(query);
+    *m_message->add_success()->mutable_request_put() = toMessage(query);
     return *this;
 }
 
 Txn &Txn::then(const DeleteQuery &query)
 {
-    *m_message.add_success()->mutable_request_delete_range() = toMessage(query);
+    *m_message->add_success()->mutable_request_delete_range() = toMessage(query);
     return *this;
 }
 
 Txn &Txn::then(const Txn &nested)
 {
-    *m_message.add_success()->mutable_request_txn() = nested.message();
+    *m_message->add_success()->mutable_request_txn() = nested.message();
     return *this;
 }
 
 Txn &Txn::otherwise(const Txn &nested)
 {
-    *m_message.add_failure()->mutable_request_txn() = nested.message();
+    *m_message->add_failure()->mutable_request_txn() = nested.message();
     return *this;
 }
 
 Txn &Txn::otherwise(const RangeQuery &query)
 {
-    *m_message.add_failure()->mutable_request_range() = toMessage(query);
+    *m_message->add_failure()->mutable_request_range() = toMessage(query);
     return *this;
 }
 
 Txn &Txn::otherwise(const PutQuery &query)
 {
-    *m_message.add_failure()->mutable_request_put() = toMessage(query);
+    *m_message->add_failure()->mutable_request_put() = toMessage(query);
     return *this;
 }
 
 Txn &Txn::otherwise(const DeleteQuery &query)
 {
-    *m_message.add_failure()->mutable_request_delete_range() = toMessage(query);
+    *m_message->add_failure()->mutable_request_delete_range() = toMessage(query);
     return *this;
 }
 
 bool Txn::onlyReads() const
 {
-    return changesNothing(m_message.success()) && changesNothing(m_message.failure());
+    return changesNothing(m_message->success()) && changesNothing(m_message->failure());
 }
 
 QByteArray Txn::firstKey() const
 {
-    for (const auto *operations : {&m_message.success(), &m_message.failure()}) {
+    for (const auto *operations : {&m_message->success(), &m_message->failure()}) {
         for (const auto &operation : *operations) {
             const std::string *key = nullptr;
             switch (operation.request_case()) {
@@ -181,8 +181,8 @@ QByteArray Txn::firstKey() const
                 return QByteArray::fromStdString(*key);
         }
     }
-    return m_message.compare_size() > 0 ? QByteArray::fromStdString(m_message.compare(0).key())
-                                        : QByteArray();
+    return m_message->compare_size() > 0 ? QByteArray::fromStdString(m_message->compare(0).key())
+                                         : QByteArray();
 }
 
 Call<etcdserverpb::RangeResponse> Kv::range(const RangeQuery &query, int deadline)
@@ -220,10 +220,15 @@ Call<etcdserverpb::DeleteRangeResponse> Kv::deleteRange(const DeleteQuery &query
 
 Call<etcdserverpb::TxnResponse> Kv::txn(const Txn &txn, int deadline)
 {
-    return this->txn(txn, optionsFor({}, deadline));
+    return this->txn(txn, optionsFor({}, deadline))
+        .transform([](const Result<TxnAnswer> &answer) -> Result<etcdserverpb::TxnResponse> {
+            if (!answer)
+                return answer.error();
+            return **answer;
+        });
 }
 
-Call<etcdserverpb::TxnResponse> Kv::txn(const Txn &txn, CallOptions options)
+Call<TxnAnswer> Kv::txn(const Txn &txn, CallOptions options)
 {
     const auto &steps = txn.message().success();
     options.key = txn.firstKey();
@@ -237,9 +242,9 @@ Call<etcdserverpb::TxnResponse> Kv::txn(const Txn &txn, CallOptions options)
                      : steps[0].has_request_delete_range() ? TxnNote::Kind::Delete
                                                            : TxnNote::Kind::Other;
     options.txn = note;
-    return m_channel.call<etcdserverpb::TxnResponse>(methods::txn, txn.message(), options)
-        .transform([note](Result<etcdserverpb::TxnResponse> response) {
-            note->compareFailed = response && !response->succeeded();
+    return m_channel.call<TxnAnswer>(methods::txn, txn.message(), options)
+        .transform([note](Result<TxnAnswer> response) {
+            note->compareFailed = response && !(*response)->succeeded();
             return response;
         });
 }

@@ -8,6 +8,7 @@
 #include "rpc.pb.h"
 
 #include <memory>
+#include <utility>
 #include <vector>
 
 namespace etcdscope::v3 {
@@ -52,6 +53,37 @@ struct DeleteQuery
 [[nodiscard]] etcdserverpb::PutRequest toMessage(const PutQuery &query);
 [[nodiscard]] etcdserverpb::DeleteRangeRequest toMessage(const DeleteQuery &query);
 
+/// A message whose parts lie in an arena. A full transaction has a thousand small parts. From the heap, they
+/// cost more with each key of a long import, because they are fitted into the gaps between what stays.
+template<class Message> class InArena final
+{
+public:
+    InArena() = default;
+    InArena(const InArena &other) { *m_message = *other; }
+    InArena(InArena &&) noexcept = default;
+    InArena &operator=(InArena other) noexcept
+    {
+        std::swap(m_arena, other.m_arena);
+        std::swap(m_message, other.m_message);
+        return *this;
+    }
+
+    [[nodiscard]] const Message &operator*() const { return *m_message; }
+    [[nodiscard]] const Message *operator->() const { return m_message; }
+    [[nodiscard]] Message *operator->() { return m_message; }
+    /// For Channel::call().
+    [[nodiscard]] bool ParseFromArray(const void *data, int size)
+    {
+        return m_message->ParseFromArray(data, size);
+    }
+
+private:
+    std::unique_ptr<google::protobuf::Arena> m_arena = std::make_unique<google::protobuf::Arena>();
+    Message *m_message = google::protobuf::Arena::CreateMessage<Message>(m_arena.get());
+};
+
+using TxnAnswer = InArena<etcdserverpb::TxnResponse>;
+
 /// A transaction. If all comparisons are true, the operations of then() run, otherwise those of otherwise().
 /// All of them get the same revision. By default the server accepts at most 128 operations.
 class Txn final
@@ -68,7 +100,7 @@ public:
     Txn &otherwise(const PutQuery &query);
     Txn &otherwise(const DeleteQuery &query);
 
-    [[nodiscard]] const etcdserverpb::TxnRequest &message() const { return m_message; }
+    [[nodiscard]] const etcdserverpb::TxnRequest &message() const { return *m_message; }
 
     /// Whether neither branch can change anything.
     [[nodiscard]] bool onlyReads() const;
@@ -77,7 +109,7 @@ public:
     [[nodiscard]] QByteArray firstKey() const;
 
 private:
-    etcdserverpb::TxnRequest m_message;
+    InArena<etcdserverpb::TxnRequest> m_message;
 };
 
 /// etcd's KV service. The channel is borrowed. `deadline` is in milliseconds, 0 = none.
@@ -113,7 +145,7 @@ public:
     [[nodiscard]] Call<etcdserverpb::TxnResponse> txn(const Txn &txn, int deadline = 10'000);
     /// The same with further options. What the policy needs to know is taken from `txn`, whatever `options`
     /// say.
-    [[nodiscard]] Call<etcdserverpb::TxnResponse> txn(const Txn &txn, CallOptions options);
+    [[nodiscard]] Call<TxnAnswer> txn(const Txn &txn, CallOptions options);
 
     /// Discards the history before `revision`. With `physical`, the answer comes only when the space is free.
     [[nodiscard]] Call<etcdserverpb::CompactionResponse> compact(qint64 revision, bool physical = false,

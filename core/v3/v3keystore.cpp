@@ -116,10 +116,10 @@ Call<TransactionResult> V3KeyStore::commit(const Transaction &transaction)
     auto call = v3::Kv(*m_channel)
                     .txn(v3messages::txn(transaction), options)
                     .transform([transaction, hasLeases = features().leasesWithoutValues](
-                                   Result<etcdserverpb::TxnResponse> response) -> Result<TransactionResult> {
+                                   const Result<v3::TxnAnswer> &response) -> Result<TransactionResult> {
                         if (!response)
                             return response.error();
-                        Result<TransactionResult> result = v3messages::result(*response, transaction);
+                        Result<TransactionResult> result = v3messages::result(**response, transaction);
                         if (result && !hasLeases)
                             markUnknownLeases(result->succeeded ? transaction.success : transaction.failure,
                                               result->steps);

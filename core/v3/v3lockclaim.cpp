@@ -77,8 +77,8 @@ Call<TransactionResult> V3LockClaim::commit(const Transaction &transaction) cons
     options.permit = m_permit;
     return v3::Kv(m_leases.channel())
         .txn(v3messages::txn(transaction), options)
-        .transform([transaction](const Result<etcdserverpb::TxnResponse> &response) {
-            return response ? v3messages::result(*response, transaction)
+        .transform([transaction](const Result<v3::TxnAnswer> &response) {
+            return response ? v3messages::result(**response, transaction)
                             : Result<TransactionResult>(response.error());
         });
 }
@@ -116,9 +116,10 @@ Call<V3LockClaim::Sighting> V3LockClaim::read() const
     return v3::Kv(m_leases.channel())
         .txn(txn, options)
         .transform([steps = txn.message().success_size()](
-                       const Result<etcdserverpb::TxnResponse> &response) -> Result<Sighting> {
-            if (!response)
-                return response.error();
+                       const Result<v3::TxnAnswer> &answer) -> Result<Sighting> {
+            if (!answer)
+                return answer.error();
+            const v3::TxnAnswer &response = *answer;
             if (response->responses_size() != steps)
                 return v3messages::incomplete(RequestFate::Answered);
             const auto &own = response->responses(0).response_range().kvs();

@@ -60,6 +60,7 @@ bool readResponses(const etcdserverpb::TxnResponse &response, const Transaction 
     const std::vector<Step> &steps = response.succeeded() ? transaction.success : transaction.failure;
     if (size_t(response.responses_size()) != steps.size())
         return false;
+    results.reserve(steps.size());
     for (const etcdserverpb::ResponseOp &op : response.responses()) {
         const Step &asked = steps[results.size()];
         StepResult &step = results.emplace_back();
