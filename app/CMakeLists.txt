@@ -70,6 +70,12 @@ add_library(
   verbs/terminal.h
   verbs/terminalsecrets.cpp
   verbs/terminalsecrets.h
+  verbs/terminaltext.cpp
+  verbs/terminaltext.h
+  verbs/usage.cpp
+  verbs/usage.h
+  verbs/usageoutput.cpp
+  verbs/usageoutput.h
   verbs/verbs.cpp
   verbs/verbs.h
   verbs/verbsource.cpp
@@ -85,6 +91,7 @@ target_link_libraries(
   PRIVATE etcdscope_options
           etcdscope_base
           etcdscope_text
+          etcdscope_values
           etcdscope_net
           etcdscope_rpc
           etcdscope_v2
@@ -96,10 +103,12 @@ target_link_libraries(
           etcdscope_history
           etcdscope_transfer
           etcdscope_coordination
+          etcdscope_cluster
           etcdscope_preferences
           etcdscope_tunnel
           etcdscope_profiles
           etcdscope_session
+          etcdscope_usage
           etcdscope_diagnosis
           etcdscope_keychain
           etcdscope_playground
@@ -107,6 +116,7 @@ target_link_libraries(
           etcdscope_widgets
           etcdscope_ui_workspace
           etcdscope_ui_query
+          etcdscope_ui_usagetext
           etcdscope_ui_values
           etcdscope_ui_keys
           etcdscope_ui_leases
@@ -115,6 +125,7 @@ target_link_libraries(
           etcdscope_ui_changes
           etcdscope_ui_transfer
           etcdscope_ui_cluster
+          etcdscope_ui_usage
           etcdscope_ui_access
           etcdscope_ui_connections
           etcdscope_ui_settings

@@ -25,6 +25,7 @@
 #include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"
 #include "ui/transfer/transferworkspace.h"
+#include "ui/usage/usageworkspace.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/widgets/palette.h"
 #include "ui/window/linkprompt.h"
@@ -69,10 +70,10 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     setMonospaceFont(monospaceFont(chosen.fontFamily, chosen.fontSize));
     m_profiles = std::make_unique<ProfileServices>(settings);
     m_loadProblem = m_profiles->loadProblem();
-    m_window = std::make_unique<MainWindow>(settings, std::vector{keysWorkspace(), watchWorkspace(),
-                                                                  leasesWorkspace(), locksWorkspace(),
-                                                                  changesWorkspace(), clusterWorkspace(),
-                                                                  accessWorkspace(), transferWorkspace()});
+    m_window = std::make_unique<MainWindow>(
+        settings, std::vector{keysWorkspace(), watchWorkspace(), leasesWorkspace(), locksWorkspace(),
+                              changesWorkspace(), clusterWorkspace(), usageWorkspace(), accessWorkspace(),
+                              transferWorkspace()});
     m_window->setTheme(theme);
     m_dialogs = std::make_unique<ProgramDialogs>(*m_window, settings, stateFolder);
     connect(m_dialogs.get(), &ProgramDialogs::problemFound, this, &Application::showProblem);

@@ -102,11 +102,10 @@ struct Options
                                                 "when opened, for slow networks and very large clusters)."),
                             QStringLiteral("MODE"), QStringLiteral("everything")};
     QCommandLineOption expandChildren{QStringLiteral("expand-children"), {}, QStringLiteral("PREFIX")};
-    QCommandLineOption workspace{
-        QStringLiteral("workspace"),
-        CommandLineText::tr(
-            "Workspace to show: keys, watch, leases, locks, changes, cluster, access, transfer or log."),
-        QStringLiteral("NAME")};
+    QCommandLineOption workspace{QStringLiteral("workspace"),
+                                 CommandLineText::tr("Workspace to show: keys, watch, leases, locks, "
+                                                     "changes, cluster, usage, access, transfer or log."),
+                                 QStringLiteral("NAME")};
     QCommandLineOption screenshotDelay{QStringLiteral("screenshot-delay"), {}, QStringLiteral("SECONDS")};
     QCommandLineOption help{{QStringLiteral("h"), QStringLiteral("help")},
                             CommandLineText::tr("Shows this help.")};

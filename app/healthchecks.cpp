@@ -34,8 +34,10 @@ KnownHealth healthOfState(const ClusterState &state)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
     KnownHealth health = KnownHealth::of(state, now);
-    if (health.verdict == KnownHealth::Verdict::Warning || health.verdict == KnownHealth::Verdict::Critical)
-        health.words = AlertText::of(state, now, false).summary;
+    if (health.verdict == KnownHealth::Verdict::Warning || health.verdict == KnownHealth::Verdict::Critical) {
+        const Alert worst = AlertText::of(state, now, false);
+        health.words = (worst ? worst : AlertText::ofForecast(state, now)).summary;
+    }
     return health;
 }
 

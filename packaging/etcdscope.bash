@@ -14,7 +14,7 @@ _etcdscope_offer() {
 
 _etcdscope() {
     local program=${1/#\~/$HOME} current=${COMP_WORDS[COMP_CWORD]} previous=${COMP_WORDS[COMP_CWORD - 1]}
-    local help verbs word verb='' choices=''
+    local help verbs word before='' verb='' choices=''
     COMPREPLY=()
     # bash makes three words of --option=value.
     if [[ $current == = ]]; then
@@ -26,10 +26,11 @@ _etcdscope() {
     help=$("$program" --help 2>/dev/null) || return
     verbs=$(sed -n '/etcdscope VERB --help/,$s/^  \([a-z][a-z]*\) .*/\1/p' <<<"$help")
     for word in "${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
-        if [[ -z $verb && $'\n'$verbs$'\n' == *$'\n'"$word"$'\n'* ]]; then
+        if [[ -z $verb && $before != --workspace && $'\n'$verbs$'\n' == *$'\n'"$word"$'\n'* ]]; then
             verb=$word
             help=$("$program" "$verb" --help 2>/dev/null)
         fi
+        [[ $word == = ]] || before=$word
     done
 
     case $previous in
@@ -37,7 +38,7 @@ _etcdscope() {
     --transport) choices='auto grpc gateway' ;;
     --theme) choices='system light dark' ;;
     --load) choices='everything on-demand' ;;
-    --workspace) choices='keys watch leases locks changes cluster access transfer log' ;;
+    --workspace) choices='keys watch leases locks changes cluster usage access transfer log' ;;
     esac
     if [[ -n $choices ]]; then
         _etcdscope_offer "$current" <<<"${choices// /$'\n'}"

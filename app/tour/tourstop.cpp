@@ -115,6 +115,14 @@ TourStop clusterStop()
                              "fill the quota, then practise the recovery.")};
 }
 
+TourStop usageStop()
+{
+    return {.workspace = "usage",
+            .title = Tour::tr("Usage"),
+            .hint = Tour::tr("Under Cause Trouble, start a runaway writer. See which\n"
+                             "key it writes, and when the database will be full.")};
+}
+
 TourStop accessStop()
 {
     using enum AccountChange::Kind;
@@ -187,8 +195,8 @@ TourStop logStop()
 
 std::vector<TourStop> tourStops(const QString &folder)
 {
-    return {keysStop(),    watchStop(),  leasesStop(),         locksStop(), changesStop(),
-            clusterStop(), accessStop(), transferStop(folder), logStop()};
+    return {keysStop(),    watchStop(), leasesStop(), locksStop(),          changesStop(),
+            clusterStop(), usageStop(), accessStop(), transferStop(folder), logStop()};
 }
 
 QString welcomeText(const std::vector<TourStop> &stops, int members)

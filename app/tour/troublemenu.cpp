@@ -29,9 +29,25 @@ namespace {
 constexpr char leaderTopic[] = "playground.leader";
 constexpr char membersTopic[] = "playground.members";
 constexpr char quotaTopic[] = "playground.quota";
+constexpr char runawayTopic[] = "playground.runaway";
 
 constexpr char ballastKey[] = "/reports/ballast";
 constexpr qsizetype ballastBytes = 1024 * 1024;
+
+// This would fill the quota in ten minutes, and ends after five.
+constexpr char runawayKey[] = "/reports/export-progress";
+constexpr qsizetype runawayBytes = 24 * 1024;
+constexpr int runawayInterval = 250; // milliseconds
+constexpr int runawayTurns = 1'200;
+
+/// The state of a job that saves its whole list of work at each step.
+QByteArray runawayValue(int turn)
+{
+    QByteArray value = R"({"job":"export-orders","attempt":)" + QByteArray::number(turn) + R"(,"pending":[1)";
+    for (int order = 2; value.size() < runawayBytes; ++order)
+        value += ',' + QByteArray::number(order);
+    return value + "]}";
+}
 
 } // namespace
 
@@ -41,7 +57,7 @@ TroubleMenu::TroubleMenu(MainWindow &window, SessionView &view, Playground &play
     , m_writer(writer)
 {
     using Effect = ActionRegistry::Effect;
-    const auto add = [&](const char *id, const QString &text, Effect effect, void (TroubleMenu::*act)()) {
+    const auto add = [&](const char *id, const QString &text, Effect effect, const auto &act) {
         QAction *const action = window.actions().add(
             &view, {.id = id, .text = text, .group = tr("Cause Trouble"), .effect = effect});
         connect(action, &QAction::triggered, this, act);
@@ -52,6 +68,13 @@ TroubleMenu::TroubleMenu(MainWindow &window, SessionView &view, Playground &play
     m_startMembers = add("playground.startMembers", tr("&Start Stopped Members"), Effect::Local,
                          &TroubleMenu::startMembers);
     m_fillQuota = add("playground.fillQuota", tr("Fill the &Quota"), Effect::Writes, &TroubleMenu::fillQuota);
+    m_startRunaway = add("playground.startRunaway", tr("Start a &Runaway Writer"), Effect::Writes,
+                         &TroubleMenu::startRunaway);
+    m_stopRunaway = add("playground.stopRunaway", tr("Stop the Runaway &Writer"), Effect::Local,
+                        [this] { endRunaway(tr("You have stopped the runaway writer.")); });
+    m_runaway.setTimerType(Qt::PreciseTimer);
+    m_runaway.setInterval(runawayInterval);
+    connect(&m_runaway, &QTimer::timeout, this, &TroubleMenu::writeRunaway);
     addButton(window);
     connect(&playground, &Playground::memberEnded, this, &TroubleMenu::showEnded);
     connect(&playground, &Playground::stateChanged, this, &TroubleMenu::updateActions);
@@ -85,7 +108,7 @@ void TroubleMenu::addButton(MainWindow &window)
     auto *const menu = new QMenu(m_button);
     menu->setAccessibleName(m_button->text());
     menu->setToolTipsVisible(true); // they say why something is not available
-    menu->addActions({m_stopLeader, m_startMembers, m_fillQuota});
+    menu->addActions({m_stopLeader, m_startMembers, m_fillQuota, m_startRunaway, m_stopRunaway});
     m_button->setMenu(menu);
     window.addCornerButton(*m_button, m_view);
 }
@@ -193,6 +216,45 @@ void TroubleMenu::showFilled(const Result<void> &outcome)
     updateActions();
 }
 
+void TroubleMenu::startRunaway()
+{
+    m_runawayTurns = 0;
+    m_runaway.start();
+    m_view.messages().show(runawayTopic,
+                           {.text = tr("A client rewrites one key four times a second, for five minutes."),
+                            .buttons = {{tr("Find It in Usage"), QStringLiteral("playground.showUsage"),
+                                         [view = &m_view] { view->showWorkspace("usage"); }},
+                                        {tr("Stop the Writer"), QStringLiteral("playground.stopWriter"),
+                                         [action = m_stopRunaway] { action->trigger(); }}}});
+    updateActions();
+}
+
+/// A write that fails is not made up for. The writer outlasts an election, as a real one would.
+void TroubleMenu::writeRunaway()
+{
+    if (++m_runawayTurns > runawayTurns)
+        return endRunaway(tr("The runaway writer has ended after five minutes."));
+    if (m_runawayWrite.isActive())
+        return;
+    Transaction put;
+    put.success.emplace_back(
+        PutStep{.key = runawayKey, .value = runawayValue(m_runawayTurns), .lease = LeaseChoice::detach()});
+    m_runawayWrite = m_writer.link().keys().store().commit(put);
+    m_runawayWrite.then(this, [this](const Result<TransactionResult> &written) {
+        if (!written && written.error().kind == ErrorKind::NoSpace && m_runaway.isActive())
+            endRunaway(tr("The runaway writer has ended, because the quota is full."));
+    });
+}
+
+void TroubleMenu::endRunaway(const QString &reason)
+{
+    m_runaway.stop();
+    m_view.messages().show(
+        runawayTopic,
+        {.text = tr("%1 Its old revisions stay until you compact and defragment.").arg(reason)});
+    updateActions();
+}
+
 void TroubleMenu::updateActions()
 {
     const QList<const PlaygroundMember *> members = m_playground.members();
@@ -205,8 +267,16 @@ void TroubleMenu::updateActions()
         {isGone, hasNoQuorum, isFilling, {m_findingLeader.isActive(), tr("Looking for the leader…")}});
     ActionRegistry::setUnavailableIf(m_startMembers,
                                      {isGone, {running == members.size(), tr("All members are running.")}});
-    ActionRegistry::setUnavailableIf(
-        m_fillQuota, {isGone, hasNoQuorum, isFilling, {m_isFull, tr("The quota is full already.")}});
+    const std::pair isFull{m_isFull, tr("The quota is full already.")};
+    ActionRegistry::setUnavailableIf(m_fillQuota, {isGone, hasNoQuorum, isFilling, isFull});
+    ActionRegistry::setUnavailableIf(m_startRunaway,
+                                     {isGone,
+                                      hasNoQuorum,
+                                      isFilling,
+                                      isFull,
+                                      {m_runaway.isActive(), tr("The runaway writer is running.")}});
+    ActionRegistry::setUnavailableIf(m_stopRunaway,
+                                     {{!m_runaway.isActive(), tr("No runaway writer is running.")}});
 }
 
 } // namespace etcdscope

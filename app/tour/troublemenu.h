@@ -2,9 +2,11 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/store/keystore.h"
 
 #include <QObject>
 #include <QPointer>
+#include <QTimer>
 
 class QAction;
 class QToolButton;
@@ -34,6 +36,9 @@ private:
     void stopLeader();
     void startMembers();
     void fillQuota();
+    void startRunaway();
+    void writeRunaway();
+    void endRunaway(const QString &reason);
     void showEnded(const PlaygroundMember &member);
     void showFilled(const Result<void> &outcome);
     void updateActions();
@@ -44,9 +49,14 @@ private:
     QAction *m_stopLeader = nullptr;
     QAction *m_startMembers = nullptr;
     QAction *m_fillQuota = nullptr;
+    QAction *m_startRunaway = nullptr;
+    QAction *m_stopRunaway = nullptr;
     QPointer<QToolButton> m_button;
     Call<void> m_findingLeader;
     Call<void> m_filling;
+    QTimer m_runaway;
+    int m_runawayTurns = 0;
+    Call<TransactionResult> m_runawayWrite;
     bool m_isFull = false;
 };
 

@@ -4,6 +4,7 @@
 #include "app/verbs/console.h"
 #include "app/verbs/findtext.h"
 #include "app/verbs/sourceoptions.h"
+#include "app/verbs/terminaltext.h"
 #include "app/verbs/verbsource.h"
 #include "core/base/call.h"
 #include "core/base/error.h"
@@ -36,19 +37,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 enum class FindOutput { Lines, Null, Json, Count };
-
-/// JSON lets DEL and the controls from U+0080 on stand as they are, but a terminal may obey them.
-QByteArray withEscapedControls(const QByteArray &json)
-{
-    QString text;
-    for (const QChar character : QString::fromUtf8(json)) {
-        if (character.unicode() >= 0x7f && character.unicode() <= 0x9f)
-            text += u"\\u00"_s + QString::number(character.unicode(), 16);
-        else
-            text += character;
-    }
-    return text.toUtf8();
-}
 
 /// Prints the matches part by part. The next part is taken when the last is written, so a slow reader holds
 /// the server back.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/findtext.h"
 
+#include "app/verbs/terminaltext.h"
 #include "core/query/query.h"
 #include "core/query/querytally.h"
 #include "ui/query/querysentences.h"
@@ -19,19 +20,6 @@ struct FindText
 {
     Q_DECLARE_TR_FUNCTIONS(FindText)
 };
-
-/// How many columns of a terminal the text takes.
-qsizetype columnsOf(const QString &text)
-{
-    qsizetype columns = 0;
-    for (const char32_t character : text.toUcs4()) {
-        const bool isWide = (character >= 0x2e80 && character <= 0xa4cf) || // Chinese and Japanese
-                            (character >= 0xac00 && character <= 0xd7a3) || // Korean
-                            (character >= 0xff01 && character <= 0xff60) || character >= 0x1f300;
-        columns += QChar::isMark(character) ? 0 : isWide ? 2 : 1;
-    }
-    return columns;
-}
 
 QString asTextAdvice()
 {

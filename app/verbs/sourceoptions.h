@@ -26,7 +26,8 @@ struct SourceRequest
     std::optional<QString> password = {}; ///< or the token, see Profile::usesToken
     QByteArrayList prefixes = {};         ///< empty = all keys of the source
     Position at = {};                     ///< invalid = now
-    QStringList warnings = {};            ///< sentences
+    bool needsV3 = false;
+    QStringList warnings = {}; ///< sentences
 };
 
 /// The options with which every verb is given its source: its own, and the connection flags of etcdctl.

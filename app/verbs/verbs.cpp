@@ -6,6 +6,7 @@
 #include "app/verbs/find.h"
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/terminal.h"
+#include "app/verbs/usage.h"
 #include "ui/connections/profiletext.h"
 
 #include <QCommandLineParser>
@@ -28,7 +29,7 @@ struct VerbText
 
 std::vector<Verb> allVerbs()
 {
-    return {findVerb()};
+    return {findVerb(), usageVerb()};
 }
 
 struct VerbCall
@@ -43,7 +44,8 @@ struct VerbCall
 std::optional<VerbCall> verbCallIn(const QStringList &arguments)
 {
     for (const Verb &verb : allVerbs()) {
-        if (!arguments.contains(verb.name))
+        const qsizetype place = arguments.indexOf(verb.name);
+        if (place < 0 || arguments.value(place - 1) == u"--workspace") // one has the name of a verb
             continue;
         auto parser = std::make_unique<QCommandLineParser>();
         parser->setApplicationDescription(verb.summary);
@@ -59,7 +61,8 @@ std::optional<VerbCall> verbCallIn(const QStringList &arguments)
 QString helpOfVerb(const VerbCall &call)
 {
     return VerbText::tr("Usage: etcdscope %1 [options] %2", "a verb, its arguments")
-               .arg(call.verb.name, call.verb.arguments) +
+               .arg(call.verb.name, call.verb.arguments)
+               .trimmed() +
            u'\n' + call.parser->helpText().section(u'\n', 1) + u'\n' + call.verb.details + u'\n';
 }
 
@@ -79,9 +82,11 @@ QString parsingProblem(const QCommandLineParser &parser)
 
 QString verbsHelp()
 {
+    constexpr qsizetype width = 10; // of "find QUERY"
     QString text = u'\n' + VerbText::tr("Verbs, which need no display (see etcdscope VERB --help):") + u'\n';
     for (const Verb &verb : allVerbs())
-        text += QStringLiteral("  %1 %2  %3\n").arg(verb.name, verb.arguments, verb.summary);
+        text += QStringLiteral("  %1  %2\n")
+                    .arg(QString(verb.name + u' ' + verb.arguments).leftJustified(width), verb.summary);
     return text;
 }
 

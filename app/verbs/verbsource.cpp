@@ -188,6 +188,8 @@ void VerbSource::followSession()
 
 void VerbSource::chooseRanges()
 {
+    if (m_request.needsV3 && link().api() == Api::V2)
+        return m_console.fail(tr("This needs the v3 API. The keys of v2 are not in the database file."));
     if (m_request.at.isValid() && !link().keys().store().features().history)
         return m_console.fail(tr("The v2 API keeps no older revisions, so --rev cannot be used."));
     const auto rangesOf = [this](const QByteArrayList &prefixes) {
@@ -226,6 +228,7 @@ void VerbSource::narrowRanges(const AccessRights &rights)
     m_probe.then(this, [this, readable](const Result<ReadResult> &read) {
         if (!read && read.error().kind == ErrorKind::PermissionDenied) {
             m_ranges = readable;
+            m_isLimitedByRights = true;
             m_console.say(
                 tr("This user may only read %1. Other keys are left out.").arg(describeRanges(readable)));
         }

@@ -44,9 +44,11 @@ public:
     ~VerbSource() override;
 
     // After opened().
+    [[nodiscard]] Session &session() const { return *m_session; }
     [[nodiscard]] Link &link() const;
     /// The requested keys, as far as the connection shows them and the user may read them.
     [[nodiscard]] const KeyRanges &ranges() const { return m_ranges; }
+    [[nodiscard]] bool isLimitedByRights() const { return m_isLimitedByRights; }
     [[nodiscard]] Position at() const { return m_request.at; }
     [[nodiscard]] bool isSnapshot() const { return !m_request.snapshot.isEmpty(); }
     /// Sentences about keys of the source that are always left out, for a verb that has found nothing.
@@ -81,6 +83,7 @@ private:
     std::unique_ptr<Session> m_session;
     KeyRanges m_ranges;
     std::optional<KeyRanges> m_readable; // by the roles of a user who may not read everything
+    bool m_isLimitedByRights = false;
     qsizetype m_failedAttempts = 0;
     Call<SrvEndpoints> m_endpoints;
     Call<QString> m_secret;

@@ -26,6 +26,7 @@ public:
         Snapshot,
         Recording,
         Comparison,
+        Usage,
     };
     enum class State {
         Ready, ///< not started

@@ -9,6 +9,8 @@ etcdscope_room(
   clusterstate.h
   findings.cpp
   findings.h
+  forecast.cpp
+  forecast.h
   metrics.cpp
   metrics.h
   storepulse.cpp

@@ -3,6 +3,7 @@
 // How a ClusterMonitor turns the answers into a ClusterState.
 #include "core/base/steadytime.h"
 #include "core/cluster/clustermonitor.h"
+#include "core/cluster/forecast.h"
 
 #include <algorithm>
 #include <utility>
@@ -200,6 +201,7 @@ void ClusterMonitor::record()
         while (one.history.front().time < now - historySpan)
             one.history.pop_front();
     }
+    m_state.quotaWarning = quotaWarning(m_state, now);
     emit recorded();
 }
 

@@ -7,6 +7,7 @@
 #include <QVersionNumber>
 
 #include <algorithm>
+#include <functional>
 
 namespace etcdscope {
 
@@ -24,7 +25,47 @@ bool allVersions(const ClusterState &state, bool (*fits)(const QVersionNumber &)
     return isAnyKnown;
 }
 
+std::vector<CallRate> mostFrequentFirst(const std::map<QByteArray, double> &rates)
+{
+    std::vector<CallRate> sorted;
+    for (const auto &[method, rate] : rates) {
+        if (rate > 0)
+            sorted.push_back({method, rate});
+    }
+    std::ranges::stable_sort(sorted, std::greater(), &CallRate::perSecond);
+    return sorted;
+}
+
 } // namespace
+
+bool CallRate::mayWrite() const
+{
+    return method == "Put" || method == "Txn" || method == "DeleteRange" || method == "LeaseGrant" ||
+           method == "LeaseRevoke";
+}
+
+std::vector<CallRate> MemberState::callsByKind() const
+{
+    if (metrics.size() < 2 || reach == Reach::Down)
+        return {};
+    const double seconds = double(metrics.back().first - metrics.front().first) / 1'000;
+    std::map<QByteArray, double> rates;
+    for (const auto &[method, calls] : metrics.back().second.callsByMethod)
+        rates[method] += calls / seconds;
+    for (const auto &[method, calls] : metrics.front().second.callsByMethod)
+        rates[method] -= calls / seconds;
+    return mostFrequentFirst(rates);
+}
+
+std::vector<CallRate> ClusterState::callsByKind() const
+{
+    std::map<QByteArray, double> rates;
+    for (const MemberState &one : members) {
+        for (const CallRate &rate : one.callsByKind())
+            rates[rate.method] += rate.perSecond;
+    }
+    return mostFrequentFirst(rates);
+}
 
 void MemberState::forgetMetrics()
 {

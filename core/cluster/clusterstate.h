@@ -54,6 +54,16 @@ struct Reading
     std::array<double, size_t(Figure::Count)> values;
 };
 
+/// How often clients call one gRPC method.
+struct CallRate
+{
+    QByteArray method = {}; ///< such as "Put", "Txn" or "LeaseGrant"
+    double perSecond = 0;
+
+    /// The method may change keys or leases. The metrics do not tell a Txn that only reads from others.
+    [[nodiscard]] bool mayWrite() const;
+};
+
 /// One row of the board. Moments are as steadyNow().
 struct MemberState
 {
@@ -81,6 +91,8 @@ struct MemberState
 
     [[nodiscard]] bool answers() const { return reach == Reach::Answers; }
     [[nodiscard]] bool isKnownToRun() const { return answers() || reach == Reach::Refuses; }
+    /// The calls of the last minute, the most frequent first. Empty before the second answer of /metrics.
+    [[nodiscard]] std::vector<CallRate> callsByKind() const;
     /// Adds an answer of /metrics, and works out the figures that come from it.
     void takeMetrics(Metrics answer, qint64 time);
     /// Adds to the history the figures that were measured since its last reading. The others are NaN there.
@@ -114,6 +126,17 @@ struct HashCheck
     [[nodiscard]] bool isComparable() const; ///< all have compacted to the same revision
 };
 
+/// When a member's database reaches its quota if it goes on growing as it does. See forecast.h.
+struct QuotaForecast
+{
+    static constexpr double warningSeconds = 4 * 3'600;
+
+    quint64 memberId = 0;
+    double bytesPerSecond = 0;
+    double secondsLeft = 0;
+    qint64 time = 0; ///< when it was made, as steadyNow()
+};
+
 /// Everything that is known of a cluster. A plain value.
 struct ClusterState
 {
@@ -130,12 +153,15 @@ struct ClusterState
     bool isEndpointRefusing = false;   ///< an endpoint of the session answers, but does not tell its status
     HashCheck hashes;
     QDateTime clientCertificateEnd;
+    std::optional<QuotaForecast> quotaWarning; ///< the forecast, while it is worth a warning
 
     [[nodiscard]] const MemberState *find(quint64 id) const;
     [[nodiscard]] MemberState *find(quint64 id)
     {
         return const_cast<MemberState *>(std::as_const(*this).find(id));
     }
+    /// The sum of MemberState::callsByKind(). Members whose metrics cannot be read are missing in it.
+    [[nodiscard]] std::vector<CallRate> callsByKind() const;
     /// The voters that answer from here, if only with a refusal.
     [[nodiscard]] std::vector<const MemberState *> runningVoters() const;
     /// The voters that are down or were never started.

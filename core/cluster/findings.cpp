@@ -117,6 +117,13 @@ private:
                        : alarm.kind == "CORRUPT" ? Corrupt
                                                  : MemberError,
                        Critical, alarm.memberId, 0, QString::fromUtf8(alarm.kind)});
+        if (const std::optional<QuotaForecast> &soon = m_state.quotaWarning)
+            add(std::ranges::count(m_state.alarms, QByteArray("NOSPACE"), &Alarm::kind) == 0,
+                {.kind = FillsUp,
+                 .severity = Warning,
+                 .memberId = soon->memberId,
+                 .figure = soon->secondsLeft,
+                 .rate = soon->bytesPerSecond});
         add(m_state.hashes.differs(), {HashesDiffer, Critical});
         add(m_state.leaderChanges.size() >= alertLimits::leaderChanges,
             {LeaderChanges, Warning, 0, double(m_state.leaderChanges.size())});

@@ -39,6 +39,7 @@ struct ClusterFinding
         QuorumAtRisk,
         TwoVoters,
         MemberDown,
+        FillsUp,         ///< seconds until the quota is reached
         NearQuota,       ///< share of the quota
         CertificateEnds, ///< seconds left; without a member it is this client's
         SlowLog,         ///< p99
@@ -52,7 +53,10 @@ struct ClusterFinding
         NeverStarted,
         Downgrade, ///< `words` is the target; empty = the members do not report one
         VersionsDiffer,
-        Unused, ///< bytes
+        Unused,       ///< bytes
+        NotCompacted, ///< revisions that are kept
+        BusyWriter,   ///< share of all writes, or of their bytes, that go to `key`
+        LargeValue,   ///< bytes of the value of `key`
         Proxy,
         NotListed,
         HiddenLearners,
@@ -68,7 +72,10 @@ struct ClusterFinding
     Severity severity = Severity::Warning;
     quint64 memberId = 0; ///< 0 = the cluster
     double figure = 0;
-    QString words = {}; ///< from the cluster: an error, an address, or the versions
+    QString words = {};  ///< from the cluster: an error, an address, or the versions
+    QByteArray key = {}; ///< a key or a folder that the finding is about
+    bool isFolder = false;
+    double rate = 0; ///< a second: bytes for FillsUp, writes for BusyWriter
 };
 
 /// Returns the findings, worst first. A member that cannot be reached from here is never called down for that

@@ -25,6 +25,11 @@ void takeCalls(Metrics &metrics, bool isHandled, QByteArrayView labels, double v
     } else if (isHandled) {
         metrics.calls += value;
         metrics.failedCalls += faults.contains(labelOf(labels, "grpc_code=\"")) ? value : 0;
+        constexpr size_t mostMethods = 100;
+        constexpr qsizetype longestMethod = 64;
+        const QByteArrayView method = labelOf(labels, "grpc_method=\"");
+        if (!method.isEmpty() && method.size() <= longestMethod && metrics.callsByMethod.size() < mostMethods)
+            metrics.callsByMethod[method.toByteArray()] += value;
     }
 }
 

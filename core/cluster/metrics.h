@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QByteArray>
 #include <QByteArrayView>
 #include <QVersionNumber>
 
@@ -34,6 +35,7 @@ struct Metrics
     double sentBytes = 0;
     double receivedBytes = 0;
     double memory = 0;
+    std::map<QByteArray, double> callsByMethod; ///< the gRPC calls of `calls`, such as "Put" or "LeaseGrant"
     Histogram logSync;
     Histogram commit;
     Histogram peerRoundTrip; ///< to all peers together

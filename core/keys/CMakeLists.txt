@@ -70,6 +70,7 @@ etcdscope_room(
   slab.h
   valuepreviews.cpp
   valuepreviews.h
+  watchedchanges.h
   USES
   base
   store

@@ -55,6 +55,7 @@ LiveFeed::LiveFeed(KeyStore &store, KeyIndex &index, QObject *parent)
     }
     connect(&m_watches, &RangeWatches::opened, this, &LiveFeed::watchesOpened);
     connect(&m_watches, &RangeWatches::received, this, &LiveFeed::applyPending);
+    connect(&m_watches, &RangeWatches::changesTaken, this, &LiveFeed::changesTaken);
     connect(&m_watches, &RangeWatches::progressed, this, &LiveFeed::advance);
     connect(&m_watches, &RangeWatches::finished, this, &LiveFeed::watchFinished);
     connect(&m_pacer, &BatchPacer::wake, this, &LiveFeed::applyPending);

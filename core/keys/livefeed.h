@@ -153,6 +153,9 @@ signals:
     void progressed();
     /// A batch of changes is in the index.
     void applied();
+    /// Some thousand changes at most have just gone into the index. No change is told twice, and none that
+    /// only a listing has found. The slot must be quick, and must not call the feed.
+    void changesTaken(const etcdscope::WatchedChanges &changes);
     void positionChanged();
     /// recentSince() moved on. Rows that were highlighted before may fade.
     void recentChanged();

@@ -58,6 +58,7 @@ void RangeWatches::open()
 {
     close();
     for (Watch &watch : m_watches) {
+        watch.toldBefore = watch.told;
         watch.stream = makeStream(watch.range, watch.resume);
         follow(watch);
     }
@@ -260,6 +261,7 @@ qint64 RangeWatches::step(Watch &watch, KeyIndex &index)
     const qsizetype until = watch.taken.next;
     if (until == before)
         return 0;
+    tell(watch, before, until);
     // A revision may go on in the next step: only what lies before it is whole.
     Position position{pending.at(until - 1).modRevision - 1};
     watch.touched = std::max(watch.touched, Position{pending.at(until - 1).modRevision});
@@ -275,6 +277,19 @@ qint64 RangeWatches::step(Watch &watch, KeyIndex &index)
     if (pending.isEmpty())
         handOver(watch);
     return until - before;
+}
+
+/// A new watch repeats a revision that was applied in part.
+void RangeWatches::tell(Watch &watch, qsizetype begin, qsizetype end)
+{
+    const EntryBatch &pending = watch.stream->pending();
+    while (begin < end && pending.at(begin).modRevision <= watch.toldBefore.value)
+        ++begin;
+    if (begin == end)
+        return;
+    watch.told = {pending.at(end - 1).modRevision};
+    emit changesTaken(
+        {.batch = &pending, .begin = begin, .end = end, .caughtUpTo = watch.openedAt.value_or(watch.told)});
 }
 
 void RangeWatches::holdBack()

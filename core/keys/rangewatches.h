@@ -5,6 +5,7 @@
 #include "core/keys/keycount.h"
 #include "core/keys/keyindex.h"
 #include "core/keys/seenchanges.h"
+#include "core/keys/watchedchanges.h"
 #include "core/store/keyranges.h"
 #include "core/store/keystore.h"
 
@@ -84,6 +85,8 @@ public:
 signals:
     void opened(); ///< all watches are open
     void received();
+    /// See LiveFeed::changesTaken().
+    void changesTaken(const etcdscope::WatchedChanges &changes);
     void progressed(); ///< position() or newest() may have changed
     /// The first watch to end had this range and this error. No signal follows before the next open().
     void finished(const std::optional<etcdscope::Error> &error, const etcdscope::KeyRange &range);
@@ -92,9 +95,11 @@ private:
     struct Watch
     {
         KeyRange range;
-        Position resume;  ///< where a new watch continues: after the load or the last applied change
-        Position reached; ///< as `resume`, or from a progress notification; shown, never resumed from
-        Position touched; ///< the newest change in the index; after `resume`, changes may be missing
+        Position resume;          ///< where a new watch continues: after the load or the last applied change
+        Position reached;         ///< as `resume`, or from a progress notification; shown, never resumed from
+        Position touched;         ///< the newest change in the index; after `resume`, changes may be missing
+        Position told = {};       ///< the newest change of changesTaken()
+        Position toldBefore = {}; ///< the same when `stream` was opened
         std::unique_ptr<ChangeStream> stream = {};
         std::optional<Position> openedAt = {};
         ChangesPlace taken = {}; ///< how many entries of the stream's pending() were applied
@@ -114,6 +119,7 @@ private:
     void follow(Watch &watch);
     void handOver(Watch &watch);
     [[nodiscard]] qint64 step(Watch &watch, KeyIndex &index);
+    void tell(Watch &watch, qsizetype begin, qsizetype end);
     void setPaused(Watch &watch, bool paused);
     [[nodiscard]] Watch *nextPending();
     void askProgress();

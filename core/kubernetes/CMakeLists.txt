@@ -1,6 +1,8 @@
 etcdscope_room(
   kubernetes
   SOURCES
+  objectkey.cpp
+  objectkey.h
   protobuffields.h
   storedobject.cpp
   storedobject.h

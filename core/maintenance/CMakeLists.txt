@@ -7,12 +7,8 @@ etcdscope_room(
   maintenancerun.h
   snapshotsave.cpp
   snapshotsave.h
-  spaceusage.cpp
-  spaceusage.h
   USES
   base
   store
   keys
-  cluster
-  LIBRARIES
-  OpenSSL::Crypto)
+  cluster)

@@ -4,21 +4,16 @@
 #include "core/base/background.h"
 #include "core/base/wholefile.h"
 
-#include <QByteArrayView>
 #include <QThreadPool>
 
-#include <algorithm>
 #include <optional>
+#include <utility>
 
 #include <cerrno>
-#include <openssl/evp.h>
 
 namespace etcdscope {
 
 namespace {
-
-constexpr qsizetype leastPiece = 1024 * 1024; // is worth a turn on the worker
-constexpr qsizetype largestPiece = 4 * 1024 * 1024;
 
 bool meansFullDisk(const Error &error)
 {
@@ -33,44 +28,23 @@ bool meansFullDisk(const Error &error)
 
 struct SnapshotSave::File
 {
-    /// The first `databaseBytes` of the piece belong to the database, the rest to its checksum.
-    Result<void> writePiece(const QString &path, qsizetype databaseBytes)
-    {
-        if (!writer) {
-            writer.emplace(path, WholeFile::Rights::Owner);
-            if (!hash || EVP_DigestInit_ex(hash.get(), EVP_sha256(), nullptr) != 1)
-                return Error::local(QStringLiteral("libcrypto has no SHA-256"));
-        }
-        EVP_DigestUpdate(hash.get(), piece.constData(), size_t(databaseBytes));
-        checksum += QByteArrayView(piece).sliced(databaseBytes);
-        return writer->append(piece);
-    }
-
-    [[nodiscard]] bool fitsChecksum() const
-    {
-        QByteArray found(SnapshotStream::checksumSize, '\0');
-        return writer &&
-               EVP_DigestFinal_ex(hash.get(), reinterpret_cast<uchar *>(found.data()), nullptr) == 1 &&
-               found == checksum;
-    }
-
-    QByteArray piece;
-    QByteArray checksum;
     std::optional<WholeFile::Writer> writer;
-    std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> hash{EVP_MD_CTX_new(), EVP_MD_CTX_free};
+    Result<void> written; // of the last piece
 };
 
 SnapshotSave::SnapshotSave(std::unique_ptr<SnapshotStream> stream, const QString &path)
     : Job(Type::Snapshot, State::Running)
-    , m_stream(std::move(stream))
     , m_file(std::make_shared<File>())
+    , m_receiver(std::move(stream),
+                 [file = m_file, path](const SnapshotReceiver::Piece &piece) {
+                     if (!file->writer)
+                         file->writer.emplace(path, WholeFile::Rights::Owner);
+                     file->written = file->writer->append(piece.bytes);
+                     return file->written.ok();
+                 })
     , m_path(path)
 {
-    connect(m_stream.get(), &SnapshotStream::received, this, &SnapshotSave::pump);
-    connect(m_stream.get(), &SnapshotStream::finished, this, [this](const std::optional<Error> &error) {
-        m_hasAll = true;
-        error ? fail(Failure::NotReceived, *error) : pump();
-    });
+    connect(&m_receiver, &SnapshotReceiver::finished, this, &SnapshotSave::takeOutcome);
 }
 
 SnapshotSave::~SnapshotSave()
@@ -84,49 +58,41 @@ void SnapshotSave::stop()
         end(State::Stopped);
 }
 
-void SnapshotSave::pump()
+void SnapshotSave::takeOutcome(SnapshotReceiver::Outcome outcome)
 {
-    QByteArray &pending = m_stream->pending();
-    m_total = m_stream->databaseSize() + SnapshotStream::checksumSize;
-    m_received = m_taken + pending.size();
-    if (m_received > m_total)
-        return fail(Failure::Damaged);
-    m_stream->setPaused(m_isWorking && pending.size() >= largestPiece);
-    if (m_isWorking || (!m_hasAll && pending.size() < leastPiece))
-        return;
-
-    if (!pending.isEmpty()) {
-        const auto databaseBytes =
-            qsizetype(std::clamp<qint64>(m_stream->databaseSize() - m_taken, 0, pending.size()));
-        m_taken = m_received;
-        m_file->piece.swap(pending);
-        pending.resize(0); // keeps the memory
-        onWorker([path = m_path, databaseBytes](File &file) { return file.writePiece(path, databaseBytes); });
-    } else if (!m_isChecked) {
-        if (!m_file->fitsChecksum())
-            return fail(Failure::Damaged);
+    switch (outcome) {
+    case SnapshotReceiver::Outcome::Whole:
         m_isChecked = true;
-        onWorker([](File &file) { return file.writer->synchronize(); });
-    } else if (!m_isNaming) {
-        m_isNaming = true;
-        onWorker([](File &file) { return file.writer->commit(); });
-    } else {
-        end(State::Finished);
+        return finishFile();
+    case SnapshotReceiver::Outcome::NotReceived:
+        return fail(Failure::NotReceived, m_receiver.error());
+    case SnapshotReceiver::Outcome::Damaged:
+        return fail(Failure::Damaged);
+    case SnapshotReceiver::Outcome::NotWritten:
+        return failToWrite(m_file->written.error());
     }
 }
 
-void SnapshotSave::onWorker(const std::function<Result<void>(File &)> &work)
+/// In two steps, because the long first one can still be stopped.
+void SnapshotSave::finishFile()
 {
-    m_isWorking = true;
     inBackground(
-        this, [file = m_file, work] { return work(*file); },
+        this,
+        [file = m_file, isNaming = m_isNaming] {
+            return isNaming ? file->writer->commit() : file->writer->synchronize();
+        },
         [this](const Result<void> &done) {
-            m_isWorking = false;
             if (!isActive())
                 return;
-            done ? pump()
-                 : fail(meansFullDisk(done.error()) ? Failure::DiskFull : Failure::NotWritten, done.error());
+            if (!done)
+                return failToWrite(done.error());
+            std::exchange(m_isNaming, true) ? end(State::Finished) : finishFile();
         });
+}
+
+void SnapshotSave::failToWrite(const Error &error)
+{
+    fail(meansFullDisk(error) ? Failure::DiskFull : Failure::NotWritten, error);
 }
 
 void SnapshotSave::fail(Failure failure, const Error &error)
@@ -138,9 +104,7 @@ void SnapshotSave::fail(Failure failure, const Error &error)
 
 void SnapshotSave::end(State state)
 {
-    m_stream->disconnect(this);
-    m_stream->setParent(this);
-    m_stream.release()->deleteLater(); // it may be the sender
+    m_receiver.stop();
     dropFile();
     setState(state);
 }

@@ -3,9 +3,9 @@
 
 #include "core/base/job.h"
 #include "core/base/result.h"
+#include "core/store/snapshotreceiver.h"
 #include "core/store/snapshotstream.h"
 
-#include <functional>
 #include <memory>
 
 namespace etcdscope {
@@ -37,30 +37,26 @@ public:
     [[nodiscard]] Failure failure() const { return m_failure; }
     [[nodiscard]] const Error &error() const { return m_error; }
     [[nodiscard]] const QString &path() const { return m_path; }
-    [[nodiscard]] qint64 progress() const override { return m_received; } ///< bytes
-    [[nodiscard]] qint64 total() const override { return m_total; }       ///< bytes; 0 = not known yet
+    [[nodiscard]] qint64 progress() const override { return m_receiver.received(); } ///< bytes
+    [[nodiscard]] qint64 total() const override { return m_receiver.total(); } ///< bytes; 0 = not known yet
 
 private:
     struct File;
 
-    void pump();
-    void onWorker(const std::function<Result<void>(File &)> &work);
+    void takeOutcome(SnapshotReceiver::Outcome outcome);
+    void finishFile();
+    void failToWrite(const Error &error);
     void fail(Failure failure, const Error &error = {});
     void end(State state);
     void dropFile();
 
-    std::unique_ptr<SnapshotStream> m_stream;
-    std::shared_ptr<File> m_file; // the worker's while m_isWorking
+    std::shared_ptr<File> m_file; // shared with the workers
+    SnapshotReceiver m_receiver;
     const QString m_path;
     Failure m_failure = Failure::NotReceived;
     Error m_error;
-    qint64 m_received = 0;
-    qint64 m_taken = 0; // by the worker
-    qint64 m_total = 0;
-    bool m_hasAll = false;
     bool m_isChecked = false;
     bool m_isNaming = false;
-    bool m_isWorking = false;
 };
 
 } // namespace etcdscope

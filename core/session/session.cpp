@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/session.h"
 
+#include "core/cluster/clustermonitor.h"
 #include "core/keys/indexcache.h"
 #include "core/net/token.h"
+#include "core/session/clustersources.h"
 #include "core/session/v2finder.h"
 #include "core/session/v3finder.h"
 #include "core/tunnel/tunnel.h"
@@ -68,6 +70,7 @@ Session::~Session()
     wipe(m_settings.login);
     wipe(m_settings.keyPassphrase);
     wipe(m_settings.proxyPassword);
+    m_monitor.reset();
     m_links.clear(); // before the network, which the links use
 }
 
@@ -147,6 +150,14 @@ void Session::setReadOnly(bool readOnly)
 SnapshotInfo *Session::snapshot() const
 {
     return m_links.empty() ? nullptr : m_links.front()->snapshot();
+}
+
+ClusterMonitor *Session::monitor()
+{
+    Link *const link = firstLink();
+    if (!m_monitor && link && !snapshot() && link->members() && link->maintenance())
+        m_monitor = std::make_unique<ClusterMonitor>(clusterSourcesOf(*this));
+    return m_monitor.get();
 }
 
 void Session::refresh()

@@ -19,6 +19,7 @@
 
 namespace etcdscope {
 
+class ClusterMonitor;
 class SshAnswerer;
 class Tunnel;
 class V2Finder;
@@ -120,6 +121,9 @@ public:
     [[nodiscard]] TlsFileForms tlsFileForms() const { return m_network.fileForms(); }
     [[nodiscard]] NetworkAccess &pollNetwork() { return m_network.polls(); }
     [[nodiscard]] JobList &jobs() { return m_jobs; }
+    /// The monitor of the first link's cluster, made at the first call. It is inactive until somebody
+    /// activates it. Null until the session has opened, and for a store that is no server.
+    [[nodiscard]] ClusterMonitor *monitor();
 
 signals:
     void stateChanged();
@@ -178,6 +182,7 @@ private:
     std::unique_ptr<IndexCache> m_cache; // outlives the links, which leave their keys in it
     JobList m_jobs;
     std::vector<std::unique_ptr<Link>> m_links;
+    std::unique_ptr<ClusterMonitor> m_monitor; // borrows from the first link
     QTimer m_retry;
     QTimer m_renewal;
     WakeWatch m_wakeWatch;

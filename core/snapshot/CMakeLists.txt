@@ -5,6 +5,8 @@ etcdscope_room(
   boltreader.h
   checkedsnapshot.cpp
   checkedsnapshot.h
+  footprints.cpp
+  footprints.h
   keyorder.cpp
   keyorder.h
   packedreader.cpp
@@ -13,6 +15,7 @@ etcdscope_room(
   packedsnapshot.h
   packedstream.cpp
   packedstream.h
+  pageuse.h
   rawfile.cpp
   rawfile.h
   scratchfile.cpp

@@ -86,7 +86,9 @@ Fault visitLeaf(QByteArrayView page, qint64 offset, const BoltReader::Visitor &v
             return damagedAt(offset + element, "an item lies outside of its place");
         BoltReader::Item item{.key = page.sliced(keyBegin, valueBegin - keyBegin),
                               .value = page.sliced(valueBegin, end - valueBegin),
-                              .valueOffset = offset + valueBegin};
+                              .valueOffset = offset + valueBegin,
+                              .leafOffset = offset,
+                              .leafSize = page.size()};
         if (numberAt<quint32>(page, element) & bucketFlag) {
             if (item.value.size() < bucketHeadSize)
                 return damagedAt(item.valueOffset, "a bucket has no head");

@@ -29,6 +29,8 @@ public:
         QByteArrayView key;
         QByteArrayView value;
         qint64 valueOffset = 0; ///< in the file
+        qint64 leafOffset = 0;
+        qint64 leafSize = 0;
         std::optional<Bucket> bucket = {};
     };
 
@@ -46,6 +48,9 @@ public:
     [[nodiscard]] Bucket root() const { return {.rootPage = m_rootPage}; }
     /// The bytes that the database has in use, with its free pages.
     [[nodiscard]] qint64 size() const { return qint64(m_isRead.size()) * m_pageSize; }
+    [[nodiscard]] qint64 pageSize() const { return m_pageSize; }
+    /// The size of the pages that all walks have read so far.
+    [[nodiscard]] qint64 bytesRead() const { return m_bytesRead; }
     /// Visits the items of a bucket in their stored order. Each bucket can be walked once.
     [[nodiscard]] std::optional<SnapshotFault> walk(const Bucket &bucket, const Visitor &visit);
 

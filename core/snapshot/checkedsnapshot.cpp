@@ -49,8 +49,7 @@ private:
 CheckedSnapshot::CheckedSnapshot(std::shared_ptr<const SnapshotContents> contents)
     : m_contents(std::move(contents))
 {
-    // A database has whole sectors. etcd's restore recognises the checksum in the same way.
-    if (m_contents->file.size() % 512 != SnapshotStream::checksumSize)
+    if (!m_contents->hasChecksum())
         return;
     m_checksum = Checksum::Checking;
     checkOn(std::make_shared<Hashing>());

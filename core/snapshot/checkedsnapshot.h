@@ -18,6 +18,7 @@ public:
 
     [[nodiscard]] const SnapshotFacts &facts() const override;
     [[nodiscard]] Checksum checksum() const override { return m_checksum; }
+    [[nodiscard]] const std::shared_ptr<const SnapshotContents> &contents() const { return m_contents; }
 
 private:
     class Hashing;

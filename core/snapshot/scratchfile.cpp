@@ -144,6 +144,16 @@ void ScratchFile::moveTo(RawFile &file)
     file.adopt(std::exchange(m_descriptor, -1), m_written);
 }
 
+QString ScratchFile::folder() const
+{
+    return QDir::toNativeSeparators(m_folder);
+}
+
+qint64 ScratchFile::freeBytes() const
+{
+    return freeBytesIn(m_folder);
+}
+
 SnapshotFault ScratchFile::noSpace() const
 {
     return {.kind = SnapshotFault::Kind::NoSpace,

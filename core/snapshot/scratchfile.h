@@ -36,6 +36,10 @@ public:
     /// `file` owns and reads these bytes from now on, instead of its own.
     void moveTo(RawFile &file);
 
+    // After create().
+    [[nodiscard]] QString folder() const;
+    [[nodiscard]] qint64 freeBytes() const; ///< in the folder, with the reserve
+
 private:
     [[nodiscard]] SnapshotFault noSpace() const;
 

@@ -4,11 +4,16 @@
 #include "core/snapshot/boltreader.h"
 #include "core/snapshot/packedsnapshot.h"
 #include "core/snapshot/storedrecords.h"
+#include "core/store/snapshotstream.h"
 
+#include <QCoreApplication>
+#include <QThread>
+#include <QThreadPool>
 #include <QtEndian>
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace etcdscope {
 
@@ -39,6 +44,8 @@ public:
             return false;
         if (const auto lease = m_contents.leases.find(version->lease); lease != m_contents.leases.end())
             lease->second.versions.push_back(m_contents.log.size());
+        if (std::exchange(m_leafOffset, item.leafOffset) != item.leafOffset)
+            m_contents.pages.leaves.push_back({m_contents.log.size(), quint32(item.leafSize)});
         m_contents.log.append(*version);
         return true;
     }
@@ -125,6 +132,7 @@ private:
 
     SnapshotContents &m_contents;
     std::pair<qint64, qint64> m_last{1, 0}; // main and sub revision
+    qint64 m_leafOffset = -1;               // of the last version
 };
 
 struct KnownBucket
@@ -134,6 +142,23 @@ struct KnownBucket
     bool isRequired = false;
     std::optional<BoltReader::Bucket> found = {};
 };
+
+/// Reads buckets only so that their pages count as used. Their damage keeps nobody from the keys.
+void walkOthers(BoltReader &reader, std::vector<BoltReader::Bucket> waiting)
+{
+    const auto noteInner = [&waiting](const BoltReader::Item &item) -> std::optional<SnapshotFault> {
+        if (item.bucket && item.bucket->rootPage != 0)
+            waiting.push_back(*item.bucket);
+        return std::nullopt;
+    };
+    while (!waiting.empty()) {
+        const BoltReader::Bucket bucket = waiting.back();
+        waiting.pop_back();
+        if (const auto fault = reader.walk(bucket, noteInner);
+            fault && fault->kind != SnapshotFault::Kind::Damaged)
+            return;
+    }
+}
 
 std::optional<SnapshotFault> readBuckets(BoltReader &reader, SnapshotContents &contents)
 {
@@ -147,11 +172,14 @@ std::optional<SnapshotFault> readBuckets(BoltReader &reader, SnapshotContents &c
                                         {"members", &ContentsFiller::takeMember},
                                         {"cluster", &ContentsFiller::takeCluster},
                                         {"alarm", &ContentsFiller::takeAlarm}}};
-    const auto find = [&buckets](const BoltReader::Item &item) -> std::optional<SnapshotFault> {
-        for (KnownBucket &bucket : buckets) {
-            if (item.key == QByteArrayView(bucket.name))
-                bucket.found = item.bucket;
-        }
+    std::vector<BoltReader::Bucket> others;
+    const auto find = [&buckets, &others](const BoltReader::Item &item) -> std::optional<SnapshotFault> {
+        const auto known = std::ranges::find_if(
+            buckets, [&item](const KnownBucket &one) { return item.key == QByteArrayView(one.name); });
+        if (known != buckets.end())
+            known->found = item.bucket;
+        else if (item.bucket && item.bucket->rootPage != 0)
+            others.push_back(*item.bucket);
         return std::nullopt;
     };
     if (auto fault = reader.walk(reader.root(), find))
@@ -169,13 +197,39 @@ std::optional<SnapshotFault> readBuckets(BoltReader &reader, SnapshotContents &c
                                      .arg(QLatin1String(bucket.name))
                                      .arg(item.valueOffset)};
         };
+        const qint64 readBefore = reader.bytesRead();
         if (auto fault = bucket.found ? reader.walk(*bucket.found, take) : std::nullopt)
             return fault;
+        if (bucket.take == &ContentsFiller::takeKey)
+            contents.pages.keyBytes = reader.bytesRead() - readBefore;
     }
+    walkOthers(reader, std::move(others));
+    contents.pages.pageSize = reader.pageSize();
+    contents.pages.allBytes = reader.size();
+    contents.pages.usedBytes = 2 * reader.pageSize() + reader.bytesRead();
     return std::nullopt;
 }
 
 } // namespace
+
+std::shared_ptr<SnapshotContents> SnapshotContents::create()
+{
+    const auto release = [](SnapshotContents *contents) {
+        const QCoreApplication *const application = QCoreApplication::instance();
+        if (application && application->thread() == QThread::currentThread() &&
+            !QCoreApplication::closingDown())
+            QThreadPool::globalInstance()->start([contents] { delete contents; });
+        else
+            delete contents;
+    };
+    return {new SnapshotContents, release};
+}
+
+bool SnapshotContents::hasChecksum() const
+{
+    // A database has whole sectors. etcd's restore recognises the checksum in the same way.
+    return file.size() % 512 == SnapshotStream::checksumSize;
+}
 
 std::optional<SnapshotFault> SnapshotContents::read(const QString &path, SnapshotProgress &progress)
 {
@@ -185,6 +239,11 @@ std::optional<SnapshotFault> SnapshotContents::read(const QString &path, Snapsho
     facts.modified = file.modified() / 1'000'000;
     if (auto fault = unpackSnapshot(file, facts, progress))
         return fault;
+    return readOpenFile(progress);
+}
+
+std::optional<SnapshotFault> SnapshotContents::readOpenFile(SnapshotProgress &progress)
+{
     facts.fileSize = file.size();
     facts.position = {1};                 // that of a cluster in which nothing was written
     accounts.roles.try_emplace(rootName); // it can be granted without having been added

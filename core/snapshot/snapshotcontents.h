@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/snapshot/keyorder.h"
+#include "core/snapshot/pageuse.h"
 #include "core/snapshot/rawfile.h"
 #include "core/store/accounts.h"
 #include "core/store/members.h"
@@ -9,6 +10,7 @@
 
 #include <atomic>
 #include <map>
+#include <memory>
 
 namespace etcdscope {
 
@@ -31,12 +33,20 @@ struct SnapshotContents final
         std::vector<VersionNumber> versions = {}; ///< written with this lease; not all are the newest
     };
 
+    /// Empty contents that a worker frees, because that takes long for millions of versions.
+    [[nodiscard]] static std::shared_ptr<SnapshotContents> create();
+
     /// Opens the file, unpacks it if need be, and reads it from end to end. This takes long, so call it on a
     /// worker, and only once. After a fault the object is of no use.
     [[nodiscard]] std::optional<SnapshotFault> read(const QString &path, SnapshotProgress &progress);
+    /// The same for a `file` that is open, and not packed.
+    [[nodiscard]] std::optional<SnapshotFault> readOpenFile(SnapshotProgress &progress);
+    /// Whether a SHA-256 follows the database.
+    [[nodiscard]] bool hasChecksum() const;
 
     RawFile file;
     SnapshotFacts facts;
+    PageUse pages;
     VersionLog log;
     KeyOrder order{log};
     std::map<qint64, Lease> leases; ///< by id

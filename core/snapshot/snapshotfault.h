@@ -21,7 +21,7 @@ struct SnapshotFault
         Changed, ///< somebody wrote to the file while it was read
         Cancelled,
 
-        // Only of packed files.
+        // Only of packed files. The last two also of a snapshot that is received into a ScratchFile.
         NoneInside,    ///< `files` are what it has instead
         SeveralInside, ///< `files` are the databases
         Encrypted,

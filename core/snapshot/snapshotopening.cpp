@@ -10,7 +10,7 @@ namespace etcdscope {
 SnapshotOpening::SnapshotOpening(const QString &path, QObject *parent)
     : QObject(parent)
     , m_progress(std::make_shared<SnapshotProgress>())
-    , m_contents(std::make_shared<SnapshotContents>())
+    , m_contents(SnapshotContents::create())
 {
     inBackground(
         this,

@@ -25,6 +25,10 @@ etcdscope_room(
   readsteps.h
   services.h
   snapshotinfo.h
+  snapshotreceiver.cpp
+  snapshotreceiver.h
   snapshotstream.h
   USES
-  base)
+  base
+  LIBRARIES
+  OpenSSL::Crypto)

@@ -12,7 +12,7 @@ function(etcdscope_bench name)
 endfunction()
 
 foreach(bench bench_index bench_fill bench_call bench_churn bench_put bench_watch bench_search bench_values bench_bulk
-              bench_save)
+              bench_save bench_beside)
   etcdscope_bench(
     ${bench}
     Qt6::Network
@@ -26,6 +26,7 @@ foreach(bench bench_index bench_fill bench_call bench_churn bench_put bench_watc
     etcdscope_edit)
 endforeach()
 target_link_libraries(bench_values PRIVATE etcdscope_query)
+etcdscope_bench(bench_rates Qt6::Network etcdscope_net etcdscope_rpc etcdscope_proto etcdscope_v3 etcdscope_usage)
 
 # The program itself, under the name by which scripts start it with --measure.
 add_executable(etcdscope-measure "${CMAKE_SOURCE_DIR}/app/main.cpp")
@@ -89,7 +90,8 @@ etcdscope_bench(
 # Workspaces on a session.
 etcdscope_bench(bench_coordination Qt6::Network Qt6::Widgets etcdscope_ui_leases etcdscope_ui_locks)
 etcdscope_bench(bench_cluster Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_ui_cluster etcdscope_testsupport)
-etcdscope_bench(bench_keeping Qt6::Network Qt6::Widgets etcdscope_ui_cluster etcdscope_ui_access)
+etcdscope_bench(bench_keeping Qt6::Network Qt6::Widgets etcdscope_maintenance etcdscope_ui_access)
+etcdscope_bench(bench_estimate Qt6::Network Qt6::Widgets etcdscope_usage etcdscope_ui_workspace)
 etcdscope_bench(bench_changes Qt6::Network Qt6::Widgets etcdscope_ui_changes)
 etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_watch)
 etcdscope_bench(bench_query Qt6::Network Qt6::Widgets etcdscope_ui_keys etcdscope_snapshot)

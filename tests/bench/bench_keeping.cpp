@@ -3,16 +3,13 @@
 #include "core/maintenance/snapshotsave.h"
 #include "tests/bench/workspacebench.h"
 #include "ui/access/accessworkspace.h"
-#include "ui/cluster/maintenance/spacepage.h"
 
 #include <QAbstractButton>
-#include <QAction>
 #include <QApplication>
 #include <QByteArrayList>
 #include <QFile>
 #include <QIODevice>
 #include <QJsonObject>
-#include <QLabel>
 #include <QLineEdit>
 #include <QStringList>
 
@@ -32,21 +29,6 @@ QJsonObject measureSnapshot(WorkspaceBench &bench, const QString &path)
     return {{u"ms"_s, time},
             {u"bytes"_s, save.total()},
             {u"growth_mib"_s, WorkspaceBench::peakMebibytes() - before}};
-}
-
-QJsonObject measureSpace(WorkspaceBench &bench)
-{
-    QAction back;
-    SpacePage page(bench.link(), &back);
-    page.resize(1'220, 720);
-    page.show();
-    bench.live(100);
-    bench.begin();
-    page.count();
-    const double time = bench.waitFor([&page] { return !page.isCounting(); });
-    if (!page.findChild<QLabel *>(u"spaceState"_s)->text().startsWith(u"At revision"))
-        qFatal("not all keys were counted");
-    return {{u"ms"_s, time}};
 }
 
 void addAccounts(WorkspaceBench &bench)
@@ -101,16 +83,14 @@ QJsonObject measureAccess(WorkspaceBench &bench)
 
 } // namespace
 
-/// Takes an endpoint, then "snapshot FILE", "space" or "access". The last one adds 500 users and 200 roles.
+/// Takes an endpoint, then "snapshot FILE" or "access", which adds 500 users and 200 roles.
 int main(int argc, char **argv)
 {
     const QApplication application(argc, argv);
     const QStringList words = QApplication::arguments();
     const QString part = words.value(2);
     WorkspaceBench bench({words.value(1)});
-    QJsonObject figures = part == u"snapshot" ? measureSnapshot(bench, words.value(3))
-                          : part == u"access" ? measureAccess(bench)
-                                              : measureSpace(bench);
+    QJsonObject figures = part == u"snapshot" ? measureSnapshot(bench, words.value(3)) : measureAccess(bench);
     figures[u"bench"] = part;
     figures[u"longest_gap_ms"] = bench.longestGap();
     WorkspaceBench::report(figures);

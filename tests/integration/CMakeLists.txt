@@ -33,6 +33,7 @@ etcdscope_tests(
   transfer
   session
   diagnosis
+  usage
   playground
   testsupport
   LIBRARIES
@@ -54,6 +55,7 @@ etcdscope_test_classes(
   hostileserver
   keywriter
   livefeed
+  liveusage
   olderport
   ondemand
   prefixsearch
@@ -79,4 +81,4 @@ etcdscope_test_classes(
   TIMEOUT
   300)
 etcdscope_test_classes(integration CLASSES v2writing watchrecord LABELS integration)
-etcdscope_test_classes(integration CLASSES killedwrites snapshotfile LABELS integration TIMEOUT 300)
+etcdscope_test_classes(integration CLASSES exactusage killedwrites snapshotfile LABELS integration TIMEOUT 300)

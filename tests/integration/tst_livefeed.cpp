@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/heartbeat.h"
+#include "core/base/steadytime.h"
 #include "core/keys/livefeed.h"
+#include "core/usage/writerates.h"
 #include "tests/integration/storefixture.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/tcprelay.h"
@@ -27,6 +29,7 @@ private slots:
     void splitsLargeRangesExactly();
     void resumesAfterKill();
     void resumesWithoutRepetitionAfterDrop();
+    void writesAreCountedOnceWithTheirSizes();
     void comparesAfterCompactionWhileDisconnected();
     void deletionAtTheCompactedRevisionIsSeen();
     void restoredBackupIsReadAnew_data();
@@ -209,6 +212,41 @@ void TestLiveFeed::resumesWithoutRepetitionAfterDrop()
     }
     QTRY_COMPARE_WITH_TIMEOUT(textOf(*m_index), textOf(m_server), 20'000);
     QCOMPARE(m_feed->changesSeen() - before, written); // each change once
+}
+
+/// The clock of the rates moves only when the test moves it.
+void TestLiveFeed::writesAreCountedOnceWithTheirSizes()
+{
+    startFeed(m_writer);
+    QTRY_COMPARE_WITH_TIMEOUT(m_feed->state(), State::Live, 15'000);
+    WriteRates rates('/');
+    qint64 now = steadyNow();
+    qint64 told = 0;
+    rates.setWatching(true, now);
+    const QObject context;
+    connect(m_feed.get(), &LiveFeed::changesTaken, &context, [&](const WatchedChanges &changes) {
+        told += changes.end - changes.begin;
+        rates.add(changes, now);
+    });
+    for (int i = 0; i < 20; ++i, now += 500)
+        QVERIFY(m_writer.put({{"/app/state", QByteArray(50'000, 'x')}}));
+    std::vector<std::pair<QByteArray, QByteArray>> jobs(2'500);
+    for (size_t i = 0; i < jobs.size(); ++i)
+        jobs[i] = {"/jobs/" + QByteArray::number(qint64(i)), "1234"};
+    QVERIFY(m_writer.put(jobs));
+    m_server.etcdctl({"del", "/jobs/", "--prefix"});
+    QTRY_COMPARE_WITH_TIMEOUT(told, 5'020, 15'000);
+
+    m_feed->reconnect();
+    m_server.etcdctl({"put", "/app/state", "while the watch was away"}); // blocks the event loop
+    QTRY_COMPARE_WITH_TIMEOUT(told, 5'021, 15'000);
+
+    const WriteRate state = rates.busiest(now);
+    QCOMPARE(state.name, "/app/state");
+    QCOMPARE(state.now.writes, 2.0);
+    QCOMPARE(state.now.bytes, 100'000.0);
+    QCOMPARE(rates.of("/jobs/", true, now).now.deletes, 250.0);
+    QCOMPARE(rates.deletedAfter({1}).at(0).bytes, 10'000);
 }
 
 void TestLiveFeed::comparesAfterCompactionWhileDisconnected()

@@ -62,6 +62,8 @@ const QMap<QString, Rooms> &coreOrder()
          rooms("base net rpc v3 v2 store keys edit coordination cluster tunnel profiles")},
         {QStringLiteral("core/diagnosis"),
          rooms("base net rpc v3 v2 store keys edit coordination cluster tunnel profiles session")},
+        {QStringLiteral("core/usage"), rooms("base text values kubernetes preferences store snapshot keys "
+                                             "query edit history cluster session")},
         {QStringLiteral("core/commands"), rooms("base text values net store transfer session")},
         {QStringLiteral("core/keychain"), rooms("base profiles")},
         {QStringLiteral("core/models"),
@@ -85,7 +87,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/preferences"),  QStringLiteral("core/transfer"),
         QStringLiteral("core/tunnel"),       QStringLiteral("core/kubernetes"),
         QStringLiteral("core/commands"),     QStringLiteral("core/text"),
-        QStringLiteral("core/query"),
+        QStringLiteral("core/query"),        QStringLiteral("core/usage"),
     };
     return rooms;
 }

@@ -20,12 +20,15 @@ etcdscope_room(
   findinglist.h
   findingtext.cpp
   findingtext.h
+  findingtextusage.cpp
   hashtext.cpp
   hashtext.h
   maintenance/alarmspage.cpp
   maintenance/alarmspage.h
   maintenance/downgradepage.cpp
   maintenance/downgradepage.h
+  maintenance/gaintext.cpp
+  maintenance/gaintext.h
   maintenance/maintenancetools.cpp
   maintenance/maintenancetools.h
   maintenance/plansheet.cpp
@@ -36,8 +39,6 @@ etcdscope_room(
   maintenance/runpage.h
   maintenance/snapshotpage.cpp
   maintenance/snapshotpage.h
-  maintenance/spacepage.cpp
-  maintenance/spacepage.h
   maintenance/toolpage.cpp
   maintenance/toolpage.h
   memberpage.cpp
@@ -56,10 +57,12 @@ etcdscope_room(
   cluster
   maintenance
   session
+  usage
   commands
   widgets
   ui_workspace
   ui_values
+  ui_usagetext
   LIBRARIES
   Qt6::Gui
   Qt6::Network

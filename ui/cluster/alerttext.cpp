@@ -11,7 +11,9 @@ namespace etcdscope {
 Alert AlertText::of(const ClusterState &state, const QDateTime &now, bool servesKeys)
 {
     using enum ClusterFinding::Severity;
-    const std::vector<ClusterFinding> findings = findingsOf(state, now);
+    std::vector<ClusterFinding> findings = findingsOf(state, now);
+    std::erase_if(findings,
+                  [](const ClusterFinding &one) { return one.kind == ClusterFinding::Kind::FillsUp; });
     if (findings.empty() || findings[0].severity == Note ||
         (servesKeys && findings[0].kind == ClusterFinding::Kind::NothingAnswers))
         return {};
@@ -26,6 +28,28 @@ Alert AlertText::of(const ClusterState &state, const QDateTime &now, bool serves
             .detail = text.headline + u' ' + text.advice,
             .isAlarm = !state.alarms.empty(),
             .blocksSession = worst.kind == ClusterFinding::Kind::NoSignIn};
+}
+
+Alert AlertText::ofForecast(const ClusterState &state, const QDateTime &now)
+{
+    using enum ClusterFinding::Kind;
+    constexpr double almostFull = 0.75; // of the quota
+    const std::vector<ClusterFinding> findings = findingsOf(state, now);
+    const auto found = std::ranges::find(findings, FillsUp, &ClusterFinding::kind);
+    if (found == findings.end())
+        return {};
+    const MemberState *const one = state.find(found->memberId);
+    const bool isNear = findings[0].kind == NearQuota; // the same trouble, of which this says more
+    const bool isAlmostFull =
+        isNear || (one && one->now[Figure::DatabaseInUse] >= almostFull * one->now[Figure::Quota]);
+    const QString left = FindingText::timeLeft(found->figure);
+    const FindingText text = FindingText::of(*found, state, false);
+    return {.severity = isNear ? Alert::Severity::Critical : Alert::Severity::Warning,
+            .word = isAlmostFull ? tr("Almost full") : tr("Full in %1").arg(left),
+            .summary = tr("Full in about %1").arg(left),
+            .detail = text.headline + u' ' + text.advice,
+            .isAlarm = !state.alarms.empty(),
+            .workspace = "usage"};
 }
 
 std::pair<QString, QString> AlertText::words(const ClusterFinding &finding, const ClusterState &state)

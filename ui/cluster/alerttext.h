@@ -16,9 +16,11 @@ struct AlertText
     Q_DECLARE_TR_FUNCTIONS(AlertText)
 
 public:
-    /// Empty if there are only notes. `servesKeys`: the session gets answers, even if no member tells its
-    /// status.
+    /// Empty if there are only notes or a forecast. `servesKeys`: the session gets answers, even if no member
+    /// tells its status.
     [[nodiscard]] static Alert of(const ClusterState &state, const QDateTime &now, bool servesKeys);
+    /// That the quota is reached soon, which Usage shows. Empty if it is not.
+    [[nodiscard]] static Alert ofForecast(const ClusterState &state, const QDateTime &now);
 
 private:
     /// The word, and what it means in a few more.

@@ -195,9 +195,11 @@ void ClusterBoard::setWork(const QString &headline)
     m_work->setText(headline, tr("Show"));
 }
 
-void ClusterBoard::refresh()
+void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
 {
-    const std::vector<ClusterFinding> findings = findingsOf(m_state, QDateTime::currentDateTimeUtc());
+    std::vector<ClusterFinding> findings = findingsOf(m_state, QDateTime::currentDateTimeUtc());
+    findings.insert(std::ranges::find(findings, ClusterFinding::Severity::Note, &ClusterFinding::severity),
+                    notes.begin(), notes.end());
     std::vector<FindingText> texts;
     for (const ClusterFinding &finding : findings) {
         const MemberState *const one = m_state.find(finding.memberId);

@@ -33,8 +33,8 @@ public:
     /// Everything is borrowed.
     ClusterBoard(const Session &session, const ClusterMonitor &monitor, const ClusterActions &actions);
 
-    /// Shows the monitor's state anew.
-    void refresh();
+    /// Shows the monitor's state anew. `notes` join its findings.
+    void refresh(const std::vector<ClusterFinding> &notes);
     /// Says how maintenance stands, with a link to its page. Empty = there is none.
     void setWork(const QString &headline);
     [[nodiscard]] quint64 selected() const; ///< 0 = no member

@@ -3,8 +3,8 @@
 
 #include "core/base/background.h"
 #include "core/base/wholefile.h"
-#include "core/session/clustersources.h"
 #include "core/session/session.h"
+#include "core/usage/sessionusage.h"
 #include "ui/cluster/alerttext.h"
 #include "ui/cluster/clusterboard.h"
 #include "ui/cluster/hashtext.h"
@@ -40,7 +40,8 @@ namespace etcdscope {
 ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
     : AlertingWorkspace(parent)
     , m_session(session)
-    , m_monitor(clusterSourcesOf(session))
+    , m_monitor(*session.monitor())
+    , m_usage(isV3() ? SessionUsage::of(session) : nullptr)
     , m_target(new WriteTarget(session, this))
     , m_sheets(new SheetStack(QStringLiteral("cluster"), this))
 {
@@ -49,7 +50,8 @@ ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, Q
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_sheets);
     buildActions(registry);
-    m_tools = new MaintenanceTools(session, m_monitor, *m_target, *m_sheets, m_actions, registry);
+    m_tools =
+        new MaintenanceTools(session, m_monitor, m_usage.get(), *m_target, *m_sheets, m_actions, registry);
     connect(m_tools, &MaintenanceTools::pageRequested, this, &ClusterWorkspace::showPage);
     connect(m_tools, &MaintenanceTools::copyRequested, this, &ClusterWorkspace::copy);
     connect(m_tools, &MaintenanceTools::messageRequested, this, &Workspace::messageRequested);
@@ -69,7 +71,9 @@ ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, Q
 
 ClusterWorkspace::~ClusterWorkspace()
 {
-    delete m_sheets; // its pages borrow the monitor
+    m_monitor.disconnect(this);
+    m_monitor.setActive(false);
+    delete m_sheets; // its pages borrow the members of this class
 }
 
 void ClusterWorkspace::buildActions(ActionRegistry &registry)
@@ -141,6 +145,21 @@ QIcon ClusterWorkspace::icon() const
 void ClusterWorkspace::showJob(const Job &job)
 {
     showPage(m_tools->pageOf(job));
+}
+
+void ClusterWorkspace::showItem(const Destination &destination)
+{
+    QAction *const action = destination.item == "compact"      ? m_actions.compact
+                            : destination.item == "defragment" ? m_actions.defragment
+                            : destination.item == "recover"    ? m_actions.recover
+                                                               : nullptr;
+    if (!action)
+        return;
+    updateActions();
+    trigger(action);
+    if (auto *const sheet = qobject_cast<PlanSheet *>(m_sheets->sheet());
+        sheet && action->isEnabled() && destination.revision > 0)
+        sheet->keepSince(destination.revision.value_or(0));
 }
 
 bool ClusterWorkspace::isV3() const
@@ -227,11 +246,12 @@ void ClusterWorkspace::refresh()
         const LiveFeed &feed = link.keys().feed();
         const bool servesKeys = feed.isPolling() || (feed.state() == LiveFeed::State::Live &&
                                                      link.silence() <= StorePulse::longestSilence);
-        setAlert(AlertText::of(state(), QDateTime::currentDateTimeUtc(), servesKeys));
+        const QDateTime now = QDateTime::currentDateTimeUtc();
+        setAlert(AlertText::of(state(), now, servesKeys), AlertText::ofForecast(state(), now));
     }
     if (!isVisible())
         return updateActions();
-    board().refresh();
+    board().refresh(m_usage ? m_usage->notes() : std::vector<ClusterFinding>());
     board().setWork(m_tools->headline());
     updateActions();
     for (const MemberState &one : state().members) {
@@ -345,8 +365,13 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
         return;
     case FindingText::Step::Recover:
         return trigger(m_actions.recover);
-    case FindingText::Step::ShowSpace:
-        return trigger(m_actions.space);
+    case FindingText::Step::ShowUsage:
+    case FindingText::Step::Compact:
+    case FindingText::Step::Watch:
+    case FindingText::Step::OpenKey:
+        if (const std::optional<Destination> destination = finding.destination())
+            emit itemRequested(*destination);
+        return;
     case FindingText::Step::ShowDowngrade:
         return trigger(m_actions.downgrade);
     case FindingText::Step::Defragment:

@@ -12,6 +12,7 @@
 #include <QWidget>
 
 #include <functional>
+#include <memory>
 
 class QHideEvent;
 class QKeyEvent;
@@ -23,6 +24,7 @@ class ClusterBoard;
 class MaintenanceTools;
 class MemberPage;
 class MemberSheet;
+class SessionUsage;
 class SheetStack;
 class WriteTarget;
 struct FindingText;
@@ -43,6 +45,8 @@ public:
     [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
     void showFindings() override;
+    /// Opens the sheet "compact", "defragment" or "recover"; the first with the revision, if there is one.
+    void showItem(const Destination &destination) override;
     void showJob(const Job &job) override;
     [[nodiscard]] QJsonObject saveState() const override;
     void restoreState(const QJsonObject &state) override;
@@ -81,7 +85,8 @@ private:
     void send(MemberSheet &sheet);
 
     Session &m_session;
-    ClusterMonitor m_monitor;
+    ClusterMonitor &m_monitor;
+    std::shared_ptr<SessionUsage> m_usage; // null with the v2 API
     WriteTarget *m_target;
     SheetStack *m_sheets;
     ClusterActions m_actions;

@@ -22,6 +22,8 @@ FindingText FindingText::of(const ClusterFinding &finding, const ClusterState &s
                            ? ofSpace(finding, state)
                            : ofCluster(finding, state);
     if (text.headline.isEmpty())
+        text = ofUsage(finding, state);
+    if (text.headline.isEmpty())
         text = ofMember(finding, state, mayLackLogin);
     text.finding = finding;
     return text;
@@ -34,8 +36,14 @@ QString FindingText::button() const
         break;
     case Step::Recover:
         return tr("End NOSPACE…");
-    case Step::ShowSpace:
-        return tr("What Takes the Space?");
+    case Step::ShowUsage:
+        return tr("Show Usage");
+    case Step::Compact:
+        return tr("Compact…");
+    case Step::Watch:
+        return finding.isFolder ? tr("Watch Folder") : tr("Watch Key");
+    case Step::OpenKey:
+        return tr("Open Key");
     case Step::ShowDowngrade:
         return tr("Show Downgrade");
     case Step::Defragment:
@@ -174,7 +182,7 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
     FindingText text{{},
                      {},
                      finding.kind == Unused      ? Step::Defragment
-                     : finding.kind == NearQuota ? Step::ShowSpace
+                     : finding.kind == NearQuota ? Step::ShowUsage
                                                  : Step::Recover};
     // An alarm stops the whole cluster, so the fullest member decides what ends it.
     double inUse = qQNaN();

@@ -2,8 +2,11 @@
 #pragma once
 
 #include "core/cluster/findings.h"
+#include "ui/workspace/workspace.h"
 
 #include <QCoreApplication>
+
+#include <optional>
 
 namespace etcdscope {
 
@@ -16,7 +19,10 @@ public:
     enum class Step {
         None,
         Recover,
-        ShowSpace,
+        ShowUsage,
+        Compact,
+        Watch,
+        OpenKey,
         ShowDowngrade,
         Defragment,
         ShowMember,
@@ -31,6 +37,11 @@ public:
                                         bool mayLackLogin);
     /// The words on the button; empty for Step::None.
     [[nodiscard]] QString button() const;
+    /// Where the steps ShowUsage, Compact, Watch and OpenKey lead. Only the Cluster workspace takes the
+    /// others.
+    [[nodiscard]] std::optional<Destination> destination() const;
+    /// "14 min", "2 h 30 min": the time of a forecast, the rounder the further off it is.
+    [[nodiscard]] static QString timeLeft(double seconds);
 
     QString headline;
     QString advice;
@@ -40,6 +51,7 @@ public:
 private:
     [[nodiscard]] static FindingText ofCluster(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofSpace(const ClusterFinding &finding, const ClusterState &state);
+    [[nodiscard]] static FindingText ofUsage(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofMember(const ClusterFinding &finding, const ClusterState &state,
                                               bool mayLackLogin);
 };

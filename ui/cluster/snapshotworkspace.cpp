@@ -3,14 +3,12 @@
 
 #include "core/base/printable.h"
 #include "core/session/link.h"
-#include "ui/cluster/maintenance/spacepage.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/noteline.h"
-#include "ui/widgets/pagestack.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
@@ -20,7 +18,6 @@
 #include <QAction>
 #include <QDateTime>
 #include <QDir>
-#include <QKeyEvent>
 #include <QLabel>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -32,25 +29,19 @@ namespace etcdscope {
 SnapshotWorkspace::SnapshotWorkspace(Link &link, ActionRegistry &registry, QWidget *parent)
     : Workspace(parent)
     , m_link(link)
-    , m_pages(new PageStack(this))
-    , m_showSpace(registry.add(this, {.id = "maintenance.space",
-                                      .text = tr("&What Takes the Space?"),
+    , m_showUsage(registry.add(this, {.id = "maintenance.space",
+                                      .text = tr("Sho&w Usage"),
                                       .group = tr("Snapshot"),
                                       .effect = ActionRegistry::Effect::Reads}))
-    , m_showOverview(registry.add(
-          this, {.id = "cluster.showBoard", .text = tr("&Back to the Snapshot"), .group = tr("Snapshot")}))
 {
     setObjectName(QStringLiteral("snapshotWorkspace"));
-    m_showSpace->setIcon(glyphIcon(Glyph::Folder));
-    m_showOverview->setIcon(icon());
-    m_pages->addWidget(buildOverview());
+    m_showUsage->setIcon(glyphIcon(Glyph::Usage));
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_pages);
+    layout->addWidget(buildOverview());
 
-    connect(m_showSpace, &QAction::triggered, this, [this] { showSpace(true); });
-    connect(m_showOverview, &QAction::triggered, this, [this] { showSpace(false); });
-    ActionRegistry::setUnavailable(m_showOverview, tr("The snapshot is shown."));
+    connect(m_showUsage, &QAction::triggered, this,
+            [this] { emit itemRequested({.workspace = "usage", .item = {}}); });
     m_listing = link.members()->list().then(this, [this](Result<std::vector<Member>> members) {
         if (members)
             m_members = std::move(*members);
@@ -79,7 +70,7 @@ QWidget *SnapshotWorkspace::buildOverview()
     title->setText(QDir::toNativeSeparators(m_link.snapshot()->facts().path));
     makeBold(title);
     head->parts().addWidget(title, 1);
-    head->parts().addWidget(newHeadButton(m_showSpace, head));
+    head->parts().addWidget(newHeadButton(m_showUsage, head));
 
     auto *const section = new FrameRow(FrameRow::Kind::Section, page);
     auto *const caption = new CutLabel(section);
@@ -186,29 +177,9 @@ ListCell SnapshotWorkspace::cell(const QByteArray &row, int column) const
             .isFixed = true};
 }
 
-void SnapshotWorkspace::showSpace(bool isShown)
-{
-    if (isShown && !m_space) {
-        m_space = new SpacePage(m_link, m_showOverview);
-        m_pages->addWidget(m_space);
-        m_space->count();
-    }
-    m_pages->setCurrentIndex(isShown ? 1 : 0);
-    ActionRegistry::setUnavailable(m_showOverview, isShown ? QString() : tr("The snapshot is shown."));
-    focusFirst();
-}
-
 void SnapshotWorkspace::focusFirst()
 {
-    m_pages->currentWidget()->setFocus(Qt::OtherFocusReason);
-}
-
-void SnapshotWorkspace::keyPressEvent(QKeyEvent *event)
-{
-    if (event->key() == Qt::Key_Escape)
-        showSpace(false);
-    else
-        Workspace::keyPressEvent(event);
+    m_list->setFocus(Qt::OtherFocusReason);
 }
 
 } // namespace etcdscope

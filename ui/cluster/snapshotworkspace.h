@@ -9,8 +9,6 @@
 #include <vector>
 
 class QAction;
-class QKeyEvent;
-class QStackedWidget;
 
 namespace etcdscope {
 
@@ -18,10 +16,9 @@ class ActionRegistry;
 class GroupedList;
 class Link;
 class NoteLine;
-class SpacePage;
 
-/// Takes the place of the Cluster workspace in a snapshot: the facts of the file, the members that it lists,
-/// and what takes its space. It asks no member anything.
+/// Takes the place of the Cluster workspace in a snapshot: the facts of the file, and the members that it
+/// lists. It asks no member anything.
 class SnapshotWorkspace final : public Workspace
 {
     Q_OBJECT
@@ -35,23 +32,16 @@ public:
     [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
 
-protected:
-    void keyPressEvent(QKeyEvent *event) override;
-
 private:
     [[nodiscard]] QWidget *buildOverview();
     [[nodiscard]] QWidget *buildFacts(QWidget *parent);
     [[nodiscard]] QString checksumText() const;
     [[nodiscard]] ListCell cell(const QByteArray &row, int column) const;
-    void showSpace(bool isShown);
 
     Link &m_link;
-    QStackedWidget *m_pages;
-    QAction *m_showSpace;
-    QAction *m_showOverview;
+    QAction *m_showUsage;
     NoteLine *m_learnerNote = nullptr;
     GroupedList *m_list = nullptr;
-    SpacePage *m_space = nullptr; // made when it is needed
     std::vector<Member> m_members;
     Call<std::vector<Member>> m_listing;
 };

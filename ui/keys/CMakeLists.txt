@@ -91,8 +91,6 @@ etcdscope_room(
   nokeysnotice.h
   results/backtoresults.cpp
   results/backtoresults.h
-  results/catalogsample.cpp
-  results/catalogsample.h
   results/columncheck.cpp
   results/columncheck.h
   results/columnfitter.cpp

@@ -1,6 +1,8 @@
 etcdscope_room(
   ui_query
   SOURCES
+  catalogsample.cpp
+  catalogsample.h
   completionpopup.cpp
   completionpopup.h
   filterfacts.cpp
@@ -20,8 +22,10 @@ etcdscope_room(
   base
   values
   preferences
+  store
   keys
   query
+  edit
   widgets
   LIBRARIES
   Qt6::Gui

@@ -115,6 +115,19 @@ QPainterPath flagPath()
     return path;
 }
 
+/// A pie with one quarter pulled out.
+QPainterPath usagePath()
+{
+    QPainterPath path;
+    path.moveTo(7, 9);
+    path.arcTo(QRectF(1.8, 3.8, 10.4, 10.4), 90, 270);
+    path.closeSubpath();
+    path.moveTo(9.3, 6.7);
+    path.arcTo(QRectF(4.4, 1.8, 9.8, 9.8), 0, 90);
+    path.closeSubpath();
+    return path;
+}
+
 QPainterPath clusterPath()
 {
     QPainterPath path;
@@ -278,6 +291,8 @@ QPainterPath pathOf(Glyph glyph)
         return flagPath();
     case Glyph::Cluster:
         return clusterPath();
+    case Glyph::Usage:
+        return usagePath();
     case Glyph::Star:
         return strokes({{{8, 2},
                          {9.9, 6},

@@ -27,6 +27,7 @@ enum class Glyph {
     Clock,
     Flag,
     Cluster,
+    Usage,
     Check,
     Download,
     Compact,

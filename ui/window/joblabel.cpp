@@ -44,6 +44,8 @@ JobLabel JobLabel::of(const Job &job)
         return {JobText::tr("Saving a snapshot"), "cluster"};
     case Job::Type::Recording:
         return {JobText::tr("Recording events"), "watch"};
+    case Job::Type::Usage:
+        return {JobText::tr("Measuring the database"), "usage"};
     case Job::Type::Comparison: // never listed, because nothing is lost with it
         break;
     }

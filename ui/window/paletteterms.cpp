@@ -22,7 +22,7 @@ QHash<QByteArray, QStringList> paletteTerms()
         {"view.locks", list(CommandPalette::tr("elections"))},
         {"view.log", list(CommandPalette::tr("requests, writes only"))},
         {"maintenance.snapshot", list(CommandPalette::tr("backup"))},
-        {"maintenance.space", list(CommandPalette::tr("database size, largest keys, quota"))},
+        {"view.usage", list(CommandPalette::tr("database size, largest keys, quota"))},
         {"changes.transaction",
          list(CommandPalette::tr("txn, compare-and-swap, compare-and-delete, templates"))},
         {"keys.new", list(CommandPalette::tr("put, in-order key"))},

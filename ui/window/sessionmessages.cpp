@@ -159,7 +159,14 @@ void SessionView::followAlerts(AlertingWorkspace &workspace, int index)
             m_messages->dismiss(topic::blocked);
         else if (!before.blocksSession)
             m_messages->show(topic::blocked, {.severity = MessageBar::Severity::Error, .text = alert.detail});
-        m_rail->setAlert(index, alert);
+        const Alert &elsewhere = m_alerting->alertElsewhere();
+        for (size_t i = 0; i < m_entries.size(); ++i) {
+            const Alert shown = int(i) == index                               ? m_alerting->alertHere()
+                                : m_entries[i].spec.id == elsewhere.workspace ? elsewhere
+                                                                              : Alert();
+            if (std::exchange(m_entries[i].isMarked, bool(shown)) || shown)
+                m_rail->setAlert(int(i), shown);
+        }
         updateNow();
     });
 }
@@ -169,6 +176,11 @@ void SessionView::showFindings()
     if (!m_alerting)
         return;
     m_messages->dismiss(topic::alarm);
+    const QByteArray id = m_alerting->alert().workspace;
+    if (Workspace *const other = workspace(id)) {
+        reveal(other);
+        return other->showItem({.workspace = id, .item = {}});
+    }
     reveal(m_alerting);
     m_alerting->showFindings();
 }

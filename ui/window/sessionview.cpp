@@ -306,11 +306,15 @@ void SessionView::buildEntries(std::vector<WorkspaceSpec> workspaces, ActionRegi
 {
     workspaces.push_back({.id = "log", .title = tr("Log"), .icon = glyphIcon(Glyph::Log), .make = nullptr});
     m_entries.reserve(workspaces.size());
+    int numbered = 0;
     for (WorkspaceSpec &spec : workspaces) {
         const int index = int(m_entries.size());
         QList<QKeySequence> shortcuts;
-        if (index < 9)
-            shortcuts.append(QKeySequence(QKeyCombination(Qt::ControlModifier, Qt::Key(Qt::Key_1 + index))));
+        if (!spec.shortcut.isEmpty())
+            shortcuts.append(spec.shortcut);
+        else if (numbered < 9)
+            shortcuts.append(
+                QKeySequence(QKeyCombination(Qt::ControlModifier, Qt::Key(Qt::Key_1 + numbered++))));
         QAction *action = actions.add(this, {.id = "view." + spec.id,
                                              .text = spec.title,
                                              .group = tr("View"),

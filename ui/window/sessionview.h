@@ -138,6 +138,7 @@ private:
         WorkspaceSpec spec;
         Workspace *workspace = nullptr;
         QAction *action = nullptr;
+        bool isMarked = false; // by an alert
     };
 
     void buildEntries(std::vector<WorkspaceSpec> workspaces, ActionRegistry &actions);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QByteArray>
 #include <QString>
 
 namespace etcdscope {
@@ -12,10 +13,11 @@ struct Alert
 
     Severity severity = Severity::None;
     QString word = {};          ///< "Full"
-    QString summary = {};       ///< begins with the word: "Full: writes are refused"
+    QString summary = {};       ///< "Full: writes are refused"
     QString detail = {};        ///< what it is and what helps, in sentences
     bool isAlarm = false;       ///< an alarm of etcd is raised, also if something else is worse
     bool blocksSession = false; ///< nothing can be read, and only `detail` says why
+    QByteArray workspace = {};  ///< the id of the one that shows it; empty = the one that tells of it
 
     explicit operator bool() const { return severity != Severity::None; }
     friend bool operator==(const Alert &, const Alert &) = default;

@@ -21,7 +21,14 @@ public:
     {
     }
 
-    [[nodiscard]] const Alert &alert() const { return m_alert; }
+    [[nodiscard]] const Alert &alert() const
+    {
+        return m_elsewhere.severity >= m_here.severity ? m_elsewhere : m_here;
+    }
+    /// The worst of those that another workspace shows. It may be alert().
+    [[nodiscard]] const Alert &alertElsewhere() const { return m_elsewhere; }
+    /// The worst of those that this workspace shows. It may be alert().
+    [[nodiscard]] const Alert &alertHere() const { return m_here; }
     /// Brings the page with the findings to the front of this workspace.
     virtual void showFindings() = 0;
 
@@ -29,14 +36,17 @@ signals:
     void alertChanged();
 
 protected:
-    void setAlert(const Alert &alert)
+    /// If both are as severe, `elsewhere` counts as worse.
+    void setAlert(const Alert &here, const Alert &elsewhere = {})
     {
-        if (std::exchange(m_alert, alert) != alert)
+        const bool isNew = std::exchange(m_here, here) != here;
+        if (std::exchange(m_elsewhere, elsewhere) != elsewhere || isNew)
             emit alertChanged();
     }
 
 private:
-    Alert m_alert;
+    Alert m_here;
+    Alert m_elsewhere;
 };
 
 } // namespace etcdscope

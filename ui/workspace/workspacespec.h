@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QIcon>
+#include <QKeySequence>
 #include <QString>
 
 #include <functional>
@@ -26,6 +27,9 @@ struct WorkspaceSpec
     /// whenever the session gets further keys, until the result is empty. Null = every session has this
     /// workspace.
     std::function<QString(Session &)> whyNot = {};
+    /// The workspaces without one get Ctrl+1 to Ctrl+9, in the order of the rail. A new workspace brings its
+    /// own, so that the others keep theirs.
+    QKeySequence shortcut = {};
 };
 
 } // namespace etcdscope

@@ -25,6 +25,8 @@ etcdscope_tests(
   ui_changes
   transactions
   ui_cluster
+  usage
+  ui_usage
   ui_access
   ui_transfer
   snapshot
@@ -90,10 +92,12 @@ etcdscope_test_classes(ui_window CLASSES findverb LABELS ui integration TIMEOUT 
 etcdscope_test_classes(ui_window CLASSES folderwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES importwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES resultswindow LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES usagebreakdown usagewindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES frame LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES charts leaderkeys LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES charsetswindow savedwatches viewerswindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES valuesinlists LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES quotawindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES snapshotwindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow watchwindow transactionwindow stagewindow undowindow exportwindow copywindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES clusteralerts clusterupkeep jobswindow keptwork kubernetesguard leasedifferences unlistedleases

@@ -164,10 +164,12 @@ protected:
         look("a watch");
         ctl("put /app/port 11");
         for (const QByteArray id :
-             {"watch", "leases", "locks", "changes", "cluster", "access", "transfer", "log"}) {
+             {"watch", "leases", "locks", "changes", "cluster", "usage", "access", "transfer", "log"}) {
             QVERIFY2(trigger("view." + id), id.constData());
             if (id == "locks") // the list appears once the holders are read
                 QVERIFY(waitFor("locksList"));
+            if (id == "usage")
+                QVERIFY(waitFor("usageBar"));
             look(id);
             for (int row = 0; row < 4; ++row) {
                 const auto choose = [&] {
@@ -255,10 +257,10 @@ protected:
     {
         // These show something although their texts do not end with "…".
         static const QByteArrayList showing{
-            "keys.history",        "keys.travel",           "keys.table",      "keys.typedTables",
-            "changes.transaction", "cluster.showMember",    "cluster.metrics", "maintenance.space",
-            "maintenance.alarms",  "maintenance.downgrade", "help.palette",    "help.shortcuts",
-            "help.about",          "help.manual",           "table.new"};
+            "keys.history",          "keys.travel",        "keys.table",      "keys.typedTables",
+            "changes.transaction",   "cluster.showMember", "cluster.metrics", "maintenance.alarms",
+            "maintenance.downgrade", "help.palette",       "help.shortcuts",  "help.about",
+            "help.manual",           "table.new"};
         prepare();
         settle();
         const auto actions = m_run->window->actions().actions();

@@ -34,9 +34,10 @@ private slots:
             "ClusterBoard CommandPalette ComparePage ConflictSheet ConnectionsPage CopyPage DeleteKeySheet "
             "DeleteSheet DifferencesPage EventPanel ExportPage FieldSheet FolderPage FormatDialog FoundKeys "
             "GrantSheet HexView ImportDialog KeyHistoryPage LeasePage LeasePanel LockPage LogPanel "
+            "MeasureSheet UsageBar UsageBreakdown "
             "MemberPage MemberSheet MergePanel NewKeyPage PermissionSheet PlanSheet ProfileForm PutBackSheet "
             "RenameSheet ReviewPage RevokeSheet RowSheet RunPage RunSheet SaveSheet SecretDialog SettleSheet "
-            "ShortcutDialog SpacePage StartPage TestDialog TimeTravelPage TlsGroup TransactionPage "
+            "ShortcutDialog StartPage TestDialog TimeTravelPage TlsGroup TransactionPage "
             "WatchSheet SettingsDialog ManualDialog ReportDialog TunnelGroup";
         QByteArrayList missed = wanted.split(' ');
         missed.removeIf([this](const QByteArray &name) { return m_audit.classes.contains(name); });

@@ -277,27 +277,6 @@ private slots:
         }
     }
 
-    void theSpaceIsCountedByFolder()
-    {
-        EtcdServer server;
-        QVERIFY(server.start());
-        for (const char *key : {"/a/b/1", "/a/b/2", "/a/hot", "/a/hot", "/a/hot", "top"})
-            server.etcdctl({"put", key, "1234"});
-        server.etcdctl({"put", "/z/big"}, QByteArray(500, 'x'));
-        open(settingsAt(server.port()));
-        QVERIFY(w->trigger("maintenance.space") && w->click("spaceStop") &&
-                w->says("spaceState", "incomplete") && w->click("spaceAgain"));
-        ETCDSCOPE_SOON(w->says("spaceState", "At revision 8, names and values take 543 B in 5 key"));
-        QCOMPARE(w->row("spaceList", "/a/", true), "/a/|30 B|6 %|3|5|");
-        QTest::keyClick(w->part("spaceList"), Qt::Key_Return);
-        QCOMPARE(w->row("spaceList", "|"), "/a/b/|20 B|67 %|2|2|");
-        QVERIFY(w->row("spaceList", "/a/hot").contains("10 B"));
-        QVERIFY(w->click("spaceWritten") && w->row("spaceList", "|").startsWith("/a/hot"));
-        QVERIFY(w->click("spaceLargest") && w->row("spaceList", "|", true).startsWith("/z/big") &&
-                w->click("spaceShow"));
-        ETCDSCOPE_SOON(w->view->session().firstLink()->keys().lastOpened() == "/z/big");
-    }
-
 private:
     void open(const SessionSettings &settings)
     {

@@ -16,6 +16,7 @@
 #include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"
 #include "ui/transfer/transferworkspace.h"
+#include "ui/usage/usageworkspace.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
@@ -194,11 +195,14 @@ const QSet<QByteArray> clusterActionsThatWrite{"cluster.add",
                                                "access.enable",
                                                "access.disable"};
 const QSet<QByteArray> clusterActionsThatDoNot{
-    "view.cluster",        "cluster.showMember",    "cluster.showBoard",    "cluster.compareHashes",
-    "cluster.readLocally", "cluster.pause",         "cluster.metrics",      "cluster.exportCsv",
-    "cluster.exportPng",   "view.access",           "maintenance.snapshot", "maintenance.space",
-    "maintenance.alarms",  "maintenance.downgrade", "maintenance.showWork", "access.filter",
-    "access.refresh"};
+    "view.cluster",          "cluster.showMember",    "cluster.showBoard",
+    "cluster.compareHashes", "cluster.readLocally",   "cluster.pause",
+    "cluster.metrics",       "cluster.exportCsv",     "cluster.exportPng",
+    "view.access",           "maintenance.snapshot",  "maintenance.space",
+    "maintenance.alarms",    "maintenance.downgrade", "maintenance.showWork",
+    "access.filter",         "access.refresh",        "view.usage",
+    "usage.measure",         "usage.refresh",         "usage.stop",
+    "usage.culprit"};
 /// These end what is being swept, or its being read-only; they have tests of their own.
 const QSet<QByteArray> actionsThatEndIt{"file.closeTab", "file.quit", "session.readOnly"};
 
@@ -281,10 +285,10 @@ void TestReadOnlySweep::init()
 {
     m_connections = std::make_unique<ConnectionsFixture>();
     m_connections->add(QStringLiteral("payments"), QString::fromLatin1(m_server.endpoint()));
-    m_window = std::make_unique<MainWindow>(*m_settings, std::vector{keysWorkspace(), watchWorkspace(),
-                                                                     leasesWorkspace(), locksWorkspace(),
-                                                                     changesWorkspace(), clusterWorkspace(),
-                                                                     accessWorkspace(), transferWorkspace()});
+    m_window = std::make_unique<MainWindow>(
+        *m_settings, std::vector{keysWorkspace(), watchWorkspace(), leasesWorkspace(), locksWorkspace(),
+                                 changesWorkspace(), clusterWorkspace(), usageWorkspace(), accessWorkspace(),
+                                 transferWorkspace()});
     connect(m_window.get(), &MainWindow::startPageMade, this, &TestReadOnlySweep::addConnections);
     m_window->show();
     m_window->activateWindow();

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tour/tourstop.h"
+#include "core/base/steadytime.h"
 #include "core/preferences/preferences.h"
 #include "core/query/querymatcher.h"
 #include "core/session/session.h"
 #include "core/tables/slots.h"
+#include "core/usage/sessionusage.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/timing.h"
 #include "tests/ui/window/programrun.h"
@@ -146,6 +148,34 @@ private slots:
         QVERIFY(!visible("playground.trouble"));
         m_run->window->bringToFront(m_view);
         QVERIFY(visible("playground.trouble"));
+    }
+
+    void runawayWriterIsFoundAndStopped()
+    {
+        const QByteArray key = "/reports/export-progress";
+        const auto usage = SessionUsage::of(m_view->session());
+        QVERIFY(usage->notes().empty());
+        QVERIFY(!action("playground.stopRunaway")->isEnabled());
+        action("playground.startRunaway")->trigger();
+        QVERIFY(!action("playground.startRunaway")->isEnabled());
+        QVERIFY(click("playground.showUsage"));
+        QVERIFY(m_view->workspace("usage")->isVisible());
+        QTRY_COMPARE_WITH_TIMEOUT(usage->rates()->busiest(steadyNow()).name, key, patience);
+        QTRY_VERIFY_WITH_TIMEOUT(!usage->notes().empty(), patience);
+        QCOMPARE(usage->notes().front().key, key);
+
+        QVERIFY(click("playground.stopWriter"));
+        QVERIFY(m_run->said().contains(u"You have stopped the runaway writer."));
+        const auto twoSecondsPass = [this] {
+            const qint64 beats = read("/live/heartbeat").version;
+            return QTest::qWaitFor([&] { return read("/live/heartbeat").version >= beats + 2; }, patience);
+        };
+        QVERIFY(twoSecondsPass());
+        const qint64 version = read(key).version;
+        QVERIFY(twoSecondsPass());
+        QCOMPARE(read(key).version, version);
+        QVERIFY(action("playground.startRunaway")->isEnabled());
+        QVERIFY(m_view->showWorkspace("keys"));
     }
 
     void leaderStopsAndComesBack()

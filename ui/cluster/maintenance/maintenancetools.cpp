@@ -8,7 +8,6 @@
 #include "ui/cluster/maintenance/plantext.h"
 #include "ui/cluster/maintenance/runpage.h"
 #include "ui/cluster/maintenance/snapshotpage.h"
-#include "ui/cluster/maintenance/spacepage.h"
 #include "ui/cluster/membertext.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/glyphs.h"
@@ -17,6 +16,7 @@
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/sheetstack.h"
+#include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
@@ -31,12 +31,14 @@
 
 namespace etcdscope {
 
-MaintenanceTools::MaintenanceTools(Session &session, ClusterMonitor &monitor, WriteTarget &target,
-                                   SheetStack &sheets, ClusterActions &actions, ActionRegistry &registry)
+MaintenanceTools::MaintenanceTools(Session &session, ClusterMonitor &monitor, SessionUsage *usage,
+                                   WriteTarget &target, SheetStack &sheets, ClusterActions &actions,
+                                   ActionRegistry &registry)
     : QObject(&sheets)
     , m_session(session)
     , m_monitor(monitor)
     , m_state(monitor.state())
+    , m_usage(usage)
     , m_target(target)
     , m_sheets(sheets)
     , m_actions(actions)
@@ -56,7 +58,8 @@ MaintenanceTools::MaintenanceTools(Session &session, ClusterMonitor &monitor, Wr
     actions.defragment = add("defragment", tr("&Defragment…"), Writes, [this] { askToRun(Defragment); });
     actions.defragmentMember = add("defragmentMember", tr("De&fragment Member…"), Writes,
                                    [this] { askToRun(Defragment, m_selected); });
-    actions.space = add("space", tr("&What Takes the Space?"), Reads, [this] { showSpace(); });
+    actions.space = add("space", tr("Sho&w Usage"), Reads,
+                        [this] { Workspace::lead(&m_sheets, {.workspace = "usage", .item = {}}); });
     actions.alarms = add("alarms", tr("&Alarms"), Reads, [this] { showAlarms(); });
     actions.recover = add("recover", tr("E&nd NOSPACE…"), Writes, [this] { askToRun(Recover); });
     actions.raiseAlarm = add("raiseAlarm", tr("&Raise an Alarm…"), Writes, [this] { askToRaise(); });
@@ -71,6 +74,7 @@ MaintenanceTools::MaintenanceTools(Session &session, ClusterMonitor &monitor, Wr
         emit pageRequested(workPage());
     });
     actions.snapshot->setIcon(glyphIcon(Glyph::Download));
+    actions.space->setIcon(glyphIcon(Glyph::Usage));
     actions.compact->setIcon(glyphIcon(Glyph::Compact));
     actions.defragment->setIcon(glyphIcon(Glyph::Defragment));
 }
@@ -155,7 +159,7 @@ QString MaintenanceTools::headline() const
 
 void MaintenanceTools::askToRun(PlanSheet::Purpose purpose, quint64 member)
 {
-    auto *const sheet = new PlanSheet(m_target, m_monitor, purpose, member);
+    auto *const sheet = new PlanSheet(m_target, m_monitor, *m_usage, purpose, member);
     connect(sheet, &PlanSheet::confirmed, this, [this, sheet] { run(*sheet); });
     connect(sheet, &PlanSheet::copyRequested, this, [this, sheet] {
         emit copyRequested(PlanText::commands(sheet->plan(), m_state, etcdctlAccess(m_session)));
@@ -223,14 +227,6 @@ void MaintenanceTools::saveSnapshot(const QString &path)
         emit changed();
     });
     emit pageRequested(m_snapshot);
-}
-
-void MaintenanceTools::showSpace()
-{
-    if (!m_space)
-        m_space = new SpacePage(*m_session.firstLink(), m_actions.showBoard);
-    m_space->count();
-    emit pageRequested(m_space);
 }
 
 // --- single calls ---

@@ -17,9 +17,9 @@ class DowngradePage;
 class Job;
 class RunPage;
 class Session;
+class SessionUsage;
 class SheetStack;
 class SnapshotPage;
-class SpacePage;
 
 /// The part of the Cluster workspace that keeps a cluster: its actions, questions and pages. One run and one
 /// snapshot can be under way.
@@ -30,8 +30,8 @@ class MaintenanceTools final : public QObject
 
 public:
     /// Everything is borrowed. Fills in its part of `actions`, which then belong to the parent of `sheets`.
-    MaintenanceTools(Session &session, ClusterMonitor &monitor, WriteTarget &target, SheetStack &sheets,
-                     ClusterActions &actions, ActionRegistry &registry);
+    MaintenanceTools(Session &session, ClusterMonitor &monitor, SessionUsage *usage, WriteTarget &target,
+                     SheetStack &sheets, ClusterActions &actions, ActionRegistry &registry);
 
     /// `selected` is the member that the user has selected, or 0.
     void updateActions(quint64 selected);
@@ -57,7 +57,6 @@ private:
     void run(const PlanSheet &sheet);
     void askForSnapshot();
     void saveSnapshot(const QString &path);
-    void showSpace();
     void showAlarms();
     void askToRaise();
     void askToDisarm();
@@ -68,6 +67,7 @@ private:
     Session &m_session;
     ClusterMonitor &m_monitor;
     const ClusterState &m_state;
+    SessionUsage *m_usage; // null with the v2 API
     WriteTarget &m_target;
     SheetStack &m_sheets;
     ClusterActions &m_actions;
@@ -77,7 +77,6 @@ private:
     SnapshotPage *m_snapshot = nullptr;
     QWidget *m_lastEnded = nullptr; // one of those two
     bool m_isUnseen = false;        // it ended while it was hidden
-    SpacePage *m_space = nullptr;
     AlarmsPage *m_alarms = nullptr;
     DowngradePage *m_downgrade = nullptr;
 };

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/maintenance/plansheet.h"
 
+#include "core/usage/sessionusage.h"
+#include "ui/cluster/maintenance/gaintext.h"
 #include "ui/cluster/maintenance/plantext.h"
 #include "ui/cluster/membertext.h"
+#include "ui/usagetext/usagesentences.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/noteline.h"
 #include "ui/workspace/typedtext.h"
+#include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -26,12 +31,19 @@ qint64 newestRevision(const ClusterState &state)
     return newest;
 }
 
+bool isSurveying(const SessionUsage &usage)
+{
+    return usage.survey() && usage.survey()->isActive();
+}
+
 } // namespace
 
-PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Purpose purpose, quint64 member)
+PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, SessionUsage &usage, Purpose purpose,
+                     quint64 member)
     : EffectSheet(target, QStringLiteral("plan"), Kind::Question)
     , m_monitor(monitor)
     , m_state(monitor.state())
+    , m_usage(usage)
     , m_purpose(purpose)
     , m_member(member)
     , m_steps(PlanText::newList(m_plan, m_state, false, this))
@@ -46,6 +58,10 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Purpose
         m_physical = addSwitch(tr("&Wait until it is physically removed"), "planPhysical", true);
     } else if (purpose == Purpose::Recover) {
         setWords(tr("Make room in %1, and end the alarm NOSPACE?").arg(target.text()), tr("Make Room"), true);
+        m_culprit = new NoteLine(Glyph::Usage, QStringLiteral("planCulprit"), this);
+        add(m_culprit);
+        connect(m_culprit, &NoteLine::linkClicked, this,
+                [this] { Workspace::lead(this, {.workspace = "usage", .item = {}}); });
         m_number = addLine(tr("&Revisions to keep"), "planNumber", QStringLiteral("1"));
     } else {
         setWords(tr("Defragment %1?").arg(target.text()), tr("Defragment"));
@@ -55,6 +71,65 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Purpose
     showEffect([this] { return makePlan(); });
     add(betweenLines(m_steps));
     connect(&monitor, &ClusterMonitor::changed, this, &PlanSheet::follow);
+    connect(&usage, &SessionUsage::surveyChanged, this, &PlanSheet::follow);
+    connect(&usage, &SessionUsage::reportChanged, this, &PlanSheet::follow);
+}
+
+void PlanSheet::keepSince(qint64 revision)
+{
+    if (!m_meaning)
+        return;
+    m_meaning->setCurrentIndex(1);
+    m_number->setText(QString::number(revision));
+}
+
+/// The user may come back from deleting keys, which changes no size. A measurement is too dear to drop for
+/// that.
+void PlanSheet::showEvent(QShowEvent *event)
+{
+    EffectSheet::showEvent(event);
+    if (m_purpose != Purpose::Recover || isSurveying(m_usage))
+        return;
+    const std::shared_ptr<const UsageReport> report = m_usage.whole();
+    if (report && !report->isExact && report->at.value < newestRevision(m_state))
+        m_usage.refresh();
+    else
+        m_usage.refreshIfStale();
+    follow();
+}
+
+void PlanSheet::showCulprit()
+{
+    const std::shared_ptr<const UsageReport> report = m_usage.whole();
+    const UsageSurvey *const survey = m_usage.survey();
+    QString text = tr("What fills the database is not known.");
+    if (isSurveying(m_usage))
+        text = tr("Finding out what fills the database…");
+    else if (report)
+        text = culpritSentence(*report, m_usage.culprit(), GainText::quotaOf(m_state)).text();
+    else if (survey && survey->state() == Job::State::Failed)
+        text += u' ' + surveyFailureSentence(*survey);
+    m_culprit->setText(text, tr("Show Usage"));
+}
+
+void PlanSheet::sayGain(Effect &effect, Position position) const
+{
+    std::shared_ptr<const UsageReport> report = m_usage.whole();
+    if (report && (m_usage.lastCompaction() > report->time || (m_culprit && isSurveying(m_usage))))
+        report.reset(); // it no longer fits
+    GainText gain;
+    if (m_purpose == Purpose::Recover)
+        gain = GainText::ofRecovery(m_state, report.get(), position.value);
+    else if (report)
+        gain.text = compactionSentence(*report, position.value);
+    else
+        return;
+    if (report && report->at.value < position.value)
+        gain.text += u' ' + tr("That was counted at revision %1.").arg(formatNumber(report->at.value));
+    if (gain.isTooLittle)
+        effect.warning.prepend(gain.text + u'\n');
+    else
+        effect.text += gain.text + u'\n';
 }
 
 QList<QUrl> PlanSheet::strangers() const
@@ -71,10 +146,10 @@ EffectSheet::Effect PlanSheet::makePlan()
 {
     Effect effect;
     if (m_purpose == Purpose::Recover)
-        effect.text = tr("A database has reached its quota, so the cluster only reads and deletes. Old "
-                         "revisions often take most of the space.") +
-                      u'\n';
+        showCulprit();
     const Position position = m_number ? choosePosition(effect) : Position();
+    if (m_number && effect.problem.isEmpty())
+        sayGain(effect, position);
     if (!effect.problem.isEmpty()) {
         m_plan = {};
     } else if (m_purpose == Purpose::Compact) {

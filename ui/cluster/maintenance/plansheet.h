@@ -11,10 +11,13 @@
 class QCheckBox;
 class QComboBox;
 class QLineEdit;
+class QShowEvent;
 
 namespace etcdscope {
 
 class GroupedList;
+class NoteLine;
+class SessionUsage;
 
 /// Asks before a compaction, a defragmentation or the way out of NOSPACE, and lists the steps.
 class PlanSheet final : public EffectSheet
@@ -25,26 +28,33 @@ class PlanSheet final : public EffectSheet
 public:
     enum class Purpose { Compact, Defragment, Recover };
 
-    /// `monitor` is borrowed. `member` is the only one to defragment; 0 = all.
-    PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Purpose purpose, quint64 member);
+    /// `monitor` and `usage` are borrowed. `member` is the only one to defragment; 0 = all.
+    PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, SessionUsage &usage, Purpose purpose,
+              quint64 member);
 
     [[nodiscard]] const MaintenancePlan &plan() const { return m_plan; }
     /// The addresses that the plan needs and that have not got the login so far. The sheet names them.
     [[nodiscard]] QList<QUrl> strangers() const;
+    /// Enters the revision of a compaction. Does nothing for another purpose.
+    void keepSince(qint64 revision);
 
 signals:
     void copyRequested();
 
 protected:
     [[nodiscard]] QString typed() const override { return {}; } // one number is soon typed again
+    void showEvent(QShowEvent *event) override;
 
 private:
     [[nodiscard]] Effect makePlan();
     [[nodiscard]] Position choosePosition(Effect &effect) const;
     void judgeMembers(Effect &effect) const;
+    void sayGain(Effect &effect, Position position) const;
+    void showCulprit();
 
     const ClusterMonitor &m_monitor;
     const ClusterState &m_state;
+    SessionUsage &m_usage;
     const Purpose m_purpose;
     const quint64 m_member;
     MaintenancePlan m_plan;
@@ -52,6 +62,7 @@ private:
     QLineEdit *m_number = nullptr;
     QComboBox *m_meaning = nullptr;
     QCheckBox *m_physical = nullptr;
+    NoteLine *m_culprit = nullptr;
     GroupedList *m_steps;
 };
 

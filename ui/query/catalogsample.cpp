@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keys/results/catalogsample.h"
+#include "ui/query/catalogsample.h"
 
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"

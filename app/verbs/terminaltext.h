@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QString>
+
+namespace etcdscope {
+
+/// How many columns of a terminal the text takes.
+[[nodiscard]] qsizetype columnsOf(const QString &text);
+/// JSON lets DEL and the controls from U+0080 on stand as they are, but a terminal may obey them.
+[[nodiscard]] QByteArray withEscapedControls(const QByteArray &json);
+
+} // namespace etcdscope

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/verbs/verbs.h"
+
+namespace etcdscope {
+
+/// `etcdscope usage` prints what fills the database file. docs/command-line.md describes it.
+[[nodiscard]] Verb usageVerb();
+
+} // namespace etcdscope

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/forecast.h"
+
+#include "core/cluster/clusterstate.h"
+
+#include <QtGlobal>
+#include <QtNumeric>
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr double secondsInMinute = 60;
+
+/// The sizes of a member since the last long gap in its readings. Times are in seconds, and the newest is 0.
+class SizeHistory final
+{
+public:
+    SizeHistory(const MemberState &member, qint64 now)
+    {
+        constexpr qint64 longestGap = 45'000; // milliseconds
+        qint64 later = now;
+        qint64 newest = 0;
+        for (auto one = member.history.rbegin(); one != member.history.rend(); ++one) {
+            const double file = (*one)[Figure::DatabaseSize];
+            const double inUse = (*one)[Figure::DatabaseInUse]; // etcd 3.3 may not say
+            if (later - one->time > longestGap)
+                break;
+            if (qIsNaN(file))
+                continue;
+            later = one->time;
+            if (m_points.empty())
+                newest = later;
+            m_points.push_back(
+                {.time = double(later - newest) / 1'000, .file = file, .inUse = inUse > 0 ? inUse : file});
+        }
+        std::reverse(m_points.begin(), m_points.end());
+        findCompactions();
+    }
+
+    [[nodiscard]] std::optional<QuotaForecast> forecast(double quota) const
+    {
+        const double rate = span() < secondsInMinute ? 0 : writtenRate();
+        if (rate <= 0)
+            return std::nullopt;
+        const double left = std::max(quota - m_points.back().inUse, 0.0) / rate;
+        const std::optional<double> next = nextCompaction();
+        if (next && left > *next) {
+            const double kept = std::min(keptRate(), rate);
+            if (kept <= 0)
+                return std::nullopt;
+            return QuotaForecast{.bytesPerSecond = kept, .secondsLeft = *next + (left - *next) * rate / kept};
+        }
+        if (!next && mayBeCompactedBefore(left))
+            return std::nullopt;
+        return QuotaForecast{.bytesPerSecond = rate, .secondsLeft = left};
+    }
+
+private:
+    struct Point
+    {
+        double time = 0;
+        double file = 0;
+        double inUse = 0;
+        double written = 0; ///< how `inUse` would have grown without compactions
+    };
+
+    [[nodiscard]] double span() const { return m_points.empty() ? 0 : -m_points.front().time; }
+
+    void findCompactions()
+    {
+        constexpr double leastFall = 64 * 1024; // bytes; the pages in use waver with each commit
+        constexpr double longestPause = 15;     // within one compaction
+        for (size_t i = 1; i < m_points.size(); ++i) {
+            Point &point = m_points[i];
+            const double change = point.inUse - m_points[i - 1].inUse;
+            const bool isFall = change < -leastFall;
+            point.written = m_points[i - 1].written + (isFall ? 0 : change);
+            if (!isFall)
+                continue;
+            if (!m_troughs.empty() && point.time - m_troughs.back().time < longestPause)
+                m_troughs.pop_back();
+            m_troughs.push_back(point);
+        }
+    }
+
+    [[nodiscard]] double valueAt(double Point::*figure, double time) const
+    {
+        const auto after = std::partition_point(m_points.begin() + 1, m_points.end() - 1,
+                                                [time](const Point &point) { return point.time < time; });
+        const Point &from = *std::prev(after);
+        const Point &to = *after;
+        const double share = (time - from.time) / std::max(to.time - from.time, 0.001);
+        return from.*figure + (to.*figure - from.*figure) * share;
+    }
+
+    /// Bytes a second in the `length` seconds that ended `ago`.
+    [[nodiscard]] double slope(double length, double ago = 0, double Point::*figure = &Point::written) const
+    {
+        return (valueAt(figure, -ago) - valueAt(figure, -ago - length)) / length;
+    }
+
+    /// Each third of that time has its part in the growth. That is not so for a burst.
+    [[nodiscard]] bool growsThroughout(double length) const
+    {
+        const double third = length / 3;
+        return std::min({slope(third), slope(third, third), slope(third, 2 * third)}) > slope(length) / 4;
+    }
+
+    /// The last minute is neither faster nor slower than all those before it. The first third is left out,
+    /// because the calm before a burst is no pause in it.
+    [[nodiscard]] bool isLastMinuteUsual(int minutes) const
+    {
+        const double last = slope(secondsInMinute);
+        const double slack = slope(minutes * secondsInMinute) / 5;
+        bool hasSlower = false;
+        bool hasFaster = false;
+        for (int i = 1; i < minutes * 2 / 3; ++i) {
+            const double earlier = slope(secondsInMinute, i * secondsInMinute);
+            hasSlower |= earlier <= last + slack;
+            hasFaster |= earlier >= last - slack;
+        }
+        return hasSlower && hasFaster;
+    }
+
+    /// A long average evens out a writer that pauses. The last minute follows one that starts or stops.
+    [[nodiscard]] double writtenRate() const
+    {
+        for (const int minutes : {15, 6}) {
+            const double length = minutes * secondsInMinute;
+            if (span() >= length && growsThroughout(length) && isLastMinuteUsual(minutes))
+                return slope(length);
+        }
+        return growsThroughout(secondsInMinute) ? slope(secondsInMinute) : 0;
+    }
+
+    /// Seconds until it is due; std::nullopt = they do not come regularly, or no longer.
+    [[nodiscard]] std::optional<double> nextCompaction() const
+    {
+        if (m_troughs.size() < 2)
+            return std::nullopt;
+        const double since = -m_troughs.back().time;
+        const double period = m_troughs.back().time - m_troughs[m_troughs.size() - 2].time;
+        return since > 1.5 * period ? std::nullopt : std::optional(std::max(period - since, 0.0));
+    }
+
+    /// The growth that outlasts compactions: the lesser of the last two periods, since one may have had a
+    /// burst.
+    [[nodiscard]] double keptRate() const
+    {
+        const auto before = [this](size_t i) {
+            return (m_troughs[i].inUse - m_troughs[i - 1].inUse) /
+                   (m_troughs[i].time - m_troughs[i - 1].time);
+        };
+        const size_t last = m_troughs.size() - 1;
+        return last > 1 ? std::min(before(last), before(last - 1)) : before(last);
+    }
+
+    /// Writes that only fill free pages look like the time between two compactions, until that is too long.
+    [[nodiscard]] bool mayBeCompactedBefore(double secondsLeft) const
+    {
+        constexpr double patience = 6 * secondsInMinute; // Kubernetes compacts every five minutes
+        const double waited = m_troughs.empty() ? span() : -m_troughs.back().time;
+        return waited < patience && secondsLeft > patience - waited &&
+               slope(secondsInMinute, 0, &Point::file) < slope(secondsInMinute) / 2;
+    }
+
+    std::vector<Point> m_points;
+    std::vector<Point> m_troughs; // where each compaction ended
+};
+
+} // namespace
+
+std::optional<QuotaForecast> quotaForecast(const ClusterState &state, qint64 now)
+{
+    std::optional<QuotaForecast> first;
+    for (const MemberState &one : state.members) {
+        const double quota = one.now[Figure::Quota];
+        const std::optional<QuotaForecast> own =
+            quota > 0 ? SizeHistory(one, now).forecast(quota) : std::nullopt;
+        if (own && (!first || own->secondsLeft < first->secondsLeft)) {
+            first = own;
+            first->memberId = one.member.id;
+            first->time = now;
+        }
+    }
+    return first;
+}
+
+std::optional<QuotaForecast> quotaWarning(const ClusterState &state, qint64 now)
+{
+    constexpr qint64 hold = 30'000; // milliseconds
+    const std::optional<QuotaForecast> &before = state.quotaWarning;
+    const std::optional<QuotaForecast> forecast = quotaForecast(state, now);
+    if (forecast && forecast->secondsLeft < QuotaForecast::warningSeconds * (before ? 1.25 : 1))
+        return forecast;
+    return before && now - before->time < hold ? before : std::nullopt;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/store/snapshotreceiver.h"
+
+#include "core/base/background.h"
+#include "core/store/snapshotstream.h"
+
+#include <QByteArray>
+#include <QThreadPool>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include <openssl/evp.h>
+
+namespace etcdscope {
+
+struct SnapshotReceiver::Work
+{
+    bool take(qsizetype databaseBytes, qint64 databaseSize)
+    {
+        if (!std::exchange(isStarted, true))
+            isHashing = hash && EVP_DigestInit_ex(hash.get(), EVP_sha256(), nullptr) == 1;
+        isHashing = isHashing && EVP_DigestUpdate(hash.get(), piece.constData(), size_t(databaseBytes)) == 1;
+        checksum += QByteArrayView(piece).sliced(databaseBytes);
+        return sink({.bytes = piece, .databaseBytes = databaseBytes, .databaseSize = databaseSize});
+    }
+
+    [[nodiscard]] bool fitsChecksum() const
+    {
+        QByteArray found(SnapshotStream::checksumSize, '\0');
+        return isHashing &&
+               EVP_DigestFinal_ex(hash.get(), reinterpret_cast<uchar *>(found.data()), nullptr) == 1 &&
+               found == checksum;
+    }
+
+    Sink sink;
+    QByteArray piece;
+    QByteArray checksum;
+    std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> hash{EVP_MD_CTX_new(), EVP_MD_CTX_free};
+    bool isStarted = false;
+    bool isHashing = false;
+};
+
+SnapshotReceiver::SnapshotReceiver(std::unique_ptr<SnapshotStream> stream, Sink sink)
+    : m_stream(std::move(stream))
+    , m_work(std::make_shared<Work>())
+{
+    m_work->sink = std::move(sink);
+    connect(m_stream.get(), &SnapshotStream::received, this, &SnapshotReceiver::pump);
+    connect(m_stream.get(), &SnapshotStream::finished, this, [this](const std::optional<Error> &error) {
+        m_hasAll = true;
+        m_error = error.value_or(Error());
+        error ? end(Outcome::NotReceived) : pump();
+    });
+}
+
+SnapshotReceiver::~SnapshotReceiver()
+{
+    dropWork();
+}
+
+void SnapshotReceiver::stop()
+{
+    if (!m_stream)
+        return;
+    m_stream->disconnect(this);
+    m_stream->setParent(this);
+    m_stream.release()->deleteLater(); // it may be the sender
+    dropWork();
+}
+
+void SnapshotReceiver::pump()
+{
+    constexpr qsizetype leastPiece = qsizetype(1024) * 1024; // is worth a turn on the worker
+    constexpr qsizetype largestPiece = 4 * leastPiece;
+
+    QByteArray &pending = m_stream->pending();
+    const qint64 databaseSize = m_stream->databaseSize();
+    m_total = databaseSize + SnapshotStream::checksumSize;
+    m_received = m_taken + pending.size();
+    if (m_received > m_total) {
+        end(Outcome::Damaged);
+        return;
+    }
+    m_stream->setPaused(m_isWorking && pending.size() >= largestPiece);
+    if (m_isWorking || (!m_hasAll && pending.size() < leastPiece))
+        return;
+    if (pending.isEmpty()) {
+        end(m_work->fitsChecksum() ? Outcome::Whole : Outcome::Damaged);
+        return;
+    }
+
+    const auto databaseBytes = qsizetype(std::clamp<qint64>(databaseSize - m_taken, 0, pending.size()));
+    m_taken = m_received;
+    m_work->piece.swap(pending);
+    pending.resize(0); // keeps the memory
+    m_isWorking = true;
+    inBackground(
+        this,
+        [work = m_work, databaseBytes, databaseSize] { return work->take(databaseBytes, databaseSize); },
+        [this](bool isTaken) {
+            m_isWorking = false;
+            if (m_stream)
+                isTaken ? pump() : end(Outcome::NotWritten);
+        });
+}
+
+void SnapshotReceiver::end(Outcome outcome)
+{
+    stop();
+    emit finished(outcome);
+}
+
+/// The sink may hold a large file, and removing that takes a while.
+void SnapshotReceiver::dropWork()
+{
+    if (m_work)
+        QThreadPool::globalInstance()->start([work = std::move(m_work)] {});
+}
+
+} // namespace etcdscope

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/error.h"
+
+#include <QByteArrayView>
+#include <QObject>
+
+#include <functional>
+#include <memory>
+
+namespace etcdscope {
+
+class SnapshotStream;
+
+/// Hands a snapshot to a worker piece by piece, and compares its checksum. The server is held back while the
+/// worker lags, so the memory does not grow with the snapshot. Destroying the object cancels.
+class SnapshotReceiver final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(SnapshotReceiver)
+
+public:
+    enum class Outcome {
+        Whole,
+        NotReceived, ///< see error()
+        Damaged,     ///< the checksum is missing or does not fit
+        NotWritten,  ///< the sink knows why
+    };
+
+    struct Piece
+    {
+        QByteArrayView bytes = {};
+        qsizetype databaseBytes = 0; ///< the other bytes follow them, and belong to the checksum
+        qint64 databaseSize = 0;     ///< of the whole snapshot
+    };
+
+    /// Takes the pieces in their order, and returns false to give up. It is called and destroyed on workers.
+    using Sink = std::function<bool(const Piece &)>;
+
+    SnapshotReceiver(std::unique_ptr<SnapshotStream> stream, Sink sink);
+    ~SnapshotReceiver() override;
+
+    /// Cancels the request. The sink may still be busy with a piece. finished() does not follow.
+    void stop();
+
+    [[nodiscard]] qint64 received() const { return m_received; } ///< bytes
+    [[nodiscard]] qint64 total() const { return m_total; }       ///< bytes; 0 = not known yet
+    [[nodiscard]] const Error &error() const { return m_error; }
+
+signals:
+    /// Emitted once, from the event loop. After Whole and NotWritten the sink is idle.
+    void finished(etcdscope::SnapshotReceiver::Outcome outcome);
+
+private:
+    struct Work;
+
+    void pump();
+    void end(Outcome outcome);
+    void dropWork();
+
+    std::unique_ptr<SnapshotStream> m_stream; // null after the end
+    std::shared_ptr<Work> m_work;             // the worker's while m_isWorking
+    Error m_error;
+    qint64 m_received = 0;
+    qint64 m_taken = 0; // by the worker
+    qint64 m_total = 0;
+    bool m_hasAll = false;
+    bool m_isWorking = false;
+};
+
+} // namespace etcdscope

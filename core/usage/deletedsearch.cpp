@@ -1,0 +1,343 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/usage/deletedsearch.h"
+
+#include "core/base/chained.h"
+#include "core/base/foreachcall.h"
+#include "core/keys/keyindex.h"
+#include "core/store/keyrange.h"
+#include "core/store/keyranges.h"
+#include "core/store/keystore.h"
+#include "core/usage/listedpage.h"
+
+#include <QByteArrayView>
+#include <QObject>
+#include <QSet>
+
+#include <algorithm>
+#include <cstddef>
+#include <memory>
+#include <numeric>
+#include <span>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype sectionKeys = 256;
+constexpr qint64 namesInPage = 1'000;
+constexpr int pagesInSection = 5;
+constexpr double fewKeys = 100;
+constexpr size_t valuesSampled = 6;    // of each folder of a page
+constexpr qint64 smallestShare = 12;   // a smaller part of the deleted keys is not followed
+constexpr qint64 largeStore = 100'000; // keys; a count walks all of them, so fewer revisions are probed
+
+/// The deepest folder that holds both keys.
+QByteArray sharedFolder(const QByteArray &one, const QByteArray &other, char separator)
+{
+    const auto size = std::mismatch(one.begin(), one.end(), other.begin(), other.end()).first - one.begin();
+    if (size >= slotLabelSize && isInSlot(one, separator))
+        return one.first(slotLabelSize);
+    return one.first(directorySize(QByteArrayView(one).first(size), separator));
+}
+
+struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
+{
+    /// Sections from `first` up to `last`, and their deleted keys.
+    struct Stretch
+    {
+        size_t first;
+        size_t last;
+        qint64 deleted;
+    };
+
+    DeletedSearch(KeyStore &from, SurvivorCounts survivors, char folderEnd, QObject *parent)
+        : store(from)
+        , counts(std::move(survivors))
+        , separator(folderEnd)
+        , owner(parent)
+    {
+    }
+
+    template<class Next> Call<void> list(const ListQuery &query, Next next)
+    {
+        return chained<void>(listPage(store, query, owner), owner,
+                             [self = shared_from_this(), next](const Result<ListedPage> &page) {
+                                 return page ? next(*page) : answered<void>(page.error());
+                             });
+    }
+
+    [[nodiscard]] Position then() const { return {counts.probes()[best]}; }
+
+    [[nodiscard]] KeyRange rangeOf(size_t first, size_t last) const
+    {
+        const auto &all = counts.sections();
+        return last == all.size() ? KeyRange::from(all[first].begin)
+                                  : KeyRange::span(all[first].begin, all[last].begin);
+    }
+
+    [[nodiscard]] qint64 survivorsOf(size_t first, size_t last, size_t probe) const
+    {
+        qint64 sum = 0;
+        for (size_t i = first; i < last; ++i)
+            sum += counts.sections()[i].survivors[probe];
+        return sum;
+    }
+
+    Call<void> countAt(size_t probe)
+    {
+        const size_t all = counts.sections().size();
+        const auto &probes = counts.probes();
+        if (probe >= probes.size())
+            return most > 0 ? narrow({0, all, most}) : answered<void>({});
+        return list({.at = {probes[probe]}, .countOnly = true}, [this, probe, all](const ListedPage &page) {
+            const qint64 deleted = page.total - survivorsOf(0, all, probe);
+            if (deleted > most) {
+                most = deleted;
+                best = probe;
+            }
+            if (deleted > 0) {
+                firstSeen = std::min(firstSeen, probe);
+                lastSeen = probe;
+            }
+            return countAt(probe + (std::max(counts.keys(), page.total) > largeStore ? 3 : 1));
+        });
+    }
+
+    /// Halves the stretch until single sections are left.
+    Call<void> narrow(Stretch whole)
+    {
+        if (whole.deleted * smallestShare < most)
+            return answered<void>({});
+        const KeyRange range = rangeOf(whole.first, whole.last);
+        if (whole.last - whole.first == 1) {
+            return list({.range = range, .at = {counts.newest()}, .keysOnly = true},
+                        [this, range](const ListedPage &page) {
+                            survivors.clear();
+                            firstDeleted.clear();
+                            for (qsizetype i = 0; i < page.entries.size(); ++i) {
+                                if (page.entries.at(i).createRevision <= then().value)
+                                    survivors.insert(page.entries.key(i).toByteArray());
+                            }
+                            return readNames(range, pagesInSection);
+                        });
+        }
+        const size_t middle = std::midpoint(whole.first, whole.last);
+        return list({.range = rangeOf(whole.first, middle), .at = then(), .countOnly = true},
+                    [this, whole, middle](const ListedPage &page) {
+                        const qint64 before = page.total - survivorsOf(whole.first, middle, best);
+                        const auto half = [self = shared_from_this()](Stretch part) {
+                            return [self, part] { return self->narrow(part); };
+                        };
+                        return inSequence(owner, {half({whole.first, middle, before}),
+                                                  half({middle, whole.last, whole.deleted - before})});
+                    });
+    }
+
+    Call<void> readNames(const KeyRange &range, int pagesLeft)
+    {
+        if (range.isEmpty() || pagesLeft == 0)
+            return answered<void>({});
+        return list({.range = range, .limit = namesInPage, .at = then(), .keysOnly = true},
+                    [this, range, pagesLeft](const ListedPage &page) {
+                        std::vector<Entry> deleted;
+                        for (qsizetype i = 0; i < page.entries.size(); ++i) {
+                            if (Entry entry = page.entries.entry(i); !survivors.contains(entry.key))
+                                deleted.push_back(std::move(entry));
+                        }
+                        if (deleted.empty())
+                            return answered<void>({});
+                        if (firstDeleted.isEmpty())
+                            firstDeleted = deleted.front().key;
+                        const QByteArray &last = deleted.back().key;
+                        if (!page.more) {
+                            file(deleted, deleted.size());
+                            return answered<void>({});
+                        }
+                        // The last page takes in more, for folders that are many and each of some size.
+                        const size_t folder = file(deleted, deleted.size(), pagesLeft == 1);
+                        return countRest(range.startingAt(successorOf(last)), folder, pagesLeft - 1);
+                    });
+    }
+
+    /// Counts what the folder has beyond a page, and goes on after the folder.
+    Call<void> countRest(const KeyRange &rest, size_t folder, int pagesLeft)
+    {
+        const KeyRange all = KeyRange::prefix(found[folder].prefix);
+        const KeyRanges inside = KeyRanges(rest).within(all);
+        if (inside.isEmpty())
+            return readNames(rest, pagesLeft);
+        return list(
+            {.range = inside.front(), .at = then(), .countOnly = true},
+            [this, rest, all, inside, folder, pagesLeft](const ListedPage &page) {
+                const auto isInside = [&inside](const QByteArray &key) { return inside.contains(key); };
+                found[folder].keys +=
+                    double(page.total - std::count_if(survivors.cbegin(), survivors.cend(), isInside));
+                return readNames(KeyRanges(rest).minus(all).hull(), pagesLeft);
+            });
+    }
+
+    /// Adds the folders of these keys, which are in order. Returns the place of the last key's folder.
+    size_t file(std::span<const Entry> keys, size_t inPage, bool asOne = false)
+    {
+        const QByteArray prefix =
+            sharedFolder(asOne ? firstDeleted : keys.front().key, keys.back().key, separator);
+        std::vector<Entry> own;
+        size_t last = 0;
+        bool isLastOwn = true;
+        for (size_t i = 0, end = 0; i < keys.size(); i = end) {
+            for (end = i + 1;
+                 end < keys.size() && sharedFolder(keys[i].key, keys[end].key, separator) != prefix;)
+                ++end;
+            const std::span<const Entry> part = keys.subspan(i, end - i);
+            isLastOwn = asOne || part.size() == keys.size() || part.size() * smallestShare < inPage;
+            if (isLastOwn)
+                own.insert(own.end(), part.begin(), part.end());
+            else
+                last = file(part, inPage);
+        }
+        if (!own.empty())
+            addFolder(prefix, own);
+        return isLastOwn ? found.size() - 1 : last;
+    }
+
+    void addFolder(const QByteArray &prefix, const std::vector<Entry> &keys)
+    {
+        const auto &probes = counts.probes();
+        // Keys that come and go all the time are deleted before the best probe too.
+        const bool isTurnover = firstSeen < best && best < lastSeen;
+        DeletedFolder folder{.prefix = prefix,
+                             .keys = double(keys.size()),
+                             .puts = 0,
+                             .from = probes[isTurnover ? firstSeen : best],
+                             .to = lastSeen + 1 < probes.size() ? probes[lastSeen + 1] : counts.newest()};
+        QSet<qint64> revisions;
+        for (const Entry &key : keys) {
+            // Of the versions of an older key, most may have been compacted away.
+            folder.puts += (key.createRevision > probes.front() ? double(key.version) : 1) / folder.keys;
+            folder.nameSize += double(key.key.size()) / folder.keys;
+            revisions.insert(key.modRevision);
+        }
+        folder.revisions = folder.puts * double(revisions.size()) / folder.keys;
+        const size_t count = std::min(valuesSampled, keys.size());
+        for (size_t i = 0; i < count; ++i)
+            samples.push_back({keys[i * keys.size() / count].key, found.size(), 1 / double(count)});
+        found.push_back(folder);
+    }
+
+    /// A few keys may stand for many that came and went, each in a folder of its own, such as /jobs/17/state.
+    /// So their folder has to have keys at another revision too. Otherwise its parent takes its place.
+    Call<void> widen(size_t folder)
+    {
+        const QByteArray &prefix = found[folder].prefix;
+        const QByteArray parent =
+            prefix.first(prefix.isEmpty() ? 0 : directorySize(prefix.chopped(1), separator));
+        if (parent.isEmpty() || firstSeen == lastSeen || found[folder].keys > fewKeys)
+            return answered<void>({});
+        const Position other{counts.probes()[best == lastSeen ? firstSeen : lastSeen]};
+        return list({.range = KeyRange::prefix(prefix), .at = other, .countOnly = true},
+                    [this, folder, parent](const ListedPage &page) {
+                        if (page.total > 0)
+                            return answered<void>({});
+                        found[folder].prefix = parent;
+                        return widen(folder);
+                    });
+    }
+
+    Call<void> widenAll()
+    {
+        return forEachCall(found.size(), 1, owner,
+                           [self = shared_from_this()](size_t i) { return self->widen(i); });
+    }
+
+    Call<void> readValues()
+    {
+        return forEachCall(samples.size(), 1, owner, [self = shared_from_this()](size_t i) {
+            const Sample sample = self->samples[i];
+            return withoutValue(self->store.get(sample.key, {.at = self->then()}),
+                                [self, sample](const ReadResult &read) {
+                                    if (read.entry)
+                                        self->found[sample.folder].valueSize +=
+                                            double(read.entry->value.size()) * sample.weight;
+                                });
+        });
+    }
+
+    struct Sample
+    {
+        QByteArray key;
+        size_t folder;
+        double weight;
+    };
+
+    KeyStore &store;
+    const SurvivorCounts counts;
+    const char separator;
+    QObject *const owner;
+    qint64 most = 0; // deleted keys at the best probe
+    size_t best = 0;
+    size_t firstSeen = SurvivorCounts::probeCount; // the probes that have deleted keys
+    size_t lastSeen = 0;
+    QSet<QByteArray> survivors; // of the section that is being read
+    QByteArray firstDeleted;    // likewise
+    std::vector<DeletedFolder> found;
+    std::vector<Sample> samples;
+};
+
+} // namespace
+
+SurvivorCounts::SurvivorCounts(HistorySpan span)
+    : m_sections(1)
+    , m_newest(span.newest)
+{
+    const qint64 last = std::max(span.newest - 1, span.oldest);
+    const qint64 steps = probeCount - 1;
+    for (qint64 i = 0; i <= steps; ++i) {
+        // Both odd and even, because a queue may be empty at every second revision.
+        const qint64 revision = span.oldest + qint64(double(last - span.oldest) * double(i) / double(steps));
+        m_probes[size_t(i)] = i == 0       ? revision
+                              : i == steps ? last
+                                           : std::min(revision + (revision + i) % 2, last);
+    }
+    std::ranges::sort(m_probes);
+}
+
+void SurvivorCounts::add(const EntryBatch &batch)
+{
+    m_keys += batch.size();
+    for (qsizetype i = 0; i < batch.size(); ++i) {
+        if (i % sectionKeys == 0)
+            m_sections.push_back({batch.key(i).toByteArray()});
+        const auto first =
+            size_t(std::ranges::lower_bound(m_probes, batch.at(i).createRevision) - m_probes.begin());
+        if (first < probeCount)
+            ++m_sections.back().survivors[first];
+    }
+}
+
+void SurvivorCounts::finish()
+{
+    std::ranges::sort(m_sections, {}, &Section::begin);
+    // The section of the first key takes in what lies before it.
+    if (m_sections.size() > 1)
+        m_sections.erase(m_sections.begin());
+    m_sections.front().begin.clear();
+    for (Section &section : m_sections)
+        std::partial_sum(section.survivors.begin(), section.survivors.end(), section.survivors.begin());
+}
+
+Call<std::vector<DeletedFolder>> findDeletedKeys(KeyStore &store, SurvivorCounts survivors, char separator,
+                                                 QObject *owner)
+{
+    const auto search = std::make_shared<DeletedSearch>(store, std::move(survivors), separator, owner);
+    return inSequence(owner,
+                      {[search] { return search->countAt(0); }, [search] { return search->widenAll(); },
+                       [search] { return search->readValues(); }})
+        .transform([search](const Result<void> &done) -> Result<std::vector<DeletedFolder>> {
+            if (!done)
+                return done.error();
+            return search->found;
+        });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/history/historyspan.h"
+#include "core/store/entry.h"
+
+#include <QByteArray>
+
+#include <array>
+#include <vector>
+
+namespace etcdscope {
+
+/// Keys of one folder that no longer exist.
+struct DeletedFolder
+{
+    QByteArray prefix = {}; ///< empty = no folder
+    double keys = 0;
+    // Averages for one key.
+    double puts = 1;
+    double nameSize = 0;
+    double valueSize = 0;
+    double revisions = 1; ///< that its puts took; less than `puts` if transactions wrote several keys
+    // They were deleted between these revisions.
+    qint64 from = 0;
+    qint64 to = 0;
+};
+
+/// How many of today's keys existed at a few past revisions, for each section of the key space. Where the
+/// store counts more keys at such a revision, the others have been deleted since.
+class SurvivorCounts final
+{
+public:
+    static constexpr size_t probeCount = 25;
+
+    struct Section
+    {
+        QByteArray begin; ///< it ends where the next one begins
+        std::array<qint32, probeCount> survivors = {};
+    };
+
+    explicit SurvivorCounts(HistorySpan span);
+
+    /// `batch` has keys that follow each other. Batches may come in any order.
+    void add(const EntryBatch &batch);
+    /// Call this after the last add(). The sections are in order then, and cover all keys.
+    void finish();
+
+    [[nodiscard]] const std::array<qint64, probeCount> &probes() const { return m_probes; } ///< ascending
+    [[nodiscard]] const std::vector<Section> &sections() const { return m_sections; }
+    [[nodiscard]] qint64 keys() const { return m_keys; }
+    [[nodiscard]] qint64 newest() const { return m_newest; }
+
+private:
+    std::array<qint64, probeCount> m_probes = {};
+    std::vector<Section> m_sections;
+    qint64 m_keys = 0;
+    qint64 m_newest;
+};
+
+/// Finds the folders with the most deleted keys at the probed revision that has the most of them. It counts
+/// keys, and reads a few pages of names and a few values, one request at a time. Requires the right to read
+/// all keys. `owner` must not outlive the store.
+[[nodiscard]] Call<std::vector<DeletedFolder>> findDeletedKeys(KeyStore &store, SurvivorCounts survivors,
+                                                               char separator, QObject *owner);
+
+} // namespace etcdscope

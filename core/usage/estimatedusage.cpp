@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/usage/estimatedusage.h"
+
+#include "core/base/call.h"
+#include "core/base/error.h"
+#include "core/base/foreachcall.h"
+#include "core/base/onworker.h"
+#include "core/edit/keyspace.h"
+#include "core/history/historyspan.h"
+#include "core/keys/rangescan.h"
+#include "core/usage/deletedsearch.h"
+#include "core/usage/historyestimate.h"
+#include "core/usage/pastversions.h"
+
+#include <QObject>
+#include <QString>
+
+#include <algorithm>
+#include <atomic>
+#include <cstddef>
+#include <deque>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype maxUncountedBytes = 16 * 1024 * 1024; // then the server is held back
+// After so many compactions in a row, the survey reads nothing that the next one could take away.
+constexpr int maxFreshStarts = 3;
+
+} // namespace
+
+class EstimatedUsage::Private final : public QObject
+{
+public:
+    Private(EstimatedUsage &survey, KeySpace &keys, Choice choice)
+        : q(survey)
+        , m_keys(keys)
+        , m_choice(std::move(choice))
+        , m_span{m_choice.assumedOldest, 0}
+    {
+        begin();
+    }
+    ~Private() override { *m_isCancelled = true; }
+    Q_DISABLE_COPY_MOVE(Private)
+
+    /// Ends all reading and counting.
+    void halt()
+    {
+        *m_isCancelled = true;
+        m_step.cancel();
+        m_counting.cancel();
+        if (m_scan)
+            m_scan->stop();
+        m_unversioned.clear();
+        m_uncounted.clear();
+        m_estimate.reset();
+    }
+
+    [[nodiscard]] qint64 keysRead() const { return m_keysRead; }
+    [[nodiscard]] qint64 keysExpected() const { return m_keysExpected; }
+
+private:
+    using Batch = std::shared_ptr<VersionedBatch>;
+
+    [[nodiscard]] bool readsThePast() const { return m_freshStarts < maxFreshStarts; }
+
+    /// Waits for one step. A failure ends this attempt.
+    template<class Next> void await(Call<void> call, Next next)
+    {
+        m_step = std::move(call).then(this, [this, next](const Result<void> &done) {
+            done ? next() : failed(done.error(), m_choice.ranges.hull().begin);
+        });
+    }
+
+    void begin()
+    {
+        m_keysRead = 0;
+        if (m_choice.ranges.isEmpty()) {
+            await(answered<void>(Error{.kind = ErrorKind::PermissionDenied,
+                                       .detail = QStringLiteral("the user may read no key")}),
+                  [] {});
+            return;
+        }
+        await(withoutValue(readHistorySpan(m_keys.store(), m_choice.ranges.front(), m_span.oldest),
+                           [this](const HistorySpan &span) { m_span = span; }),
+              [this] { askMember(); });
+    }
+
+    void askMember()
+    {
+        if (!m_choice.askMember) {
+            scan();
+            return;
+        }
+        await(m_choice.askMember().transform([this](const Result<MemberStatus> &status) {
+            if (status)
+                m_choice.member = *status;
+            return Result<void>();
+        }),
+              [this] { scan(); });
+    }
+
+    void scan()
+    {
+        if (m_span.oldest > std::max<qint64>(m_choice.assumedOldest, 1))
+            m_choice.deleted.clear();
+        m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+        m_estimate =
+            std::make_shared<HistoryEstimate>(m_choice, m_span, m_keys.index().separator(), m_isCancelled);
+        m_keysExpected = m_keys.feed().totalKeys();
+        m_heldBytes = 0;
+        m_isScanned = false;
+        using enum RangeScan::Consistency;
+        m_scan = std::make_unique<RangeScan>(m_keys.store(), m_keys.index(),
+                                             readsThePast() ? OnePosition : Newest);
+        connect(m_scan.get(), &RangeScan::received, this, &Private::take);
+        connect(m_scan.get(), &RangeScan::finished, this, [this](const std::optional<Error> &error) {
+            m_isScanned = !error;
+            error ? failed(*error, m_scan->failedAt()) : pump();
+        });
+        m_scan->start(m_choice.ranges, {readsThePast() ? m_span.newest : 0});
+    }
+
+    void take(EntryBatch &entries)
+    {
+        const Batch batch = std::make_shared<VersionedBatch>();
+        batch->entries.swap(entries);
+        m_keysRead += batch->entries.size();
+        m_heldBytes += batch->entries.memorySize();
+        if (readsThePast())
+            m_unversioned.push_back(batch);
+        else
+            m_uncounted.push_back(batch);
+        if (m_heldBytes > maxUncountedBytes)
+            m_scan->setPaused(true);
+        pump();
+    }
+
+    /// A batch first gets its past versions from the server, and then goes to the worker.
+    void pump()
+    {
+        if (!m_step.isActive() && !m_unversioned.empty()) {
+            await(readOldestVersions(m_keys.store(), m_unversioned.front(), m_span.oldest, this), [this] {
+                m_uncounted.push_back(m_unversioned.front());
+                m_unversioned.pop_front();
+                pump();
+            });
+        }
+        if (!m_counting.isActive() && !m_uncounted.empty())
+            count();
+        if (m_heldBytes == 0 && std::exchange(m_isScanned, false))
+            sampleHotKeys();
+    }
+
+    void count()
+    {
+        m_counting = onWorker(
+            this,
+            [estimate = m_estimate, batches = std::exchange(m_uncounted, {})]() mutable {
+                qsizetype bytes = 0;
+                for (const Batch &batch : std::exchange(batches, {})) {
+                    estimate->add(*batch);
+                    bytes += batch->entries.memorySize();
+                }
+                return bytes;
+            },
+            [this](qsizetype bytes) {
+                m_heldBytes -= bytes;
+                pump();
+                if (m_heldBytes < maxUncountedBytes / 2)
+                    m_scan->setPaused(false);
+            });
+    }
+
+    void sampleHotKeys()
+    {
+        const auto sample = [this, estimate = m_estimate](size_t i) {
+            return withoutValue(
+                samplePastVersions(m_keys.store(), estimate->hotKeys()[i].entry, m_span.oldest, this),
+                [estimate, i](const std::vector<PastVersion> &past) {
+                    if (!past.empty())
+                        estimate->hotKeys()[i].past = past;
+                });
+        };
+        await(forEachCall(readsThePast() ? m_estimate->hotKeys().size() : 0, 2, this, sample), [this] {
+            await(onWorker<void>(this,
+                                 [estimate = m_estimate] {
+                                     estimate->addHotKeys();
+                                     return Result<void>();
+                                 }),
+                  [this] { findDeleted(); });
+        });
+    }
+
+    void findDeleted()
+    {
+        m_deleted.clear();
+        if (!readsThePast() || !m_estimate->lacksMuch()) {
+            checkSpan();
+            return;
+        }
+        await(withoutValue(
+                  findDeletedKeys(m_keys.store(), m_estimate->survivors(), m_keys.index().separator(), this),
+                  [this](const std::vector<DeletedFolder> &found) { m_deleted = found; }),
+              [this] { checkSpan(); });
+    }
+
+    /// A compaction that no read has met still takes away history that was counted.
+    void checkSpan()
+    {
+        if (!readsThePast()) {
+            finish();
+            return;
+        }
+        await(withoutValue(m_keys.store().get(probeKey(m_keys.store(), m_choice.ranges.front()),
+                                              {.at = {m_span.oldest}, .isAutomatic = true})),
+              [this] { finish(); });
+    }
+
+    void finish()
+    {
+        m_counting = onWorker(
+            this,
+            [estimate = std::exchange(m_estimate, {}), deleted = m_deleted]() mutable {
+                return std::make_shared<const UsageReport>(std::exchange(estimate, {})->finish(deleted));
+            },
+            [this](const std::shared_ptr<const UsageReport> &report) {
+                q.m_report = report;
+                q.setState(State::Finished);
+            });
+    }
+
+    /// `key` is in the range that was being read.
+    void failed(const Error &error, const QByteArray &key)
+    {
+        const KeyRange *const range = m_choice.ranges.find(key);
+        halt();
+        if (error.kind == ErrorKind::Compacted && m_freshStarts++ <= maxFreshStarts) {
+            begin();
+        } else if (error.kind == ErrorKind::PermissionDenied && range && m_choice.ranges.size() > 1) {
+            m_choice.ranges = m_choice.ranges.without(*range);
+            begin();
+        } else {
+            q.m_error = error;
+            q.setState(State::Failed);
+        }
+    }
+
+    EstimatedUsage &q;
+    KeySpace &m_keys;
+    Choice m_choice;
+    HistorySpan m_span;
+    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+    std::shared_ptr<HistoryEstimate> m_estimate;
+    std::unique_ptr<RangeScan> m_scan;
+    std::deque<Batch> m_unversioned;
+    std::vector<Batch> m_uncounted;
+    std::vector<DeletedFolder> m_deleted;
+    Call<void> m_step;
+    Call<void> m_counting;
+    qsizetype m_heldBytes = 0; // of the batches that are not counted yet
+    qint64 m_keysRead = 0;
+    qint64 m_keysExpected = 0;
+    int m_freshStarts = 0;
+    bool m_isScanned = false;
+};
+
+EstimatedUsage::EstimatedUsage(KeySpace &keys, Choice choice)
+    : UsageSurvey(Step::Estimating)
+    , d(std::make_unique<Private>(*this, keys, std::move(choice)))
+{
+}
+
+EstimatedUsage::~EstimatedUsage() = default;
+
+void EstimatedUsage::stop()
+{
+    if (!isActive())
+        return;
+    d->halt();
+    setState(State::Stopped);
+}
+
+qint64 EstimatedUsage::progress() const
+{
+    return d->keysRead();
+}
+
+qint64 EstimatedUsage::total() const
+{
+    return d->keysExpected();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/usage/exactusage.h"
+
+#include "core/base/background.h"
+#include "core/snapshot/checkedsnapshot.h"
+#include "core/snapshot/scratchfile.h"
+#include "core/snapshot/snapshotcontents.h"
+#include "core/snapshot/snapshotfault.h"
+#include "core/store/snapshotreceiver.h"
+#include "core/store/snapshotstream.h"
+#include "core/usage/fileusage.h"
+#include "core/usage/usagecollector.h"
+#include "core/usage/usagereport.h"
+
+#include <QDateTime>
+#include <QObject>
+
+#include <atomic>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+class ExactUsage::Private
+{
+public:
+    /// What the workers use, one after the other. Meanwhile only the two progresses may be touched.
+    struct Work
+    {
+        bool append(const SnapshotReceiver::Piece &piece)
+        {
+            if (!scratch)
+                fault = scratch.emplace().create(piece.databaseSize);
+            // Without the checksum, the file has the size that the member reports.
+            if (!fault)
+                fault = scratch->append(piece.bytes.first(piece.databaseBytes));
+            return !fault;
+        }
+
+        void measure()
+        {
+            if (scratch) {
+                const std::shared_ptr<SnapshotContents> received = SnapshotContents::create();
+                received->facts.modified = askedAt;
+                scratch->moveTo(received->file);
+                fault = received->readOpenFile(opening);
+                if (fault)
+                    return;
+                contents = received;
+            }
+            report = std::make_shared<UsageReport>();
+            report->memberId = choice.memberId;
+            UsageCollector collector(choice.request, choice.separator, choice.rules, isCancelled);
+            fault = measureFile(*contents, collector, *report, measuring);
+        }
+
+        Choice choice;
+        qint64 askedAt = QDateTime::currentMSecsSinceEpoch();
+        std::optional<ScratchFile> scratch;
+        std::shared_ptr<const SnapshotContents> contents;
+        std::shared_ptr<UsageReport> report;
+        std::optional<SnapshotFault> fault;
+        SnapshotProgress opening;
+        SnapshotProgress measuring;
+        std::shared_ptr<std::atomic<bool>> isCancelled = std::make_shared<std::atomic<bool>>(false);
+    };
+
+    Private(ExactUsage &owner, Choice choice)
+        : survey(owner)
+    {
+        work->choice = std::move(choice);
+    }
+
+    void takeOutcome(SnapshotReceiver::Outcome outcome)
+    {
+        switch (outcome) {
+        case SnapshotReceiver::Outcome::Whole:
+            survey.m_step = Step::Reading;
+            measure();
+            survey.setState(State::Running);
+            return;
+        case SnapshotReceiver::Outcome::NotReceived:
+            survey.m_error = receiver->error();
+            break;
+        case SnapshotReceiver::Outcome::Damaged:
+            survey.m_fault = SnapshotFault{SnapshotFault::Kind::Damaged,
+                                           QStringLiteral("the checksum of the snapshot does not fit")};
+            break;
+        case SnapshotReceiver::Outcome::NotWritten:
+            survey.m_fault = work->fault;
+            break;
+        }
+        end(State::Failed);
+    }
+
+    void measure()
+    {
+        inBackground(
+            &survey,
+            [shared = work] {
+                shared->measure();
+                return shared->fault;
+            },
+            [this](const std::optional<SnapshotFault> &fault) {
+                if (!survey.isActive())
+                    return;
+                survey.m_fault = fault;
+                if (!fault) {
+                    survey.m_report = work->report;
+                    contents = work->contents;
+                }
+                end(fault ? State::Failed : State::Finished);
+            });
+    }
+
+    void cancel()
+    {
+        if (receiver)
+            receiver->stop();
+        if (const std::shared_ptr<Work> ended = std::exchange(work, {}))
+            ended->opening.isCancelled = ended->measuring.isCancelled = *ended->isCancelled = true;
+    }
+
+    void end(State state)
+    {
+        cancel();
+        survey.setState(state);
+    }
+
+    ExactUsage &survey;
+    std::shared_ptr<Work> work = std::make_shared<Work>(); // null after the end
+    std::unique_ptr<SnapshotReceiver> receiver;
+    std::shared_ptr<const SnapshotContents> contents;
+};
+
+ExactUsage::ExactUsage(std::shared_ptr<const SnapshotContents> contents, Choice choice)
+    : UsageSurvey(Step::Reading)
+    , d(std::make_unique<Private>(*this, std::move(choice)))
+{
+    d->work->contents = std::move(contents);
+    d->measure();
+}
+
+ExactUsage::ExactUsage(std::unique_ptr<SnapshotStream> stream, Choice choice)
+    : UsageSurvey(Step::Receiving)
+    , d(std::make_unique<Private>(*this, std::move(choice)))
+{
+    d->receiver = std::make_unique<SnapshotReceiver>(
+        std::move(stream),
+        [work = d->work](const SnapshotReceiver::Piece &piece) { return work->append(piece); });
+    connect(d->receiver.get(), &SnapshotReceiver::finished, this,
+            [this](SnapshotReceiver::Outcome outcome) { d->takeOutcome(outcome); });
+}
+
+ExactUsage::~ExactUsage()
+{
+    d->cancel();
+}
+
+std::shared_ptr<const SnapshotContents> ExactUsage::contentsOf(const SnapshotInfo &snapshot)
+{
+    const auto *const file = dynamic_cast<const CheckedSnapshot *>(&snapshot);
+    return file ? file->contents() : nullptr;
+}
+
+ExactUsage::Room ExactUsage::roomFor(qint64 bytes)
+{
+    ScratchFile scratch;
+    const bool isEnough = !scratch.create(bytes);
+    return {.folder = scratch.folder(), .freeBytes = scratch.freeBytes(), .isEnough = isEnough};
+}
+
+std::shared_ptr<const SnapshotContents> ExactUsage::contents() const
+{
+    return d->contents;
+}
+
+void ExactUsage::stop()
+{
+    if (isActive())
+        d->end(State::Stopped);
+}
+
+qint64 ExactUsage::progress() const
+{
+    if (step() == Step::Receiving)
+        return d->receiver->received();
+    if (!d->work)
+        return state() == State::Finished ? total() : 0;
+    const auto partOf = [](const SnapshotProgress &progress, qint64 whole) {
+        const qint64 all = progress.total;
+        return all > 0 ? progress.done * whole / all : 0;
+    };
+    const qint64 opening = d->receiver ? total() * 2 / 3 : 0;
+    return partOf(d->work->opening, opening) + partOf(d->work->measuring, total() - opening);
+}
+
+qint64 ExactUsage::total() const
+{
+    return step() == Step::Receiving ? d->receiver->total() : 1'000;
+}
+
+} // namespace etcdscope

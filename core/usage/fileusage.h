@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/snapshot/snapshotfault.h"
+
+#include <optional>
+
+namespace etcdscope {
+
+class UsageCollector;
+struct SnapshotContents;
+struct SnapshotProgress;
+struct UsageReport;
+
+/// Adds every key of a database file to `collector`, and fills in all that `report` says of the file. It
+/// blocks. `progress` counts versions.
+[[nodiscard]] std::optional<SnapshotFault> measureFile(const SnapshotContents &contents,
+                                                       UsageCollector &collector, UsageReport &report,
+                                                       SnapshotProgress &progress);
+
+} // namespace etcdscope

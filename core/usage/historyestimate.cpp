@@ -1,0 +1,349 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/usage/historyestimate.h"
+
+#include "core/keys/keyindex.h"
+#include "core/query/querymatcher.h"
+#include "core/store/keyrange.h"
+#include "core/usage/usagereport.h"
+
+#include <QByteArray>
+#include <QDateTime>
+
+#include <algorithm>
+#include <cmath>
+#include <cstddef>
+#include <functional>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+// Around name and value, a record has bbolt's element (16 bytes), its revision (17), and etcd's numbers.
+constexpr double assumedRecordBytes = 47;
+constexpr double assumedPageBytes = 4'096;
+constexpr double emptyFileBytes = 4 * assumedPageBytes;
+constexpr size_t maxHotKeys = 8;
+constexpr qint64 hotRevisions = 2;
+
+/// What a record takes besides its value, among records of its size. etcd has bbolt fill a page to 90 %, with
+/// two records at least. Branch pages add a hundredth.
+double assumedOverhead(double nameSize, double valueSize)
+{
+    const double record = assumedRecordBytes + nameSize + valueSize;
+    const double together = std::max(2.0, std::floor((0.9 * assumedPageBytes - 16) / record));
+    const double pages = std::ceil((16 + together * record) / assumedPageBytes);
+    return (pages * assumedPageBytes + 37) / together - valueSize;
+}
+
+double assumedSizeOfOne(const DeletedFolder &folder)
+{
+    return folder.puts * (folder.valueSize + assumedOverhead(folder.nameSize, folder.valueSize)) +
+           assumedOverhead(folder.nameSize, 0);
+}
+
+double assumedSizeOfAll(const std::vector<DeletedFolder> &folders)
+{
+    double sum = 0;
+    for (const DeletedFolder &folder : folders)
+        sum += folder.keys * assumedSizeOfOne(folder);
+    return sum;
+}
+
+/// The version from which the key's history is still there.
+PastVersion firstKeptVersion(const EntryBatch::Item &key, const PastVersion &read, qint64 oldest)
+{
+    if (key.createRevision > oldest)
+        return {key.createRevision, 1};
+    if (read.version > 0)
+        return read;
+    return {oldest, key.modRevision > oldest ? key.version - 1 : key.version};
+}
+
+struct Shrinking
+{
+    double history = 1;
+    double overhead = 1;
+
+    void apply(UsageFigures &figures) const
+    {
+        figures.oldBytes = qint64(double(figures.oldBytes) * history);
+        figures.deletedBytes = qint64(double(figures.deletedBytes) * history);
+        figures.overheadBytes = qint64(double(figures.overheadBytes) * overhead);
+    }
+
+    void apply(UsageRow &row) const
+    {
+        if (row.children.empty()) {
+            apply(row.figures);
+            return;
+        }
+        row.figures = {};
+        for (UsageRow &child : row.children) {
+            apply(child);
+            row.figures += child.figures;
+        }
+        std::ranges::stable_sort(row.children, {}, [](const UsageRow &child) {
+            return child.kind >= UsageRow::Kind::MoreFolders ? 1 : -child.figures.storedBytes();
+        });
+    }
+};
+
+} // namespace
+
+HistoryEstimate::HistoryEstimate(const EstimatedUsage::Choice &choice, HistorySpan span, char separator,
+                                 std::shared_ptr<std::atomic<bool>> isCancelled)
+    : m_span(span)
+    , m_ranges(choice.ranges)
+    , m_isPartial(!choice.ranges.covers(KeyRange::all()))
+    , m_member(choice.member.value_or(MemberStatus()))
+    , m_usedBytes(m_member.databaseInUse > 0 ? std::min(m_member.databaseInUse, m_member.databaseSize)
+                                             : m_member.databaseSize)
+    , m_isCancelled(std::move(isCancelled))
+    , m_collector(choice.request, separator, choice.rules, m_isCancelled)
+    , m_survivors(span)
+{
+    for (const WriteRates::Deleted &seen : choice.deleted) {
+        if (seen.keys <= 0 || seen.puts <= 0)
+            continue;
+        m_watched.push_back(
+            {.prefix = seen.name.first(isInSlot(seen.name, separator) ? slotLabelSize
+                                                                      : directorySize(seen.name, separator)),
+             .keys = double(seen.keys),
+             .puts = double(seen.puts) / double(seen.keys),
+             .nameSize = double(seen.name.size()),
+             .valueSize = double(seen.bytes) / double(seen.puts),
+             .from = span.oldest,
+             .to = span.newest});
+    }
+}
+
+void HistoryEstimate::add(const VersionedBatch &batch)
+{
+    const EntryBatch &entries = batch.entries;
+    m_survivors.add(entries);
+    for (qsizetype i = 0; i < entries.size() && !*m_isCancelled; ++i) {
+        const EntryBatch::Item &item = entries.at(i);
+        const PastVersion past = firstKeptVersion(
+            item, batch.oldest.empty() ? PastVersion() : batch.oldest[size_t(i)], m_span.oldest);
+        const bool isSameTransaction = i > 0 && entries.at(i - 1).modRevision == item.modRevision;
+        if (!isSameTransaction)
+            m_revisionsExplained +=
+                double(item.version - past.version + (item.createRevision > m_span.oldest));
+        if (!holdBack(entries, i, past))
+            addKey(QueriedKey::of(entries, i), {&past, 1});
+    }
+    m_collector.endRun();
+}
+
+bool HistoryEstimate::holdBack(const EntryBatch &batch, qsizetype i, const PastVersion &past)
+{
+    const qint64 revisions = batch.at(i).version - past.version;
+    if (revisions < hotRevisions)
+        return false;
+    // A value that is small now may have been large.
+    const double weight = double(revisions) * (double(batch.at(i).valueSize) + assumedPageBytes);
+    const bool isFull = m_hot.size() == maxHotKeys;
+    // Each change of the list interrupts a run, so it has to be worth it.
+    if (isFull && weight < 1.25 * m_hot.back().weight)
+        return false;
+    m_collector.endRun();
+    if (isFull) {
+        addKey(QueriedKey::of(m_hot.back().entry), m_hot.back().past);
+        m_collector.endRun();
+        m_hot.pop_back();
+    }
+    m_hot.push_back({batch.entry(i), {past}, weight});
+    std::ranges::sort(m_hot, std::greater(), &HotKey::weight);
+    return true;
+}
+
+void HistoryEstimate::addHotKeys()
+{
+    for (const HotKey &key : std::exchange(m_hot, {})) {
+        addKey(QueriedKey::of(key.entry), key.past);
+        m_collector.endRun();
+    }
+    m_survivors.finish();
+}
+
+void HistoryEstimate::addKey(const QueriedKey &key, std::span<const PastVersion> past)
+{
+    const auto nameSize = double(key.key.size());
+    const PastVersion now{key.modified.value_or(0), key.version.value_or(1),
+                          key.value ? key.value->size() : 0};
+    const auto sizeOf = [&now](const PastVersion &one) {
+        return double(one.valueSize < 0 ? now.valueSize : one.valueSize);
+    };
+    UsageFigures figures{.currentBytes = now.valueSize, .keys = 1};
+    double overhead = assumedOverhead(nameSize, sizeOf(now));
+    m_current += sizeOf(now) + overhead;
+    m_leastOverhead += assumedRecordBytes + nameSize;
+    for (size_t i = 0; i < past.size(); ++i) {
+        const PastVersion &next = i + 1 < past.size() ? past[i + 1] : now;
+        const qint64 count = next.version - past[i].version;
+        if (count <= 0)
+            continue;
+        // The first of them was read, and the others lie between it and the next.
+        const double between = (sizeOf(past[i]) + sizeOf(next)) / 2;
+        const double size = (sizeOf(past[i]) + between * double(count - 1)) / double(count);
+        overhead += addHistory(double(count - 1), nameSize, size, past[i].revision, next.revision);
+        overhead += addHistory(1, nameSize, size, next.revision, next.revision);
+        figures.oldBytes += qRound64(size * double(count));
+        figures.oldRevisions += count;
+    }
+    figures.overheadBytes = qRound64(overhead);
+    m_collector.add(key, figures);
+}
+
+qint64 HistoryEstimate::revisionOfStep(size_t step) const
+{
+    return m_span.newest - (m_span.newest - m_span.oldest) * qint64(gainSteps - 1 - step) / qint64(gainSteps);
+}
+
+double HistoryEstimate::addHistory(double records, double nameSize, double valueSize, qint64 from, qint64 to)
+{
+    if (records <= 0)
+        return 0;
+    const double overhead = records * assumedOverhead(nameSize, valueSize);
+    const double bytes = records * valueSize + overhead;
+    m_history += bytes;
+    m_leastOverhead += records * (assumedRecordBytes + nameSize);
+    to = std::min(to, m_span.newest);
+    for (size_t step = gainSteps; step-- > 0;) {
+        const qint64 revision = revisionOfStep(step);
+        if (revision < to && revision <= from)
+            break;
+        m_gains[step] += revision >= to ? bytes : bytes * double(revision - from) / double(to - from);
+    }
+    return overhead;
+}
+
+void HistoryEstimate::addDeleted(const DeletedFolder &folder)
+{
+    const double puts = folder.keys * folder.puts;
+    const double overhead = addHistory(puts, folder.nameSize, folder.valueSize, folder.from, folder.to) +
+                            addHistory(folder.keys, folder.nameSize, 0, folder.from, folder.to); // tombstones
+    m_collector.addUnnamed(folder.prefix, {.deletedBytes = qRound64(puts * folder.valueSize),
+                                           .overheadBytes = qRound64(overhead),
+                                           .deletedKeys = qRound64(folder.keys),
+                                           .oldRevisions = qRound64(puts)});
+}
+
+double HistoryEstimate::unexplained() const
+{
+    return double(m_usedBytes) - emptyFileBytes - m_current - m_history;
+}
+
+bool HistoryEstimate::lacksMuch() const
+{
+    return !m_isPartial && m_span.oldest < m_span.newest &&
+           unexplained() - assumedSizeOfAll(m_watched) > double(m_usedBytes) / 5;
+}
+
+/// One revision shows only some of the keys that came and went. There can be as many more as the revisions
+/// and the bytes allow that nothing else explains.
+void HistoryEstimate::extrapolate(std::vector<DeletedFolder> &found) const
+{
+    double revisions = 0;
+    for (const DeletedFolder &folder : found)
+        revisions += folder.keys * folder.revisions;
+    if (revisions <= 0)
+        return;
+    const double spare = double(m_span.newest - m_span.oldest) - m_revisionsExplained;
+    const double bytes = unexplained() - assumedSizeOfAll(m_watched);
+    const double factor = std::max(1.0, std::min(spare / revisions, bytes / assumedSizeOfAll(found)));
+    for (DeletedFolder &folder : found) {
+        folder.keys *= factor;
+        if (factor > 2) {
+            folder.from = m_span.oldest;
+            folder.to = m_span.newest;
+        }
+    }
+}
+
+UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
+{
+    // The watch and the search may have seen the same keys. The search has seen the whole history.
+    std::erase_if(m_watched, [&found](const DeletedFolder &seen) {
+        return std::ranges::any_of(found, [&seen](const DeletedFolder &one) {
+            if (one.prefix.isEmpty() || seen.prefix.isEmpty())
+                return one.prefix == seen.prefix;
+            return one.prefix.startsWith(seen.prefix) || seen.prefix.startsWith(one.prefix);
+        });
+    });
+    extrapolate(found);
+    found.insert(found.end(), m_watched.begin(), m_watched.end());
+    for (const DeletedFolder &folder : found)
+        addDeleted(folder);
+
+    UsageReport report{.isPartial = m_isPartial,
+                       .ranges = m_ranges,
+                       .at = {m_span.newest},
+                       .oldest = {m_span.oldest},
+                       .time = QDateTime::currentMSecsSinceEpoch(),
+                       .memberId = m_member.memberId,
+                       .fileBytes = m_member.databaseSize};
+    m_collector.finish(report);
+    if (m_usedBytes > 0) {
+        fit(report);
+        // A member writes to its file a moment after it has answered, so the values may not all be in it.
+        const qint64 used = std::max(m_usedBytes, report.total.storedBytes());
+        report.fileBytes = std::max(report.fileBytes, used);
+        if (m_member.databaseInUse > 0)
+            report.freeBytes = report.fileBytes - used;
+    }
+    report.gains = gains(report);
+    return report;
+}
+
+/// Takes back what exceeds the used file, the least certain first: the unfilled part of pages, the history,
+/// and the records.
+void HistoryEstimate::fit(UsageReport &report) const
+{
+    const UsageFigures &total = report.total;
+    if (total.storedBytes() <= m_usedBytes)
+        return;
+    const auto room = double(std::max<qint64>(m_usedBytes - total.currentBytes, 0));
+    const auto history = double(total.historyBytes());
+    const double keptHistory = std::clamp(room - m_leastOverhead, 0.0, history);
+    const Shrinking shrinking{
+        history > 0 ? keptHistory / history : 1,
+        std::min(1.0, (room - keptHistory) / std::max(1.0, double(total.overheadBytes)))};
+    const bool isRootAll = report.root.figures == total;
+    shrinking.apply(report.root);
+    shrinking.apply(report.total);
+    if (isRootAll)
+        report.total = report.root.figures;
+    for (auto *const leaders : {&report.largestKeys, &report.largestFolders, &report.largestValues}) {
+        for (UsageRow &row : *leaders)
+            shrinking.apply(row.figures);
+        if (leaders != &report.largestValues)
+            std::ranges::stable_sort(*leaders, {},
+                                     [](const UsageRow &row) { return -row.figures.valueBytes(); });
+    }
+}
+
+std::vector<UsageReport::Gain> HistoryEstimate::gains(const UsageReport &report) const
+{
+    std::vector<UsageReport::Gain> all{{m_span.oldest, 0}};
+    double known = m_history;
+    double unknown = 0;
+    if (m_usedBytes > 0 && unexplained() < 0) {
+        // The estimate was too high. The history keeps the values that fit() has left to it.
+        known = std::max(m_history + unexplained(), double(report.total.historyBytes()));
+    } else if (!m_isPartial && unexplained() > m_current / 20) { // less is the error of the page model
+        unknown = unexplained();
+    }
+    for (size_t step = 0; step < gainSteps; ++step) {
+        const qint64 revision = revisionOfStep(step);
+        if (revision > all.back().revision) {
+            all.push_back({revision, qint64((m_history > 0 ? m_gains[step] * known / m_history : 0) +
+                                            unknown * double(revision - m_span.oldest) /
+                                                double(m_span.newest - m_span.oldest))});
+        }
+    }
+    return all;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/store/keystore.h"
+
+#include <QPointer>
+
+namespace etcdscope {
+
+/// The whole answer of a listing.
+struct ListedPage
+{
+    EntryBatch entries;
+    qint64 total = 0; ///< see Listing
+    bool more = false;
+};
+
+/// A small listing as a call. `owner` must not outlive the store.
+[[nodiscard]] inline Call<ListedPage> listPage(KeyStore &store, const ListQuery &query, QObject *owner)
+{
+    const Promise<ListedPage> promise;
+    Listing *const listing = store.list(query).release();
+    listing->setParent(owner);
+    promise.onCancel([alive = QPointer(listing)] {
+        if (alive)
+            alive->deleteLater();
+    });
+    QObject::connect(
+        listing, &Listing::finished, listing, [listing, promise](const std::optional<Error> &error) {
+            listing->deleteLater();
+            if (error)
+                promise.finish(*error);
+            else
+                promise.finish(ListedPage{std::move(listing->pending()), listing->total(), listing->more()});
+        });
+    return promise.call();
+}
+
+} // namespace etcdscope

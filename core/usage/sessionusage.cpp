@@ -1,0 +1,468 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/usage/sessionusage.h"
+
+#include "core/base/call.h"
+#include "core/base/chained.h"
+#include "core/base/onworker.h"
+#include "core/base/steadytime.h"
+#include "core/cluster/clustermonitor.h"
+#include "core/history/historyspan.h"
+#include "core/keys/livefeed.h"
+#include "core/preferences/preferences.h"
+#include "core/session/link.h"
+#include "core/session/session.h"
+#include "core/usage/estimatedusage.h"
+#include "core/usage/exactusage.h"
+#include "core/usage/usagecollector.h"
+#include "core/usage/usagenotes.h"
+
+#include <QByteArray>
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QThread>
+#include <QThreadPool>
+#include <QTimer>
+#include <QUrl>
+#include <QVariant>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdlib>
+#include <map>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+// In milliseconds.
+constexpr qint64 spanCheckInterval = 60'000;
+constexpr qint64 leastSpanCheckInterval = 10'000;
+constexpr qint64 managerLifetime = 60'000;
+
+constexpr size_t maxKnownManagers = 256;
+constexpr qint64 noticeableBytes = 64 * 1024; // the sizes of an idle member vary by some pages
+
+using SharedContents = std::shared_ptr<const SnapshotContents>;
+
+/// Closing the file of a received snapshot frees its blocks, which takes long.
+SharedContents releasedOnWorker(const SharedContents &contents)
+{
+    return {contents.get(), [kept = std::make_shared<SharedContents>(contents)](const SnapshotContents *) {
+                if (qApp && QThread::currentThread() == qApp->thread())
+                    QThreadPool::globalInstance()->start([kept] { kept->reset(); });
+                else
+                    kept->reset();
+            }};
+}
+
+} // namespace
+
+class SessionUsage::Private final
+{
+public:
+    Private(SessionUsage &usage, Session &ofSession)
+        : q(usage)
+        , session(ofSession)
+        , link(*ofSession.firstLink())
+        , keys(link.keys())
+        , monitor(ofSession.monitor())
+    {
+        if (const SnapshotInfo *file = session.snapshot())
+            contents = ExactUsage::contentsOf(*file);
+        else
+            followCluster();
+    }
+
+    void followCluster()
+    {
+        rates.emplace(keys.index().separator());
+        LiveFeed &feed = keys.feed();
+        connect(&feed, &LiveFeed::changesTaken, &q,
+                [this](const WatchedChanges &changes) { rates->add(changes, steadyNow()); });
+        connect(&feed, &LiveFeed::stateChanged, &q, [this] { followFeed(); });
+        connect(&feed, &LiveFeed::historyReplaced, &q, [this] {
+            rates->clear();
+            spanCheck.cancel();
+            oldest = lastCompaction = 0;
+            isOfOtherHistory = true;
+        });
+        const auto followSession = [this] {
+            if (monitor)
+                monitor->setActive(session.state() == Session::State::Open);
+        };
+        connect(&session, &Session::stateChanged, &q, followSession);
+        followSession();
+        followFeed();
+        connect(&timer, &QTimer::timeout, &q, [this] { tick(); });
+        timer.start(1'000);
+    }
+
+    void followFeed()
+    {
+        const LiveFeed &feed = keys.feed();
+        rates->setWatching(feed.state() == LiveFeed::State::Live, steadyNow() - feed.staleFor());
+        if (!checkedAt.isValid() && feed.state() == LiveFeed::State::Live)
+            checkedAt = feed.position();
+        // A session learns the rights of its user only when the server has refused keys.
+        const bool isEstimating = survey && survey->step() == UsageSurvey::Step::Estimating &&
+                                  survey->state() != Job::State::Stopped;
+        if (isEstimating && feed.ranges() != surveyedRanges && !feed.ranges().isEmpty())
+            start(surveyed);
+    }
+
+    /// An idle cluster is not asked. A busy one is asked each minute, and sooner when its data has shrunk.
+    void tick()
+    {
+        const MemberState *const member = q.fullestMember();
+        const qint64 inUse = member ? member->status->databaseInUse : 0;
+        mostInUse = std::max(mostInUse, inUse);
+        const bool hasShrunk = inUse > 0 && mostInUse - inUse > std::max(mostInUse / 10, noticeableBytes);
+        const qint64 waited = steadyNow() - checkedTime;
+        const bool isDue = hasShrunk ? waited >= leastSpanCheckInterval
+                                     : waited >= spanCheckInterval && keys.feed().position() != checkedAt;
+        if (isDue && !spanCheck.isActive() && keys.feed().state() == LiveFeed::State::Live)
+            checkSpan(false);
+        emit q.ticked();
+    }
+
+    void checkSpan(bool refreshesIfMoved)
+    {
+        if (keys.feed().ranges().isEmpty())
+            return;
+        checkedTime = steadyNow();
+        checkedAt = keys.feed().position();
+        mostInUse = 0;
+        spanCheck = readHistorySpan(keys.store(), keys.feed().ranges().front(), oldest);
+        spanCheck.then(&q, [this, refreshesIfMoved](const Result<HistorySpan> &span) {
+            if (!span)
+                return;
+            noteOldest(span->oldest);
+            if (refreshesIfMoved && !isSurveying() && isStale())
+                q.refresh();
+        });
+    }
+
+    void noteOldest(qint64 revision)
+    {
+        if (revision <= oldest)
+            return;
+        if (oldest > 0)
+            lastCompaction = QDateTime::currentMSecsSinceEpoch();
+        oldest = revision;
+        oldestSince = steadyNow();
+    }
+
+    [[nodiscard]] bool isSurveying() const { return survey && survey->isActive(); }
+
+    [[nodiscard]] bool isStale() const
+    {
+        if (!whole || q.isFile())
+            return !whole;
+        if (isOfOtherHistory || oldest > whole->oldest.value ||
+            (!whole->isExact && surveyedRanges != keys.feed().ranges()))
+            return true;
+        const MemberState *const member = monitor ? monitor->state().find(whole->memberId) : nullptr;
+        if (!member || !member->status || whole->fileBytes == 0)
+            return keys.feed().position() > whole->at && steadyNow() - reportedTime > spanCheckInterval;
+        // A measurement was costly, so it serves for longer.
+        const qint64 tolerance = std::max(whole->fileBytes / (whole->isExact ? 5 : 20), noticeableBytes);
+        const MemberStatus &now = *member->status;
+        const bool isUseOther =
+            whole->freeBytes && now.databaseInUse > 0 &&
+            std::abs(now.databaseInUse - (whole->fileBytes - *whole->freeBytes)) > tolerance;
+        return member->answeredAt > reportedTime &&
+               (std::abs(now.databaseSize - whole->fileBytes) > tolerance || isUseOther);
+    }
+
+    [[nodiscard]] ExactUsage::Choice exactChoice(const UsageRequest &wanted, quint64 memberId) const
+    {
+        return {wanted, keys.index().separator(), keys.preferences().rules(), memberId};
+    }
+
+    void start(const UsageRequest &wanted)
+    {
+        if (contents) {
+            follow(std::make_unique<ExactUsage>(contents, exactChoice(wanted, whole ? whole->memberId : 0)),
+                   wanted);
+            return;
+        }
+        const MemberState *const member = q.fullestMember();
+        const QUrl address = member && member->answers() ? member->endpoint : QUrl();
+        surveyedRanges = keys.feed().ranges();
+        EstimatedUsage::Choice choice{.request = wanted,
+                                      .ranges = surveyedRanges,
+                                      .rules = keys.preferences().rules(),
+                                      .member = member ? member->status : link.pulse().status(),
+                                      .deleted = rates->deletedAfter({oldest}),
+                                      .assumedOldest = oldest};
+        if (Maintenance *const maintenance = link.maintenance()) {
+            choice.askMember = [maintenance, address] {
+                return address.isEmpty() ? maintenance->status() : maintenance->probe(address);
+            };
+        }
+        follow(std::make_unique<EstimatedUsage>(keys, std::move(choice)), wanted);
+    }
+
+    void follow(std::unique_ptr<UsageSurvey> next, const UsageRequest &wanted)
+    {
+        dropSurvey();
+        survey = next.release();
+        survey->setParent(&q);
+        surveyed = wanted;
+        connect(survey, &Job::stateChanged, &q, [this] {
+            if (survey->state() == Job::State::Finished)
+                takeReport();
+            else
+                emit q.surveyChanged();
+        });
+        emit q.surveyChanged();
+    }
+
+    /// The survey may be the sender.
+    void dropSurvey()
+    {
+        if (UsageSurvey *const former = std::exchange(survey, nullptr)) {
+            former->disconnect(&q);
+            former->stop();
+            former->deleteLater();
+        }
+    }
+
+    void takeReport()
+    {
+        const std::shared_ptr<const UsageReport> report = survey->report();
+        if (const auto *const exact = dynamic_cast<const ExactUsage *>(survey); exact && !q.isFile()) {
+            if (exact->contents().get() != contents.get())
+                contents = releasedOnWorker(exact->contents());
+        }
+        dropSurvey();
+        if (!q.isFile())
+            noteOldest(report->oldest.value);
+        if (surveyed.isPlain()) {
+            whole = report;
+            culprit = culpritOf(*report);
+            reportedTime = steadyNow();
+            isOfOtherHistory = false;
+        } else {
+            forRequest = report;
+        }
+        const bool goesOn = surveyed.isPlain() && !request.isPlain();
+        if (goesOn)
+            start(request);
+        emit q.reportChanged();
+        if (!goesOn)
+            emit q.surveyChanged();
+    }
+
+    struct KnownManager
+    {
+        QByteArray name;
+        qint64 askedTime = 0;
+        Call<QByteArray> call;
+    };
+
+    SessionUsage &q;
+    Session &session;
+    Link &link;
+    KeySpace &keys;
+    ClusterMonitor *const monitor;
+    std::optional<WriteRates> rates;
+    QTimer timer;
+
+    SharedContents contents;       // of the file, or the measured snapshot
+    UsageSurvey *survey = nullptr; // a child of q
+    UsageRequest request;
+    UsageRequest surveyed;
+    KeyRanges surveyedRanges;
+    std::shared_ptr<const UsageReport> whole;
+    std::shared_ptr<const UsageReport> forRequest;
+    UsageCulprit culprit;
+    bool isOfOtherHistory = false;
+    std::map<QByteArray, KnownManager> managers;
+
+    // Times are as steadyNow(), but for lastCompaction.
+    Call<HistorySpan> spanCheck;
+    Position checkedAt;
+    qint64 checkedTime = steadyNow();
+    qint64 mostInUse = 0; // since that check
+    qint64 reportedTime = 0;
+    qint64 oldest = 0; // 0 = not known
+    qint64 oldestSince = 0;
+    qint64 lastCompaction = 0;
+};
+
+std::shared_ptr<SessionUsage> SessionUsage::of(Session &session)
+{
+    const char *const property = "sessionUsage";
+    auto usage = session.property(property).value<std::weak_ptr<SessionUsage>>().lock();
+    if (!usage) {
+        usage = std::make_shared<SessionUsage>(session);
+        session.setProperty(property, QVariant::fromValue(std::weak_ptr(usage)));
+    }
+    return usage;
+}
+
+SessionUsage::SessionUsage(Session &session)
+    : d(std::make_unique<Private>(*this, session))
+{
+}
+
+SessionUsage::~SessionUsage()
+{
+    // Surveys go first, so that a worker is the last to hold a measured snapshot.
+    qDeleteAll(findChildren<UsageSurvey *>(Qt::FindDirectChildrenOnly));
+}
+
+bool SessionUsage::isFile() const
+{
+    return !d->rates;
+}
+
+const ClusterState *SessionUsage::cluster() const
+{
+    return d->monitor ? &d->monitor->state() : nullptr;
+}
+
+const MemberState *SessionUsage::fullestMember() const
+{
+    if (!cluster())
+        return nullptr;
+    const MemberState *fullest = nullptr;
+    // A member that is down keeps its last sizes, which no compaction changes.
+    const auto rank = [](const MemberState &one) {
+        return std::pair(one.answers(), one.status->databaseSize);
+    };
+    for (const MemberState &member : cluster()->members) {
+        if (member.status && member.status->databaseSize > 0 && (!fullest || rank(member) > rank(*fullest)))
+            fullest = &member;
+    }
+    return fullest;
+}
+
+const WriteRates *SessionUsage::rates() const
+{
+    return d->rates ? &*d->rates : nullptr;
+}
+
+void SessionUsage::refresh()
+{
+    if (!isFile())
+        d->contents.reset();
+    d->start({});
+}
+
+void SessionUsage::refreshIfStale()
+{
+    if (d->isSurveying())
+        return;
+    if (d->isStale())
+        refresh();
+    else if (!isFile() && !d->spanCheck.isActive())
+        d->checkSpan(true);
+}
+
+void SessionUsage::measure()
+{
+    Maintenance *const maintenance = isFile() ? nullptr : d->link.maintenance();
+    std::unique_ptr<SnapshotStream> stream = maintenance ? maintenance->snapshot() : nullptr;
+    if (!stream)
+        return;
+    const std::optional<MemberStatus> &status = d->link.pulse().status();
+    d->contents.reset(); // the disk need not hold two
+    auto survey =
+        std::make_unique<ExactUsage>(std::move(stream), d->exactChoice({}, status ? status->memberId : 0));
+    d->session.jobs().add(*survey, nullptr);
+    d->follow(std::move(survey), {});
+}
+
+void SessionUsage::setRequest(const UsageRequest &request)
+{
+    const bool isSame = std::exchange(d->request, request) == request;
+    const bool hasReport = request.isPlain() || (d->forRequest && d->forRequest->request == request);
+    if (isSame && (hasReport || d->isSurveying()))
+        return;
+    if (!request.isPlain()) {
+        // After a survey of all keys, the one for the request follows by itself.
+        if (!d->isSurveying() || !d->surveyed.isPlain())
+            d->start(request);
+        return;
+    }
+    if (d->survey && !d->surveyed.isPlain()) {
+        d->dropSurvey();
+        emit surveyChanged();
+    }
+    if (std::exchange(d->forRequest, {}))
+        emit reportChanged();
+}
+
+const UsageRequest &SessionUsage::request() const
+{
+    return d->request;
+}
+
+UsageSurvey *SessionUsage::survey() const
+{
+    return d->survey;
+}
+
+std::shared_ptr<const UsageReport> SessionUsage::whole() const
+{
+    return d->whole;
+}
+
+std::shared_ptr<const UsageReport> SessionUsage::shown() const
+{
+    return d->forRequest ? d->forRequest : d->whole;
+}
+
+UsageCulprit SessionUsage::culprit() const
+{
+    return d->culprit;
+}
+
+QByteArray SessionUsage::managerOf(const QByteArray &key)
+{
+    if (key.isEmpty())
+        return {};
+    if (d->managers.size() >= maxKnownManagers && !d->managers.contains(key))
+        d->managers.clear();
+    Private::KnownManager &known = d->managers[key];
+    if (known.askedTime > 0 && (isFile() || steadyNow() - known.askedTime < managerLifetime))
+        return known.name;
+    known.askedTime = steadyNow();
+    known.call = chained<QByteArray>(
+        d->keys.store().get(key, {.isAutomatic = true}), this, [this, key](const Result<ReadResult> &read) {
+            if (!read)
+                return answered<QByteArray>(read.error());
+            return onWorker<QByteArray>(
+                this, [key, value = read->entry.value_or(Entry()).value,
+                       rules = d->keys.preferences().rules()] { return newestManager(key, value, rules); });
+        });
+    known.call.then(this, [this, &known](const Result<QByteArray> &name) {
+        if (name && std::exchange(known.name, *name) != *name)
+            emit ticked();
+    });
+    return known.name;
+}
+
+qint64 SessionUsage::lastCompaction() const
+{
+    return d->lastCompaction;
+}
+
+std::vector<ClusterFinding> SessionUsage::notes() const
+{
+    const qint64 now = steadyNow();
+    if (isFile())
+        return usageNotes({.report = d->whole.get(), .now = now});
+    return usageNotes({.report = d->whole.get(),
+                       .rates = rates(),
+                       .oldest = d->oldest,
+                       .newest = d->keys.feed().position().value,
+                       .uncompactedFor = d->oldest > 0 ? now - d->oldestSince : 0,
+                       .now = now});
+}
+
+} // namespace etcdscope

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/usage/usageculprit.h"
+
+#include <algorithm>
+#include <array>
+
+namespace etcdscope {
+
+namespace {
+
+/// Less than this is normal for the free pages and the overhead of an almost empty file.
+constexpr qint64 leastNamelessCulprit = 128 * 1'024;
+
+/// The largest part of `figures`. Their overhead is shared out by the number of records.
+UsageCulprit largestPartOf(const UsageFigures &figures)
+{
+    using enum UsageCulprit::Kind;
+    const qint64 history = figures.historyBytes();
+    const double deletedShare =
+        history > 0
+            ? double(figures.deletedBytes) / double(history)
+            : double(figures.deletedKeys) / double(std::max<qint64>(1, figures.keys + figures.deletedKeys));
+    const double deletedValues =
+        std::min(double(figures.oldRevisions),
+                 std::max(double(figures.deletedKeys), deletedShare * double(figures.oldRevisions)));
+    // A deletion is a record too.
+    const double perRecord =
+        double(figures.overheadBytes) / double(std::max<qint64>(1, figures.versions() + figures.deletedKeys));
+    const qint64 ofDeleted = qRound64(perRecord * (deletedValues + double(figures.deletedKeys)));
+    const qint64 ofOld = qRound64(perRecord * (double(figures.oldRevisions) - deletedValues));
+    const qint64 ofCurrent = figures.overheadBytes - ofDeleted - ofOld;
+
+    const bool areManyKeys = figures.keys > 1 && ofCurrent > figures.currentBytes;
+    const std::array<UsageCulprit, 3> parts{
+        {{.kind = areManyKeys ? ManyKeys : CurrentValues, .bytes = figures.currentBytes + ofCurrent},
+         {.kind = OldRevisions, .bytes = figures.oldBytes + ofOld},
+         {.kind = DeletedKeys, .bytes = figures.deletedBytes + ofDeleted}}};
+    UsageCulprit largest = *std::ranges::max_element(parts, {}, &UsageCulprit::bytes);
+    largest.figures = figures;
+    return largest;
+}
+
+} // namespace
+
+UsageCulprit culpritOf(const UsageReport &report)
+{
+    const qint64 whole =
+        report.fileBytes > 0 ? report.fileBytes - report.reservedBytes : report.total.storedBytes();
+    const auto standsOut = [whole](qint64 bytes) { return bytes > 0 && bytes * 3 >= whole; };
+
+    const UsageRow *row = &report.root;
+    while (!row->children.empty() && !row->children.front().name.isEmpty() &&
+           standsOut(row->children.front().figures.storedBytes()))
+        row = &row->children.front();
+    UsageCulprit culprit = largestPartOf(row == &report.root ? report.total : row->figures);
+    culprit.name = row->name;
+    culprit.isFolder = row->kind == UsageRow::Kind::Folder;
+    if (row == &report.root && !standsOut(culprit.bytes))
+        culprit = {};
+
+    const auto consider = [&](UsageCulprit::Kind kind, qint64 bytes) {
+        if (standsOut(bytes) && bytes >= leastNamelessCulprit && bytes > culprit.bytes)
+            culprit = {.kind = kind, .bytes = bytes};
+    };
+    consider(UsageCulprit::Kind::FreePages, report.freeBytes.value_or(0) - report.reservedBytes);
+    // With some keys only, the others explain the rest.
+    if (!report.isExact && !report.isPartial)
+        consider(UsageCulprit::Kind::Unexplained, report.overheadBytes() - report.total.overheadBytes);
+    culprit.share = whole > 0 ? std::min(1.0, double(culprit.bytes) / double(whole)) : 0;
+    return culprit;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/usage/usagenotes.h"
+
+#include "core/store/keystore.h"
+#include "core/usage/usagereport.h"
+#include "core/usage/writerates.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+/// "Long" is more than the hour between two periodic compactions of etcd. A history that is very large may
+/// not wait so long.
+std::optional<ClusterFinding> notCompactedNote(const UsageEvidence &evidence)
+{
+    constexpr qint64 minute = 60'000;
+    constexpr qint64 mebibyte = 1024 * 1024;
+    const qint64 kept = evidence.newest - evidence.oldest;
+    if (evidence.oldest <= 0 || kept < 1'000)
+        return std::nullopt;
+    const UsageReport *const report = evidence.report;
+    const bool isReportTrue = report && report->oldest.value >= evidence.oldest;
+    const qint64 history = isReportTrue ? report->total.historyBytes() : 0;
+    const bool fillsFile = isReportTrue && 3 * history >= report->fileBytes;
+    const bool matters = kept >= 100'000 || (fillsFile && history >= 8 * mebibyte);
+    const bool isLong = evidence.oldest == 1 || evidence.uncompactedFor >= 75 * minute ||
+                        (fillsFile && history >= 256 * mebibyte && evidence.uncompactedFor >= 15 * minute);
+    if (!matters || !isLong)
+        return std::nullopt;
+    return ClusterFinding{.kind = ClusterFinding::Kind::NotCompacted,
+                          .severity = ClusterFinding::Severity::Note,
+                          .figure = double(kept)};
+}
+
+using RateMeasure = double WriteRate::Rates::*;
+
+/// The folder under which a program keeps everything, such as /registry/, has all writes and tells nothing.
+bool isCommonRoot(const WriteRate &folder, const std::vector<WriteRate> &leaders, const WriteRate &total)
+{
+    return folder.now.writes >= 0.95 * total.now.writes &&
+           std::ranges::any_of(leaders, [&folder](const WriteRate &one) {
+               return one.isFolder && one.name.size() > folder.name.size() &&
+                      one.name.startsWith(folder.name) && one.now.writes >= folder.now.writes / 10;
+           });
+}
+
+/// `least` is the rate from which one key is worth a note. A folder needs ten times as much.
+std::optional<ClusterFinding> busyWriterBy(RateMeasure measure, double least,
+                                           const std::vector<WriteRate> &leaders, const WriteRate &total)
+{
+    constexpr qint64 lasting = 10'000; // milliseconds
+    const WriteRate *deepest = nullptr;
+    for (const WriteRate &one : leaders) {
+        if (2 * (one.now.*measure) > total.now.*measure &&
+            (!deepest ||
+             std::pair(one.name.size(), !one.isFolder) > std::pair(deepest->name.size(), !deepest->isFolder)))
+            deepest = &one;
+    }
+    if (!deepest || deepest->now.*measure < (deepest->isFolder ? 10 * least : least) ||
+        deepest->last - deepest->since < lasting || deepest->current.writes < 0.1)
+        return std::nullopt;
+    // The heartbeats of the nodes are most writes of every healthy Kubernetes cluster.
+    if (deepest->isFolder &&
+        (deepest->name.startsWith("/registry/leases/") || isCommonRoot(*deepest, leaders, total)))
+        return std::nullopt;
+    return ClusterFinding{.kind = ClusterFinding::Kind::BusyWriter,
+                          .severity = ClusterFinding::Severity::Note,
+                          .figure = deepest->now.*measure / total.now.*measure,
+                          .key = deepest->name,
+                          .isFolder = deepest->isFolder,
+                          .rate = deepest->current.writes};
+}
+
+std::optional<ClusterFinding> busyWriterNote(const UsageEvidence &evidence)
+{
+    constexpr double leastBytes = 10 * 1024; // fills the default quota in two and a half days
+    constexpr double leastWrites = 10;
+    constexpr size_t enoughLeaders = 32; // for the folders above a key, and those beside them
+    if (!evidence.rates)
+        return std::nullopt;
+    const WriteRate total = evidence.rates->total(evidence.now);
+    if (total.now.bytes < leastBytes && total.now.writes < leastWrites)
+        return std::nullopt;
+    const std::vector<WriteRate> leaders = evidence.rates->leaders(enoughLeaders, evidence.now);
+    if (auto note = busyWriterBy(&WriteRate::Rates::bytes, leastBytes, leaders, total))
+        return note;
+    return busyWriterBy(&WriteRate::Rates::writes, leastWrites, leaders, total);
+}
+
+/// etcd does not tell its limit. A value above the default shows that the limit is another one.
+std::optional<ClusterFinding> largeValueNote(const UsageEvidence &evidence)
+{
+    if (!evidence.report || evidence.report->largestValues.empty())
+        return std::nullopt;
+    const qint64 limit = StoreFeatures().requestLimit;
+    const UsageRow &largest = evidence.report->largestValues.front();
+    if (largest.figures.currentBytes < limit * 3 / 4 || largest.figures.currentBytes > limit)
+        return std::nullopt;
+    return ClusterFinding{.kind = ClusterFinding::Kind::LargeValue,
+                          .severity = ClusterFinding::Severity::Note,
+                          .figure = double(largest.figures.currentBytes),
+                          .key = largest.name};
+}
+
+} // namespace
+
+std::vector<ClusterFinding> usageNotes(const UsageEvidence &evidence)
+{
+    std::vector<ClusterFinding> notes;
+    for (const auto find : {notCompactedNote, busyWriterNote, largeValueNote}) {
+        if (std::optional<ClusterFinding> note = find(evidence))
+            notes.push_back(std::move(*note));
+    }
+    return notes;
+}
+
+} // namespace etcdscope

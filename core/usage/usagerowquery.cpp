@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/base/printable.h"
+#include "core/keys/decodedkey.h"
+#include "core/query/query.h"
+#include "core/query/querysyntax.h"
+#include "core/usage/resourcepath.h"
+#include "core/usage/usagecollector.h"
+#include "core/values/secret.h"
+
+#include <QString>
+#include <QStringView>
+
+#include <optional>
+
+namespace etcdscope {
+
+namespace {
+
+/// QRegularExpression::escape() would put a backslash before every slash, and people read this query.
+QString expressionOfBytes(QByteArrayView bytes)
+{
+    QString text;
+    decodeKey(bytes, &text);
+    QString escaped;
+    for (const QChar c : text) {
+        if (!c.isPrint() && !c.isSurrogate())
+            escaped += QStringLiteral("\\x{%1}").arg(uint(c.unicode()), 0, 16);
+        else if (QStringView(u"\\^$.|?*+()[]{}").contains(c))
+            escaped.append(u'\\').append(c);
+        else
+            escaped += c;
+    }
+    return escaped;
+}
+
+/// Writes the condition of one row. It minds case also in a query that does not. Empty = there is none.
+class RowCondition
+{
+public:
+    RowCondition(const UsageReport &report, bool matchCase)
+        : m_grouping(report.request.grouping)
+        , m_separator(expressionOfBytes({&report.separator, 1}))
+        , m_matchCase(matchCase)
+    {
+    }
+
+    [[nodiscard]] QString of(const UsageRow &row) const
+    {
+        switch (row.kind) {
+        case UsageRow::Kind::Folder:
+            return matches(u'^' + expressionOfBytes(row.name));
+        case UsageRow::Kind::Key:
+            return ofKey(row.name);
+        case UsageRow::Kind::Group:
+            return ofGroup(row.name);
+        case UsageRow::Kind::Ungrouped:
+            if (m_grouping.kind == UsageGrouping::Kind::Subject && !row.obstacle)
+                return QLatin1String("not has ") + m_grouping.subject.text();
+            return {};
+        default:
+            return {};
+        }
+    }
+
+private:
+    [[nodiscard]] QString matches(const QString &expression,
+                                  const QString &subject = QStringLiteral("@key")) const
+    {
+        const QString minded = m_matchCase ? expression : QString(QLatin1String("(?-i)") + expression);
+        return subject + QLatin1String(" matches ") + querysyntax::inQuotes(minded);
+    }
+
+    [[nodiscard]] QString equals(const QString &subject, const QString &literal, QByteArrayView bytes) const
+    {
+        if (m_matchCase)
+            return subject + QLatin1String(" = ") + querysyntax::inQuotes(literal);
+        return matches(u'^' + expressionOfBytes(bytes) + QLatin1String("\\z"), subject);
+    }
+
+    [[nodiscard]] QString ofKey(const QByteArray &key) const
+    {
+        return equals(QStringLiteral("@key"), printable(key), key);
+    }
+
+    [[nodiscard]] QString ofGroup(const QByteArray &name) const
+    {
+        switch (m_grouping.kind) {
+        case UsageGrouping::Kind::Level:
+            return matches(
+                QStringLiteral("^%1?+([^%1]*%1){%2}%3(%1|\\z)")
+                    .arg(m_separator, QString::number(m_grouping.level - 1), expressionOfBytes(name)));
+        case UsageGrouping::Kind::ObjectKind:
+            return matches(ResourcePath::prefixExpression() +
+                           expressionOfBytes(ResourcePath::folderOf(name)) + u'/');
+        case UsageGrouping::Kind::Namespace:
+            return matches(ResourcePath::prefixExpression() + ResourcePath::folderExpression() +
+                           expressionOfBytes(name) + u'/');
+        case UsageGrouping::Kind::Subject:
+            return ofCell(name);
+        default: // no query can ask for the newest of several managers
+            return {};
+        }
+    }
+
+    [[nodiscard]] QString ofCell(const QByteArray &cell) const
+    {
+        const QString subject = m_grouping.subject.text();
+        const QString text = QString::fromUtf8(cell);
+        switch (m_grouping.subject.kind) {
+        case QuerySubject::Kind::Key:
+            return ofKey(fromPrintable(text));
+        case QuerySubject::Kind::Field:
+        case QuerySubject::Kind::Value:
+            // A list, a text that is cut, and a mask are not what the value has.
+            if (cell.contains(", ") || cell.endsWith("…") || cell.contains(secretMask) ||
+                text.toUtf8() != cell)
+                return {};
+            // An expression looks inside a map, and an empty list has nothing to match.
+            if (cell.startsWith('{') || cell == "[]")
+                return subject + QLatin1String(" = ") + querysyntax::inQuotes(text);
+            return equals(subject, text, cell);
+        case QuerySubject::Kind::Lease:
+            return subject + QLatin1String(" = 0x") + text;
+        case QuerySubject::Kind::Format: // `=` also finds a format inside wrappers
+        case QuerySubject::Kind::TimeToLive:
+            return {};
+        default:
+            return subject + QLatin1String(" = ") + text;
+        }
+    }
+
+    const UsageGrouping &m_grouping;
+    QString m_separator;
+    bool m_matchCase;
+};
+
+/// Empty if the filter cannot be part of a condition.
+QString filterAsCondition(const Query &filter)
+{
+    const QueryText &text = filter.text();
+    if (filter.kind() == Query::Kind::Condition)
+        return u'(' + filter.inEnglish().pattern.text + u')';
+    if (filter.kind() != Query::Kind::Plain)
+        return {};
+    const QString quoted = querysyntax::inQuotes(text.pattern.text);
+    if (text.pattern.kind == KeyPattern::Kind::Substring)
+        return text.inValues ? quoted : QString(QLatin1String("@key ~ ") + quoted);
+    if (text.pattern.kind == KeyPattern::Kind::RegularExpression && !text.inValues)
+        return QLatin1String("@key matches ") + quoted;
+    return {};
+}
+
+} // namespace
+
+std::optional<QueryText> queryOfRow(const UsageReport &report, const UsageRow &row)
+{
+    if (row.kind == UsageRow::Kind::Root)
+        return report.request.filter;
+    const Query filter(report.request.filter);
+    // A key that is listed has passed the filter.
+    const bool isFiltered = filter.kind() != Query::Kind::Empty && row.kind != UsageRow::Kind::Key;
+    const bool matchCase = !isFiltered || filter.text().pattern.matchCase;
+    QString text = RowCondition(report, matchCase).of(row);
+    const QString narrowing = isFiltered ? filterAsCondition(filter) : QString();
+    if (text.isEmpty() || (isFiltered && narrowing.isEmpty()))
+        return std::nullopt;
+    if (isFiltered)
+        text += QLatin1String(" and ") + narrowing;
+    const Query query(QueryText{.pattern = {.text = text, .matchCase = matchCase}});
+    if (query.kind() != Query::Kind::Condition || query.mistake())
+        return std::nullopt;
+    return query.text();
+}
+
+} // namespace etcdscope

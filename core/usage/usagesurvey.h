@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/error.h"
+#include "core/base/job.h"
+#include "core/snapshot/snapshotfault.h"
+#include "core/usage/usagereport.h"
+
+#include <memory>
+#include <optional>
+
+namespace etcdscope {
+
+/// Finds out what fills a database. It starts when it is made, and finished() comes from the event loop.
+/// Destroying it cancels.
+class UsageSurvey : public Job
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(UsageSurvey)
+
+public:
+    enum class Step {
+        Estimating, ///< progress() counts keys
+        Receiving,  ///< progress() counts the bytes of a snapshot
+        Reading,    ///< progress() is in thousandths
+    };
+
+    [[nodiscard]] Step step() const { return m_step; }
+    /// Null unless Finished.
+    [[nodiscard]] const std::shared_ptr<const UsageReport> &report() const { return m_report; }
+    // One of these says why it has Failed.
+    [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
+    [[nodiscard]] const std::optional<SnapshotFault> &fault() const { return m_fault; }
+
+protected:
+    explicit UsageSurvey(Step step)
+        : Job(Type::Usage, State::Running)
+        , m_step(step)
+    {
+    }
+
+    Step m_step;
+    std::shared_ptr<const UsageReport> m_report;
+    std::optional<Error> m_error;
+    std::optional<SnapshotFault> m_fault;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/usage/usageranking.h"
+#include "core/usage/usagereport.h"
+
+#include <QByteArray>
+#include <QByteArrayView>
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace etcdscope {
+
+/// Adds up keys by folder, for UsageCollector, which has the rules for runs. Folders are those of KeyIndex.
+///
+/// Only the folders of the current key are open. When the keys leave a folder, its figures are final, so a
+/// small one can be forgotten. The folders at the ends of a run may go on in another run, and are all kept.
+class UsageTree final
+{
+    Q_DISABLE_COPY_MOVE(UsageTree)
+
+public:
+    static constexpr size_t maxDepth = 16;
+    static constexpr size_t maxChildren = 250; ///< keys of a folder, and as many folders
+    static constexpr size_t maxRows = 8'000;   ///< besides the rests, and the largest keys with their folders
+
+    struct Rows
+    {
+        UsageRow root = {};
+        std::vector<UsageRow> largestKeys = {};
+        std::vector<UsageRow> largestFolders = {};
+    };
+
+    explicit UsageTree(char separator);
+    ~UsageTree() = default;
+
+    void add(QByteArrayView key, const UsageFigures &figures);
+    /// In a run of its own.
+    void addUnnamed(QByteArrayView folder, const UsageFigures &figures);
+    void endRun();
+    /// Call it once.
+    [[nodiscard]] Rows finish();
+
+private:
+    struct Sums
+    {
+        UsageFigures ofKeys = {}; // directly in the folder
+        UsageFigures ofFolders = {};
+        qint64 keys = 0;
+        qint64 folders = 0;
+        qint64 leaderBytes = -1; // of the largest key below it that m_largestKeys has taken
+        bool isAtRunEnd = false;
+
+        [[nodiscard]] UsageFigures all() const { return UsageFigures(ofKeys) += ofFolders; }
+        [[nodiscard]] qint64 storedBytes() const { return ofKeys.storedBytes() + ofFolders.storedBytes(); }
+    };
+
+    struct Folder
+    {
+        Sums sums = {};
+        std::vector<UsageRow> keys = {};
+        std::map<QByteArray, std::unique_ptr<Folder>> folders = {};
+        qint64 floor = -1; // a folder in it must be larger to be listed
+        size_t trimAt = 2 * maxChildren;
+    };
+
+    struct OpenFolder
+    {
+        qsizetype nameSize = 0;
+        Folder folder = {};
+        UsageRanking keys{maxChildren};
+    };
+
+    /// Lets the rows above a size pass, and a number of those with exactly that size.
+    class Cutoff;
+
+    [[nodiscard]] qsizetype nextFolderSize(QByteArrayView key) const;
+    /// Opens the folders of `key`, and returns the deepest.
+    OpenFolder &enter(QByteArrayView key);
+    void close();
+    void takeKeys(OpenFolder &open);
+    void adopt(Folder &parent, const QByteArray &name, std::unique_ptr<Folder> child);
+    [[nodiscard]] bool isPinned(const Sums &sums) const;
+    void trim(Folder &folder) const;
+    void prune();
+    void collectSizes(const Folder &folder, std::vector<qint64> &sizes) const;
+    size_t cut(Folder &folder, Cutoff &cutoff) const;
+    void settle(Folder &folder);
+    [[nodiscard]] static UsageRow rowOf(const QByteArray &name, Folder &folder);
+
+    char m_separator;
+    std::vector<OpenFolder> m_open; // the root, then up to m_depth the folders of the last key
+    size_t m_depth = 0;
+    std::string m_path; // begins with the name of the deepest open folder
+    bool m_isInRun = false;
+    qint64 m_floor = -1; // any row must be larger to be listed
+    size_t m_rows = 0;   // at least as many as are kept
+    size_t m_pruneAt = 2 * maxRows;
+    UsageRanking m_largestKeys{UsageReport::mostLeaders};
+    UsageRanking m_largestFolders{UsageReport::mostLeaders};
+};
+
+} // namespace etcdscope

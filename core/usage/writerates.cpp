@@ -1,0 +1,414 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/usage/writerates.h"
+
+#include "core/keys/keytree.h"
+#include "core/usage/deletedledger.h"
+#include "core/usage/writecounters.h"
+
+#include <QByteArrayView>
+#include <QtNumeric>
+
+#include <algorithm>
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr size_t keyCounters = 4'096;
+constexpr size_t folderCounters = 2'048;
+constexpr qsizetype longestCountedName = 1'024;
+constexpr int deepestCountedFolder = 16;
+constexpr qint64 rateMinute = 60'000;
+constexpr qint64 shortestRateTime = 1'000; // one write in the first millisecond is not 1,000 a second
+
+quint64 hashWithPiece(quint64 hash, QByteArrayView piece)
+{
+    hash ^= std::hash<std::string_view>()({piece.data(), size_t(piece.size())});
+    hash *= 0x9e3779b97f4a7c15U;
+    return hash ^ (hash >> 29);
+}
+
+WriteRate::Rates perSecond(const WriteCount &count, qint64 milliseconds)
+{
+    const double seconds = double(std::max(milliseconds, shortestRateTime)) / 1'000;
+    return {count.writes / seconds, count.deletes / seconds, double(count.bytes) / seconds};
+}
+
+/// A counter with its changes of the last minute.
+struct RecentWrites
+{
+    const WriteCounter *counter = nullptr;
+    bool isFolder = false;
+    WriteCount count = {};
+
+    [[nodiscard]] auto byBytes() const { return std::tuple(count.bytes, count.changes(), nearness()); }
+    [[nodiscard]] auto byChanges() const { return std::tuple(count.changes(), count.bytes, nearness()); }
+    [[nodiscard]] bool contains(const RecentWrites &other) const
+    {
+        return isFolder && other.counter != counter &&
+               other.counter->nameView().startsWith(counter->nameView());
+    }
+
+private:
+    /// A key says more than the folders that have nothing else.
+    [[nodiscard]] size_t nearness() const { return 2 * counter->name.size() + (isFolder ? 0 : 1); }
+};
+
+} // namespace
+
+/// Times are milliseconds since `began`.
+class WriteRates::Private
+{
+public:
+    explicit Private(char keySeparator)
+        : separator(keySeparator)
+        , ledger(keySeparator)
+    {
+    }
+
+    /// A time never lies before one that was counted.
+    [[nodiscard]] qint64 timeOf(qint64 now) const { return began ? std::max(now - *began, latest) : 0; }
+    qint64 advance(qint64 now)
+    {
+        began = began.value_or(now);
+        return latest = timeOf(now);
+    }
+
+    /// Calls `visit` with the name and the hash of each folder of `key` that can have a counter, from the
+    /// top. Returns the hash of the key.
+    template<class Visitor> quint64 walk(QByteArrayView key, const Visitor &visit) const
+    {
+        quint64 hash = 0;
+        qsizetype from = 0;
+        for (int depth = 0; depth < deepestCountedFolder; ++depth) {
+            const KeyPiece piece = keyPiece(key, from, separator);
+            if (!piece.isDirectory || piece.end > longestCountedName)
+                break;
+            hash = hashWithPiece(hash, piece.label);
+            from = piece.end;
+            visit(key.first(from), hash);
+        }
+        return hashWithPiece(hash, key.sliced(from));
+    }
+
+    static void count(WriteCounter &counter, const WriteCount &change, qint64 time);
+    void put(QByteArrayView key, const EntryBatch::Item &item, bool isNow, qint64 time);
+    void remove(QByteArrayView key, bool isNow, qint64 time);
+
+    /// How much of the time from `from` to `to` lies in the watching that goes on.
+    [[nodiscard]] qint64 openPart(qint64 from, qint64 to) const
+    {
+        return isWatching ? std::max<qint64>(to - std::max(from, watchingSince), 0) : 0;
+    }
+    template<class Sums> [[nodiscard]] qint64 watchedIn(const Sums &closed, qint64 time) const
+    {
+        return closed.sum(time) + openPart(Sums::firstAt(time) * Sums::length, time);
+    }
+    template<class Sums> void closeWatching(Sums &closed, qint64 time) const
+    {
+        for (qint64 from = Sums::firstAt(time) * Sums::length; from <= time; from += Sums::length) {
+            if (const qint64 part = openPart(from, std::min(from + Sums::length, time)); part > 0)
+                closed.add(from, part);
+        }
+    }
+
+    [[nodiscard]] WriteRate rateOf(const WriteCounter &counter, bool isFolder, qint64 time) const;
+    [[nodiscard]] std::vector<RecentWrites> recent(qint64 time) const;
+
+    char separator;
+    std::optional<qint64> began; // as steadyNow()
+    qint64 latest = 0;
+    bool isWatching = false;
+    qint64 watchingSince = 0;
+    // Without the watching that goes on.
+    qint64 watched = 0;
+    MinuteSums<qint64> watchedInMinute;
+    HourSums<qint64> watchedInHour;
+
+    WriteCounter all;
+    WriteCounters keys{keyCounters};
+    WriteCounters folders{folderCounters};
+    DeletedLedger ledger;
+};
+
+void WriteRates::Private::count(WriteCounter &counter, const WriteCount &change, qint64 time)
+{
+    if (counter.facts.since < 0 || time - counter.facts.last >= rateMinute)
+        counter.facts.since = time;
+    counter.facts.last = time;
+    counter.minute.add(time, change);
+    counter.hour.add(time, change);
+}
+
+void WriteRates::Private::put(QByteArrayView key, const EntryBatch::Item &item, bool isNow, qint64 time)
+{
+    const WriteCount change{.writes = 1, .bytes = qint64(item.valueSize) + item.cutBytes};
+    const bool isCreation = item.version == 1;
+    // A key that is rewritten is likely to come again, and one with large values matters more.
+    const float weight = (isCreation ? 1.0F : 8.0F) + float(change.bytes) / 256;
+    const auto note = [&](WriteCounter &counter, bool isKept) {
+        if (isNow)
+            count(counter, change, time);
+        if (!isKept)
+            return;
+        WriteCounter::Undeleted &undeleted = counter.facts.undeleted;
+        if (undeleted.puts++ == 0)
+            undeleted.firstRevision = item.modRevision;
+        undeleted.lastRevision = item.modRevision;
+        undeleted.bytes += change.bytes;
+    };
+    note(all, isCreation);
+    const quint64 hash = walk(key, [&](QByteArrayView folder, quint64 folderHash) {
+        note(*folders.take(folder, folderHash, weight, isNow, time), isCreation);
+    });
+    if (key.size() <= longestCountedName) {
+        WriteCounter &counter = *keys.take(key, hash, weight, isNow, time);
+        note(counter, true);
+        counter.facts.lease = item.lease.idIfKnown();
+    }
+}
+
+/// A deletion does not tell what the key held. If the key has lost its counter, it counts as a usual new key
+/// of its folder.
+void WriteRates::Private::remove(QByteArrayView key, bool isNow, qint64 time)
+{
+    const WriteCount change{.deletes = 1};
+    DeletedLedger::Sum usual;
+    const auto note = [&](WriteCounter &counter) {
+        if (isNow)
+            count(counter, change, time);
+        if (WriteCounter::Undeleted &created = counter.facts.undeleted; created.puts > 0) {
+            usual = {1, 1, created.bytes / created.puts, created.lastRevision, created.lastRevision};
+            created.bytes -= usual.bytes;
+            --created.puts;
+        }
+    };
+    note(all);
+    QByteArrayView parent;
+    const quint64 hash = walk(key, [&](QByteArrayView folder, quint64 folderHash) {
+        parent = folder;
+        if (!folders.hasDropped(folderHash))
+            usual = {}; // what this folder says is complete
+        note(*folders.take(folder, folderHash, 1, false, time));
+    });
+    const bool isCounted = key.size() <= longestCountedName;
+    WriteCounter *const counter = isCounted ? keys.take(key, hash, 0, false, time) : nullptr;
+    if (!counter) {
+        if (usual.puts > 0 && (!isCounted || keys.hasDropped(hash)))
+            ledger.add(parent, usual, time);
+        return;
+    }
+    if (isNow)
+        count(*counter, change, time);
+    WriteCounter::Facts &facts = counter->facts;
+    if (const WriteCounter::Undeleted &lost = facts.undeleted; lost.puts > 0) {
+        ledger.add(parent,
+                   {facts.wasDeleted ? 0 : 1, lost.puts, lost.bytes, lost.firstRevision, lost.lastRevision},
+                   time);
+        facts.wasDeleted = true;
+    }
+    facts.undeleted = {};
+}
+
+WriteRate WriteRates::Private::rateOf(const WriteCounter &counter, bool isFolder, qint64 time) const
+{
+    WriteRate rate{.name = counter.nameView().toByteArray(), .isFolder = isFolder};
+    if (!began)
+        return rate;
+    const WriteCounter::Facts &facts = counter.facts;
+    const WriteCount lastMinute = counter.minute.sum(time);
+    const qint64 minuteWatched = watchedIn(watchedInMinute, time);
+    rate.now = rate.current = perSecond(lastMinute, minuteWatched);
+    rate.hour = perSecond(counter.hour.sum(time), watchedIn(watchedInHour, time));
+    if (lastMinute.changes() > 0) {
+        rate.since = *began + facts.since;
+        rate.last = *began + facts.last;
+    }
+    if (lastMinute.changes() > 2) {
+        // The time starts with a change, so on average it is half an interval too short for their number.
+        const qint64 halfInterval = (facts.last - facts.since) / (lastMinute.changes() - 1) / 2;
+        rate.current = perSecond(lastMinute, std::min(time - facts.since + halfInterval, minuteWatched));
+    }
+    rate.uncertainWrites = time - facts.made < WriteRate::minutes * rateMinute ? facts.uncertainWrites : 0;
+    rate.lease = facts.lease;
+    rate.history.reserve(WriteRate::minutes);
+    for (qint64 minute = HourSums<qint64>::firstAt(time); minute < time / rateMinute; ++minute) {
+        const qint64 part =
+            watchedInHour.of(minute) + openPart(minute * rateMinute, (minute + 1) * rateMinute);
+        rate.history.push_back(float(part > 0 ? perSecond(counter.hour.of(minute), part).bytes : qQNaN()));
+    }
+    // The minute that runs may be too young to have a rate of its own.
+    rate.history.push_back(float(isWatching || minuteWatched > 0 ? rate.now.bytes : qQNaN()));
+    return rate;
+}
+
+/// Without keys that came and went: their folder stands for them.
+std::vector<RecentWrites> WriteRates::Private::recent(qint64 time) const
+{
+    std::vector<RecentWrites> found;
+    for (const bool isFolder : {true, false}) {
+        (isFolder ? folders : keys).visit([&](const WriteCounter &counter) {
+            const WriteCount sum = counter.minute.sum(time);
+            if (sum.changes() > 0 && (isFolder || sum.writes > 1 || counter.facts.undeleted.puts > 0))
+                found.push_back({&counter, isFolder, sum});
+        });
+    }
+    return found;
+}
+
+WriteRates::WriteRates(char separator)
+    : d(std::make_unique<Private>(separator))
+{
+}
+
+WriteRates::~WriteRates() = default;
+
+void WriteRates::setWatching(bool isWatching, qint64 now)
+{
+    if (!isWatching && !d->began) {
+        d->isWatching = false;
+        return;
+    }
+    if (isWatching == d->isWatching && d->began)
+        return;
+    const qint64 time = d->advance(now);
+    d->watched += d->openPart(0, time);
+    d->closeWatching(d->watchedInMinute, time);
+    d->closeWatching(d->watchedInHour, time);
+    d->isWatching = isWatching;
+    d->watchingSince = time;
+}
+
+void WriteRates::add(const WatchedChanges &changes, qint64 now)
+{
+    const qint64 time = d->isWatching || d->began ? d->advance(now) : 0;
+    for (qsizetype i = changes.begin; i < changes.end; ++i) {
+        const EntryBatch::Item &item = changes.batch->at(i);
+        if (item.isPrevious)
+            continue;
+        const bool isNow =
+            d->isWatching && (!changes.caughtUpTo.isValid() || item.modRevision > changes.caughtUpTo.value);
+        if (item.isDelete)
+            d->remove(changes.batch->key(i), isNow, time);
+        else
+            d->put(changes.batch->key(i), item, isNow, time);
+    }
+}
+
+void WriteRates::clear()
+{
+    const bool isWatching = d->isWatching;
+    d = std::make_unique<Private>(d->separator);
+    d->isWatching = isWatching;
+}
+
+qint64 WriteRates::began() const
+{
+    return d->began.value_or(0);
+}
+
+qint64 WriteRates::watchedFor(qint64 now) const
+{
+    return d->watched + d->openPart(0, d->timeOf(now));
+}
+
+WriteRate WriteRates::total(qint64 now) const
+{
+    return d->rateOf(d->all, true, d->timeOf(now));
+}
+
+WriteRate WriteRates::of(const QByteArray &name, bool isFolder, qint64 now) const
+{
+    if (name.isEmpty())
+        return total(now);
+    const qint64 time = d->timeOf(now);
+    QByteArrayView folder;
+    quint64 folderHash = 0;
+    // No name has had more writes than a folder above it.
+    qint64 mostWrites = d->all.hour.sum(time).writes;
+    const quint64 keyHash = d->walk(name, [&](QByteArrayView one, quint64 hash) {
+        folder = one;
+        folderHash = hash;
+        if (const WriteCounter *const above = d->folders.find(one, hash))
+            mostWrites = std::min(mostWrites, above->hour.sum(time).writes + above->facts.uncertainWrites);
+    });
+    const bool isCounted = isFolder ? folder.size() == name.size() : name.size() <= longestCountedName;
+    const WriteCounters &counters = isFolder ? d->folders : d->keys;
+    const quint64 hash = isFolder ? folderHash : keyHash;
+    if (const WriteCounter *const counter = isCounted ? counters.find(name, hash) : nullptr) {
+        WriteRate rate = d->rateOf(*counter, isFolder, time);
+        rate.uncertainWrites = std::min(rate.uncertainWrites, mostWrites - counter->hour.sum(time).writes);
+        return rate;
+    }
+    static const WriteCounter none;
+    WriteRate rate = d->rateOf(none, isFolder, time);
+    rate.name = name;
+    rate.uncertainWrites =
+        isCounted ? std::min(mostWrites, counters.uncertainWrites(hash, time)) : mostWrites;
+    return rate;
+}
+
+std::vector<WriteRate> WriteRates::leaders(size_t most, qint64 now) const
+{
+    std::vector<RecentWrites> recent = d->recent(d->timeOf(now));
+    const auto end = recent.begin() + std::ptrdiff_t(std::min(most, recent.size()));
+    std::ranges::partial_sort(recent, end, std::greater(), &RecentWrites::byBytes);
+    std::vector<RecentWrites> best(recent.begin(), end);
+    std::ranges::partial_sort(recent, end, std::greater(), &RecentWrites::byChanges);
+    for (auto one = recent.begin(); one != end; ++one) {
+        if (std::ranges::find(best, one->counter, &RecentWrites::counter) == best.end())
+            best.push_back(*one);
+    }
+    std::ranges::stable_sort(best, std::greater(), &RecentWrites::byBytes);
+    std::vector<WriteRate> rates;
+    rates.reserve(best.size());
+    for (const RecentWrites &one : best)
+        rates.push_back(of(one.counter->nameView().toByteArray(), one.isFolder, now));
+    return rates;
+}
+
+WriteRate WriteRates::busiest(qint64 now) const
+{
+    const qint64 time = d->timeOf(now);
+    const WriteCount whole = d->all.minute.sum(time);
+    const std::vector<RecentWrites> recent = d->recent(time);
+    for (const bool byBytes : {true, false}) {
+        const auto amount = [byBytes](const WriteCount &count) {
+            return byBytes ? count.bytes : count.changes();
+        };
+        std::vector<RecentWrites> large;
+        for (const RecentWrites &one : recent) {
+            if (amount(one.count) > 0 && 3 * amount(one.count) >= amount(whole))
+                large.push_back(one);
+        }
+        const RecentWrites *best = nullptr;
+        for (const RecentWrites &one : large) {
+            if ((!best || amount(one.count) > amount(best->count)) &&
+                std::ranges::none_of(large,
+                                     [&one](const RecentWrites &other) { return one.contains(other); }))
+                best = &one;
+        }
+        if (best)
+            return of(best->counter->nameView().toByteArray(), best->isFolder, now);
+    }
+    return total(now);
+}
+
+std::vector<WriteRates::Deleted> WriteRates::deletedAfter(Position oldest) const
+{
+    return d->ledger.after(oldest);
+}
+
+size_t WriteRates::memoryUsage() const
+{
+    return sizeof(Private) + d->keys.memoryUsage() + d->folders.memoryUsage() + d->ledger.memoryUsage();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/usage/sessionusage.h"
+#include "tests/bench/workspacebench.h"
+
+#include <QApplication>
+#include <QString>
+
+#include <memory>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Takes an endpoint, and makes the first estimate of a live session.
+int main(int argc, char **argv)
+{
+    const QApplication application(argc, argv);
+    WorkspaceBench bench({QApplication::arguments().value(1)});
+    const std::shared_ptr<SessionUsage> usage = SessionUsage::of(bench.session);
+    bench.begin();
+    usage->refresh();
+    const double time = bench.waitFor([&usage] { return !usage->survey() || !usage->survey()->isActive(); });
+    if (!usage->whole())
+        qFatal("there is no estimate");
+    WorkspaceBench::report({{u"bench"_s, u"estimate"_s},
+                            {u"ms"_s, time},
+                            {u"keys"_s, usage->whole()->total.keys},
+                            {u"longest_gap_ms"_s, bench.longestGap()}});
+}

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/clustermonitor.h"
+#include "core/cluster/clusterstate.h"
+#include "core/session/session.h"
+#include "core/usage/sessionusage.h"
+#include "tests/support/etcdserver.h"
+#include "tests/support/otherclient.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/drivenwindow.h"
+#include "ui/cluster/clusterworkspace.h"
+#include "ui/keys/keysworkspace.h"
+#include "ui/usage/usageworkspace.h"
+#include "ui/watch/watchworkspace.h"
+#include "ui/workspace/workspace.h"
+
+#include <QAbstractButton>
+#include <QApplication>
+#include <QByteArray>
+#include <QLabel>
+#include <QLineEdit>
+#include <QObject>
+#include <QString>
+#include <QTest>
+#include <QTimer>
+
+#include <algorithm>
+#include <memory>
+#include <vector>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// What the window says before and after a real server reaches a small quota.
+class TestQuotaWindow : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void cleanup() { w.reset(); }
+
+    void aRunawayWriterMarksTheTabAndLeadsToUsage()
+    {
+        EtcdServer server({.arguments = {u"--quota-backend-bytes=100000000"_s}});
+        QVERIFY(server.start());
+        open(server);
+        QTimer writer;
+        connect(&writer, &QTimer::timeout, this, [&server] {
+            server.etcdctl({"put", "/app/hot"}, QByteArray(40'000, 'x'));
+        });
+        writer.start(300);
+        QVERIFY(!w->part("window.tabAlert"));
+        QTRY_VERIFY_WITH_TIMEOUT(w->says("status.alert", "Full in about"), 180'000);
+        QVERIFY(w->says("window.tabAlert", "Full in "));
+        QCOMPARE(markedEntries(), u"Usage"_s);
+        QVERIFY(w->click("window.tabAlert") && isInFront("usage"));
+        ETCDSCOPE_SOON(shows(u"/app/hot"_s));
+
+        QVERIFY(w->trigger("view.cluster") && w->says("findings", "will be full in about"));
+        QVERIFY(takeStep(u"Show Usage"_s) && isInFront("usage"));
+        QVERIFY(w->trigger("view.cluster"));
+        ETCDSCOPE_SOON(w->says("findings", "/app/hot gets"));
+        QVERIFY(takeStep(u"Watch Key"_s) && isInFront("watch"));
+
+        writer.stop();
+        QTRY_VERIFY_WITH_TIMEOUT(!w->part("window.tabAlert"), 120'000);
+        QCOMPARE(markedEntries(), QString());
+    }
+
+    void endingNoSpaceNamesTheCulpritAndFreesEnough()
+    {
+        EtcdServer server({.arguments = {u"--quota-backend-bytes=4000000"_s}});
+        QVERIFY(server.start());
+        fill(server, [](int) { return QByteArray("/app/hot"); });
+        open(server);
+        ETCDSCOPE_SOON(w->says("window.tabAlert", "Full"));
+        QVERIFY(!SessionUsage::of(w->view->session())->whole());
+        QVERIFY(w->click("window.tabAlert") && takeStep(u"End NOSPACE…"_s));
+        ETCDSCOPE_SOON(w->says("planCulprit", "/app/hot") &&
+                       w->says("planEffect", "By an estimate, this frees enough"));
+        QVERIFY(w->click("planCulpritLink") && isInFront("usage"));
+        lead({.workspace = "cluster", .item = "recover"});
+        QVERIFY(w->confirm("plan"));
+        ETCDSCOPE_SOON(w->says("runTitle", "a write succeeded"));
+    }
+
+    void aPlanThatFreesTooLittleSaysSoAndCanRun()
+    {
+        EtcdServer server({.arguments = {u"--quota-backend-bytes=4000000"_s}});
+        QVERIFY(server.start());
+        fill(server, [](int i) -> QByteArray { return "/blobs/" + QByteArray::number(i); });
+        open(server);
+        ETCDSCOPE_SOON(w->says("window.tabAlert", "Full"));
+        QVERIFY(w->trigger("view.usage"));
+        ETCDSCOPE_SOON(shows(u"/blobs/"_s));
+        lead({.workspace = "cluster", .item = "recover"});
+        ETCDSCOPE_SOON(w->says("planCulprit", "/blobs/") && w->says("planDanger", "does not free enough"));
+        QVERIFY(w->confirm("plan"));
+        ETCDSCOPE_SOON(w->says("runState", "still too full"));
+
+        const qint64 deleted = member().status.value_or(MemberStatus()).position.value + 1;
+        server.etcdctl({"del", "--prefix", "/blobs/"});
+        ETCDSCOPE_SOON(member().status.value_or(MemberStatus()).position.value == deleted);
+        lead({.workspace = "cluster", .item = "recover"});
+        ETCDSCOPE_SOON(!w->says("planCulprit", "Finding out") && w->says("planEffect", "this frees enough") &&
+                       !w->says("planDanger", "does not free enough"));
+    }
+
+    void theSheetsOpenFromElsewhereAndNotesMarkNothing()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        for (int i = 0; i < 4; ++i)
+            server.etcdctl({"put", "/large"}, QByteArray(1'450'000, 'x'));
+        open(server);
+        lead({.workspace = "cluster", .item = "defragment"});
+        QVERIFY(w->says("planTitle", "Defragment"));
+        lead({.workspace = "cluster", .item = "compact", .revision = 4});
+        QCOMPARE(w->part<QLineEdit>("planNumber")->text(), u"4"_s);
+        QVERIFY(w->says("planDanger", "before revision 4") && !w->says("planEffect", "frees"));
+
+        QVERIFY(w->trigger("maintenance.space") && isInFront("usage"));
+        ETCDSCOPE_SOON(SessionUsage::of(w->view->session())->whole());
+        lead({.workspace = "cluster", .item = "compact", .revision = 5});
+        QVERIFY(w->says("planEffect", "revision 5 frees about 4."));
+        QVERIFY(w->click("planCancel"));
+        ETCDSCOPE_SOON(w->says("findings", "near the request limit"));
+        QVERIFY(!w->part("window.tabAlert") && w->says("clusterVerdict", "All is well"));
+        QVERIFY(takeStep(u"Open Key"_s) && isInFront("keys"));
+
+        lead({.workspace = "cluster", .item = "recover"});
+        QVERIFY(w->says("clusterMessage", "is not raised"));
+    }
+
+private:
+    void open(const EtcdServer &server)
+    {
+        w = std::make_unique<DrivenWindow>(
+            std::vector{keysWorkspace(), watchWorkspace(), clusterWorkspace(), usageWorkspace()},
+            settingsAt(server.port()));
+        ETCDSCOPE_SOON(w->view->workspace("usage") && w->view->session().monitor()->state().leaderId != 0 &&
+                       member().now[Figure::Quota] > 0);
+    }
+    /// Writes until the server refuses.
+    static void fill(const EtcdServer &server, QByteArray (*keyOf)(int))
+    {
+        bool fits = true;
+        for (int i = 0; i < 200 && fits; ++i)
+            server.etcdctl({"put", keyOf(i)}, QByteArray(100'000, 'x'), &fits);
+    }
+    [[nodiscard]] const MemberState &member() const
+    {
+        return w->view->session().monitor()->state().members.at(0);
+    }
+    void lead(const Destination &destination) const
+    {
+        Workspace::lead(w->view->workspace("usage"), destination);
+    }
+    [[nodiscard]] bool isInFront(const QByteArray &id) const { return w->view->workspace(id)->isVisible(); }
+    [[nodiscard]] bool shows(const QString &text) const
+    {
+        return std::ranges::any_of(
+            w->view->workspace("usage")->findChildren<QWidget *>(), [&text](const QWidget *part) {
+                return part->isVisible() && (part->property("text").toString().contains(text) ||
+                                             part->accessibleName().contains(text));
+            });
+    }
+    [[nodiscard]] bool takeStep(const QString &text) const
+    {
+        for (QAbstractButton *button : w->view->findChildren<QAbstractButton *>(u"findingStep"_s)) {
+            if (button->isVisible() && button->text() == text) {
+                button->click();
+                return true;
+            }
+        }
+        return false;
+    }
+    /// The titles of those entries of the rail that carry the forecast.
+    [[nodiscard]] QString markedEntries() const
+    {
+        QString titles;
+        for (const QAbstractButton *button : w->view->findChildren<QAbstractButton *>()) {
+            if (button->accessibleDescription().startsWith(u"Full in about"))
+                titles += button->text();
+        }
+        return titles;
+    }
+
+    std::unique_ptr<DrivenWindow> w;
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestQuotaWindow, QApplication)
+#include "tst_quotawindow.moc"

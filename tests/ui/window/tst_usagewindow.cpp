@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/usage/sessionusage.h"
+#include "tests/support/etcdserver.h"
+#include "tests/support/otherclient.h"
+#include "tests/ui/window/drivenwindow.h"
+#include "tests/ui/window/programrun.h"
+#include "ui/cluster/clusterworkspace.h"
+#include "ui/keys/keysworkspace.h"
+#include "ui/usage/usageworkspace.h"
+#include "ui/widgets/format.h"
+#include "ui/workspace/actionregistry.h"
+
+#include <QAbstractItemView>
+#include <QAction>
+#include <QApplication>
+#include <QFile>
+#include <QLabel>
+#include <QTemporaryDir>
+
+#include <memory>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// The upper part of Usage, on a real etcd in which one key was written 40 times.
+class TestUsageWindow : public QObject
+{
+    Q_OBJECT
+
+    static constexpr char hotKey[] = "/app/<b>state";
+    static constexpr qint64 valueSize = 100'000;
+
+    void writeHotKey(int times) const
+    {
+        for (int i = 0; i < times; ++i)
+            m_server->etcdctl({"put", hotKey}, QByteArray(valueSize, 'x'));
+    }
+    void open(SessionSettings settings)
+    {
+        settings.api = Profile::ApiChoice::V3;
+        w.reset();
+        w = std::make_unique<DrivenWindow>(std::vector{keysWorkspace(), clusterWorkspace(), usageWorkspace()},
+                                           settings);
+    }
+    void show() const
+    {
+        QVERIFY(w->trigger("view.usage"));
+        ETCDSCOPE_SOON(w->says("usageMark", "Sizes are estimated"));
+    }
+    [[nodiscard]] std::shared_ptr<SessionUsage> usage() const { return SessionUsage::of(w->view->session()); }
+    [[nodiscard]] QAction *action(const char *id) const
+    {
+        return w->view->findChild<QAction *>(QLatin1String(id));
+    }
+    [[nodiscard]] bool isHotKeySelected() const
+    {
+        const auto *const table = w->part<QAbstractItemView>("usageTable");
+        return table && table->currentIndex().siblingAtColumn(0).data().toString().endsWith(u"<b>state");
+    }
+    [[nodiscard]] bool legendHas(const QString &text) const
+    {
+        return w->part("usageBar") && w->part("usageBar")->accessibleDescription().contains(text);
+    }
+
+    std::unique_ptr<EtcdServer> m_server;
+    std::unique_ptr<DrivenWindow> w;
+
+private slots:
+    void init()
+    {
+        m_server =
+            std::make_unique<EtcdServer>(EtcdOptions{.arguments = {u"--quota-backend-bytes=16777216"_s}});
+        QVERIFY(m_server->start());
+        m_server->etcdctl({"put", "/app/quiet", "1"});
+        m_server->etcdctl({"put", "/other/quiet", "1"});
+        writeHotKey(40); // revisions 4 to 43
+    }
+
+    void cleanup()
+    {
+        w.reset();
+        m_server.reset();
+    }
+
+    void countsFromTheStartAndEstimatesWhenShown()
+    {
+        open(settingsAt(m_server->port()));
+        ETCDSCOPE_SOON(usage()->rates()->began() > 0);
+        writeHotKey(1);
+        ETCDSCOPE_SOON(w->view->session().firstLink()->keys().feed().position().value == 44);
+        QVERIFY(!usage()->survey() && !usage()->whole() && !w->view->findChild<QWidget *>(u"usagePage"_s));
+        QCOMPARE(action("view.usage")->shortcut(), QKeySequence(u"Ctrl+0"_s));
+        QCOMPARE(action("view.log")->shortcut(), QKeySequence(u"Ctrl+3"_s));
+
+        show();
+        QVERIFY(w->says("usageSentence", "Old revisions") && w->says("usageSentence", "/app/&lt;b&gt;state"));
+        ETCDSCOPE_SOON(isHotKeySelected() && legendHas(u"Quota 16 MiB"_s));
+        QVERIFY(legendHas(u"Old revisions "_s + formatSize(40 * valueSize)));
+        ETCDSCOPE_SOON(w->says("usageFacts", "times a second · since") &&
+                       w->says("usageFacts", "never compacted"));
+
+        w->part<QAbstractItemView>("usageTable")->setCurrentIndex({});
+        emit w->part<QLabel>("usageSentence")->linkActivated({});
+        ETCDSCOPE_SOON(isHotKeySelected());
+        QCOMPARE(w->window.actions().conflicts().size(), 0);
+
+        writeHotKey(15);
+        ETCDSCOPE_SOON(w->says("usageAge", "The file has"));
+        QVERIFY(w->click("usageAgeLink"));
+        ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(55 * valueSize)) && !w->part("usageAge"));
+    }
+
+    void leadsToACompactionAndFollowsIt()
+    {
+        open(settingsAt(m_server->port()));
+        show();
+        QVERIFY(w->says("usageCompactGain", "revision 43"));
+        QVERIFY(w->type("usageRevision", "44") && w->says("usageCompactGain", "from 1 to 43") &&
+                !w->part("usageCompact")->isEnabled());
+        QVERIFY(w->type("usageRevision", "r 24") && w->says("usageCompactGain", "revision 24"));
+        QVERIFY(w->click("usageCompact") && w->confirm("plan"));
+        QVERIFY(w->trigger("view.usage"));
+        ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(19 * valueSize)));
+
+        // By another client, while the page is shown.
+        m_server->etcdctl({"compact", "--physical", "43"});
+        m_server->etcdctl({"defrag"});
+        ETCDSCOPE_SOON(legendHas(u"Old revisions 0 B"_s) && usage()->whole()->fileBytes < 10 * valueSize);
+        QVERIFY(w->click("usageDefragment"));
+        ETCDSCOPE_SOON(w->part("planConfirm"));
+    }
+
+    void measuresExactly_data()
+    {
+        QTest::addColumn<bool>("isProduction");
+        QTest::newRow("unspecified") << false;
+        QTest::newRow("production") << true;
+    }
+
+    void measuresExactly()
+    {
+        QFETCH(const bool, isProduction);
+        m_server->etcdctl({"put", "/gone"}, QByteArray(5'000, 'x'));
+        m_server->etcdctl({"del", "/gone"});
+        SessionSettings settings = settingsAt(m_server->port());
+        settings.readOnly = true;
+        if (isProduction)
+            settings.environment.kind = Environment::Kind::Production;
+        open(settings);
+        show();
+        QVERIFY(!w->part("usageCompact")->isEnabled() && !w->part("usageDefragment")->isEnabled());
+        QVERIFY(w->click("usage.measureButton"));
+        ETCDSCOPE_SOON(w->says("measureEffect", "are free") && w->says("measureEffect", "root") &&
+                       w->says("measureEffect", "secrets"));
+        QVERIFY(!usage()->survey() && w->confirm("measure"));
+        ETCDSCOPE_SOON(w->says("usageMark", "Exact at r 45") &&
+                       legendHas(u"Deleted keys "_s + formatSize(5'000)));
+
+        m_server->etcdctl({"put", "/app/quiet", "2"});
+        QVERIFY(w->click("usage.measureButton"));
+        QCOMPARE(w->part("measureConfirm") != nullptr, isProduction);
+        QVERIFY(!isProduction || w->confirm("measure"));
+        ETCDSCOPE_SOON(w->says("usageMark", "Exact at r 46"));
+    }
+
+    void aMeasurementStopsOrFailsAndTheFiguresStay()
+    {
+        open(settingsAt(m_server->port()));
+        show();
+        QVERIFY(w->trigger("usage.measure"));
+        ETCDSCOPE_SOON(w->part("measureConfirm")->isEnabled());
+        m_server->freeze();
+        QVERIFY(w->click("measureConfirm"));
+        ETCDSCOPE_SOON(w->says("usageStep", "Receiving the snapshot"));
+        QTest::keyClick(w->window.focusWidget(), Qt::Key_Escape);
+        ETCDSCOPE_SOON(w->says("usageAge", "stopped") && !w->part("usageStep"));
+
+        QVERIFY(w->trigger("usage.measure"));
+        ETCDSCOPE_SOON(w->part("usageStep"));
+        m_server->kill();
+        ETCDSCOPE_SOON(w->part("usageRetry"));
+        QVERIFY(w->says("usageMark", "estimated") && w->says("usageSentence", "Old revisions"));
+    }
+
+    void aLimitedUserGetsHisKeys()
+    {
+        for (const char *command :
+             {"user add root:pw", "user grant-role root root", "user add ada:pw", "role add app",
+              "role grant-permission app --prefix read /app/", "user grant-role ada app", "auth enable"})
+            m_server->etcdctl(QByteArray(command).split(' '));
+        SessionSettings settings = settingsAt(m_server->port());
+        settings.login = {.user = u"ada"_s, .password = u"pw"_s};
+        open(settings);
+        show();
+        ETCDSCOPE_SOON(w->says("usagePartial", "Only keys that ada may read") && isHotKeySelected());
+        QCOMPARE(usage()->whole()->total.keys, 2);
+        QVERIFY(ActionRegistry::reasonOf(action("usage.measure")).contains(u"root"));
+    }
+
+    void aSnapshotIsExactAndHasNoButtons()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"full.db"_s);
+        m_server->etcdctl({"snapshot", "save", QFile::encodeName(path)});
+        m_server->stop();
+        const ProgramRun run(
+            folder,
+            parseCommandLine({u"etcdscope"_s, u"--snapshot"_s, path, u"--workspace"_s, u"usage"_s}, {})
+                .commandLine);
+        const auto text = [&run](const char *name) {
+            const auto *const part = run.window->findChild<QWidget *>(QLatin1String(name));
+            return part && part->isVisible() ? part->property("text").toString() : QString();
+        };
+        ETCDSCOPE_SOON(text("usageMark") == u"Exact at r 43");
+        QVERIFY(text("usageSentence").contains(u"&gt;state") && text("usageCompactGain").contains(u"MiB"));
+        QCOMPARE(text("usageFacts"), u"never compacted"_s);
+        QCOMPARE(text("usageCompact") + text("usageDefragment") + text("usage.measureButton"), QString());
+    }
+
+    void v2SaysWhyNot()
+    {
+        if (!EtcdServer::hasV2())
+            QSKIP("no etcd with --enable-v2 on PATH");
+        EtcdServer old(v2Options());
+        QVERIFY(old.start());
+        SessionSettings settings = settingsAt(old.port());
+        settings.api = Profile::ApiChoice::V2;
+        w = std::make_unique<DrivenWindow>(std::vector{keysWorkspace(), usageWorkspace(), clusterWorkspace()},
+                                           settings);
+        QVERIFY(!w->view->workspace("usage"));
+        QVERIFY(ActionRegistry::reasonOf(action("view.usage")).contains(u"no database file"));
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestUsageWindow, QApplication)
+#include "tst_usagewindow.moc"

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/maintenance/gaintext.h"
+
+#include "core/cluster/clusterstate.h"
+#include "core/maintenance/maintenanceplan.h"
+#include "core/usage/usagereport.h"
+#include "ui/widgets/format.h"
+
+#include <QString>
+#include <QtGlobal>
+#include <QtNumeric>
+
+#include <cmath>
+#include <optional>
+
+namespace etcdscope {
+
+qint64 GainText::quotaOf(const ClusterState &state)
+{
+    double quota = qQNaN();
+    for (const MemberState &one : state.members)
+        quota = std::fmin(quota, one.now[Figure::Quota]);
+    return quota > 0 ? qint64(quota) : 0;
+}
+
+GainText GainText::ofRecovery(const ClusterState &state, const UsageReport *report, qint64 revision)
+{
+    const auto limit = qint64(double(quotaOf(state)) * MaintenancePlan::mostQuotaShare);
+    if (limit == 0)
+        return {.text = tr("Whether this frees enough is not known, because no member tells its quota.")};
+    const auto withSizes = [limit](const QString &sentence, qint64 bytes) {
+        return sentence.arg(formatSize(bytes), formatSize(limit));
+    };
+    const std::optional<qint64> after = report ? report->sizeAfterDefragmenting(revision) : std::nullopt;
+    if (after && *after < limit) {
+        return {.text = withSizes(
+                    report->isExact
+                        ? tr("This frees enough: about %1 will stay, and the limit is %2.")
+                        : tr("By an estimate, this frees enough: about %1 will stay, and the limit is "
+                             "%2."),
+                    *after)};
+    }
+    double inUse = qQNaN();
+    for (const MemberState &one : state.members)
+        inUse = std::fmax(inUse, one.now[Figure::DatabaseInUse]);
+    if (inUse > 0 && inUse < double(limit)) {
+        return {.text = withSizes(tr("This frees enough: at most %1 will stay, and the limit is %2."),
+                                  qint64(inUse))};
+    }
+    if (!report)
+        return {.text = tr("Whether this frees enough is not known so far.")};
+
+    // An estimate sees no deleted keys, which a compaction frees too. Only what it has seen is sure to stay.
+    const qint64 stays =
+        report->isExact && after ? *after : report->total.storedBytes() - report->compactionGain(revision);
+    if (stays < limit) {
+        return {.text = tr("Whether this frees enough is not known: the estimate cannot tell what fills the "
+                           "rest of the file. “Measure Exactly” in Usage can.")};
+    }
+    const QString verdict =
+        report->isExact
+            ? tr("This does not free enough: about %1 will stay, and the limit is %2.")
+            : tr("By an estimate, this does not free enough: about %1 will stay, and the limit is %2.");
+    return {.text = withSizes(verdict, stays) + u' ' +
+                    tr("Delete keys first, keep fewer revisions, or raise --quota-backend-bytes."),
+            .isTooLittle = true};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QCoreApplication>
+#include <QString>
+#include <QtGlobal>
+
+namespace etcdscope {
+
+struct ClusterState;
+struct UsageReport;
+
+/// Whether the way out of NOSPACE frees enough, in words.
+struct GainText
+{
+    Q_DECLARE_TR_FUNCTIONS(GainText)
+
+public:
+    /// For a plan that compacts to `revision`. `report` is null if there is none.
+    [[nodiscard]] static GainText ofRecovery(const ClusterState &state, const UsageReport *report,
+                                             qint64 revision);
+    /// The smallest quota of the members, in bytes; 0 = none tells it.
+    [[nodiscard]] static qint64 quotaOf(const ClusterState &state);
+
+    QString text = {};
+    bool isTooLittle = false;
+};
+
+} // namespace etcdscope

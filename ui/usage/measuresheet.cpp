@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/usage/measuresheet.h"
+
+#include "core/base/background.h"
+#include "core/session/session.h"
+#include "ui/widgets/format.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QDir>
+#include <QStringList>
+
+namespace etcdscope {
+
+MeasureSheet::MeasureSheet(Session &session, WriteTarget &target)
+    : EffectSheet(target, QStringLiteral("measure"), Kind::Question)
+    , m_session(session)
+    , m_bytes(snapshotBytes(session))
+{
+    setWritesNothing();
+    setWords(tr("Measure the database of %1 exactly?").arg(target.text()), tr("Measure"));
+    showEffect([this] { return describe(); });
+    inBackground(
+        this, [bytes = m_bytes] { return ExactUsage::roomFor(bytes); },
+        [this](const ExactUsage::Room &room) {
+            m_room = room;
+            follow();
+        });
+}
+
+qint64 MeasureSheet::snapshotBytes(Session &session)
+{
+    const auto &status = session.firstLink()->pulse().status();
+    return status ? status->databaseSize : 0;
+}
+
+EffectSheet::Effect MeasureSheet::describe() const
+{
+    Link &link = *m_session.firstLink();
+    const auto &status = link.pulse().status();
+    const QString member = status ? link.memberName(status->memberId) : m_session.endpointInUse().authority();
+    QStringList parts;
+    parts += m_bytes > 0 ? tr("The member %1 reads its whole database and sends it as a snapshot: %2.")
+                               .arg(member, formatSize(m_bytes))
+                         : tr("The member %1 reads its whole database and sends it as a snapshot. It does "
+                              "not say how large that is.")
+                               .arg(member);
+    parts += tr("That loads its disk and the network, and its file can grow faster meanwhile. Where "
+                "authentication is enabled, it needs the role root.");
+    if (!m_room)
+        return {.text = parts.join(u"\n\n"), .problem = tr("Looking for free space…")};
+    const QString folder = QDir::toNativeSeparators(m_room->folder);
+    const QString free = formatSize(m_room->freeBytes);
+    if (!m_room->isEnough)
+        return {.text = parts.join(u"\n\n"),
+                .problem = tr("The snapshot does not fit into %1, where %2 are free.").arg(folder, free)};
+    parts += tr("The snapshot is kept in %1, where %2 are free, in a file that has no name. It holds every "
+                "value, secrets too. It is gone with the next estimate, or when this tab closes.")
+                 .arg(folder, free);
+    return {.text = parts.join(u"\n\n")};
+}
+
+} // namespace etcdscope

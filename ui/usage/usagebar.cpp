@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/usage/usagebar.h"
+
+#include "ui/widgets/accessibility.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QHelpEvent>
+#include <QPainter>
+#include <QStringList>
+#include <QStyle>
+#include <QToolTip>
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int legendSwatch = 10;
+constexpr int legendWordGap = 6;
+constexpr int legendGap = 22;
+constexpr int quotaLineHeight = 3;
+
+} // namespace
+
+UsageBar::UsageBar(QWidget *parent)
+    : QWidget(parent)
+{
+    setObjectName(QStringLiteral("usageBar"));
+    setAccessibleRole(*this, QAccessible::Chart);
+    setAccessibleName(tr("Parts of the database file"));
+    QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Preferred);
+    policy.setHeightForWidth(true);
+    setSizePolicy(policy);
+}
+
+void UsageBar::setReport(const UsageReport &report, qint64 quota)
+{
+    using enum UsagePart;
+    std::vector<Part> parts;
+    QStringList spoken;
+    m_sum = 0;
+    for (const UsagePart kind : {Current, Old, Deleted, Overhead, Free}) {
+        const std::optional<qint64> bytes = usagePartBytes(report, kind);
+        parts.push_back({.kind = kind,
+                         .bytes = bytes.value_or(0),
+                         .name = usagePartName(kind),
+                         .size = bytes ? formatSize(*bytes) : tr("not known"),
+                         .explanation = usagePartExplanation(report, kind)});
+        m_sum += parts.back().bytes;
+        spoken += parts.back().name + u' ' + parts.back().size;
+    }
+    if (parts == m_parts && quota == m_quota)
+        return;
+    m_parts = std::move(parts);
+    m_quota = quota;
+    m_quotaText = quota > 0              ? tr("Quota %1").arg(formatSize(quota))
+                  : report.memberId != 0 ? tr("Quota not known")
+                                         : QString();
+    if (!m_quotaText.isEmpty())
+        spoken += m_quotaText;
+    setAccessibleDescription(spoken.join(tr(", ")));
+    updateGeometry();
+    update();
+}
+
+QRect UsageBar::barPlace() const
+{
+    const int above = isEnlarged() ? 2 * quotaLineHeight : 0;
+    return {0, 3 + above, width(), fontMetrics().height() + 8 - above};
+}
+
+QList<QRect> UsageBar::partPlaces() const
+{
+    const QRect bar = barPlace();
+    const auto whole = double(std::max({isEnlarged() ? 0 : m_quota, m_sum, qint64(1)}));
+    QList<QRect> places;
+    qint64 before = 0;
+    for (const Part &part : m_parts) {
+        const int left = qRound(double(before) / whole * bar.width());
+        before += part.bytes;
+        places += QRect(left, bar.top(), qRound(double(before) / whole * bar.width()) - left, bar.height());
+    }
+    return places;
+}
+
+QList<QRect> UsageBar::legendPlaces(int width) const
+{
+    const QFontMetrics metrics = fontMetrics();
+    const int line = metrics.height() + 4;
+    QList<QRect> places;
+    QPoint next(0, barPlace().bottom() + 8);
+    const auto add = [&](int needed) {
+        if (next.x() > 0 && next.x() + needed > width)
+            next = {0, next.y() + line};
+        places += QRect(next, QSize(needed, line));
+        next.rx() += needed + legendGap;
+    };
+    for (const Part &part : m_parts)
+        add(legendSwatch + 2 * legendWordGap + metrics.horizontalAdvance(part.name) +
+            metrics.horizontalAdvance(part.size) + 1);
+    add(metrics.horizontalAdvance(m_quotaText) + 1);
+    places.last().moveRight(width - 1);
+    return places;
+}
+
+int UsageBar::heightForWidth(int width) const
+{
+    return legendPlaces(width).last().bottom() + 1;
+}
+
+QRect UsageBar::mirrored(const QRect &place) const
+{
+    return QStyle::visualRect(layoutDirection(), rect(), place);
+}
+
+bool UsageBar::event(QEvent *event)
+{
+    if (event->type() != QEvent::ToolTip)
+        return QWidget::event(event);
+    const auto *const help = static_cast<QHelpEvent *>(event);
+    const QList<QRect> bars = partPlaces();
+    const QList<QRect> legend = legendPlaces(width());
+    QString text;
+    for (qsizetype i = 0; i < bars.size(); ++i) {
+        const Part &part = m_parts[size_t(i)];
+        if (mirrored(bars[i]).contains(help->pos()) || mirrored(legend[i]).contains(help->pos()))
+            text = tr("%1: %2").arg(part.name, part.bytes > 0 ? formatExactSize(part.bytes) : part.size) +
+                   u'\n' + part.explanation;
+    }
+    if (text.isEmpty())
+        QToolTip::hideText();
+    else
+        QToolTip::showText(help->globalPos(), plainToolTip(text), this);
+    return true;
+}
+
+void UsageBar::paintPart(QPainter &painter, const QRect &place, UsagePart part) const
+{
+    // They stand out from the light ground and from the dark one.
+    constexpr std::array<QRgb, 5> colours{0x6f94cc, 0xe2b55e, 0xa98bc4, 0x8b93a0, 0x8b93a0};
+    const QColor colour(colours.at(size_t(part)));
+    if (place.width() <= 0)
+        return;
+    if (part != UsagePart::Free) {
+        painter.fillRect(mirrored(place), colour);
+        return;
+    }
+    painter.setPen(colour);
+    painter.setBrush(QBrush(colour, Qt::BDiagPattern));
+    painter.drawRect(mirrored(place).adjusted(0, 0, -1, -1));
+}
+
+void UsageBar::paintQuota(QPainter &painter) const
+{
+    const QRect bar = barPlace();
+    const QColor track = blended(palette().color(QPalette::Base), palette().color(QPalette::Text), 0.1);
+    const QColor muted = toneText(palette(), Tone::Muted);
+    const int used = qRound(double(m_sum) / double(std::max(m_quota, m_sum)) * width());
+    const int limit = qRound(double(m_quota) / double(std::max(m_quota, m_sum)) * width()) - 2;
+    QRect room(used, bar.top(), width() - used, bar.height());
+    if (isEnlarged()) {
+        room = {0, 2, width(), quotaLineHeight};
+        painter.fillRect(room, track);
+        painter.fillRect(mirrored({0, room.top(), std::max(used, 2), room.height()}), muted);
+    } else {
+        painter.fillRect(mirrored(room), track);
+        const QString left = tr("%1 left").arg(formatSize(std::max<qint64>(0, m_quota - m_sum)));
+        painter.setPen(readable(muted, track));
+        if (fontMetrics().horizontalAdvance(left) + 12 <= room.width())
+            painter.drawText(mirrored(room), Qt::AlignCenter, left);
+    }
+    painter.fillRect(mirrored({limit, room.top() - 2, 2, room.height() + 4}),
+                     toneText(palette(), Tone::Error));
+}
+
+void UsageBar::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    const QList<QRect> bars = partPlaces();
+    const QList<QRect> legend = legendPlaces(width());
+    const QColor muted = toneText(palette(), Tone::Muted);
+    const auto write = [&](const QRect &place, Qt::Alignment side, const QColor &colour,
+                           const QString &text) {
+        painter.setPen(colour);
+        painter.drawText(mirrored(place), int(side | Qt::AlignVCenter), text);
+    };
+    for (qsizetype i = 0; i < bars.size(); ++i) {
+        const Part &part = m_parts[size_t(i)];
+        const QRect &entry = legend[i];
+        paintPart(painter, bars[i].adjusted(0, 0, bars[i].width() > 2 ? -1 : 0, 0), part.kind);
+        paintPart(painter,
+                  {entry.left(), entry.center().y() - legendSwatch / 2 + 1, legendSwatch, legendSwatch},
+                  part.kind);
+        write(entry.adjusted(legendSwatch + legendWordGap, 0, 0, 0), Qt::AlignLeft, muted, part.name);
+        write(entry, Qt::AlignRight, palette().color(QPalette::Text), part.size);
+    }
+    write(legend.last(), Qt::AlignRight, muted, m_quotaText);
+    if (m_quota > 0)
+        paintQuota(painter);
+}
+
+} // namespace etcdscope

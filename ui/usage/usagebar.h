@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/usagetext/usagesentences.h"
+
+#include <QList>
+#include <QRect>
+#include <QString>
+#include <QWidget>
+
+#include <vector>
+
+namespace etcdscope {
+
+/// The parts of a database file against its quota, and below them a legend that wraps. A file that takes
+/// less than a tenth of the quota fills the bar, and a thin line above it shows its share.
+class UsageBar final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(UsageBar)
+
+public:
+    explicit UsageBar(QWidget *parent);
+
+    /// `quota` is in bytes; 0 = not known.
+    void setReport(const UsageReport &report, qint64 quota);
+
+    [[nodiscard]] int heightForWidth(int width) const override;
+    [[nodiscard]] QSize sizeHint() const override { return {200, heightForWidth(width())}; }
+
+protected:
+    bool event(QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+
+private:
+    struct Part
+    {
+        UsagePart kind = UsagePart::Current;
+        qint64 bytes = 0;
+        QString name = {};
+        QString size = {};
+        QString explanation = {};
+
+        friend bool operator==(const Part &, const Part &) = default;
+    };
+
+    [[nodiscard]] bool isEnlarged() const { return m_sum < m_quota / 10; }
+    [[nodiscard]] QRect barPlace() const;
+    [[nodiscard]] QList<QRect> partPlaces() const;
+    /// One for each part, and a last one for the quota.
+    [[nodiscard]] QList<QRect> legendPlaces(int width) const;
+    [[nodiscard]] QRect mirrored(const QRect &place) const;
+    void paintPart(QPainter &painter, const QRect &place, UsagePart part) const;
+    void paintQuota(QPainter &painter) const;
+
+    std::vector<Part> m_parts;
+    qint64 m_sum = 0;
+    qint64 m_quota = 0;
+    QString m_quotaText;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/usage/usagecells.h"
+
+#include "core/usage/usagereport.h"
+#include "core/usage/writerates.h"
+#include "ui/usage/usagenode.h"
+#include "ui/usagetext/usagesentences.h"
+#include "ui/widgets/format.h"
+#include "ui/workspace/keytext.h"
+
+#include <QLocale>
+#include <QString>
+#include <QStringList>
+
+#include <algorithm>
+#include <climits>
+#include <cmath>
+
+namespace etcdscope {
+
+namespace {
+
+QString perSecondText(double rate)
+{
+    if (rate > 0 && rate < 0.05)
+        return QStringLiteral("< ") + QLocale().toString(0.1, 'f', 1);
+    return rate < 99.95 ? QLocale().toString(rate, 'f', 1) : formatNumber(std::llround(rate));
+}
+
+QString byteRateText(double rate)
+{
+    return rate > 0 && rate < 0.5 ? QStringLiteral("< ") + formatSize(1) : formatSize(std::llround(rate));
+}
+
+int cellCount(qint64 count)
+{
+    return int(std::min<qint64>(count, INT_MAX));
+}
+
+} // namespace
+
+QString UsageCells::title(UsageColumn column, const UsageGrouping &grouping)
+{
+    switch (column) {
+    case UsageColumn::Name:
+        break;
+    case UsageColumn::Current:
+        return tr("Current");
+    case UsageColumn::Old:
+        return tr("Old revisions");
+    case UsageColumn::Revisions:
+        return tr("Number");
+    case UsageColumn::Deleted:
+        return tr("Deleted");
+    case UsageColumn::Overhead:
+        return tr("Overhead");
+    case UsageColumn::Keys:
+        return tr("Keys");
+    case UsageColumn::Writes:
+        return tr("Writes/s");
+    case UsageColumn::Deletes:
+        return tr("Deletes/s");
+    case UsageColumn::Bytes:
+        return tr("Bytes/s");
+    case UsageColumn::Trend:
+        return tr("Last 60 min");
+    }
+    switch (grouping.kind) {
+    case UsageGrouping::Kind::Folder:
+        break;
+    case UsageGrouping::Kind::Level:
+        return tr("Level %1").arg(grouping.level);
+    case UsageGrouping::Kind::Subject:
+        return grouping.subject.text();
+    case UsageGrouping::Kind::ObjectKind:
+        return tr("Kind");
+    case UsageGrouping::Kind::Namespace:
+        return tr("Namespace");
+    case UsageGrouping::Kind::Writer:
+        return tr("Writer");
+    }
+    return tr("Folder");
+}
+
+QString UsageCells::explanation(UsageColumn column)
+{
+    switch (column) {
+    case UsageColumn::Name:
+        break;
+    case UsageColumn::Current:
+        return tr("The values that the keys have now");
+    case UsageColumn::Old:
+        return tr("Former values of keys that exist");
+    case UsageColumn::Revisions:
+        return tr("The number of old revisions, also of deleted keys");
+    case UsageColumn::Deleted:
+        return tr("The values of keys that no longer exist");
+    case UsageColumn::Overhead:
+        return tr("Names, records and unfilled pages");
+    case UsageColumn::Keys:
+        return tr("The number of keys that exist");
+    case UsageColumn::Writes:
+    case UsageColumn::Deletes:
+    case UsageColumn::Bytes:
+        return tr("The average of the last minute. Groups and filtered folders have no rates.");
+    case UsageColumn::Trend:
+        return tr("Bytes per second. Each line has its own scale.");
+    }
+    return {};
+}
+
+double UsageCells::number(const UsageFigures &figures, const Rate &rate, UsageColumn column)
+{
+    switch (column) {
+    case UsageColumn::Name:
+        break;
+    case UsageColumn::Current:
+        return double(figures.currentBytes);
+    case UsageColumn::Old:
+        return double(figures.oldBytes);
+    case UsageColumn::Revisions:
+        return double(figures.oldRevisions);
+    case UsageColumn::Deleted:
+        return double(figures.deletedBytes);
+    case UsageColumn::Overhead:
+        return double(figures.overheadBytes);
+    case UsageColumn::Keys:
+        return double(figures.keys);
+    case UsageColumn::Writes:
+        return rate ? rate->now.writes : 0;
+    case UsageColumn::Deletes:
+        return rate ? rate->now.deletes : 0;
+    case UsageColumn::Bytes:
+        return rate ? rate->now.bytes : 0;
+    case UsageColumn::Trend:
+        return rate ? rate->hour.bytes : 0;
+    }
+    return 0;
+}
+
+QString UsageCells::text(const UsageNode &node, const Rate &rate, UsageColumn column)
+{
+    if (column == UsageColumn::Name)
+        return usageRowName(*node.row, node.prefix());
+    if (column == UsageColumn::Current && node.unlisted)
+        return QStringLiteral("?");
+    const double value = number(node.row->figures, rate, column);
+    const bool isEmptyValue = column == UsageColumn::Current && node.row->figures.keys > 0;
+    if ((value <= 0 && !isEmptyValue) || column == UsageColumn::Trend)
+        return {};
+    if (column == UsageColumn::Revisions || column == UsageColumn::Keys)
+        return formatNumber(qint64(value));
+    if (column == UsageColumn::Writes || column == UsageColumn::Deletes)
+        return perSecondText(value);
+    return column == UsageColumn::Bytes ? byteRateText(value) : formatSize(qint64(value));
+}
+
+QString UsageCells::details(const UsageNode &node, const Rate &rate, UsageColumn column, bool isExact)
+{
+    if (column >= UsageColumn::Writes)
+        return rate ? rateDetails(*rate) : tr("Rates are known only for single keys and whole folders.");
+    if (column == UsageColumn::Name) {
+        const bool isWritten = rate && rate->hour.writes + rate->hour.deletes > 0;
+        return usageRowName(*node.row) + u'\n' + sizeDetails(node, isExact) +
+               (isWritten ? u'\n' + rateDetails(*rate) : QString());
+    }
+    if (node.unlisted || column == UsageColumn::Revisions || column == UsageColumn::Keys)
+        return sizeDetails(node, isExact);
+    const QString size = formatExactSize(qint64(number(node.row->figures, rate, column)));
+    return isExact || column == UsageColumn::Current ? size : tr("%1, estimated").arg(size);
+}
+
+QString UsageCells::mainPart(const UsageFigures &figures)
+{
+    const qint64 most =
+        std::max({figures.currentBytes, figures.oldBytes, figures.deletedBytes, figures.overheadBytes});
+    if (most == figures.oldBytes)
+        return tr("%Ln old revision(s)", nullptr, cellCount(figures.oldRevisions));
+    if (most == figures.deletedBytes || figures.keys == 0)
+        return tr("%Ln deleted key(s)", nullptr, cellCount(figures.deletedKeys));
+    return most == figures.currentBytes ? keysText(figures.keys)
+                                        : tr("%1, mostly overhead").arg(keysText(figures.keys));
+}
+
+QString UsageCells::sizeDetails(const UsageNode &node, bool isExact)
+{
+    if (node.unlisted)
+        return tr("The size is not known: this is new, or was too small for a row of its own.");
+    const UsageFigures &figures = node.row->figures;
+    QStringList lines{tr("Current: %1 in %2").arg(formatSize(figures.currentBytes), keysText(figures.keys))};
+    if (figures.oldBytes > 0)
+        lines += tr("Old revisions: %1").arg(formatSize(figures.oldBytes));
+    if (figures.deletedKeys > 0)
+        lines += tr("Deleted: %1 in %2").arg(formatSize(figures.deletedBytes), keysText(figures.deletedKeys));
+    if (figures.oldRevisions > 0)
+        lines += tr("Number of old revisions: %1").arg(formatNumber(figures.oldRevisions));
+    lines += tr("Overhead: %1").arg(formatSize(figures.overheadBytes));
+    if (!isExact)
+        lines += tr("All but the current values is estimated.");
+    return lines.join(u'\n');
+}
+
+QString UsageCells::rateDetails(const WriteRate &rate)
+{
+    const auto line = [](const QString &words, const WriteRate::Rates &rates) {
+        return words.arg(perSecondText(rates.writes), perSecondText(rates.deletes),
+                         byteRateText(rates.bytes));
+    };
+    QStringList lines{
+        line(tr("Now: %1 writes, %2 deletes and %3 per second"), rate.now),
+        line(tr("Last hour, as far as watched: %1 writes, %2 deletes and %3 per second"), rate.hour)};
+    if (rate.uncertainWrites > 0)
+        lines += tr("Up to %Ln more write(s) may not be counted.", nullptr, cellCount(rate.uncertainWrites));
+    if (rate.lease != 0)
+        lines += tr("Last written with the lease %1").arg(QString::number(quint64(rate.lease), 16));
+    return lines.join(u'\n');
+}
+
+} // namespace etcdscope

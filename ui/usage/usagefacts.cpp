@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/usage/usagefacts.h"
+
+#include "core/base/steadytime.h"
+#include "core/usage/sessionusage.h"
+#include "ui/widgets/format.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QLocale>
+#include <QStringList>
+
+#include <algorithm>
+#include <chrono>
+#include <memory>
+
+namespace etcdscope {
+
+namespace {
+
+struct UsageFacts
+{
+    Q_DECLARE_TR_FUNCTIONS(UsageFacts)
+};
+
+QString factRate(double perSecond)
+{
+    return perSecond == 0 || perSecond >= 100 ? formatNumber(qRound64(perSecond))
+                                              : QLocale().toString(perSecond, 'f', perSecond < 0.1 ? 2 : 1);
+}
+
+QString factTime(qint64 time)
+{
+    const QDateTime moment = QDateTime::fromMSecsSinceEpoch(time);
+    return moment.toString(moment.date() == QDate::currentDate() ? u"HH:mm" : u"yyyy-MM-dd HH:mm");
+}
+
+QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
+{
+    const qint64 now = steadyNow();
+    const UsageCulprit culprit = usage.culprit();
+    const bool isKey = !culprit.name.isEmpty() && !culprit.isFolder;
+    const WriteRate rate =
+        culprit.name.isEmpty() ? rates.total(now) : rates.of(culprit.name, culprit.isFolder, now);
+    QList<Fact> facts;
+    if (rates.watchedFor(now) < 1'000) // a shorter time gives no rate worth the name
+        facts += Fact{UsageFacts::tr("writes are not counted yet"), {}};
+    else if (isKey)
+        facts += Fact{UsageFacts::tr("rewritten %1 times a second"), factRate(rate.now.writes)};
+    else
+        facts += Fact{culprit.name.isEmpty() ? UsageFacts::tr("%1 writes a second in all")
+                                             : UsageFacts::tr("%1 writes a second in this folder"),
+                      factRate(rate.now.writes)};
+    // Writes in the first minute of counting may have begun long before.
+    if (rate.now.writes > 0 && rate.since > 0)
+        facts += Fact{rate.since - rates.began() < 60'000 ? UsageFacts::tr("since %1 or earlier")
+                                                          : UsageFacts::tr("since %1"),
+                      factTime(rate.since)};
+    const bool mayHaveManager = isKey && usage.whole()->isKubernetes;
+    if (const QByteArray manager = mayHaveManager ? usage.managerOf(culprit.name) : QByteArray();
+        !manager.isEmpty())
+        facts += Fact{UsageFacts::tr("writer %1"), shortName(manager)};
+    else if (isKey && rate.lease != 0)
+        facts += Fact{UsageFacts::tr("written with the lease %1"), leaseText(rate.lease)};
+    return facts;
+}
+
+QList<Fact> compactionFacts(const SessionUsage &usage)
+{
+    using namespace std::chrono;
+    const std::shared_ptr<const UsageReport> report = usage.whole();
+    if (usage.lastCompaction() > 0) {
+        const milliseconds age(
+            std::max<qint64>(1'000, QDateTime::currentMSecsSinceEpoch() - usage.lastCompaction()));
+        return {Fact{UsageFacts::tr("last compaction %1 ago"), age < minutes(1)
+                                                                   ? formatDuration(floor<seconds>(age))
+                                                                   : formatDuration(floor<minutes>(age))}};
+    }
+    if (!report || !report->oldest.isValid())
+        return {};
+    if (report->oldest.value == 1)
+        return {Fact{UsageFacts::tr("never compacted"), {}}};
+    return {Fact{UsageFacts::tr("compacted to r %1"), formatNumber(report->oldest.value)}};
+}
+
+} // namespace
+
+QList<Fact> usageFacts(SessionUsage &usage)
+{
+    QList<Fact> facts = usage.rates() ? writeFacts(usage, *usage.rates()) : QList<Fact>();
+    facts += compactionFacts(usage);
+    if (!usage.cluster())
+        return facts;
+    QStringList calls;
+    for (const CallRate &call : usage.cluster()->callsByKind()) {
+        if (call.mayWrite() && calls.size() < 3)
+            calls += shortName(call.method) + u' ' + factRate(call.perSecond);
+    }
+    if (!calls.isEmpty())
+        facts += Fact{UsageFacts::tr("calls a second: %1"), calls.join(UsageFacts::tr(", "))};
+    return facts;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/usage/usagegains.h"
+
+#include "core/base/steadytime.h"
+#include "core/cluster/forecast.h"
+#include "core/usage/sessionusage.h"
+#include "ui/cluster/findingtext.h"
+#include "ui/usagetext/usagesentences.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <memory>
+
+namespace etcdscope {
+
+UsageGains::UsageGains(const SessionUsage &usage, const WriteTarget &target, QWidget *parent)
+    : QWidget(parent)
+    , m_usage(usage)
+    , m_target(target)
+    , m_layout(new QBoxLayout(QBoxLayout::LeftToRight, this))
+    , m_compact(new QPushButton(glyphIcon(Glyph::Compact), tr("Compact…"), this))
+    , m_revision(new QLineEdit(this))
+    , m_compactGain(makeSentences(QStringLiteral("usageCompactGain"), this))
+    , m_defragment(new QPushButton(glyphIcon(Glyph::Defragment), tr("Defragment…"), this))
+    , m_defragmentGain(makeSentences(QStringLiteral("usageDefragmentGain"), this))
+{
+    m_compact->setObjectName(QStringLiteral("usageCompact"));
+    m_defragment->setObjectName(QStringLiteral("usageDefragment"));
+    m_revision->setObjectName(QStringLiteral("usageRevision"));
+    m_revision->setAccessibleName(tr("Revision to compact to"));
+    m_revision->setToolTip(tr("Revision to compact to"));
+    m_revision->setPlaceholderText(tr("to revision"));
+    m_revision->setFixedWidth(fontMetrics().horizontalAdvance(QStringLiteral("0,000,000,000")) + 16);
+    if (usage.isFile()) {
+        m_compact->hide();
+        m_defragment->hide();
+    }
+    auto *const compaction = new QHBoxLayout;
+    compaction->setSpacing(8);
+    compaction->addWidget(m_compact);
+    compaction->addWidget(m_revision);
+    compaction->addWidget(m_compactGain, 1);
+    auto *const defragmentation = new QHBoxLayout;
+    defragmentation->setSpacing(8);
+    defragmentation->addWidget(m_defragment);
+    defragmentation->addWidget(m_defragmentGain, 1);
+    m_layout->setContentsMargins(0, 0, 0, 0);
+    m_layout->addLayout(compaction, 6);
+    m_layout->addLayout(defragmentation, 5);
+    setNarrow(false);
+
+    connect(m_revision, &QLineEdit::textChanged, this, &UsageGains::refresh);
+    connect(&target, &WriteTarget::changed, this, &UsageGains::refresh);
+    connect(m_compact, &QPushButton::clicked, this, [this] {
+        if (const auto report = m_usage.whole())
+            Workspace::lead(this,
+                            {.workspace = "cluster", .item = "compact", .revision = chosenRevision(*report)});
+    });
+    connect(m_defragment, &QPushButton::clicked, this,
+            [this] { Workspace::lead(this, {.workspace = "cluster", .item = "defragment"}); });
+}
+
+void UsageGains::setNarrow(bool isNarrow)
+{
+    m_layout->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_layout->setSpacing(isNarrow ? 4 : 16);
+}
+
+std::optional<qint64> UsageGains::chosenRevision(const UsageReport &report) const
+{
+    if (m_revision->text().trimmed().isEmpty())
+        return report.at.value;
+    // As the window shows a revision in any language: "r 48,213".
+    static const QRegularExpression decoration(QStringLiteral(R"(^\s*r|[\s,.'’](?=\d{3})|\s)"),
+                                               QRegularExpression::UseUnicodePropertiesOption);
+    const qint64 revision = m_revision->text().remove(decoration).toLongLong();
+    const bool isThere = revision >= std::max<qint64>(1, report.oldest.value) && revision <= report.at.value;
+    return isThere ? std::optional(revision) : std::nullopt;
+}
+
+QString UsageGains::refillWarning(const UsageReport &report, qint64 revision) const
+{
+    const auto forecast = m_usage.cluster() ? quotaForecast(*m_usage.cluster(), steadyNow()) : std::nullopt;
+    if (!forecast || forecast->bytesPerSecond <= 0)
+        return {};
+    const double seconds =
+        forecast->secondsLeft + double(report.compactionGain(revision)) / forecast->bytesPerSecond;
+    if (seconds > 24 * 3'600)
+        return {};
+    return tr("Stop the writer first, or it is full again in about %1.").arg(FindingText::timeLeft(seconds));
+}
+
+void UsageGains::refresh()
+{
+    const std::shared_ptr<const UsageReport> report = m_usage.whole();
+    if (!report)
+        return;
+    const std::optional<qint64> revision = chosenRevision(*report);
+    m_compactGain->setText(
+        revision ? QString(compactionSentence(*report, *revision) + u' ' + refillWarning(*report, *revision))
+                       .trimmed()
+                 : tr("Enter a revision from %1 to %2.")
+                       .arg(formatNumber(std::max<qint64>(1, report->oldest.value)),
+                            formatNumber(report->at.value)));
+    m_defragmentGain->setText(defragmentationSentence(*report));
+    m_revision->setAccessibleDescription(m_compactGain->text());
+    m_compact->setAccessibleDescription(m_compactGain->text());
+    m_defragment->setAccessibleDescription(m_defragmentGain->text());
+
+    const QString refusal = m_target.refusal();
+    m_compact->setEnabled(refusal.isEmpty() && revision.has_value());
+    m_defragment->setEnabled(refusal.isEmpty());
+    m_compact->setToolTip(plainToolTip(refusal));
+    m_defragment->setToolTip(plainToolTip(refusal));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/usage/usagegroupbar.h"
+
+#include "core/query/fieldcatalog.h"
+#include "core/query/querysyntax.h"
+#include "core/query/querytree.h"
+#include "core/usage/usagereport.h"
+#include "ui/query/catalogsample.h"
+#include "ui/query/querysentences.h"
+#include "ui/usage/usagecells.h"
+#include "ui/usage/usagenode.h"
+#include "ui/widgets/announce.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/menubutton.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/keytext.h"
+
+#include <QAbstractButton>
+#include <QAbstractItemView>
+#include <QButtonGroup>
+#include <QCompleter>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMenu>
+#include <QStringListModel>
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// By the ids of the buttons. The last button stands for all other kinds.
+constexpr std::array groupButtonKinds{UsageGrouping::Kind::Folder, UsageGrouping::Kind::ObjectKind,
+                                      UsageGrouping::Kind::Namespace, UsageGrouping::Kind::Writer};
+constexpr int writerButton = 3;
+constexpr int otherGroupButton = 4;
+
+/// One example for each level that the largest keys have.
+QByteArrayList levelExamples(const UsageReport &report)
+{
+    constexpr qsizetype maxLevels = 12;
+    QByteArrayList examples;
+    for (const UsageRow &row : report.largestKeys) {
+        const qsizetype begin = row.name.startsWith(report.separator) ? 1 : 0;
+        examples += row.name.mid(begin).split(report.separator).mid(examples.size());
+    }
+    return examples.mid(0, maxLevels);
+}
+
+} // namespace
+
+UsageGroupBar::UsageGroupBar(CatalogSample &sample, QWidget *parent)
+    : QWidget(parent)
+    , m_sample(sample)
+    , m_report(std::make_shared<UsageReport>())
+    , m_buttons(new QButtonGroup(this))
+{
+    const auto title = [](size_t id) {
+        return UsageCells::title(UsageColumn::Name, {.kind = groupButtonKinds[id]});
+    };
+    QLabel *const label = plainLabel(tr("Group by"), this);
+    label->setForegroundRole(QPalette::PlaceholderText);
+    auto *const row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(8);
+    row->addWidget(label);
+    row->addLayout(newSegments(*m_buttons,
+                               {{title(0), "usageByFolder"},
+                                {title(1), "usageByKind"},
+                                {title(2), "usageByNamespace"},
+                                {title(3), "usageByWriter"},
+                                {QString(), "usageByOther"}},
+                               this));
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    makeFieldRow();
+    connect(&sample, &CatalogSample::changed, this, [this] {
+        const bool isOffering = m_field->completer()->popup()->isVisible();
+        listFields();
+        if (isOffering)
+            m_field->completer()->complete();
+    });
+    connect(m_buttons, &QButtonGroup::idClicked, this, [this](int id) {
+        if (id == otherGroupButton)
+            offerOthers();
+        else
+            choose({.kind = groupButtonKinds.at(size_t(id))});
+    });
+    refresh();
+}
+
+void UsageGroupBar::makeFieldRow()
+{
+    auto *const row = new FrameRow(FrameRow::Kind::Head, parentWidget());
+    m_fieldRow = row;
+    m_field = new QLineEdit(row);
+    m_field->setObjectName(QStringLiteral("usageGroupField"));
+    m_field->setAccessibleName(tr("Field or fact to group by"));
+    m_field->setPlaceholderText(m_field->accessibleName());
+    m_fields = new QStringListModel(this);
+    auto *const completer = new QCompleter(m_fields, m_field);
+    completer->setCaseSensitivity(Qt::CaseInsensitive);
+    completer->setFilterMode(Qt::MatchContains);
+    m_field->setCompleter(completer);
+    m_field->installEventFilter(this);
+    m_fieldNote = new CutLabel(row);
+    m_fieldNote->setObjectName(QStringLiteral("usageGroupNote"));
+    row->parts().setSpacing(8);
+    row->parts().addWidget(m_field, 2);
+    row->parts().addWidget(m_fieldNote, 3);
+    row->hide();
+    connect(m_field, &QLineEdit::returnPressed, this, &UsageGroupBar::takeField);
+    connect(m_field, &QLineEdit::textEdited, m_fieldNote, &QLabel::clear);
+    connect(completer, qOverload<const QString &>(&QCompleter::activated), this, [this](const QString &text) {
+        m_field->setText(text);
+        takeField();
+    });
+}
+
+void UsageGroupBar::setGrouping(const UsageGrouping &grouping)
+{
+    m_grouping = grouping;
+    const bool isTyped = grouping.kind == UsageGrouping::Kind::Subject;
+    m_fieldNote->clear();
+    m_fieldRow->setVisible(isTyped);
+    if (isTyped)
+        m_field->setText(grouping.subject.text());
+    refresh();
+}
+
+void UsageGroupBar::setReport(std::shared_ptr<const UsageReport> report)
+{
+    m_report = std::move(report);
+    refresh();
+}
+
+void UsageGroupBar::refresh()
+{
+    const auto chosenId =
+        int(std::ranges::find(groupButtonKinds, m_grouping.kind) - groupButtonKinds.begin());
+    m_buttons->button(chosenId)->setChecked(true);
+    for (int id = 1; id < otherGroupButton; ++id)
+        m_buttons->button(id)->setVisible(m_report->isKubernetes || id == chosenId);
+    QAbstractButton *const writer = m_buttons->button(writerButton);
+    writer->setEnabled(m_report->hasManagers);
+    writer->setToolTip(plainToolTip(
+        m_report->hasManagers ? tr("The newest manager in the managedFields of an object")
+                              : tr("etcd does not say who writes, and no object here has managedFields.")));
+    const QString other = m_grouping.kind == UsageGrouping::Kind::Level
+                              ? UsageCells::title(UsageColumn::Name, m_grouping)
+                              : tr("Other");
+    m_buttons->button(otherGroupButton)->setText(other + QStringLiteral(" ▾"));
+}
+
+void UsageGroupBar::choose(const UsageGrouping &grouping)
+{
+    setGrouping(grouping);
+    emit chosen();
+}
+
+void UsageGroupBar::offerOthers()
+{
+    refresh(); // the button is down only once something is chosen
+    auto *const menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    int level = 0;
+    for (const QByteArray &example : levelExamples(*m_report)) {
+        const UsageGrouping grouping{.kind = UsageGrouping::Kind::Level, .level = ++level};
+        addChoice(*menu, tr("Level %1, such as “%2”").arg(QString::number(level), shortName(example)),
+                  grouping == m_grouping, [this, grouping] { choose(grouping); });
+    }
+    menu->addSeparator();
+    addChoice(*menu, tr("Field or Fact…"), m_grouping.kind == UsageGrouping::Kind::Subject, [this] {
+        m_fieldRow->show();
+        m_field->setFocus(Qt::OtherFocusReason);
+        m_field->selectAll();
+        listFields();
+        m_field->completer()->setCompletionPrefix({});
+        // The list is placed at the field, which has no place before the layout has run.
+        QMetaObject::invokeMethod(
+            this, [this] { m_field->completer()->complete(); }, Qt::QueuedConnection);
+    });
+    const QAbstractButton *const button = m_buttons->button(otherGroupButton);
+    menu->popup(button->mapToGlobal(QPoint(0, button->height())));
+}
+
+void UsageGroupBar::listFields()
+{
+    m_sample.read();
+    QStringList names;
+    for (const FieldCatalog::Field &field : m_sample.catalog().below({})) {
+        if (!field.hasFields)
+            names += QuerySubject{.path = field.path}.text();
+    }
+    names += querysyntax::factNames();
+    if (names != m_fields->stringList())
+        m_fields->setStringList(names);
+    QAbstractItemView *const list = m_field->completer()->popup();
+    list->setObjectName(QStringLiteral("usageGroupFields"));
+    list->setAccessibleName(m_field->accessibleName());
+}
+
+void UsageGroupBar::takeField()
+{
+    const QString typed = m_field->text().trimmed();
+    const std::optional<QuerySubject> subject = QuerySubject::read(typed);
+    if (!subject) {
+        m_fieldNote->setText(tr("Type a field such as metadata.name, or a fact such as @lease."));
+        return announce(*m_fieldNote, m_fieldNote->text());
+    }
+    choose({.kind = UsageGrouping::Kind::Subject, .subject = *subject});
+    const FieldCatalog &catalog = m_sample.catalog();
+    if (subject->kind != QuerySubject::Kind::Field || catalog.find(subject->path).count > 0)
+        return;
+    QStringList proposals;
+    for (const auto &path : catalog.nearest(subject->path))
+        proposals += QuerySubject{.path = path}.text();
+    if (!proposals.isEmpty())
+        m_fieldNote->setText(didYouMeanSentence(proposals));
+}
+
+bool UsageGroupBar::eventFilter(QObject *, QEvent *event)
+{
+    if (event->type() == QEvent::FocusIn)
+        listFields();
+    if (event->type() != QEvent::KeyPress || static_cast<QKeyEvent *>(event)->key() != Qt::Key_Escape)
+        return false;
+    m_buttons->checkedButton()->setFocus(Qt::OtherFocusReason);
+    setGrouping(m_grouping);
+    return true;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,405 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/usage/usagemodel.h"
+
+#include "core/base/steadytime.h"
+#include "core/usage/usagereport.h"
+#include "core/usage/writerates.h"
+#include "ui/usage/usagecells.h"
+#include "ui/usage/usagenode.h"
+#include "ui/widgets/listhabits.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QByteArray>
+#include <QByteArrayList>
+#include <QList>
+#include <QModelIndex>
+#include <QString>
+#include <QVariant>
+
+#include <algorithm>
+#include <climits>
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+void renumberRows(UsageNode &parent)
+{
+    int position = 0;
+    for (const auto &child : parent.children)
+        child->position = position++;
+}
+
+/// One of many short-lived keys is left to its folder: it is written once or twice, and is a tiny part of
+/// all.
+bool deservesRow(const WriteRate &rate, const WriteRate &total, double seconds)
+{
+    constexpr double minShare = 0.02;
+    const double changes = rate.now.writes + rate.now.deletes;
+    return !rate.name.isEmpty() && changes > 0 &&
+           (changes * seconds > 2.5 || rate.now.bytes > minShare * total.now.bytes ||
+            changes > minShare * (total.now.writes + total.now.deletes));
+}
+
+void subtractRates(WriteRate::Rates &from, const WriteRate::Rates &part)
+{
+    // Rounding must not leave a tiny rate where nothing is written.
+    const auto rest = [](double all, double some) { return all - some > 1e-6 ? all - some : 0; };
+    from = {rest(from.writes, part.writes), rest(from.deletes, part.deletes), rest(from.bytes, part.bytes)};
+}
+
+} // namespace
+
+UsageModel::UsageModel(QObject *parent)
+    : QAbstractItemModel(parent)
+    , m_report(std::make_shared<UsageReport>())
+    , m_root(std::make_unique<UsageNode>(UsageNode{.row = &m_report->root}))
+{
+}
+
+UsageModel::~UsageModel() = default;
+
+void UsageModel::setReport(std::shared_ptr<const UsageReport> report, const WriteRates *rates)
+{
+    beginResetModel();
+    m_heldPositions.clear();
+    for (const UsageNode *parent : m_isHeld ? filledNodes() : QList<UsageNode *>()) {
+        for (const auto &child : parent->children)
+            m_heldPositions.insert(child->id(), child->position);
+    }
+    std::vector<UsageRow> unlisted;
+    for (const UsageNode *node : std::exchange(m_unlisted, {}))
+        unlisted.push_back(*node->row);
+    m_report = std::move(report);
+    m_rates = rates;
+    m_root = std::make_unique<UsageNode>(UsageNode{.row = &m_report->root});
+    m_now = steadyNow();
+    m_total = m_rates ? m_rates->total(m_now) : WriteRate();
+    for (const UsageRow &row : unlisted)
+        addUnlisted(row.name, row.kind == UsageRow::Kind::Folder, false);
+    endResetModel();
+}
+
+// --- finding rows ---
+
+UsageNode &UsageModel::nodeAt(const QModelIndex &index) const
+{
+    return index.isValid() ? *static_cast<UsageNode *>(index.internalPointer()) : *m_root;
+}
+
+QModelIndex UsageModel::indexOf(const UsageNode &node) const
+{
+    return node.parent ? createIndex(node.position, 0, &node) : QModelIndex();
+}
+
+const std::vector<std::unique_ptr<UsageNode>> &UsageModel::childrenOf(UsageNode &node) const
+{
+    if (!std::exchange(node.isFilled, true)) {
+        for (const UsageRow &row : node.row->children)
+            node.children.push_back(std::make_unique<UsageNode>(UsageNode{.row = &row, .parent = &node}));
+        order(node);
+    }
+    return node.children;
+}
+
+UsageNode &UsageModel::nearest(const QByteArray &name, bool isFolder) const
+{
+    for (UsageNode *node = m_root.get();;) {
+        UsageNode *deeper = nullptr;
+        for (const auto &child : childrenOf(*node)) {
+            if (child->row->name == name && (isFolder ? child->isFolder() : child->isKey()))
+                return *child;
+            if (child->isFolder() && name.startsWith(child->row->name))
+                deeper = child.get();
+        }
+        if (!deeper)
+            return *node;
+        node = deeper;
+    }
+}
+
+QByteArrayList UsageModel::pathOf(const UsageNode &node)
+{
+    return node.parent ? pathOf(*node.parent) << node.id() : QByteArrayList();
+}
+
+UsageNode &UsageModel::nodeOn(const QByteArrayList &path) const
+{
+    // Folders with one child share a row, so another report may have more or fewer rows on the way.
+    const QByteArray last = path.value(path.size() - 1).mid(1);
+    for (UsageNode *node = m_root.get();;) {
+        const auto &children = childrenOf(*node);
+        const auto next = std::ranges::find_if(children, [&](const auto &child) {
+            return path.contains(child->id()) || (child->isFolder() && last.startsWith(child->row->name));
+        });
+        if (next == children.end())
+            return *node;
+        node = next->get();
+        if (node->id() == path.last())
+            return *node;
+    }
+}
+
+QList<UsageNode *> UsageModel::filledNodes() const
+{
+    QList<UsageNode *> nodes{m_root.get()};
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        const UsageNode *const node = nodes[i];
+        for (const auto &child : node->children) {
+            if (!child->children.empty())
+                nodes += child.get();
+        }
+    }
+    return nodes;
+}
+
+// --- rates ---
+
+const std::optional<WriteRate> &UsageModel::rateOf(UsageNode &node) const
+{
+    if (!m_rates || std::exchange(node.rateTick, m_tick) == m_tick)
+        return node.rate;
+    if (node.isKey() || (node.isFolder() && m_report->request.isPlain()))
+        node.rate = m_rates->of(node.row->name, node.isFolder(), m_now);
+    else if (m_report->request.isPlain())
+        node.rate = node.parent ? rateOfRest(node) : std::optional(m_total);
+    return node.rate;
+}
+
+/// What the other rows leave of the folder. Two rests of one folder cannot be told apart.
+std::optional<WriteRate> UsageModel::rateOfRest(UsageNode &rest) const
+{
+    std::optional<WriteRate> left = rateOf(*rest.parent);
+    for (const auto &sibling : rest.parent->children) {
+        if (sibling.get() == &rest)
+            continue;
+        if (!left || sibling->isRest() || !rateOf(*sibling) || sibling->rate->uncertainWrites > 0)
+            return std::nullopt;
+        subtractRates(left->now, sibling->rate->now);
+        subtractRates(left->hour, sibling->rate->hour);
+        auto minute = left->history.rbegin();
+        const std::vector<float> &part = sibling->rate->history;
+        for (auto its = part.rbegin(); its != part.rend() && minute != left->history.rend(); ++its, ++minute)
+            *minute -= *its;
+    }
+    return left;
+}
+
+void UsageModel::tick(const QModelIndexList &onScreen, const QModelIndex &kept)
+{
+    if (!m_rates)
+        return;
+    ++m_tick;
+    m_now = steadyNow();
+    m_total = m_rates->total(m_now);
+    QList<UsageNode *> parents;
+    for (const QModelIndex &index : onScreen) {
+        for (UsageNode *node = nodeAt(index).parent; node && !parents.contains(node); node = node->parent)
+            parents += node;
+    }
+    const UsageNode *const keptNode = &nodeAt(kept);
+    if (!m_isHeld)
+        reorder(parents);
+    followLeaders(keptNode);
+}
+
+void UsageModel::followLeaders(const UsageNode *kept)
+{
+    constexpr size_t maxLeaders = 20;
+    constexpr qsizetype maxUnlisted = 60;
+    std::vector<WriteRate> leaders = m_rates->leaders(maxLeaders, m_now);
+    const double seconds = std::min(60.0, double(m_rates->watchedFor(m_now)) / 1'000);
+    std::erase_if(leaders, [&](const WriteRate &rate) { return !deservesRow(rate, m_total, seconds); });
+    std::ranges::sort(leaders, {}, &WriteRate::name);
+
+    for (qsizetype i = m_unlisted.size() - 1; i >= 0 && !m_isHeld; --i) {
+        UsageNode &node = *m_unlisted[i];
+        const bool leads = std::ranges::find(leaders, node.row->name, &WriteRate::name) != leaders.end();
+        // A folder stays for the hour in which its line shows a burst.
+        const bool hasPast = node.isFolder() && m_unlisted.size() < maxUnlisted / 2 && rateOf(node) &&
+                             node.rate->hour.writes + node.rate->hour.deletes > 0;
+        if (leads || hasPast || &node == kept || !node.children.empty())
+            continue;
+        UsageNode &parent = *node.parent;
+        beginRemoveRows(indexOf(parent), node.position, node.position);
+        m_unlisted.removeAt(i);
+        parent.children.erase(parent.children.begin() + node.position);
+        renumberRows(parent);
+        endRemoveRows();
+    }
+    for (const WriteRate &leader : leaders) {
+        if (m_unlisted.size() < maxUnlisted)
+            addUnlisted(leader.name, leader.isFolder, true);
+    }
+}
+
+void UsageModel::addUnlisted(const QByteArray &name, bool isFolder, bool signalsIt)
+{
+    if (!m_report->request.isPlain())
+        return;
+    UsageNode &parent = nearest(name, isFolder);
+    if (parent.parent && parent.row->name == name && parent.isFolder() == isFolder)
+        return;
+    const auto &siblings = childrenOf(parent);
+    if (isFolder &&
+        std::ranges::any_of(siblings, [&](const auto &one) { return one->row->name.startsWith(name); }))
+        return; // it shares the row of its only child
+    auto node = std::make_unique<UsageNode>();
+    node->unlisted = std::make_unique<UsageRow>(
+        UsageRow{.kind = isFolder ? UsageRow::Kind::Folder : UsageRow::Kind::Key, .name = name});
+    node->row = node->unlisted.get();
+    node->parent = &parent;
+    node->isFilled = true;
+    const auto place = std::ranges::find_if(
+        siblings, [&](const auto &one) { return m_isHeld ? one->isRest() : isBefore(*node, *one); });
+    const auto position = int(place - siblings.begin());
+    if (signalsIt)
+        beginInsertRows(indexOf(parent), position, position);
+    m_unlisted += node.get();
+    parent.children.insert(place, std::move(node));
+    renumberRows(parent);
+    if (signalsIt)
+        endInsertRows();
+}
+
+// --- order ---
+
+bool UsageModel::isBefore(UsageNode &one, UsageNode &other) const
+{
+    if (one.isRest() || other.isRest())
+        return other.isRest() && one.row->kind < other.row->kind;
+    if (!m_heldPositions.isEmpty()) {
+        const int first = m_heldPositions.value(one.id(), INT_MAX);
+        if (const int second = m_heldPositions.value(other.id(), INT_MAX); first != second)
+            return first < second;
+    }
+    const bool ascends = m_sortOrder == Qt::AscendingOrder;
+    const auto column = UsageColumn(std::max(m_sortColumn, 0));
+    if (m_sortColumn == int(UsageColumn::Name))
+        return ascends ? one.row->name < other.row->name : other.row->name < one.row->name;
+    const auto number = [&](UsageNode &node) {
+        return UsageCells::number(node.row->figures, column >= UsageColumn::Writes ? rateOf(node) : node.rate,
+                                  column);
+    };
+    if (const double first = number(one), second = number(other); first != second)
+        return ascends == (first < second);
+    const qint64 size = one.row->figures.storedBytes();
+    const qint64 otherSize = other.row->figures.storedBytes();
+    return size != otherSize ? size > otherSize : one.row->name < other.row->name;
+}
+
+void UsageModel::order(UsageNode &parent) const
+{
+    std::ranges::sort(parent.children, [this](const auto &a, const auto &b) { return isBefore(*a, *b); });
+    renumberRows(parent);
+}
+
+void UsageModel::reorder(const QList<UsageNode *> &parents)
+{
+    QList<UsageNode *> unsorted = parents;
+    unsorted.removeIf([this](const UsageNode *parent) {
+        return std::ranges::is_sorted(parent->children,
+                                      [this](const auto &a, const auto &b) { return isBefore(*a, *b); });
+    });
+    if (unsorted.isEmpty())
+        return;
+    emit layoutAboutToBeChanged({}, VerticalSortHint);
+    for (UsageNode *parent : std::as_const(unsorted))
+        order(*parent);
+    const QModelIndexList before = persistentIndexList();
+    QModelIndexList after;
+    for (const QModelIndex &index : before)
+        after += createIndex(nodeAt(index).position, index.column(), index.internalPointer());
+    changePersistentIndexList(before, after);
+    emit layoutChanged({}, VerticalSortHint);
+}
+
+void UsageModel::holdOrder(bool isHeld)
+{
+    m_isHeld = isHeld;
+    if (!isHeld && !std::exchange(m_heldPositions, {}).isEmpty())
+        reorder(filledNodes());
+}
+
+void UsageModel::sort(int column, Qt::SortOrder order)
+{
+    m_sortColumn = column < usageColumnCount ? column : -1;
+    m_sortOrder = order;
+    m_heldPositions.clear();
+    reorder(filledNodes());
+    emit headerDataChanged(Qt::Horizontal, 0, usageColumnCount - 1);
+}
+
+// --- the model ---
+
+QModelIndex UsageModel::index(int row, int column, const QModelIndex &parent) const
+{
+    return hasIndex(row, column, parent)
+               ? createIndex(row, column, nodeAt(parent).children[size_t(row)].get())
+               : QModelIndex();
+}
+
+QModelIndex UsageModel::parent(const QModelIndex &index) const
+{
+    return index.isValid() ? indexOf(*nodeAt(index).parent) : QModelIndex();
+}
+
+int UsageModel::rowCount(const QModelIndex &parent) const
+{
+    return parent.column() > 0 ? 0 : int(childrenOf(nodeAt(parent)).size());
+}
+
+bool UsageModel::hasChildren(const QModelIndex &parent) const
+{
+    const UsageNode &node = nodeAt(parent);
+    return parent.column() <= 0 && !(node.children.empty() && node.row->children.empty());
+}
+
+QVariant UsageModel::data(const QModelIndex &index, int role) const
+{
+    if (!index.isValid())
+        return {};
+    UsageNode &node = nodeAt(index);
+    const auto column = UsageColumn(index.column());
+    switch (role) {
+    case Qt::DisplayRole:
+    case Qt::AccessibleTextRole:
+        return UsageCells::text(node, column >= UsageColumn::Writes ? rateOf(node) : node.rate, column);
+    case Qt::ToolTipRole:
+        return plainToolTip(UsageCells::details(node, rateOf(node), column, m_report->isExact));
+    case Qt::AccessibleDescriptionRole:
+        return UsageCells::details(node, rateOf(node), column, m_report->isExact);
+    case Qt::TextAlignmentRole:
+        return headerData(index.column(), Qt::Horizontal, role);
+    default:
+        return {};
+    }
+}
+
+QVariant UsageModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation != Qt::Horizontal || section < 0 || section >= usageColumnCount)
+        return {};
+    const auto column = UsageColumn(section);
+    const bool isNumber = column != UsageColumn::Name && column != UsageColumn::Trend;
+    const QString arrow = m_sortOrder == Qt::AscendingOrder ? QStringLiteral(" ↑") : QStringLiteral(" ↓");
+    switch (role) {
+    case Qt::DisplayRole:
+        return QString(UsageCells::title(column, m_report->request.grouping) +
+                       (section == m_sortColumn ? arrow : QString()));
+    case Qt::ToolTipRole:
+        return column == UsageColumn::Name ? QString() : plainToolTip(UsageCells::explanation(column));
+    case Qt::TextAlignmentRole:
+        return isNumber ? numberAlignment : int(Qt::AlignLeft) | int(Qt::AlignVCenter);
+    case Qt::InitialSortOrderRole:
+        return int(column == UsageColumn::Name ? Qt::AscendingOrder : Qt::DescendingOrder);
+    default:
+        return {};
+    }
+}
+
+} // namespace etcdscope

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/usage/usagereport.h"
+#include "core/usage/writerates.h"
+
+#include <QByteArray>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+enum class UsageColumn {
+    Name,
+    Current,
+    Old,
+    Revisions,
+    Deleted,
+    Overhead,
+    Keys,
+    Writes,
+    Deletes,
+    Bytes,
+    Trend,
+};
+inline constexpr int usageColumnCount = int(UsageColumn::Trend) + 1;
+
+/// A row as UsageModel has it. It lives until the model is reset or removes the row.
+struct UsageNode
+{
+    const UsageRow *row = nullptr;
+    /// Owns `row` for a key or folder that is written now, and that the report does not list. Its figures are
+    /// not known.
+    std::unique_ptr<UsageRow> unlisted = {};
+    UsageNode *parent = nullptr;
+    int position = 0;
+
+    // The model fills these in when they are first asked for.
+    std::vector<std::unique_ptr<UsageNode>> children = {};
+    bool isFilled = false;
+    std::optional<WriteRate> rate = {};
+    qint64 rateTick = -1;
+
+    [[nodiscard]] bool isKey() const { return row->kind == UsageRow::Kind::Key; }
+    [[nodiscard]] bool isFolder() const { return row->kind == UsageRow::Kind::Folder; }
+    [[nodiscard]] bool isRest() const { return row->kind >= UsageRow::Kind::MoreFolders; }
+    /// The part of the name that the row above shows already.
+    [[nodiscard]] QByteArray prefix() const
+    {
+        return parent && parent->isFolder() ? parent->row->name : QByteArray();
+    }
+    /// The same in every report that has this row.
+    [[nodiscard]] QByteArray id() const
+    {
+        const QByteArray obstacle = row->obstacle ? QByteArray::number(int(*row->obstacle)) : QByteArray();
+        return char('a' + int(row->kind)) + (isRest() ? parent->row->name : row->name) + obstacle;
+    }
+};
+
+} // namespace etcdscope

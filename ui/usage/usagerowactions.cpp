@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/usage/usagerowactions.h"
+
+#include "core/base/printable.h"
+#include "core/query/querytext.h"
+#include "core/usage/usagecollector.h"
+#include "core/usage/usagereport.h"
+#include "ui/usage/usagemodel.h"
+#include "ui/usage/usagenode.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/workspace.h"
+
+#include <QAction>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QItemSelectionModel>
+#include <QKeySequence>
+#include <QToolButton>
+
+#include <memory>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+UsageRowActions::UsageRowActions(UsageModel &model, QItemSelectionModel &selection, ActionRegistry &registry,
+                                 QWidget *scope)
+    : QWidget(scope)
+    , m_model(model)
+    , m_selection(selection)
+{
+    auto *const buttons = new QHBoxLayout(this);
+    buttons->setContentsMargins(0, 0, 0, 0);
+    buttons->setSpacing(4);
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    const auto add = [&](const char *id, const QString &text, Glyph glyph, Target target) {
+        QAction *const action = registry.add(
+            scope, {.id = id, .text = text, .group = tr("Usage"), .effect = ActionRegistry::Effect::Reads});
+        action->setIcon(glyphIcon(glyph));
+        connect(action, &QAction::triggered, this, [this, target] { lead(target); });
+        auto *const button = new QToolButton(this);
+        button->setDefaultAction(action);
+        button->setObjectName(action->objectName() + QLatin1String("Button"));
+        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+        button->setAutoRaise(true);
+        button->setFocusPolicy(Qt::TabFocus);
+        buttons->addWidget(button);
+        return action;
+    };
+    m_open = add("usage.open", tr("Show Keys"), Glyph::GoTo, Target::Keys);
+    m_history = add("usage.history", tr("History"), Glyph::History, Target::History);
+    m_watch = add("usage.watch", tr("Watch"), Glyph::Watch, Target::Watch);
+    m_copy = registry.add(scope, {.id = "usage.copy",
+                                  .text = tr("Copy Name"),
+                                  .group = tr("Usage"),
+                                  .shortcuts = {QKeySequence::Copy}});
+    connect(m_copy, &QAction::triggered, this,
+            [this] { QGuiApplication::clipboard()->setText(printable(row().row->name)); });
+    connect(&selection, &QItemSelectionModel::currentChanged, this, &UsageRowActions::refresh);
+    connect(&model, &UsageModel::modelReset, this, &UsageRowActions::refresh);
+    refresh();
+}
+
+void UsageRowActions::open()
+{
+    m_open->trigger();
+}
+
+void UsageRowActions::fitInto(int width)
+{
+    constexpr int iconAndMargins = 40;
+    const QList<QToolButton *> buttons = findChildren<QToolButton *>();
+    for (const QToolButton *button : buttons)
+        width -= fontMetrics().horizontalAdvance(button->text()) + iconAndMargins;
+    for (QToolButton *button : buttons)
+        button->setToolButtonStyle(width < 0 ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
+}
+
+UsageNode &UsageRowActions::row() const
+{
+    UsageNode &node = m_model.nodeAt(m_selection.currentIndex());
+    return node.isRest() ? *node.parent : node;
+}
+
+void UsageRowActions::refresh()
+{
+    m_open->setText(row().isKey() ? tr("Open Key") : tr("Show Keys"));
+    const std::pair unselected{!m_selection.currentIndex().isValid(), tr("No row is selected.")};
+    const std::pair unnamed{
+        !destination(Target::Keys),
+        tr("No query finds exactly this group. Open the group, and choose one of its keys.")};
+    ActionRegistry::setUnavailableIf(m_open, {unselected, unnamed});
+    ActionRegistry::setUnavailableIf(m_history, {unselected, unnamed});
+    ActionRegistry::setUnavailableIf(
+        m_watch, {unselected, {!m_model.hasRates(), tr("Nothing changes in a snapshot.")}, unnamed});
+    ActionRegistry::setUnavailableIf(m_copy,
+                                     {unselected, {row().row->name.isEmpty(), tr("This row has no name.")}});
+}
+
+std::optional<Destination> UsageRowActions::destination(Target target) const
+{
+    const UsageNode &node = row();
+    const UsageReport &report = m_model.report();
+    const bool isGone = node.row->figures.keys == 0 && node.row->figures.deletedKeys > 0;
+    if (target == Target::Keys && isGone)
+        target = Target::History;
+    Destination to{.workspace = target == Target::Watch ? "watch" : "keys", .item = {}};
+    if (node.isKey()) {
+        to.item = node.row->name;
+        to.wantsHistory = target == Target::History;
+        return to;
+    }
+    to.isFolder = true;
+    if (target == Target::History)
+        to.revision = 0;
+    std::optional<QueryText> query = node.parent ? queryOfRow(report, *node.row) : report.request.filter;
+    if (node.isFolder()) {
+        to.item = node.row->name;
+        // Only the search of Keys cannot be confined to a folder.
+        if (target != Target::Keys || (!query && report.request.isPlain()))
+            query = report.request.filter;
+    }
+    if (!query)
+        return std::nullopt;
+    if (!query->isEmpty())
+        to.query = std::make_shared<const QueryText>(*query);
+    return to;
+}
+
+void UsageRowActions::lead(Target target)
+{
+    if (const std::optional<Destination> to = destination(target))
+        Workspace::lead(this, *to);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/usage/usagenode.h"
+#include "ui/workspace/workspace.h"
+
+#include <QList>
+#include <QWidget>
+
+#include <optional>
+
+class QAction;
+class QItemSelectionModel;
+
+namespace etcdscope {
+
+class ActionRegistry;
+class UsageModel;
+
+/// The actions that lead from the selected row to its keys, their history or a watch, and their buttons. The
+/// rest of a folder leads where the folder does.
+class UsageRowActions final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(UsageRowActions)
+
+public:
+    /// Everything is borrowed. `scope` is in a Workspace, and owns the actions and this widget.
+    UsageRowActions(UsageModel &model, QItemSelectionModel &selection, ActionRegistry &registry,
+                    QWidget *scope);
+
+    [[nodiscard]] QList<QAction *> all() const { return {m_open, m_history, m_watch, m_copy}; }
+    void open();
+    /// The buttons keep only their icons unless their words fit into `width`.
+    void fitInto(int width);
+    void refresh();
+
+private:
+    enum class Target { Keys, History, Watch };
+
+    [[nodiscard]] UsageNode &row() const;
+    /// std::nullopt if no query can name the keys of the row.
+    [[nodiscard]] std::optional<Destination> destination(Target target) const;
+    void lead(Target target);
+
+    UsageModel &m_model;
+    QItemSelectionModel &m_selection;
+    QAction *m_open = nullptr;
+    QAction *m_history = nullptr;
+    QAction *m_watch = nullptr;
+    QAction *m_copy = nullptr;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/usage/usagesummary.h"
+
+#include "core/base/steadytime.h"
+#include "core/cluster/forecast.h"
+#include "core/session/session.h"
+#include "core/usage/sessionusage.h"
+#include "ui/cluster/findinglist.h"
+#include "ui/usage/usagebar.h"
+#include "ui/usage/usagegains.h"
+#include "ui/usagetext/usagesentences.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/workspace.h"
+
+#include <QAction>
+#include <QBoxLayout>
+#include <QDateTime>
+#include <QEvent>
+#include <QLabel>
+
+#include <algorithm>
+#include <cstdlib>
+#include <memory>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+UsageSummary::UsageSummary(Session &session, SessionUsage &usage, const WriteTarget &target,
+                           const UsageActions &actions, QWidget *parent)
+    : QWidget(parent)
+    , m_session(session)
+    , m_usage(usage)
+    , m_head(new UsageHead(usage, actions, this))
+    , m_age(new NoteLine(Glyph::Clock, QStringLiteral("usageAge"), this))
+    , m_partial(new NoteLine(Glyph::Information, QStringLiteral("usagePartial"), this))
+    , m_notes(new FindingList(this))
+{
+    setAutoFillBackground(true);
+    setBackgroundRole(QPalette::Base);
+    m_notes->setObjectName(QStringLiteral("usageNotes"));
+    m_file = buildFile(target);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_head);
+    for (NoteLine *const line : {m_age, m_partial}) {
+        line->setContentsMargins(16, 4, 16, 0);
+        layout->addWidget(line);
+    }
+    layout->addWidget(m_file);
+    layout->addWidget(newLine(this));
+    layout->addWidget(m_notes);
+
+    connect(m_age, &NoteLine::linkClicked, actions.refresh, &QAction::trigger);
+    connect(m_notes, &FindingList::stepChosen, this, [this](const FindingText &note) {
+        if (const auto destination = note.destination())
+            Workspace::lead(this, *destination);
+    });
+    for (const auto signal :
+         {&SessionUsage::surveyChanged, &SessionUsage::reportChanged, &SessionUsage::ticked})
+        connect(&usage, signal, this, &UsageSummary::refresh);
+}
+
+QWidget *UsageSummary::buildFile(const WriteTarget &target)
+{
+    auto *const file = new QWidget(this);
+    m_size = new FactsLabel(file);
+    m_size->setObjectName(QStringLiteral("usageFile"));
+    m_forecastIcon = new QLabel(file);
+    m_forecast = plainLabel({}, file);
+    m_forecast->setObjectName(QStringLiteral("usageForecast"));
+    m_bar = new UsageBar(file);
+    m_gains = new UsageGains(m_usage, target, file);
+    auto *const above = new QHBoxLayout;
+    above->setSpacing(6);
+    above->addWidget(m_size, 1);
+    above->addWidget(m_forecastIcon);
+    above->addWidget(m_forecast);
+    auto *const layout = new QVBoxLayout(file);
+    layout->setContentsMargins(16, 10, 16, 8);
+    layout->setSpacing(4);
+    layout->addLayout(above);
+    layout->addWidget(m_bar);
+    layout->addSpacing(2);
+    layout->addWidget(newLine(file));
+    layout->addSpacing(4);
+    layout->addWidget(m_gains);
+    return file;
+}
+
+void UsageSummary::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    refresh();
+}
+
+void UsageSummary::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    m_gains->setNarrow(width() < 1'040);
+    refresh();
+}
+
+void UsageSummary::changeEvent(QEvent *event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange)
+        QMetaObject::invokeMethod(this, &UsageSummary::refresh, Qt::QueuedConnection);
+}
+
+void UsageSummary::refresh()
+{
+    if (!isVisible())
+        return;
+    const std::shared_ptr<const UsageReport> report = m_usage.whole();
+    const ClusterState *const cluster = m_usage.cluster();
+    const MemberState *const member = report && cluster ? cluster->find(report->memberId) : nullptr;
+    const qint64 quota = member && member->now[Figure::Quota] > 0 ? qint64(member->now[Figure::Quota]) : 0;
+    m_head->refresh(quota);
+    showAge(report.get(), member);
+    showNotes();
+    m_file->setVisible(report != nullptr);
+    if (!report)
+        return;
+    const auto &rights = m_session.firstLink()->rights().rights();
+    const bool lacksRights = rights && !rights->everything;
+    m_partial->setText(
+        partialUsageSentence(*report, lacksRights ? QString::fromUtf8(m_session.user()) : QString()));
+    showFile(*report, member);
+    showForecast();
+    m_bar->setReport(*report, quota);
+    m_gains->refresh();
+}
+
+void UsageSummary::showFile(const UsageReport &report, const MemberState *member)
+{
+    if (report.fileBytes == 0) {
+        m_size->setSentence(tr("No member tells the size of its database file."));
+        return;
+    }
+    QList<Fact> facts{Fact{tr("Database file %1"), formatSize(report.fileBytes)}};
+    if (member) {
+        const bool isLargest = m_usage.cluster()->members.size() > 1 && member == m_usage.fullestMember();
+        facts += Fact{isLargest ? tr("on %1, which has the largest") : tr("on %1"),
+                      shortName(m_session.firstLink()->memberName(report.memberId).toUtf8())};
+    }
+    m_size->setFacts(facts);
+    m_size->setToolTip(plainToolTip(formatExactSize(report.fileBytes)));
+}
+
+void UsageSummary::showForecast()
+{
+    const ClusterState *const cluster = m_usage.cluster();
+    const bool isFull =
+        cluster && std::ranges::count(cluster->alarms, QByteArray("NOSPACE"), &Alarm::kind) > 0;
+    const bool isSoon = cluster && cluster->quotaWarning;
+    const auto forecast = isSoon    ? cluster->quotaWarning
+                          : cluster ? quotaForecast(*cluster, steadyNow())
+                                    : std::nullopt;
+    constexpr double year = 365.0 * 24 * 3'600;
+    QString text;
+    if (isFull)
+        text = tr("The alarm NOSPACE is raised");
+    else if (forecast && forecast->secondsLeft < year)
+        text = tr("Full in about %1 at %2/s")
+                   .arg(FindingText::timeLeft(forecast->secondsLeft),
+                        formatSize(qRound64(forecast->bytesPerSecond)));
+    m_forecast->setText(text);
+    const Tone tone = isFull ? Tone::Error : isSoon ? Tone::Warning : Tone::Muted;
+    QPalette colours;
+    colours.setColor(m_forecast->foregroundRole(), toneText(palette(), tone));
+    m_forecast->setPalette(colours);
+    QFont letters = font();
+    letters.setBold(isFull || isSoon);
+    m_forecast->setFont(letters);
+    m_forecastIcon->setPixmap(
+        glyphIcon(isFull ? Glyph::Error : Glyph::Warning).pixmap(QSize(14, 14), devicePixelRatio()));
+    m_forecastIcon->setVisible(isFull || isSoon);
+}
+
+void UsageSummary::showAge(const UsageReport *report, const MemberState *member)
+{
+    const UsageSurvey *const survey = m_usage.survey();
+    const qint64 size = member && member->status ? member->status->databaseSize : 0;
+    constexpr qint64 noise = 256 * 1'024;
+    QString text;
+    if (survey && survey->state() == Job::State::Stopped) {
+        text = report ? tr("Reading was stopped. These are the figures from before.")
+                      : tr("Reading was stopped.");
+    } else if (report && !(survey && survey->isActive())) {
+        const QString time = QDateTime::fromMSecsSinceEpoch(report->time).toString(u"HH:mm");
+        if (size > 0 && std::abs(size - report->fileBytes) > std::max(noise, report->fileBytes / 10))
+            text = tr("These figures are from %1. The file has %2 now.").arg(time, formatSize(size));
+    }
+    m_age->setText(text, tr("Refresh"));
+}
+
+void UsageSummary::showNotes()
+{
+    std::vector<FindingText> notes;
+    if (const ClusterState *const cluster = m_usage.cluster()) {
+        for (const ClusterFinding &note : m_usage.notes())
+            notes.push_back(FindingText::of(note, *cluster, false));
+    }
+    m_notes->setFindings(std::move(notes));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/usage/usagenode.h"
+#include "ui/usagetext/usagesentences.h"
+
+#include <QByteArrayList>
+#include <QList>
+#include <QRect>
+#include <QWidget>
+
+#include <vector>
+
+class QItemSelectionModel;
+
+namespace etcdscope {
+
+class UsageModel;
+
+/// The rows of one folder as tiles, each as large as its share of the file. A folder that takes a third of
+/// the map is divided further, so the culprit has a tile from the start.
+///
+/// The arrow keys move the selection. Enter and a double click go into a folder, and Escape comes back.
+class UsageTreemap final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(UsageTreemap)
+
+public:
+    /// Both are borrowed.
+    UsageTreemap(UsageModel &model, QItemSelectionModel &selection, QWidget *parent);
+
+    [[nodiscard]] static QColor colourOf(UsagePart part, const QPalette &palette);
+    /// The row that the whole map stands for.
+    [[nodiscard]] UsageNode &folder() const;
+    /// Empty if the row has no place of its own on the map.
+    [[nodiscard]] QRect placeOf(const UsageNode &node) const;
+    [[nodiscard]] bool canGoBack() const { return !m_trail.isEmpty(); }
+    void goBack();
+
+signals:
+    void folderChanged();
+    /// The user has chosen a tile. The receiver selects its row.
+    void chosen(const etcdscope::UsageNode &node);
+    /// The user wants to go into the selected tile, which has nothing inside.
+    void openRequested();
+
+protected:
+    bool event(QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
+    void mouseDoubleClickEvent(QMouseEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    struct Tile
+    {
+        UsageNode *node = nullptr;
+        QRect place = {};
+        bool isDivided = false;
+    };
+
+    void layOut();
+    void divide(UsageNode &parent, const QRectF &place);
+    void followSelection();
+    [[nodiscard]] const Tile *tileAt(const QPoint &point) const;
+    /// That of the selected row, or of the nearest row above it.
+    [[nodiscard]] const Tile *selectedTile() const;
+    void goInto(UsageNode &node);
+    void step(const QPoint &direction);
+    void paintTile(QPainter &painter, const Tile &tile, const QByteArray &prefix) const;
+
+    UsageModel &m_model;
+    QItemSelectionModel &m_selection;
+    QList<QByteArrayList> m_trail; // the paths of the folders that were entered
+    std::vector<Tile> m_tiles;     // a divided one before its parts
+};
+
+} // namespace etcdscope

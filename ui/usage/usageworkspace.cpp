@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/usage/usageworkspace.h"
+
+#include "core/base/background.h"
+#include "core/session/session.h"
+#include "core/usage/exactusage.h"
+#include "core/usage/sessionusage.h"
+#include "ui/usage/measuresheet.h"
+#include "ui/usage/usagebreakdown.h"
+#include "ui/usage/usagesummary.h"
+#include "ui/usagetext/usagesentences.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/sheetstack.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAction>
+#include <QKeyEvent>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+namespace etcdscope {
+
+UsageWorkspace::UsageWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
+    : Workspace(parent)
+    , m_session(session)
+    , m_registry(registry)
+    , m_usage(SessionUsage::of(session))
+    , m_target(new WriteTarget(session, this))
+    , m_sheets(new SheetStack(QStringLiteral("usage"), this))
+{
+    setObjectName(QStringLiteral("usageWorkspace"));
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_sheets);
+    buildActions();
+    connect(m_sheets, &SheetStack::sheetLeft, this, &UsageWorkspace::focusFirst);
+    connect(m_usage.get(), &SessionUsage::surveyChanged, this, &UsageWorkspace::followSurvey);
+    connect(m_usage.get(), &SessionUsage::reportChanged, this, &UsageWorkspace::updateActions);
+    connect(m_usage.get(), &SessionUsage::ticked, this, &UsageWorkspace::refreshAfterMaintenance);
+    connect(&session, &Session::rightsChanged, this, &UsageWorkspace::updateActions);
+    connect(&session, &Session::stateChanged, this, &UsageWorkspace::updateActions);
+    connect(&session, &Session::refreshed, this, [this] {
+        if (isVisible() && !isSurveying())
+            refresh();
+    });
+}
+
+UsageWorkspace::~UsageWorkspace()
+{
+    m_usage->disconnect(this);
+    delete m_sheets; // its page borrows m_usage
+}
+
+QIcon UsageWorkspace::icon() const
+{
+    return glyphIcon(Glyph::Usage);
+}
+
+void UsageWorkspace::buildActions()
+{
+    using enum ActionRegistry::Effect;
+    const auto add = [this](const QByteArray &verb, const QString &text, ActionRegistry::Effect effect,
+                            const std::function<void()> &act) {
+        QAction *const action =
+            m_registry.add(this, {.id = "usage." + verb, .text = text, .group = title(), .effect = effect});
+        connect(action, &QAction::triggered, this, act);
+        return action;
+    };
+    m_actions.measure = add("measure", tr("&Measure Exactly…"), Reads, [this] { measure(); });
+    m_actions.refresh = add("refresh", tr("&Refresh"), Reads, [this] { refresh(); });
+    m_actions.stop = add("stop", tr("&Stop"), Local, [this] {
+        if (isSurveying())
+            m_usage->survey()->stop();
+    });
+    m_actions.culprit = add("culprit", tr("Select the &Largest"), Local,
+                            [this] { showItem({.workspace = "usage", .item = {}}); });
+    m_actions.refresh->setIcon(glyphIcon(Glyph::Refresh));
+    updateActions();
+}
+
+void UsageWorkspace::updateActions()
+{
+    const auto offer = &ActionRegistry::setUnavailableIf;
+    const UsageSurvey *const survey = m_usage->survey();
+    const auto &rights = m_session.firstLink()->rights().rights();
+    const std::pair closed{m_session.state() != Session::State::Open, tr("The tab is not connected.")};
+    const std::pair measuring{isSurveying() && survey->step() != UsageSurvey::Step::Estimating,
+                              tr("The database is being measured.")};
+    offer(m_actions.measure,
+          {{m_usage->isFile(), tr("The figures of a snapshot are exact.")},
+           closed,
+           measuring,
+           {rights && !rights->everything, tr("This needs the role root. Sign in as a user who has it.")}});
+    offer(m_actions.refresh, {closed, measuring});
+    offer(m_actions.stop, {{!isSurveying(), tr("Nothing is being read.")}});
+    offer(m_actions.culprit, {{m_usage->culprit().name.isEmpty(),
+                               tr("No key or folder is known to take a third of the file.")}});
+}
+
+void UsageWorkspace::buildPage()
+{
+    if (m_breakdown)
+        return;
+    auto *const page = new QWidget(m_sheets);
+    page->setObjectName(QStringLiteral("usagePage"));
+    auto *const summary = new UsageSummary(m_session, *m_usage, *m_target, m_actions, page);
+    m_breakdown = new UsageBreakdown(m_session, *m_usage, m_registry, page);
+    // The page scrolls only when the table would have fewer than about five rows.
+    m_breakdown->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    m_breakdown->setMinimumHeight(8 * listRowHeight(fontMetrics()));
+    auto *const layout = new QVBoxLayout(page);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(summary);
+    layout->addWidget(m_breakdown, 1);
+    m_sheets->setPage(page);
+    m_breakdown->reveal({}, false);
+    if (!m_state.isEmpty())
+        m_breakdown->restoreState(m_state);
+}
+
+void UsageWorkspace::showEvent(QShowEvent *event)
+{
+    Workspace::showEvent(event);
+    buildPage();
+    if (!event->spontaneous() && m_session.state() == Session::State::Open)
+        m_usage->refreshIfStale();
+}
+
+void UsageWorkspace::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape && isSurveying())
+        m_actions.stop->trigger();
+    else
+        Workspace::keyPressEvent(event);
+}
+
+void UsageWorkspace::focusFirst()
+{
+    buildPage();
+    if (m_sheets->sheet())
+        m_sheets->sheet()->setFocus(Qt::OtherFocusReason);
+    else
+        m_breakdown->focusFirst();
+}
+
+void UsageWorkspace::showItem(const Destination &destination)
+{
+    m_sheets->closeSheet();
+    focusFirst();
+    m_breakdown->reveal(destination.item, destination.isFolder);
+}
+
+QJsonObject UsageWorkspace::saveState() const
+{
+    return m_breakdown ? m_breakdown->saveState() : m_state;
+}
+
+void UsageWorkspace::restoreState(const QJsonObject &state)
+{
+    m_state = state;
+    if (m_breakdown)
+        m_breakdown->restoreState(state);
+}
+
+bool UsageWorkspace::isSurveying() const
+{
+    return m_usage->survey() && m_usage->survey()->isActive();
+}
+
+void UsageWorkspace::followSurvey()
+{
+    updateActions();
+    const UsageSurvey *const survey = m_usage->survey();
+    MessageBar &message = m_sheets->message();
+    if (isSurveying()) {
+        m_peak = {};
+        m_knownCompaction = m_usage->lastCompaction();
+    }
+    if (!survey || survey->state() != Job::State::Failed) {
+        message.dismiss();
+        return;
+    }
+    const bool wasMeasuring = !m_usage->isFile() && survey->step() != UsageSurvey::Step::Estimating;
+    message.showMessage(MessageBar::Severity::Error, surveyFailureSentence(*survey));
+    connect(message.addButton(tr("Try Again"), QStringLiteral("usageRetry")), &QPushButton::clicked,
+            wasMeasuring ? m_actions.measure : m_actions.refresh, &QAction::trigger, Qt::QueuedConnection);
+}
+
+void UsageWorkspace::refresh()
+{
+    if (m_session.state() == Session::State::Open)
+        m_usage->refresh();
+}
+
+/// A defragmentation shrinks the file. A compaction frees its pages only some time after it was ordered.
+void UsageWorkspace::refreshAfterMaintenance()
+{
+    const MemberState *const member = m_usage->fullestMember();
+    // What has failed or was stopped is not started again unasked.
+    if (!isVisible() || m_usage->survey() || !m_usage->whole() || !member || !member->status)
+        return;
+    const MemberStatus &status = *member->status;
+    if (m_peak.memberId != status.memberId)
+        m_peak = {.memberId = status.memberId};
+    m_peak.file = std::max(m_peak.file, status.databaseSize);
+    m_peak.inUse = std::max(m_peak.inUse, status.databaseInUse);
+    const qint64 compaction = m_usage->lastCompaction();
+    const bool isCompacted = compaction > m_knownCompaction && compaction > m_usage->whole()->time;
+    const qint64 freed = std::max(m_peak.file - status.databaseSize, m_peak.inUse - status.databaseInUse);
+    constexpr qint64 noise = 64 * 1'024; // a few pages come and go with each write
+    if (isCompacted || freed > std::max(noise, m_peak.file / 10))
+        refresh();
+}
+
+void UsageWorkspace::measure()
+{
+    if (!m_hasAgreedToMeasure || m_target->environment().isProduction()) {
+        askToMeasure();
+        return;
+    }
+    inBackground(
+        this, [bytes = MeasureSheet::snapshotBytes(m_session)] { return ExactUsage::roomFor(bytes); },
+        [this](const ExactUsage::Room &room) {
+            if (!room.isEnough)
+                askToMeasure();
+            else if (m_actions.measure->isEnabled())
+                m_usage->measure();
+        });
+}
+
+void UsageWorkspace::askToMeasure()
+{
+    buildPage();
+    auto *const sheet = new MeasureSheet(m_session, *m_target);
+    connect(sheet, &EffectSheet::confirmed, this, [this] {
+        m_hasAgreedToMeasure = true;
+        m_sheets->closeSheet();
+        if (m_actions.measure->isEnabled())
+            m_usage->measure();
+    });
+    m_sheets->present(sheet);
+}
+
+WorkspaceSpec usageWorkspace()
+{
+    return {.id = "usage",
+            .title = UsageWorkspace::tr("Usage"),
+            .icon = glyphIcon(Glyph::Usage),
+            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
+                return new UsageWorkspace(session, actions, parent);
+            },
+            .whyNot =
+                [](Session &session) {
+                    return session.firstLink()->api() == Api::V3
+                               ? QString()
+                               : UsageWorkspace::tr("The v2 API keeps its keys in memory. It has no "
+                                                    "database file, no old revisions and no quota.");
+                },
+            .shortcut = QKeySequence(Qt::CTRL | Qt::Key_0)};
+}
+
+} // namespace etcdscope

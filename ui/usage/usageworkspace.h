@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/usage/usagehead.h"
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/workspacespec.h"
+
+#include <QJsonObject>
+
+#include <memory>
+
+namespace etcdscope {
+
+class ActionRegistry;
+class Session;
+class SessionUsage;
+class SheetStack;
+class UsageBreakdown;
+class WriteTarget;
+
+/// What fills the database, what writes to it, and when it will be full. Writes are counted from the moment
+/// it is made. The page is built and the keys are read only when it is first shown.
+class UsageWorkspace final : public Workspace
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(UsageWorkspace)
+
+public:
+    /// `session` is borrowed, and its first link is v3.
+    UsageWorkspace(Session &session, ActionRegistry &registry, QWidget *parent);
+    ~UsageWorkspace() override;
+
+    [[nodiscard]] QString title() const override { return tr("Usage"); }
+    [[nodiscard]] QIcon icon() const override;
+    void focusFirst() override;
+    /// Without an item, selects the culprit.
+    void showItem(const Destination &destination) override;
+    [[nodiscard]] QJsonObject saveState() const override;
+    void restoreState(const QJsonObject &state) override;
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    /// The largest sizes of a member's file since the last survey began.
+    struct PeakSizes
+    {
+        quint64 memberId = 0;
+        qint64 file = 0;
+        qint64 inUse = 0;
+    };
+
+    void buildActions();
+    void buildPage();
+    void updateActions();
+    void followSurvey();
+    void refresh();
+    void refreshAfterMaintenance();
+    void measure();
+    void askToMeasure();
+    [[nodiscard]] bool isSurveying() const;
+
+    Session &m_session;
+    ActionRegistry &m_registry;
+    std::shared_ptr<SessionUsage> m_usage;
+    WriteTarget *m_target;
+    SheetStack *m_sheets;
+    UsageActions m_actions;
+    UsageBreakdown *m_breakdown = nullptr; // null until the page is built
+    QJsonObject m_state;                   // for the breakdown, until it exists
+    PeakSizes m_peak;
+    qint64 m_knownCompaction = 0;
+    bool m_hasAgreedToMeasure = false;
+};
+
+[[nodiscard]] WorkspaceSpec usageWorkspace();
+
+} // namespace etcdscope

@@ -1,0 +1,18 @@
+etcdscope_room(
+  ui_usagetext
+  SOURCES
+  culpritsentence.cpp
+  usagesentences.cpp
+  usagesentences.h
+  USES
+  base
+  kubernetes
+  store
+  query
+  usage
+  widgets
+  ui_workspace
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)
