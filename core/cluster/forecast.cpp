@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <iterator>
 #include <optional>
+#include <utility>
 #include <vector>
 
 namespace etcdscope {
@@ -121,8 +122,12 @@ private:
         const double slack = slope(minutes * secondsInMinute) / 5;
         bool hasSlower = false;
         bool hasFaster = false;
+        bool wasBusier = false;
         for (int i = 1; i < minutes * 2 / 3; ++i) {
             const double earlier = slope(secondsInMinute, i * secondsInMinute);
+            // A calm that still lasts does not show that the writer has paused before.
+            if (earlier > last + slack && !std::exchange(wasBusier, true))
+                hasSlower = false;
             hasSlower |= earlier <= last + slack;
             hasFaster |= earlier >= last - slack;
         }
