@@ -30,6 +30,7 @@ constexpr int pagesInSection = 5;
 constexpr double fewKeys = 100;
 constexpr size_t valuesSampled = 6;    // of each folder of a page
 constexpr qint64 smallestShare = 12;   // a smaller part of the deleted keys is not followed
+constexpr qint64 shortLife = 64;       // a life below this part of the history is not measured
 constexpr qint64 largeStore = 100'000; // keys; a count walks all of them, so fewer revisions are probed
 
 /// The deepest folder that holds both keys.
@@ -222,6 +223,8 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
         const size_t count = std::min(valuesSampled, keys.size());
         for (size_t i = 0; i < count; ++i)
             samples.push_back({keys[i * keys.size() / count].key, found.size(), 1 / double(count)});
+        folder.lifetime = double(then().value - std::max(keys.front().createRevision, probes.front()) + 1);
+        witnesses.push_back(keys.front());
         found.push_back(folder);
     }
 
@@ -248,6 +251,29 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
     {
         return forEachCall(found.size(), 1, owner,
                            [self = shared_from_this()](size_t i) { return self->widen(i); });
+    }
+
+    /// Asks at ever nearer revisions whether the folder's witness was still there.
+    Call<void> measureLife(size_t folder, qint64 distance)
+    {
+        if (distance <= (counts.newest() - counts.probes().front()) / shortLife)
+            return answered<void>({});
+        return list({.range = KeyRange::single(witnesses[folder].key),
+                     .at = {then().value + distance},
+                     .keysOnly = true},
+                    [this, folder, distance](const ListedPage &page) {
+                        if (page.entries.size() == 0 || page.entries.at(0).createRevision > then().value)
+                            return measureLife(folder, distance / 2);
+                        found[folder].lifetime += double(distance);
+                        return answered<void>({});
+                    });
+    }
+
+    Call<void> measureLives()
+    {
+        return forEachCall(found.size(), 1, owner, [self = shared_from_this()](size_t i) {
+            return self->measureLife(i, (self->counts.newest() - self->then().value) / 2);
+        });
     }
 
     Call<void> readValues()
@@ -281,6 +307,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
     QSet<QByteArray> survivors; // of the section that is being read
     QByteArray firstDeleted;    // likewise
     std::vector<DeletedFolder> found;
+    std::vector<Entry> witnesses; // one key of each that is found
     std::vector<Sample> samples;
 };
 
@@ -332,7 +359,8 @@ Call<std::vector<DeletedFolder>> findDeletedKeys(KeyStore &store, SurvivorCounts
     const auto search = std::make_shared<DeletedSearch>(store, std::move(survivors), separator, owner);
     return inSequence(owner,
                       {[search] { return search->countAt(0); }, [search] { return search->widenAll(); },
-                       [search] { return search->readValues(); }})
+                       [search] { return search->readValues(); },
+                       [search] { return search->measureLives(); }})
         .transform([search](const Result<void> &done) -> Result<std::vector<DeletedFolder>> {
             if (!done)
                 return done.error();

@@ -22,6 +22,7 @@ struct DeletedFolder
     double nameSize = 0;
     double valueSize = 0;
     double revisions = 1; ///< that its puts took; less than `puts` if transactions wrote several keys
+    double lifetime = 1;  ///< in revisions; one of them has lived at least that long
     // They were deleted between these revisions.
     qint64 from = 0;
     qint64 to = 0;

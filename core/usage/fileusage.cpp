@@ -59,6 +59,7 @@ public:
                     continue;
                 figures.deletedBytes = std::exchange(figures.oldBytes, 0);
                 figures.deletedKeys = 1;
+                figures.deletedRevisions = figures.oldRevisions;
             } else if (end < m_log.size()) {
                 m_replacedBytes[end] = m_footprints[number];
                 figures.oldBytes += version.valueSize;

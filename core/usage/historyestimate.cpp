@@ -185,7 +185,9 @@ void HistoryEstimate::addKey(const QueriedKey &key, std::span<const PastVersion>
         if (count <= 0)
             continue;
         // The first of them was read, and the others lie between it and the next.
-        const double between = (sizeOf(past[i]) + sizeOf(next)) / 2;
+        // Sizes far apart come from a jump, and the geometric mean does not credit it with much.
+        const double between = std::sqrt((sizeOf(past[i]) + 1) * (sizeOf(next) + 1)) - 1;
+        m_unreadRevisions += past[i].valueSize < 0 ? count : count - 1;
         const double size = (sizeOf(past[i]) + between * double(count - 1)) / double(count);
         overhead += addHistory(double(count - 1), nameSize, size, past[i].revision, next.revision);
         overhead += addHistory(1, nameSize, size, next.revision, next.revision);
@@ -227,12 +229,26 @@ void HistoryEstimate::addDeleted(const DeletedFolder &folder)
     m_collector.addUnnamed(folder.prefix, {.deletedBytes = qRound64(puts * folder.valueSize),
                                            .overheadBytes = qRound64(overhead),
                                            .deletedKeys = qRound64(folder.keys),
-                                           .oldRevisions = qRound64(puts)});
+                                           .oldRevisions = qRound64(puts),
+                                           .deletedRevisions = qRound64(puts)});
 }
 
 double HistoryEstimate::unexplained() const
 {
     return double(m_usedBytes) - emptyFileBytes - m_current - m_history;
+}
+
+double HistoryEstimate::spareRevisions() const
+{
+    return double(m_span.newest - m_span.oldest) - m_revisionsExplained;
+}
+
+/// If every kept version was read, the rest of the used file is no history. It is unfilled pages, and pages
+/// that etcd counts as used until its next write.
+double HistoryEstimate::slack() const
+{
+    const bool isAllRead = !m_isPartial && m_unreadRevisions == 0 && spareRevisions() <= 0;
+    return isAllRead && m_usedBytes > 0 && unexplained() > m_current / 20 ? unexplained() : 0;
 }
 
 bool HistoryEstimate::lacksMuch() const
@@ -242,19 +258,25 @@ bool HistoryEstimate::lacksMuch() const
 }
 
 /// One revision shows only some of the keys that came and went. There can be as many more as the revisions
-/// and the bytes allow that nothing else explains.
+/// and the bytes allow that nothing else explains, and as their lives fit into the history one after another.
 void HistoryEstimate::extrapolate(std::vector<DeletedFolder> &found) const
 {
-    double revisions = 0;
+    std::ranges::stable_sort(found, std::greater(), &DeletedFolder::lifetime);
+    double foundRevisions = 0;
     for (const DeletedFolder &folder : found)
-        revisions += folder.keys * folder.revisions;
-    if (revisions <= 0)
-        return;
-    const double spare = double(m_span.newest - m_span.oldest) - m_revisionsExplained;
-    const double bytes = unexplained() - assumedSizeOfAll(m_watched);
-    const double factor = std::max(1.0, std::min(spare / revisions, bytes / assumedSizeOfAll(found)));
+        foundRevisions += folder.keys * folder.revisions;
+    double foundBytes = assumedSizeOfAll(found);
+    double revisions = spareRevisions();
+    double bytes = unexplained() - assumedSizeOfAll(m_watched);
     for (DeletedFolder &folder : found) {
+        const double generations = std::floor(double(m_span.newest - m_span.oldest) / folder.lifetime);
+        const double factor =
+            std::max(1.0, std::min({revisions / foundRevisions, bytes / foundBytes, generations}));
+        foundRevisions -= folder.keys * folder.revisions;
+        foundBytes -= folder.keys * assumedSizeOfOne(folder);
         folder.keys *= factor;
+        revisions -= folder.keys * folder.revisions;
+        bytes -= folder.keys * assumedSizeOfOne(folder);
         if (factor > 2) {
             folder.from = m_span.oldest;
             folder.to = m_span.newest;
@@ -294,6 +316,10 @@ UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
             report.freeBytes = report.fileBytes - used;
     }
     report.gains = gains(report);
+    if (slack() > 0 && report.freeBytes) {
+        report.defragmentedBytes = m_usedBytes - qint64(slack());
+        report.compactedBytes = report.defragmentedBytes - report.gains.back().bytes;
+    }
     return report;
 }
 
@@ -333,7 +359,7 @@ std::vector<UsageReport::Gain> HistoryEstimate::gains(const UsageReport &report)
         // The estimate was too high. The history keeps the values that fit() has left to it.
         known = std::max(m_history + unexplained(), double(report.total.historyBytes()));
     } else if (!m_isPartial && unexplained() > m_current / 20) { // less is the error of the page model
-        unknown = unexplained();
+        unknown = unexplained() - slack();
     }
     for (size_t step = 0; step < gainSteps; ++step) {
         const qint64 revision = revisionOfStep(step);

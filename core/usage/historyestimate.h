@@ -55,6 +55,8 @@ private:
     void fit(UsageReport &report) const;
     [[nodiscard]] std::vector<UsageReport::Gain> gains(const UsageReport &report) const;
     [[nodiscard]] double unexplained() const;
+    [[nodiscard]] double spareRevisions() const; ///< that no existing key explains
+    [[nodiscard]] double slack() const;
     [[nodiscard]] qint64 revisionOfStep(size_t step) const;
 
     const HistorySpan m_span;
@@ -72,6 +74,7 @@ private:
     double m_history = 0;                       // likewise
     double m_leastOverhead = 0;                 // if all pages were full
     double m_revisionsExplained = 0;
+    qint64 m_unreadRevisions = 0; // old ones whose size is assumed
 };
 
 } // namespace etcdscope

@@ -42,6 +42,11 @@ std::optional<ResourcePath> ResourcePath::of(QByteArrayView key)
     return ResourcePath{*prefix, path.first(end), object.first(std::max<qsizetype>(object.indexOf('/'), 0))};
 }
 
+bool ResourcePath::isPrefix(QByteArrayView name)
+{
+    return std::ranges::find(apiServerPrefixes, name) != apiServerPrefixes.end();
+}
+
 QByteArray ResourcePath::resource() const
 {
     for (const auto &[stored, named] : renamedResources) {

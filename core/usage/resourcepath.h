@@ -18,6 +18,8 @@ struct ResourcePath
     QByteArrayView nameSpace = {}; ///< empty for an object of the whole cluster
 
     [[nodiscard]] static std::optional<ResourcePath> of(QByteArrayView key);
+    [[nodiscard]] static bool isPrefix(QByteArrayView name);
+
     /// As kubectl names it: "pods", "services" or "widgets.example.com".
     [[nodiscard]] QByteArray resource() const;
 

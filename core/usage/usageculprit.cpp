@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/usage/usageculprit.h"
 
+#include "core/usage/resourcepath.h"
+
 #include <algorithm>
 #include <array>
 
@@ -15,19 +17,11 @@ constexpr qint64 leastNamelessCulprit = 128 * 1'024;
 UsageCulprit largestPartOf(const UsageFigures &figures)
 {
     using enum UsageCulprit::Kind;
-    const qint64 history = figures.historyBytes();
-    const double deletedShare =
-        history > 0
-            ? double(figures.deletedBytes) / double(history)
-            : double(figures.deletedKeys) / double(std::max<qint64>(1, figures.keys + figures.deletedKeys));
-    const double deletedValues =
-        std::min(double(figures.oldRevisions),
-                 std::max(double(figures.deletedKeys), deletedShare * double(figures.oldRevisions)));
     // A deletion is a record too.
     const double perRecord =
         double(figures.overheadBytes) / double(std::max<qint64>(1, figures.versions() + figures.deletedKeys));
-    const qint64 ofDeleted = qRound64(perRecord * (deletedValues + double(figures.deletedKeys)));
-    const qint64 ofOld = qRound64(perRecord * (double(figures.oldRevisions) - deletedValues));
+    const qint64 ofDeleted = qRound64(perRecord * double(figures.deletedRevisions + figures.deletedKeys));
+    const qint64 ofOld = qRound64(perRecord * double(figures.oldRevisions - figures.deletedRevisions));
     const qint64 ofCurrent = figures.overheadBytes - ofDeleted - ofOld;
 
     const bool areManyKeys = figures.keys > 1 && ofCurrent > figures.currentBytes;
@@ -52,6 +46,8 @@ UsageCulprit culpritOf(const UsageReport &report)
     while (!row->children.empty() && !row->children.front().name.isEmpty() &&
            standsOut(row->children.front().figures.storedBytes()))
         row = &row->children.front();
+    if (report.isKubernetes && ResourcePath::isPrefix(row->name))
+        row = &report.root; // it holds everything
     UsageCulprit culprit = largestPartOf(row == &report.root ? report.total : row->figures);
     culprit.name = row->name;
     culprit.isFolder = row->kind == UsageRow::Kind::Folder;
@@ -63,9 +59,9 @@ UsageCulprit culpritOf(const UsageReport &report)
             culprit = {.kind = kind, .bytes = bytes};
     };
     consider(UsageCulprit::Kind::FreePages, report.freeBytes.value_or(0) - report.reservedBytes);
-    // With some keys only, the others explain the rest.
-    if (!report.isExact && !report.isPartial)
-        consider(UsageCulprit::Kind::Unexplained, report.overheadBytes() - report.total.overheadBytes);
+    if (!report.isExact)
+        consider(report.isPartial ? UsageCulprit::Kind::Uncounted : UsageCulprit::Kind::Unexplained,
+                 report.overheadBytes() - report.total.overheadBytes);
     culprit.share = whole > 0 ? std::min(1.0, double(culprit.bytes) / double(whole)) : 0;
     return culprit;
 }

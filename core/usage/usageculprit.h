@@ -17,7 +17,8 @@ struct UsageCulprit
         DeletedKeys,
         ManyKeys, ///< their names and records take more than their values
         FreePages,
-        Unexplained, ///< an estimate cannot tell; usually deleted keys
+        Unexplained, ///< an estimate cannot tell; often deleted keys
+        Uncounted,   ///< keys outside the ranges of a partial report
     };
 
     Kind kind = Kind::Nothing;

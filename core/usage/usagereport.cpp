@@ -15,6 +15,7 @@ UsageFigures &UsageFigures::operator-=(const UsageFigures &other)
     keys -= other.keys;
     deletedKeys -= other.deletedKeys;
     oldRevisions -= other.oldRevisions;
+    deletedRevisions -= other.deletedRevisions;
     return *this;
 }
 
@@ -27,6 +28,7 @@ UsageFigures &UsageFigures::operator+=(const UsageFigures &other)
     keys += other.keys;
     deletedKeys += other.deletedKeys;
     oldRevisions += other.oldRevisions;
+    deletedRevisions += other.deletedRevisions;
     return *this;
 }
 

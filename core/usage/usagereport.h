@@ -23,7 +23,8 @@ struct UsageFigures
     qint64 overheadBytes = 0; ///< names, the records around the values, and their share of unfilled pages
     qint64 keys = 0;          ///< that exist
     qint64 deletedKeys = 0;
-    qint64 oldRevisions = 0; ///< the number of values in oldBytes and deletedBytes
+    qint64 oldRevisions = 0;     ///< the number of values in oldBytes and deletedBytes
+    qint64 deletedRevisions = 0; ///< those of them in deletedBytes
 
     [[nodiscard]] qint64 historyBytes() const { return oldBytes + deletedBytes; }
     [[nodiscard]] qint64 valueBytes() const { return currentBytes + historyBytes(); }

@@ -219,7 +219,8 @@ private slots:
                                          .deletedBytes = 15,
                                          .keys = 1,
                                          .deletedKeys = 1,
-                                         .oldRevisions = 2}));
+                                         .oldRevisions = 2,
+                                         .deletedRevisions = 1}));
         QCOMPARE(report->compactionGain(3), 0);
         QVERIFY(report->compactionGain(4) > 29);
 

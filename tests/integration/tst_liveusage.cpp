@@ -52,7 +52,7 @@ class TestLiveUsage final : public QObject
     [[nodiscard]] bool rewrite(const QByteArray &key, size_t times, qsizetype size)
     {
         return commit(times, 8, [=](size_t) {
-            return std::vector<Step>{PutStep{key, QByteArray(size, 'v')}};
+            return std::vector<Step>{PutStep{key, QByteArray(size, 'v'), LeaseChoice::detach()}};
         });
     }
 
@@ -61,8 +61,8 @@ class TestLiveUsage final : public QObject
         return commit(hundreds, 4, [=](size_t i) {
             std::vector<Step> steps;
             for (size_t key = i * 100; key < (i + 1) * 100; ++key)
-                steps.emplace_back(
-                    PutStep{prefix + QByteArray::number(quint64(100'000 + key)), QByteArray(size, 'v')});
+                steps.emplace_back(PutStep{prefix + QByteArray::number(quint64(100'000 + key)),
+                                           QByteArray(size, 'v'), LeaseChoice::detach()});
             return steps;
         });
     }
@@ -144,8 +144,9 @@ class TestLiveUsage final : public QObject
         if (story == "queue") {
             return fill("/app/", 6, 300) && commit(800, 1, [](size_t i) {
                        const QByteArray key = "/jobs/" + QByteArray::number(quint64(i / 2)) + "/state";
-                       return std::vector<Step>{i % 2 ? Step(RemoveStep{KeyRange::single(key)})
-                                                      : Step(PutStep{key, QByteArray(15'000, 'v')})};
+                       return std::vector<Step>{
+                           i % 2 ? Step(RemoveStep{KeyRange::single(key)})
+                                 : Step(PutStep{key, QByteArray(15'000, 'v'), LeaseChoice::detach()})};
                    });
         }
         if (story == "small keys")
@@ -204,6 +205,32 @@ private slots:
                  qPrintable(u"%1 predicted, %2 freed"_s.arg(predicted).arg(freed)));
     }
 
+    void aDeletedKeyThatLivedLongStandsForNoOthers()
+    {
+        QVERIFY(begin() && fill("/app/", 3, 300));
+        for (int i = 0; i < 40; ++i) {
+            QVERIFY(rewrite("/jobs/" + QByteArray::number(i), 1, 200'000) && remove("/jobs/") &&
+                    rewrite("/beat", 18, 50));
+            QVERIFY(i != 10 || rewrite("/upload/a", 1, 300'000));
+            QVERIFY(i != 30 || remove("/upload/"));
+        }
+        (void)settled();
+        QVERIFY(look() && estimated());
+        const UsageCulprit culprit = m_usage->culprit();
+        QVERIFY2(culprit.kind == Kind::Unexplained || culprit.name == "/jobs/", culprit.name.constData());
+    }
+
+    void aDefragmentationRightAfterACompactionIsPredicted()
+    {
+        QVERIFY(begin() && fill("/app/", 3, 300) && rewrite("/hot", 60, 100'000) && compact(newest()));
+        const qint64 before = settled().databaseSize;
+        QVERIFY(look() && estimated() && awaited(maintenance().defragment(m_server->url())));
+        const qint64 freed = before - settled().databaseSize;
+        const qint64 predicted = before - m_usage->whole()->sizeAfterDefragmenting().value_or(before);
+        QVERIFY2(std::abs(predicted - freed) <= freed / 10,
+                 qPrintable(u"%1 predicted, %2 freed"_s.arg(predicted).arg(freed)));
+    }
+
     void theGainFollowsTheRevision()
     {
         QVERIFY(begin() && rewrite("/early", 100, 30'000));
@@ -211,6 +238,8 @@ private slots:
         QVERIFY(rewrite("/late", 400, 100));
         const qint64 before = settled().databaseInUse;
         QVERIFY(look() && estimated() && compact(between));
+        for (int i = 0; i < 3; ++i) // etcd counts the freed pages as used until it writes again
+            QVERIFY(rewrite("/late", 1, 100) && settled().databaseInUse > 0);
         const qint64 freed = before - settled().databaseInUse;
         const qint64 predicted = m_usage->whole()->compactionGain(between.value + 8);
         QVERIFY2(std::abs(predicted - freed) <= freed / 10,
@@ -309,6 +338,7 @@ private slots:
         m_session->open();
         ETCDSCOPE_SOON(m_usage && m_usage->whole());
         const UsageReport &report = *m_usage->whole();
+        QCOMPARE(m_usage->culprit().kind, Kind::Uncounted);
         QVERIFY(report.isPartial && report.ranges == KeyRanges(KeyRange::prefix("/app/")));
         QCOMPARE(report.total.currentBytes, 1'000);
         QCOMPARE(report.total.oldBytes, 19'000);

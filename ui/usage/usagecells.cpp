@@ -175,7 +175,7 @@ QString UsageCells::mainPart(const UsageFigures &figures)
     const qint64 most =
         std::max({figures.currentBytes, figures.oldBytes, figures.deletedBytes, figures.overheadBytes});
     if (most == figures.oldBytes)
-        return tr("%Ln old revision(s)", nullptr, cellCount(figures.oldRevisions));
+        return tr("%Ln old revision(s)", nullptr, cellCount(figures.oldRevisions - figures.deletedRevisions));
     if (most == figures.deletedBytes || figures.keys == 0)
         return tr("%Ln deleted key(s)", nullptr, cellCount(figures.deletedKeys));
     return most == figures.currentBytes ? keysText(figures.keys)

@@ -49,11 +49,14 @@ QString culpritPattern(UsageCulprit::Kind kind, CulpritName name)
                                 : CulpritText::tr("The overhead of %2 fills %1.");
     case FreePages:
         return CulpritText::tr("Free pages take %1.");
+    case Uncounted:
+        return CulpritText::tr("What is not counted here takes %1.");
     case Unexplained:
     case Nothing:
         break;
     }
-    return CulpritText::tr("The estimate cannot explain %1. The usual cause is deleted keys.");
+    return CulpritText::tr("The estimate cannot explain %1. That may be deleted keys, or room that a "
+                           "compaction has just freed.");
 }
 
 QString culpritShare(const UsageReport &report, const UsageCulprit &culprit)
@@ -61,9 +64,17 @@ QString culpritShare(const UsageReport &report, const UsageCulprit &culprit)
     const QString percent = percentText(culprit.share);
     if (report.fileBytes == 0)
         return CulpritText::tr("about %1 of what was counted").arg(percent);
+    // The bar and the table show the values alone.
+    using enum UsageCulprit::Kind;
+    const qint64 values = culprit.kind == CurrentValues  ? culprit.figures.currentBytes
+                          : culprit.kind == OldRevisions ? culprit.figures.oldBytes
+                          : culprit.kind == DeletedKeys  ? culprit.figures.deletedBytes
+                                                         : culprit.bytes;
     const bool isKnown = report.isExact || culprit.kind == UsageCulprit::Kind::FreePages;
-    return (isKnown ? CulpritText::tr("%1 of the database") : CulpritText::tr("about %1 of the database"))
-        .arg(percent);
+    const QString share =
+        (isKnown ? CulpritText::tr("%1 of the database") : CulpritText::tr("about %1 of the database"))
+            .arg(percent);
+    return values * 10 < culprit.bytes * 9 ? CulpritText::tr("%1 (with overhead)").arg(share) : share;
 }
 
 } // namespace

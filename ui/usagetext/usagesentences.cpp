@@ -152,15 +152,19 @@ QString compactionSentence(const UsageReport &report, qint64 revision)
         .arg(formatNumber(revision));
 }
 
+QString defragmentationSentence(qint64 gain)
+{
+    return gain > 0
+               ? UsageSentences::tr("A defragmentation shrinks the file by about %1.").arg(formatSize(gain))
+               : UsageSentences::tr("A defragmentation alone does not shrink the file.");
+}
+
 QString defragmentationSentence(const UsageReport &report, qint64 revision)
 {
     const std::optional<qint64> alone = report.sizeAfterDefragmenting();
     if (!alone)
         return UsageSentences::tr("What a defragmentation frees is not known.");
-    QString text = *alone < report.fileBytes
-                       ? UsageSentences::tr("A defragmentation shrinks the file by %1.")
-                             .arg(formatSize(report.fileBytes - *alone))
-                       : UsageSentences::tr("A defragmentation alone does not shrink the file.");
+    QString text = defragmentationSentence(report.fileBytes - *alone);
     const qint64 both =
         report.sizeAfterDefragmenting(revision > 0 ? revision : report.at.value).value_or(*alone);
     if (both < *alone)

@@ -41,8 +41,10 @@ enum class UsagePart { Current, Old, Deleted, Overhead, Free };
 [[nodiscard]] QString usageRowName(const UsageRow &row, const QByteArray &parent = {});
 /// "A compaction to revision 57 frees about 1,390 MiB inside the file."
 [[nodiscard]] QString compactionSentence(const UsageReport &report, qint64 revision);
-/// "A defragmentation shrinks the file by 46 MiB. Compact first, and it shrinks to about 150 MiB."
-/// That compaction is to `revision`; 0 = the newest.
+/// "A defragmentation shrinks the file by about 46 MiB."
+[[nodiscard]] QString defragmentationSentence(qint64 gain);
+/// The same with "Compact first, and it shrinks to about 150 MiB." That compaction is to `revision`; 0 = the
+/// newest.
 [[nodiscard]] QString defragmentationSentence(const UsageReport &report, qint64 revision = 0);
 /// "Only keys that alice may read are counted." Empty unless the report is partial. `user` is empty if the
 /// connection's prefixes are the cause.

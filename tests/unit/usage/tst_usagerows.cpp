@@ -55,7 +55,11 @@ class TestUsageRows : public QObject
 
     static UsageFigures gone(qint64 bytes)
     {
-        return {.deletedBytes = bytes, .overheadBytes = 120, .deletedKeys = 1, .oldRevisions = 1};
+        return {.deletedBytes = bytes,
+                .overheadBytes = 120,
+                .deletedKeys = 1,
+                .oldRevisions = 1,
+                .deletedRevisions = 1};
     }
 
     static QByteArray padded(int number) { return QByteArray::number(number).rightJustified(7, '0'); }
@@ -484,7 +488,7 @@ private slots:
         report.fileBytes = 9'000'000;
         QCOMPARE(culpritOf(report).kind, Unexplained);
         report.isPartial = true;
-        QCOMPARE(culpritOf(report).kind, Nothing);
+        QCOMPARE(culpritOf(report).kind, Uncounted);
 
         report = collect({{"/hot", live(10'000, 19)}});
         report.reservedBytes = 16'000'000;
