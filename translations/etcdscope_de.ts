@@ -228,6 +228,14 @@
         <source>no member can be reached</source>
         <translation>kein Member ist erreichbar</translation>
     </message>
+    <message>
+        <source>Full in %1</source>
+        <translation>Voll in %1</translation>
+    </message>
+    <message>
+        <source>Full in about %1</source>
+        <translation>Voll in etwa %1</translation>
+    </message>
 </context>
 <context>
     <name>BulkText</name>
@@ -780,10 +788,6 @@
         <translation>Welche Schlüssel geladen werden: everything oder on-demand (Ordner beim Öffnen, für langsame Netze und sehr große Cluster).</translation>
     </message>
     <message>
-        <source>Workspace to show: keys, watch, leases, locks, changes, cluster, access, transfer or log.</source>
-        <translation>Anzuzeigender Arbeitsbereich: keys, watch, leases, locks, changes, cluster, access, transfer oder log.</translation>
-    </message>
-    <message>
         <source>Shows this help.</source>
         <translation>Zeigt diese Hilfe.</translation>
     </message>
@@ -925,6 +929,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>A snapshot, a data directory, a file or folder of keys, a recording or a file of connections.</source>
         <translation>Ein Snapshot, ein Datenverzeichnis, eine Datei oder ein Ordner mit Schlüsseln, eine Aufzeichnung oder eine Datei mit Verbindungen.</translation>
+    </message>
+    <message>
+        <source>Workspace to show: keys, watch, leases, locks, changes, cluster, usage, access, transfer or log.</source>
+        <translation>Anzuzeigender Arbeitsbereich: keys, watch, leases, locks, changes, cluster, usage, access, transfer oder log.</translation>
     </message>
 </context>
 <context>
@@ -1404,6 +1412,105 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>The token is not valid yet.</source>
         <translation>Das Token ist noch nicht gültig.</translation>
+    </message>
+</context>
+<context>
+    <name>CulpritText</name>
+    <message>
+        <source>Current values fill %1.</source>
+        <translation>Aktuelle Werte belegen %1.</translation>
+    </message>
+    <message>
+        <source>Current values in %2 fill %1.</source>
+        <translation>Aktuelle Werte in %2 belegen %1.</translation>
+    </message>
+    <message>
+        <source>The value of %2 fills %1.</source>
+        <translation>Der Wert von %2 belegt %1.</translation>
+    </message>
+    <message>
+        <source>The %3 %2 fills %1.</source>
+        <translation>%3 %2 belegt %1.</translation>
+    </message>
+    <message>
+        <source>Old revisions fill %1.</source>
+        <translation>Alte Revisionen belegen %1.</translation>
+    </message>
+    <message>
+        <source>Old revisions in %2 fill %1.</source>
+        <translation>Alte Revisionen in %2 belegen %1.</translation>
+    </message>
+    <message>
+        <source>Old revisions of %2 fill %1.</source>
+        <translation>Alte Revisionen von %2 belegen %1.</translation>
+    </message>
+    <message>
+        <source>Old revisions of the %3 %2 fill %1.</source>
+        <translation>Alte Revisionen von %3 %2 belegen %1.</translation>
+    </message>
+    <message>
+        <source>Deleted keys fill %1.</source>
+        <translation>Gelöschte Schlüssel belegen %1.</translation>
+    </message>
+    <message>
+        <source>Deleted keys in %2 fill %1.</source>
+        <translation>Gelöschte Schlüssel in %2 belegen %1.</translation>
+    </message>
+    <message>
+        <source>The deleted key %2 fills %1.</source>
+        <translation>Der gelöschte Schlüssel %2 belegt %1.</translation>
+    </message>
+    <message>
+        <source>The deleted %3 %2 fills %1.</source>
+        <translation>%3 %2 (gelöscht) belegt %1.</translation>
+    </message>
+    <message>
+        <source>Many small keys fill %1.</source>
+        <translation>Viele kleine Schlüssel belegen %1.</translation>
+    </message>
+    <message>
+        <source>Many small keys in %2 fill %1.</source>
+        <translation>Viele kleine Schlüssel in %2 belegen %1.</translation>
+    </message>
+    <message>
+        <source>The overhead of %2 fills %1.</source>
+        <translation>Der Overhead von %2 belegt %1.</translation>
+    </message>
+    <message>
+        <source>Free pages take %1.</source>
+        <translation>Freie Seiten belegen %1.</translation>
+    </message>
+    <message>
+        <source>about %1 of what was counted</source>
+        <translation>etwa %1 des Gezählten</translation>
+    </message>
+    <message>
+        <source>%1 of the database</source>
+        <translation>%1 der Datenbank</translation>
+    </message>
+    <message>
+        <source>about %1 of the database</source>
+        <translation>etwa %1 der Datenbank</translation>
+    </message>
+    <message>
+        <source>Nothing stands out.</source>
+        <translation>Nichts fällt auf.</translation>
+    </message>
+    <message>
+        <source>Nothing stands out. The database uses %1 of its quota.</source>
+        <translation>Nichts fällt auf. Die Datenbank nutzt %1 ihrer Quota.</translation>
+    </message>
+    <message>
+        <source>What is not counted here takes %1.</source>
+        <translation>Was hier nicht gezählt ist, belegt %1.</translation>
+    </message>
+    <message>
+        <source>The estimate cannot explain %1. That may be deleted keys, or room that a compaction has just freed.</source>
+        <translation>Die Schätzung erklärt %1 nicht. Das können gelöschte Schlüssel sein oder Platz, den eine Kompaktierung gerade freigegeben hat.</translation>
+    </message>
+    <message>
+        <source>%1 (with overhead)</source>
+        <translation>%1 (mit Overhead)</translation>
     </message>
 </context>
 <context>
@@ -2182,10 +2289,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>NOSPACE beheben…</translation>
     </message>
     <message>
-        <source>What Takes the Space?</source>
-        <translation>Was belegt den Platz?</translation>
-    </message>
-    <message>
         <source>Defragment Member…</source>
         <translation>Member defragmentieren…</translation>
     </message>
@@ -2577,6 +2680,62 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <source>The status of %1 is unknown.</source>
         <translation>Der Status von %1 ist unbekannt.</translation>
     </message>
+    <message>
+        <source>Show Usage</source>
+        <translation>Belegung anzeigen</translation>
+    </message>
+    <message>
+        <source>Compact…</source>
+        <translation>Kompaktieren…</translation>
+    </message>
+    <message>
+        <source>Watch Folder</source>
+        <translation>Ordner beobachten</translation>
+    </message>
+    <message>
+        <source>Watch Key</source>
+        <translation>Schlüssel beobachten</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>Schlüssel öffnen</translation>
+    </message>
+    <message>
+        <source>The database of %1 will be full in about %2.</source>
+        <translation>Die Datenbank von %1 ist in etwa %2 voll.</translation>
+    </message>
+    <message>
+        <source>It grows by %1 a second. At the quota, etcd refuses new data. Find what is written, and stop it or compact.</source>
+        <translation>Sie wächst um %1 pro Sekunde. An der Quota lehnt etcd neue Daten ab. Finden Sie, was geschrieben wird, und stoppen Sie es oder kompaktieren Sie.</translation>
+    </message>
+    <message>
+        <source>Nobody has compacted for a long time.</source>
+        <translation>Lange wurde nicht kompaktiert.</translation>
+    </message>
+    <message>
+        <source>The database keeps %1 revisions. Compact, and start etcd with --auto-compaction-retention.</source>
+        <translation>Die Datenbank hält %1 Revisionen. Kompaktieren Sie und starten Sie etcd mit --auto-compaction-retention.</translation>
+    </message>
+    <message>
+        <source>One folder gets most of what is written.</source>
+        <translation>Ein Ordner erhält das meiste.</translation>
+    </message>
+    <message>
+        <source>One key gets most of what is written.</source>
+        <translation>Ein Schlüssel erhält das meiste.</translation>
+    </message>
+    <message>
+        <source>%1 gets %2 of it, in %3 writes a second. Each stays until a compaction.</source>
+        <translation>%1 erhält %2 des Geschriebenen, in %3 Schreibvorgängen pro Sekunde. Jeder bleibt bis zur Kompaktierung.</translation>
+    </message>
+    <message>
+        <source>A value is near the request limit.</source>
+        <translation>Ein Wert ist nahe der Anfragegrenze.</translation>
+    </message>
+    <message>
+        <source>%1 has %2. By default, etcd refuses a request above 1.5 MiB. Split the value, or raise --max-request-bytes.</source>
+        <translation>%1 hat %2. Standardmäßig lehnt etcd Anfragen über 1,5 MiB ab. Teilen Sie den Wert oder erhöhen Sie --max-request-bytes.</translation>
+    </message>
 </context>
 <context>
     <name>Format</name>
@@ -2703,6 +2862,45 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Kubernetes Fields</source>
         <translation>Kubernetes-Felder</translation>
+    </message>
+</context>
+<context>
+    <name>GainText</name>
+    <message>
+        <source>Whether this frees enough is not known, because no member tells its quota.</source>
+        <translation>Ob das genug freigibt, ist unbekannt, weil kein Member seine Quota nennt.</translation>
+    </message>
+    <message>
+        <source>This frees enough: about %1 will stay, and the limit is %2.</source>
+        <translation>Das gibt genug frei: Etwa %1 bleiben, erlaubt sind unter %2.</translation>
+    </message>
+    <message>
+        <source>By an estimate, this frees enough: about %1 will stay, and the limit is %2.</source>
+        <translation>Geschätzt gibt das genug frei: Etwa %1 bleiben, erlaubt sind unter %2.</translation>
+    </message>
+    <message>
+        <source>This frees enough: at most %1 will stay, and the limit is %2.</source>
+        <translation>Das gibt genug frei: Höchstens %1 bleiben, erlaubt sind unter %2.</translation>
+    </message>
+    <message>
+        <source>Whether this frees enough is not known so far.</source>
+        <translation>Ob das genug freigibt, ist noch unbekannt.</translation>
+    </message>
+    <message>
+        <source>Whether this frees enough is not known: the estimate cannot tell what fills the rest of the file. “Measure Exactly” in Usage can.</source>
+        <translation>Ob das genug freigibt, ist unbekannt: Die Schätzung erkennt nicht, was den Rest der Datei füllt. „Genau messen“ unter Belegung erkennt es.</translation>
+    </message>
+    <message>
+        <source>This does not free enough: about %1 will stay, and the limit is %2.</source>
+        <translation>Das gibt nicht genug frei: Etwa %1 bleiben, erlaubt sind unter %2.</translation>
+    </message>
+    <message>
+        <source>By an estimate, this does not free enough: about %1 will stay, and the limit is %2.</source>
+        <translation>Geschätzt gibt das nicht genug frei: Etwa %1 bleiben, erlaubt sind unter %2.</translation>
+    </message>
+    <message>
+        <source>Delete keys first, keep fewer revisions, or raise --quota-backend-bytes.</source>
+        <translation>Löschen Sie zuerst Schlüssel, behalten Sie weniger Revisionen oder erhöhen Sie --quota-backend-bytes.</translation>
     </message>
 </context>
 <context>
@@ -3164,6 +3362,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Recording events</source>
         <translation>Ereignisse werden aufgezeichnet</translation>
+    </message>
+    <message>
+        <source>Measuring the database</source>
+        <translation>Datenbank wird gemessen</translation>
     </message>
 </context>
 <context>
@@ -6133,6 +6335,16 @@ eine CSV-Tabelle auf Ihren Klick auf „Vorschau“.</translation>
         <translation>Tippen Sie dies ins Suchfeld, und drücken Sie Enter:
 %1</translation>
     </message>
+    <message>
+        <source>Usage</source>
+        <translation>Belegung</translation>
+    </message>
+    <message>
+        <source>Under Cause Trouble, start a runaway writer. See which
+key it writes, and when the database will be full.</source>
+        <translation>Starten Sie unter „Störung auslösen“ einen Dauerschreiber.
+Sehen Sie, was er schreibt und wann die Datenbank voll ist.</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>
@@ -6956,6 +7168,565 @@ eine CSV-Tabelle auf Ihren Klick auf „Vorschau“.</translation>
     <message>
         <source>“%1” is not a lease ID. Enter it in hexadecimal as etcdctl prints it, or the long decimal number.</source>
         <translation>„%1“ ist keine Lease-ID. Geben Sie sie hexadezimal ein, wie etcdctl sie ausgibt, oder als lange Dezimalzahl.</translation>
+    </message>
+</context>
+<context>
+    <name>UsageCells</name>
+    <message>
+        <source>Current</source>
+        <translation>Aktuell</translation>
+    </message>
+    <message>
+        <source>Old revisions</source>
+        <translation>Alte Revisionen</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>Anzahl</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>Overhead</source>
+        <translation>Overhead</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Writes/s</source>
+        <translation>Puts/s</translation>
+    </message>
+    <message>
+        <source>Deletes/s</source>
+        <translation>Deletes/s</translation>
+    </message>
+    <message>
+        <source>Bytes/s</source>
+        <translation>Bytes/s</translation>
+    </message>
+    <message>
+        <source>Last 60 min</source>
+        <translation>Letzte 60 min</translation>
+    </message>
+    <message>
+        <source>Level %1</source>
+        <translation>Ebene %1</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>Namespace</translation>
+    </message>
+    <message>
+        <source>Writer</source>
+        <translation>Schreiber</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>The values that the keys have now</source>
+        <translation>Die Werte, die die Schlüssel jetzt haben</translation>
+    </message>
+    <message>
+        <source>Former values of keys that exist</source>
+        <translation>Frühere Werte vorhandener Schlüssel</translation>
+    </message>
+    <message>
+        <source>The number of old revisions, also of deleted keys</source>
+        <translation>Die Anzahl alter Revisionen, auch gelöschter Schlüssel</translation>
+    </message>
+    <message>
+        <source>The values of keys that no longer exist</source>
+        <translation>Die Werte von Schlüsseln, die es nicht mehr gibt</translation>
+    </message>
+    <message>
+        <source>Names, records and unfilled pages</source>
+        <translation>Namen, Datensätze und nicht gefüllte Seiten</translation>
+    </message>
+    <message>
+        <source>The number of keys that exist</source>
+        <translation>Die Anzahl vorhandener Schlüssel</translation>
+    </message>
+    <message>
+        <source>The average of the last minute. Groups and filtered folders have no rates.</source>
+        <translation>Der Durchschnitt der letzten Minute. Gruppen und gefilterte Ordner haben keine Raten.</translation>
+    </message>
+    <message>
+        <source>Bytes per second. Each line has its own scale.</source>
+        <translation>Bytes pro Sekunde. Jede Linie hat ihren eigenen Maßstab.</translation>
+    </message>
+    <message>
+        <source>Rates are known only for single keys and whole folders.</source>
+        <translation>Raten sind nur für einzelne Schlüssel und ganze Ordner bekannt.</translation>
+    </message>
+    <message>
+        <source>%1, estimated</source>
+        <translation>%1, geschätzt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln old revision(s)</source>
+        <translation>
+            <numerusform>%Ln alte Revision</numerusform>
+            <numerusform>%Ln alte Revisionen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln deleted key(s)</source>
+        <translation>
+            <numerusform>%Ln gelöschter Schlüssel</numerusform>
+            <numerusform>%Ln gelöschte Schlüssel</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, mostly overhead</source>
+        <translation>%1, vor allem Overhead</translation>
+    </message>
+    <message>
+        <source>The size is not known: this is new, or was too small for a row of its own.</source>
+        <translation>Die Größe ist unbekannt: Dies ist neu oder war zu klein für eine eigene Zeile.</translation>
+    </message>
+    <message>
+        <source>Current: %1 in %2</source>
+        <translation>Aktuell: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Old revisions: %1</source>
+        <translation>Alte Revisionen: %1</translation>
+    </message>
+    <message>
+        <source>Deleted: %1 in %2</source>
+        <translation>Gelöscht: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Number of old revisions: %1</source>
+        <translation>Anzahl alter Revisionen: %1</translation>
+    </message>
+    <message>
+        <source>Overhead: %1</source>
+        <translation>Overhead: %1</translation>
+    </message>
+    <message>
+        <source>All but the current values is estimated.</source>
+        <translation>Alles außer den aktuellen Werten ist geschätzt.</translation>
+    </message>
+    <message>
+        <source>Now: %1 writes, %2 deletes and %3 per second</source>
+        <translation>Jetzt: %1 Schreibvorgänge, %2 Löschungen und %3 pro Sekunde</translation>
+    </message>
+    <message>
+        <source>Last hour, as far as watched: %1 writes, %2 deletes and %3 per second</source>
+        <translation>Letzte Stunde, soweit beobachtet: %1 Schreibvorgänge, %2 Löschungen und %3 pro Sekunde</translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %Ln more write(s) may not be counted.</source>
+        <translation>
+            <numerusform>Bis zu %Ln weiterer Schreibvorgang ist vielleicht nicht gezählt.</numerusform>
+            <numerusform>Bis zu %Ln weitere Schreibvorgänge sind vielleicht nicht gezählt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Last written with the lease %1</source>
+        <translation>Zuletzt mit der Lease %1 geschrieben</translation>
+    </message>
+</context>
+<context>
+    <name>UsageFacts</name>
+    <message>
+        <source>writes are not counted yet</source>
+        <translation>Schreibvorgänge noch nicht gezählt</translation>
+    </message>
+    <message>
+        <source>rewritten %1 times a second</source>
+        <translation>%1-mal pro Sekunde geschrieben</translation>
+    </message>
+    <message>
+        <source>%1 writes a second in all</source>
+        <translation>insgesamt %1 Schreibvorgänge/s</translation>
+    </message>
+    <message>
+        <source>%1 writes a second in this folder</source>
+        <translation>%1 Schreibvorgänge/s in diesem Ordner</translation>
+    </message>
+    <message>
+        <source>since %1 or earlier</source>
+        <translation>seit %1 oder früher</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>seit %1</translation>
+    </message>
+    <message>
+        <source>writer %1</source>
+        <translation>Schreiber %1</translation>
+    </message>
+    <message>
+        <source>written with the lease %1</source>
+        <translation>mit der Lease %1 geschrieben</translation>
+    </message>
+    <message>
+        <source>last compaction %1 ago</source>
+        <translation>letzte Kompaktierung vor %1</translation>
+    </message>
+    <message>
+        <source>never compacted</source>
+        <translation>nie kompaktiert</translation>
+    </message>
+    <message>
+        <source>compacted to r %1</source>
+        <translation>kompaktiert bis r %1</translation>
+    </message>
+    <message>
+        <source>calls a second: %1</source>
+        <translation>Aufrufe/s: %1</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+</context>
+<context>
+    <name>UsageOutput</name>
+    <message>
+        <source>Snapshot at revision %1</source>
+        <translation>Snapshot bei Revision %1</translation>
+    </message>
+    <message>
+        <source>Member at %1, revision %2</source>
+        <translation>Member unter %1, Revision %2</translation>
+    </message>
+    <message>
+        <source>Member %1 at %2, revision %3</source>
+        <translation>Member %1 unter %2, Revision %3</translation>
+    </message>
+    <message>
+        <source>Database file: the member does not tell its size</source>
+        <translation>Datenbankdatei: Der Member nennt ihre Größe nicht</translation>
+    </message>
+    <message>
+        <source>Database file: %1; the quota is not known</source>
+        <translation>Datenbankdatei: %1; die Quota ist unbekannt</translation>
+    </message>
+    <message>
+        <source>Database file: %1, which is %2 of the quota of %3</source>
+        <translation>Datenbankdatei: %1, also %2 der Quota von %3</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Current</source>
+        <translation>Aktuell</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versionen</translation>
+    </message>
+    <message>
+        <source>This is an estimate, in which unseen deleted keys count as overhead. --exact measures.</source>
+        <translation>Dies ist eine Schätzung; übersehene gelöschte Schlüssel zählen als Overhead. --exact misst.</translation>
+    </message>
+    <message>
+        <source>The others count as overhead.</source>
+        <translation>Die übrigen zählen als Overhead.</translation>
+    </message>
+    <message>
+        <source>Largest folders</source>
+        <translation>Größte Ordner</translation>
+    </message>
+    <message>
+        <source>Largest keys</source>
+        <translation>Größte Schlüssel</translation>
+    </message>
+</context>
+<context>
+    <name>UsageSentences</name>
+    <message>
+        <source>The member does not tell the size of its file.</source>
+        <translation>Der Member nennt die Größe seiner Datei nicht.</translation>
+    </message>
+    <message>
+        <source>Names of keys, the records around values, unfilled pages, leases and users.</source>
+        <translation>Schlüsselnamen, Verwaltungsdaten der Werte, ungefüllte Seiten, Leases und Benutzer.</translation>
+    </message>
+    <message>
+        <source>The keys that are not counted are in here too.</source>
+        <translation>Auch die nicht gezählten Schlüssel gehören dazu.</translation>
+    </message>
+    <message>
+        <source>Whatever the estimate misses is in here too.</source>
+        <translation>Auch was die Schätzung übersieht, gehört dazu.</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>the keys without a group</comment>
+        <translation>ohne</translation>
+    </message>
+    <message>
+        <source>encrypted</source>
+        <translation>verschlüsselt</translation>
+    </message>
+    <message>
+        <source>cannot be decoded</source>
+        <translation>nicht dekodierbar</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Current values</source>
+        <translation>Aktuelle Werte</translation>
+    </message>
+    <message>
+        <source>Old revisions</source>
+        <translation>Alte Revisionen</translation>
+    </message>
+    <message>
+        <source>Deleted keys</source>
+        <translation>Gelöschte Schlüssel</translation>
+    </message>
+    <message>
+        <source>Overhead</source>
+        <translation>Overhead</translation>
+    </message>
+    <message>
+        <source>Free pages</source>
+        <translation>Freie Seiten</translation>
+    </message>
+    <message>
+        <source>The newest value of each key.</source>
+        <translation>Der neueste Wert jedes Schlüssels.</translation>
+    </message>
+    <message>
+        <source>Former values of keys that exist. A compaction frees them.</source>
+        <translation>Frühere Werte bestehender Schlüssel. Eine Kompaktierung gibt sie frei.</translation>
+    </message>
+    <message>
+        <source>The estimate counts them, but does not read their sizes.</source>
+        <translation>Die Schätzung zählt sie, liest aber nicht ihre Größen.</translation>
+    </message>
+    <message>
+        <source>Values of keys that no longer exist. A compaction frees them.</source>
+        <translation>Werte von Schlüsseln, die es nicht mehr gibt. Eine Kompaktierung gibt sie frei.</translation>
+    </message>
+    <message>
+        <source>The estimate misses most keys that came and went unwatched.</source>
+        <translation>Die Schätzung übersieht die meisten Schlüssel, die unbeobachtet kamen und gingen.</translation>
+    </message>
+    <message>
+        <source>etcd reuses them for new writes. A defragmentation gives them back to the disk.</source>
+        <translation>etcd nutzt sie für neue Daten. Eine Defragmentierung gibt sie dem Datenträger zurück.</translation>
+    </message>
+    <message>
+        <source>The member does not tell how much of its file is free.</source>
+        <translation>Der Member nennt nicht, wie viel seiner Datei frei ist.</translation>
+    </message>
+    <message>
+        <source>All keys</source>
+        <translation>Alle Schlüssel</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more folder(s)</source>
+        <translation>
+            <numerusform>%Ln weiterer Ordner</numerusform>
+            <numerusform>%Ln weitere Ordner</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>more folders</source>
+        <translation>weitere Ordner</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more key(s)</source>
+        <translation>
+            <numerusform>%Ln weiterer Schlüssel</numerusform>
+            <numerusform>%Ln weitere Schlüssel</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>more keys</source>
+        <translation>weitere Schlüssel</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more group(s)</source>
+        <translation>
+            <numerusform>%Ln weitere Gruppe</numerusform>
+            <numerusform>%Ln weitere Gruppen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>more groups</source>
+        <translation>weitere Gruppen</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>(leer)</translation>
+    </message>
+    <message>
+        <source>A compaction to revision %1 frees about %2 inside the file.</source>
+        <translation>Eine Kompaktierung bis Revision %1 gibt in der Datei etwa %2 frei.</translation>
+    </message>
+    <message>
+        <source>A compaction to revision %1 frees nothing.</source>
+        <translation>Eine Kompaktierung bis Revision %1 gibt nichts frei.</translation>
+    </message>
+    <message>
+        <source>The estimate finds nothing that a compaction to revision %1 frees.</source>
+        <translation>Die Schätzung findet nichts, was eine Kompaktierung bis Revision %1 freigibt.</translation>
+    </message>
+    <message>
+        <source>What a defragmentation frees is not known.</source>
+        <translation>Was eine Defragmentierung freigibt, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>A defragmentation alone does not shrink the file.</source>
+        <translation>Eine Defragmentierung allein verkleinert die Datei nicht.</translation>
+    </message>
+    <message>
+        <source>Compact first, and it shrinks to about %1.</source>
+        <translation>Nach einer Kompaktierung schrumpft sie auf etwa %1.</translation>
+    </message>
+    <message>
+        <source>Only keys with the chosen prefixes are counted.</source>
+        <translation>Nur Schlüssel mit den gewählten Präfixen werden gezählt.</translation>
+    </message>
+    <message>
+        <source>Only keys that %1 may read are counted.</source>
+        <translation>Nur Schlüssel, die %1 lesen darf, werden gezählt.</translation>
+    </message>
+    <message>
+        <source>Measuring exactly needs the role root. An estimate does not.</source>
+        <translation>Genaues Messen braucht die Rolle root, eine Schätzung nicht.</translation>
+    </message>
+    <message>
+        <source>The snapshot cannot be written to %1. Set TMPDIR to another folder.</source>
+        <comment>a folder and why</comment>
+        <translation>Der Snapshot lässt sich nicht schreiben nach %1. Setzen Sie TMPDIR auf einen anderen Ordner.</translation>
+    </message>
+    <message>
+        <source>The snapshot cannot be read: %1.</source>
+        <translation>Der Snapshot lässt sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The file changed while it was read. Open it again.</source>
+        <translation>Die Datei hat sich beim Lesen geändert. Öffnen Sie sie erneut.</translation>
+    </message>
+    <message>
+        <source>The snapshot is damaged or incomplete, so it cannot be measured.</source>
+        <translation>Der Snapshot ist beschädigt oder unvollständig und lässt sich nicht messen.</translation>
+    </message>
+    <message>
+        <source>The snapshot of %1 needs more room than the %2 that are free in %3.</source>
+        <translation>Der Snapshot von %1 braucht mehr Platz als die %2, die in %3 frei sind.</translation>
+    </message>
+    <message>
+        <source>The snapshot needs more room than the %1 that are free in %2.</source>
+        <translation>Der Snapshot braucht mehr Platz als die %1, die in %2 frei sind.</translation>
+    </message>
+    <message>
+        <source>Make room, or set TMPDIR to a folder on a larger disk.</source>
+        <translation>Schaffen Sie Platz, oder setzen Sie TMPDIR auf einen Ordner auf einem größeren Datenträger.</translation>
+    </message>
+    <message>
+        <source>less than 1 %</source>
+        <translation>weniger als 1 %</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1 %</translation>
+    </message>
+    <message>
+        <source>A defragmentation shrinks the file by about %1.</source>
+        <translation>Eine Defragmentierung verkleinert die Datei um etwa %1.</translation>
+    </message>
+</context>
+<context>
+    <name>UsageVerb</name>
+    <message>
+        <source>Reading a snapshot of %1 from %2 into a temporary file in %3.</source>
+        <translation>Ein Snapshot mit %1 wird von %2 in eine temporäre Datei in %3 gelesen.</translation>
+    </message>
+    <message>
+        <source>Reading a snapshot from %1 into a temporary file in %2.</source>
+        <translation>Ein Snapshot wird von %1 in eine temporäre Datei in %2 gelesen.</translation>
+    </message>
+    <message>
+        <source>Keys read: %1</source>
+        <translation>Gelesene Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>Received: %1</source>
+        <translation>Empfangen: %1</translation>
+    </message>
+    <message>
+        <source>Measuring: %1%</source>
+        <translation>Messen: %1 %</translation>
+    </message>
+    <message>
+        <source>The output cannot be written: %1</source>
+        <translation>Die Ausgabe lässt sich nicht schreiben: %1</translation>
+    </message>
+    <message>
+        <source>usage takes only options. Give a file with --snapshot.</source>
+        <translation>usage nimmt nur Optionen. Geben Sie eine Datei mit --snapshot an.</translation>
+    </message>
+    <message>
+        <source>--rev does not apply: the file has all revisions at once. --compact-to says what a compaction would free.</source>
+        <translation>--rev passt nicht: Die Datei enthält alle Revisionen zugleich. --compact-to sagt, was eine Kompaktierung freigäbe.</translation>
+    </message>
+    <message>
+        <source>--prefix only applies to an estimate. Exact figures are of the whole file.</source>
+        <translation>--prefix gilt nur für eine Schätzung. Genaue Zahlen gelten für die ganze Datei.</translation>
+    </message>
+    <message>
+        <source>--limit needs a number from 0 to %1.</source>
+        <translation>--limit braucht eine Zahl von 0 bis %1.</translation>
+    </message>
+    <message>
+        <source>--compact-to needs a revision, such as 48213.</source>
+        <translation>--compact-to braucht eine Revision, etwa 48213.</translation>
+    </message>
+    <message>
+        <source>Measures a cluster with a snapshot of one member. Needs root, and room for a temporary file.</source>
+        <translation>Misst einen Cluster am Snapshot eines Members. Braucht root und Platz für eine temporäre Datei.</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object, with sizes in bytes.</source>
+        <translation>Gibt ein JSON-Objekt aus, mit Größen in Bytes.</translation>
+    </message>
+    <message>
+        <source>Lists this many folders and keys, up to 100. The default is 10, and 100 for JSON.</source>
+        <translation>Listet so viele Ordner und Schlüssel auf, bis zu 100. Standard ist 10, bei JSON 100.</translation>
+    </message>
+    <message>
+        <source>Says what a compaction to this revision would free. Nothing is compacted.</source>
+        <translation>Sagt, was eine Kompaktierung bis zu dieser Revision freigäbe. Nichts wird kompaktiert.</translation>
+    </message>
+    <message>
+        <source>Prints what fills the database file.</source>
+        <translation>Gibt aus, was die Datenbankdatei füllt.</translation>
+    </message>
+    <message>
+        <source>The figures of a cluster are an estimate, unless --exact is given. Those of a snapshot are exact.
+Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.
+Exit status: 0, or 2 after an error.</source>
+        <translation>Die Zahlen eines Clusters sind ohne --exact geschätzt. Die eines Snapshots sind genau.
+Ohne Quelle gelten die ETCDCTL_-Variablen, danach 127.0.0.1:2379.
+Exit-Status: 0, oder 2 nach einem Fehler.</translation>
     </message>
 </context>
 <context>
@@ -14995,10 +15766,6 @@ Nicht verfügbar: %2</translation>
         <translation>Member de&amp;fragmentieren…</translation>
     </message>
     <message>
-        <source>&amp;What Takes the Space?</source>
-        <translation>&amp;Was belegt den Platz?</translation>
-    </message>
-    <message>
         <source>&amp;Alarms</source>
         <translation>&amp;Alarme</translation>
     </message>
@@ -15209,6 +15976,10 @@ Nicht verfügbar: %2</translation>
         <source>The downgrade is disabled</source>
         <translation>Das Downgrade ist deaktiviert</translation>
     </message>
+    <message>
+        <source>Sho&amp;w Usage</source>
+        <translation>&amp;Belegung anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ManualDialog</name>
@@ -15227,6 +15998,37 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No chapter has all of these words.</source>
         <translation>Kein Kapitel enthält alle diese Wörter.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::MeasureSheet</name>
+    <message>
+        <source>Measure the database of %1 exactly?</source>
+        <translation>Die Datenbank von %1 genau messen?</translation>
+    </message>
+    <message>
+        <source>Measure</source>
+        <translation>Messen</translation>
+    </message>
+    <message>
+        <source>The member %1 reads its whole database and sends it as a snapshot: %2.</source>
+        <translation>Der Member %1 liest seine ganze Datenbank und sendet sie als Snapshot: %2.</translation>
+    </message>
+    <message>
+        <source>The member %1 reads its whole database and sends it as a snapshot. It does not say how large that is.</source>
+        <translation>Der Member %1 liest seine ganze Datenbank und sendet sie als Snapshot. Wie groß dieser ist, sagt er nicht.</translation>
+    </message>
+    <message>
+        <source>That loads its disk and the network, and its file can grow faster meanwhile. Where authentication is enabled, it needs the role root.</source>
+        <translation>Das belastet seine Festplatte und das Netz, und seine Datei kann derweil schneller wachsen. Bei eingeschalteter Authentifizierung ist die Rolle root nötig.</translation>
+    </message>
+    <message>
+        <source>Looking for free space…</source>
+        <translation>Freier Platz wird geprüft…</translation>
+    </message>
+    <message>
+        <source>The snapshot is kept in %1, where %2 are free, in a file that has no name. It holds every value, secrets too. It is gone with the next estimate, or when this tab closes.</source>
+        <translation>Der Snapshot liegt in einer namenlosen Datei in %1, wo %2 frei sind. Er enthält alle Werte, auch Geheimnisse. Mit der nächsten Schätzung oder dem Schließen des Tabs ist er weg.</translation>
     </message>
 </context>
 <context>
@@ -16368,10 +17170,6 @@ Nicht verfügbar: %2</translation>
         <translation>Als Befehle kopieren</translation>
     </message>
     <message>
-        <source>A database has reached its quota, so the cluster only reads and deletes. Old revisions often take most of the space.</source>
-        <translation>Eine Datenbank hat ihre Quota erreicht, daher erlaubt der Cluster nur noch Lesen und Löschen. Oft belegen alte Revisionen den meisten Platz.</translation>
-    </message>
-    <message>
         <source>Requests also go to %1, with the login of this tab if it has one.</source>
         <translation>Anfragen gehen auch an %1, ggf. mit der Anmeldung dieses Tabs.</translation>
     </message>
@@ -16430,6 +17228,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Only defragmenting makes the files smaller.</source>
         <translation>Erst Defragmentieren verkleinert die Dateien.</translation>
+    </message>
+    <message>
+        <source>What fills the database is not known.</source>
+        <translation>Was die Datenbank füllt, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Finding out what fills the database…</source>
+        <translation>Was die Datenbank füllt, wird ermittelt…</translation>
+    </message>
+    <message>
+        <source>Show Usage</source>
+        <translation>Belegung anzeigen</translation>
+    </message>
+    <message>
+        <source>That was counted at revision %1.</source>
+        <translation>Gezählt wurde bei Revision %1.</translation>
     </message>
 </context>
 <context>
@@ -18679,20 +19493,8 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
 <context>
     <name>etcdscope::SnapshotWorkspace</name>
     <message>
-        <source>&amp;What Takes the Space?</source>
-        <translation>&amp;Was belegt den Platz?</translation>
-    </message>
-    <message>
         <source>Snapshot</source>
         <translation>Snapshot</translation>
-    </message>
-    <message>
-        <source>&amp;Back to the Snapshot</source>
-        <translation>&amp;Zurück zum Snapshot</translation>
-    </message>
-    <message>
-        <source>The snapshot is shown.</source>
-        <translation>Der Snapshot wird angezeigt.</translation>
     </message>
     <message>
         <source>Members, as the file lists them. Etcdscope does not contact them.</source>
@@ -18823,100 +19625,9 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <source>File in the archive</source>
         <translation>Datei im Archiv</translation>
     </message>
-</context>
-<context>
-    <name>etcdscope::SpacePage</name>
     <message>
-        <source>Name</source>
-        <translation>Name</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>Größe</translation>
-    </message>
-    <message>
-        <source>Share</source>
-        <translation>Anteil</translation>
-    </message>
-    <message>
-        <source>Keys</source>
-        <translation>Schlüssel</translation>
-    </message>
-    <message>
-        <source>Writes</source>
-        <translation>Writes</translation>
-    </message>
-    <message>
-        <source>What takes the space?</source>
-        <translation>Was belegt den Platz?</translation>
-    </message>
-    <message>
-        <source>Show in Keys</source>
-        <translation>In „Schlüssel“ zeigen</translation>
-    </message>
-    <message>
-        <source>Count Again</source>
-        <translation>Erneut zählen</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Stopp</translation>
-    </message>
-    <message>
-        <source>&amp;Up</source>
-        <translation>&amp;Hoch</translation>
-    </message>
-    <message>
-        <source>Folders</source>
-        <translation>Ordner</translation>
-    </message>
-    <message>
-        <source>Largest Keys</source>
-        <translation>Größte Schlüssel</translation>
-    </message>
-    <message>
-        <source>Most Written</source>
-        <translation>Meistgeschrieben</translation>
-    </message>
-    <message>
-        <source>%1 in %2</source>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>Reading every value. So far: %1.</source>
-        <translation>Alle Werte werden gelesen. Bisher: %1.</translation>
-    </message>
-    <message>
-        <source>Stopped after %1, so the figures are incomplete. %2</source>
-        <translation>Gestoppt (bisher %1), die Zahlen sind also unvollständig. %2</translation>
-    </message>
-    <message>
-        <source>At revision %1, names and values take %2.</source>
-        <translation>Namen und Werte bei Revision %1: %2.</translation>
-    </message>
-    <message>
-        <source>Only the keys that this tab shows are counted.</source>
-        <translation>Gezählt werden nur die Schlüssel, die dieser Tab zeigt.</translation>
-    </message>
-    <message>
-        <source>Writes count from the creation of each key.</source>
-        <translation>Writes zählen ab dem Anlegen des jeweiligen Schlüssels.</translation>
-    </message>
-    <message>
-        <source>Other keys in this folder</source>
-        <translation>Übrige Schlüssel in diesem Ordner</translation>
-    </message>
-    <message>
-        <source>The keys of this folder itself, and folders that are too small to be listed</source>
-        <translation>Die Schlüssel dieses Ordners selbst sowie Ordner, die für die Liste zu klein sind</translation>
-    </message>
-    <message>
-        <source>%1 %</source>
-        <translation>%1 %</translation>
-    </message>
-    <message>
-        <source>The database file takes %1. It also holds older revisions, free pages and etcd&apos;s own bookkeeping.</source>
-        <translation>Die Datenbankdatei belegt %1. Sie enthält auch ältere Revisionen, freie Seiten und Verwaltungsdaten von etcd.</translation>
+        <source>Sho&amp;w Usage</source>
+        <translation>&amp;Belegung anzeigen</translation>
     </message>
 </context>
 <context>
@@ -20567,6 +21278,50 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>The quota is full already.</source>
         <translation>Die Quota ist schon voll.</translation>
     </message>
+    <message>
+        <source>Start a &amp;Runaway Writer</source>
+        <translation>&amp;Dauerschreiber starten</translation>
+    </message>
+    <message>
+        <source>Stop the Runaway &amp;Writer</source>
+        <translation>Dauerschreiber s&amp;toppen</translation>
+    </message>
+    <message>
+        <source>You have stopped the runaway writer.</source>
+        <translation>Sie haben den Dauerschreiber gestoppt.</translation>
+    </message>
+    <message>
+        <source>A client rewrites one key four times a second, for five minutes.</source>
+        <translation>Ein Client überschreibt fünf Minuten lang einen Schlüssel viermal pro Sekunde.</translation>
+    </message>
+    <message>
+        <source>Find It in Usage</source>
+        <translation>In Belegung suchen</translation>
+    </message>
+    <message>
+        <source>Stop the Writer</source>
+        <translation>Schreiber stoppen</translation>
+    </message>
+    <message>
+        <source>The runaway writer has ended after five minutes.</source>
+        <translation>Der Dauerschreiber hat nach fünf Minuten aufgehört.</translation>
+    </message>
+    <message>
+        <source>The runaway writer has ended, because the quota is full.</source>
+        <translation>Der Dauerschreiber hat aufgehört, weil die Quota voll ist.</translation>
+    </message>
+    <message>
+        <source>%1 Its old revisions stay until you compact and defragment.</source>
+        <translation>%1 Seine alten Revisionen bleiben, bis Sie kompaktieren und defragmentieren.</translation>
+    </message>
+    <message>
+        <source>The runaway writer is running.</source>
+        <translation>Der Dauerschreiber läuft.</translation>
+    </message>
+    <message>
+        <source>No runaway writer is running.</source>
+        <translation>Es läuft kein Dauerschreiber.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TunnelGroup</name>
@@ -20984,6 +21739,375 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::UsageBar</name>
+    <message>
+        <source>Parts of the database file</source>
+        <translation>Teile der Datenbankdatei</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Quota %1</source>
+        <translation>Quota %1</translation>
+    </message>
+    <message>
+        <source>Quota not known</source>
+        <translation>Quota unbekannt</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>noch %1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageBreakdown</name>
+    <message>
+        <source>Filter by key or field</source>
+        <translation>Nach Schlüssel oder Feld filtern</translation>
+    </message>
+    <message>
+        <source>Filter Rows</source>
+        <translation>Zeilen filtern</translation>
+    </message>
+    <message>
+        <source>Usage</source>
+        <translation>Belegung</translation>
+    </message>
+    <message>
+        <source>Press Enter to filter.</source>
+        <translation>Die Eingabetaste startet den Filter.</translation>
+    </message>
+    <message>
+        <source>The rows change when all keys are read.</source>
+        <translation>Die Zeilen ändern sich, sobald alle Schlüssel gelesen sind.</translation>
+    </message>
+    <message>
+        <source>The rows are still those of the choice before.</source>
+        <translation>Die Zeilen gehören noch zur vorigen Auswahl.</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>There are no keys, and no old revisions.</source>
+        <translation>Es gibt keine Schlüssel und keine alten Revisionen.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageGains</name>
+    <message>
+        <source>Compact…</source>
+        <translation>Kompaktieren…</translation>
+    </message>
+    <message>
+        <source>Defragment…</source>
+        <translation>Defragmentieren…</translation>
+    </message>
+    <message>
+        <source>Revision to compact to</source>
+        <translation>Revision, bis zu der kompaktiert wird</translation>
+    </message>
+    <message>
+        <source>to revision</source>
+        <translation>bis Revision</translation>
+    </message>
+    <message>
+        <source>Stop the writer first, or it is full again in about %1.</source>
+        <translation>Stoppen Sie erst den Schreiber, sonst ist sie in etwa %1 wieder voll.</translation>
+    </message>
+    <message>
+        <source>Enter a revision from %1 to %2.</source>
+        <translation>Geben Sie eine Revision von %1 bis %2 ein.</translation>
+    </message>
+    <message>
+        <source>What another compaction frees is not known.</source>
+        <translation>Was eine weitere Kompaktierung freigibt, ist nicht bekannt.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageGroupBar</name>
+    <message>
+        <source>Group by</source>
+        <translation>Gruppieren nach</translation>
+    </message>
+    <message>
+        <source>Field or fact to group by</source>
+        <translation>Feld oder Eigenschaft zum Gruppieren</translation>
+    </message>
+    <message>
+        <source>The newest manager in the managedFields of an object</source>
+        <translation>Der neueste Manager in den managedFields eines Objekts</translation>
+    </message>
+    <message>
+        <source>etcd does not say who writes, and no object here has managedFields.</source>
+        <translation>etcd sagt nicht, wer schreibt, und kein Objekt hier hat managedFields.</translation>
+    </message>
+    <message>
+        <source>Other</source>
+        <translation>Andere</translation>
+    </message>
+    <message>
+        <source>Level %1, such as “%2”</source>
+        <translation>Ebene %1, etwa „%2“</translation>
+    </message>
+    <message>
+        <source>Field or Fact…</source>
+        <translation>Feld oder Eigenschaft…</translation>
+    </message>
+    <message>
+        <source>Type a field such as metadata.name, or a fact such as @lease.</source>
+        <translation>Geben Sie ein Feld wie metadata.name oder eine Eigenschaft wie @lease ein.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageHead</name>
+    <message>
+        <source>More actions for Usage</source>
+        <translation>Weitere Aktionen für die Belegung</translation>
+    </message>
+    <message>
+        <source>Exact at r %1</source>
+        <translation>Genau bei r %1</translation>
+    </message>
+    <message>
+        <source>Sizes are estimated</source>
+        <translation>Größen geschätzt</translation>
+    </message>
+    <message>
+        <source>Read at %1.</source>
+        <translation>Gelesen: %1.</translation>
+    </message>
+    <message>
+        <source>Estimated at %1, from the number of versions and the present size of each key.</source>
+        <translation>Geschätzt: %1, aus der Zahl der Versionen und der jetzigen Größe jedes Schlüssels.</translation>
+    </message>
+    <message>
+        <source>Finding out what fills the database…</source>
+        <translation>Was die Datenbank füllt, wird ermittelt…</translation>
+    </message>
+    <message>
+        <source>What fills the database is not known.</source>
+        <translation>Was die Datenbank füllt, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Estimating, keys read: %1</source>
+        <translation>Schätzung, gelesene Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>Receiving the snapshot: %1</source>
+        <translation>Snapshot wird empfangen: %1</translation>
+    </message>
+    <message>
+        <source>Reading the snapshot…</source>
+        <translation>Snapshot wird gelesen…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageMapCaption</name>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>current</source>
+        <translation>aktuell</translation>
+    </message>
+    <message>
+        <source>old</source>
+        <translation>alt</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>gelöscht</translation>
+    </message>
+    <message>
+        <source>overhead</source>
+        <translation>Overhead</translation>
+    </message>
+    <message>
+        <source>Space in %1</source>
+        <translation>Platz in %1</translation>
+    </message>
+    <message>
+        <source>Space of all rows</source>
+        <translation>Platz aller Zeilen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageRowActions</name>
+    <message>
+        <source>Usage</source>
+        <translation>Belegung</translation>
+    </message>
+    <message>
+        <source>Show Keys</source>
+        <translation>Schlüssel zeigen</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>Watch</translation>
+    </message>
+    <message>
+        <source>Copy Name</source>
+        <translation>Namen kopieren</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>Schlüssel öffnen</translation>
+    </message>
+    <message>
+        <source>No row is selected.</source>
+        <translation>Keine Zeile ist ausgewählt.</translation>
+    </message>
+    <message>
+        <source>No query finds exactly this group. Open the group, and choose one of its keys.</source>
+        <translation>Keine Abfrage findet genau diese Gruppe. Öffnen Sie die Gruppe und wählen Sie einen ihrer Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Nothing changes in a snapshot.</source>
+        <translation>In einem Snapshot ändert sich nichts.</translation>
+    </message>
+    <message>
+        <source>This row has no name.</source>
+        <translation>Diese Zeile hat keinen Namen.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageSummary</name>
+    <message>
+        <source>No member tells the size of its database file.</source>
+        <translation>Kein Member nennt die Größe seiner Datenbankdatei.</translation>
+    </message>
+    <message>
+        <source>Database file %1</source>
+        <translation>Datenbankdatei %1</translation>
+    </message>
+    <message>
+        <source>on %1, which has the largest</source>
+        <translation>auf %1, der die größte hat</translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>auf %1</translation>
+    </message>
+    <message>
+        <source>Full in about %1 at %2/s</source>
+        <translation>Voll in etwa %1 bei %2/s</translation>
+    </message>
+    <message>
+        <source>Reading was stopped. These are the figures from before.</source>
+        <translation>Das Lesen wurde gestoppt. Dies sind die Zahlen von vorher.</translation>
+    </message>
+    <message>
+        <source>Reading was stopped.</source>
+        <translation>Das Lesen wurde gestoppt.</translation>
+    </message>
+    <message>
+        <source>These figures are from %1. The history was compacted since.</source>
+        <translation>Diese Zahlen sind von %1. Seitdem wurde der Verlauf kompaktiert.</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>These figures are from %1. The file has %2 now, of which %3 are in use.</source>
+        <translation>Diese Zahlen sind von %1. Die Datei hat jetzt %2, davon sind %3 belegt.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageTable</name>
+    <message>
+        <source>Space and writes</source>
+        <translation>Platz und Schreibvorgänge</translation>
+    </message>
+    <message>
+        <source>&amp;Sort By</source>
+        <translation>&amp;Sortieren nach</translation>
+    </message>
+    <message>
+        <source>Total size</source>
+        <translation>Gesamtgröße</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageTreemap</name>
+    <message>
+        <source>Map of the space</source>
+        <translation>Karte des Platzes</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageWorkspace</name>
+    <message>
+        <source>&amp;Measure Exactly…</source>
+        <translation>Genau &amp;messen…</translation>
+    </message>
+    <message>
+        <source>&amp;Refresh</source>
+        <translation>&amp;Aktualisieren</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Stopp</translation>
+    </message>
+    <message>
+        <source>Select the &amp;Largest</source>
+        <translation>&amp;Größten auswählen</translation>
+    </message>
+    <message>
+        <source>The tab is not connected.</source>
+        <translation>Der Tab ist nicht verbunden.</translation>
+    </message>
+    <message>
+        <source>The database is being measured.</source>
+        <translation>Die Datenbank wird gerade gemessen.</translation>
+    </message>
+    <message>
+        <source>The figures of a snapshot are exact.</source>
+        <translation>Die Zahlen eines Snapshots sind genau.</translation>
+    </message>
+    <message>
+        <source>This needs the role root. Sign in as a user who has it.</source>
+        <translation>Dazu ist die Rolle root nötig. Melden Sie sich als Benutzer mit dieser Rolle an.</translation>
+    </message>
+    <message>
+        <source>Nothing is being read.</source>
+        <translation>Es wird nichts gelesen.</translation>
+    </message>
+    <message>
+        <source>No key or folder is known to take a third of the file.</source>
+        <translation>Von keinem Schlüssel oder Ordner ist bekannt, dass er ein Drittel der Datei belegt.</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>Usage</source>
+        <translation>Belegung</translation>
+    </message>
+    <message>
+        <source>The v2 API keeps its keys in memory. It has no database file, no old revisions and no quota.</source>
+        <translation>Die v2-API hält ihre Schlüssel im Arbeitsspeicher. Sie hat keine Datenbankdatei, keine alten Revisionen und keine Quota.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ValueBar</name>
     <message>
         <source>Reads the value in another format. No byte is changed.</source>
@@ -21306,6 +22430,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>The user “%1” may not read all of %2.</source>
         <translation>Der Benutzer „%1“ darf nicht alles in %2 lesen.</translation>
+    </message>
+    <message>
+        <source>This needs the v3 API. The keys of v2 are not in the database file.</source>
+        <translation>Das braucht die v3-API. Die Schlüssel von v2 liegen nicht in der Datenbankdatei.</translation>
     </message>
 </context>
 <context>

@@ -596,6 +596,54 @@
     </message>
 </context>
 <context>
+    <name>UsageCells</name>
+    <message numerus="yes">
+        <source>%Ln old revision(s)</source>
+        <translation>
+            <numerusform>%Ln old revision</numerusform>
+            <numerusform>%Ln old revisions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln deleted key(s)</source>
+        <translation>
+            <numerusform>%Ln deleted key</numerusform>
+            <numerusform>%Ln deleted keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %Ln more write(s) may not be counted.</source>
+        <translation>
+            <numerusform>Up to %Ln more write may not be counted.</numerusform>
+            <numerusform>Up to %Ln more writes may not be counted.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>UsageSentences</name>
+    <message numerus="yes">
+        <source>%Ln more folder(s)</source>
+        <translation>
+            <numerusform>%Ln more folder</numerusform>
+            <numerusform>%Ln more folders</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more key(s)</source>
+        <translation>
+            <numerusform>%Ln more key</numerusform>
+            <numerusform>%Ln more keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more group(s)</source>
+        <translation>
+            <numerusform>%Ln more group</numerusform>
+            <numerusform>%Ln more groups</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::AccessWorkspace</name>
     <message numerus="yes">
         <source>%n user(s)</source>

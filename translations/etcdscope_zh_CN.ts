@@ -228,6 +228,14 @@
         <source>no member can be reached</source>
         <translation>无法连接任何成员</translation>
     </message>
+    <message>
+        <source>Full in %1</source>
+        <translation>%1 后写满</translation>
+    </message>
+    <message>
+        <source>Full in about %1</source>
+        <translation>约 %1 后写满</translation>
+    </message>
 </context>
 <context>
     <name>BulkText</name>
@@ -773,10 +781,6 @@
         <translation>加载哪些键：everything 或 on-demand（打开文件夹时才加载，适合慢速网络和超大集群）。</translation>
     </message>
     <message>
-        <source>Workspace to show: keys, watch, leases, locks, changes, cluster, access, transfer or log.</source>
-        <translation>要显示的工作区：keys、watch、leases、locks、changes、cluster、access、transfer 或 log。</translation>
-    </message>
-    <message>
         <source>Shows this help.</source>
         <translation>显示此帮助。</translation>
     </message>
@@ -918,6 +922,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>A snapshot, a data directory, a file or folder of keys, a recording or a file of connections.</source>
         <translation>快照、数据目录、包含键的文件或文件夹、录制文件或连接文件。</translation>
+    </message>
+    <message>
+        <source>Workspace to show: keys, watch, leases, locks, changes, cluster, usage, access, transfer or log.</source>
+        <translation>要显示的工作区：keys、watch、leases、locks、changes、cluster、usage、access、transfer 或 log。</translation>
     </message>
 </context>
 <context>
@@ -1396,6 +1404,105 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The token is not valid yet.</source>
         <translation>令牌尚未生效。</translation>
+    </message>
+</context>
+<context>
+    <name>CulpritText</name>
+    <message>
+        <source>Current values fill %1.</source>
+        <translation>当前值占用了%1。</translation>
+    </message>
+    <message>
+        <source>Current values in %2 fill %1.</source>
+        <translation>%2 中的当前值占用了%1。</translation>
+    </message>
+    <message>
+        <source>The value of %2 fills %1.</source>
+        <translation>%2 的值占用了%1。</translation>
+    </message>
+    <message>
+        <source>The %3 %2 fills %1.</source>
+        <translation>%3 %2 占用了%1。</translation>
+    </message>
+    <message>
+        <source>Old revisions fill %1.</source>
+        <translation>旧修订版本占用了%1。</translation>
+    </message>
+    <message>
+        <source>Old revisions in %2 fill %1.</source>
+        <translation>%2 中的旧修订版本占用了%1。</translation>
+    </message>
+    <message>
+        <source>Old revisions of %2 fill %1.</source>
+        <translation>%2 的旧修订版本占用了%1。</translation>
+    </message>
+    <message>
+        <source>Old revisions of the %3 %2 fill %1.</source>
+        <translation>%3 %2 的旧修订版本占用了%1。</translation>
+    </message>
+    <message>
+        <source>Deleted keys fill %1.</source>
+        <translation>已删除的键占用了%1。</translation>
+    </message>
+    <message>
+        <source>Deleted keys in %2 fill %1.</source>
+        <translation>%2 中已删除的键占用了%1。</translation>
+    </message>
+    <message>
+        <source>The deleted key %2 fills %1.</source>
+        <translation>已删除的键 %2 占用了%1。</translation>
+    </message>
+    <message>
+        <source>The deleted %3 %2 fills %1.</source>
+        <translation>已删除的 %3 %2 占用了%1。</translation>
+    </message>
+    <message>
+        <source>Many small keys fill %1.</source>
+        <translation>大量小键占用了%1。</translation>
+    </message>
+    <message>
+        <source>Many small keys in %2 fill %1.</source>
+        <translation>%2 中的大量小键占用了%1。</translation>
+    </message>
+    <message>
+        <source>The overhead of %2 fills %1.</source>
+        <translation>%2 的开销占用了%1。</translation>
+    </message>
+    <message>
+        <source>Free pages take %1.</source>
+        <translation>空闲页占用了%1。</translation>
+    </message>
+    <message>
+        <source>about %1 of what was counted</source>
+        <translation>已统计内容的约 %1</translation>
+    </message>
+    <message>
+        <source>%1 of the database</source>
+        <translation>数据库的 %1</translation>
+    </message>
+    <message>
+        <source>about %1 of the database</source>
+        <translation>数据库的约 %1</translation>
+    </message>
+    <message>
+        <source>Nothing stands out.</source>
+        <translation>没有突出的占用项。</translation>
+    </message>
+    <message>
+        <source>Nothing stands out. The database uses %1 of its quota.</source>
+        <translation>没有突出的占用项。数据库使用了配额的 %1。</translation>
+    </message>
+    <message>
+        <source>What is not counted here takes %1.</source>
+        <translation>此处未统计的部分占%1。</translation>
+    </message>
+    <message>
+        <source>The estimate cannot explain %1. That may be deleted keys, or room that a compaction has just freed.</source>
+        <translation>估算无法解释%1。这可能是已删除的键，或压缩刚刚释放的空间。</translation>
+    </message>
+    <message>
+        <source>%1 (with overhead)</source>
+        <translation>%1（含开销）</translation>
     </message>
 </context>
 <context>
@@ -2170,10 +2277,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>处理 NOSPACE…</translation>
     </message>
     <message>
-        <source>What Takes the Space?</source>
-        <translation>空间占用分析</translation>
-    </message>
-    <message>
         <source>Defragment Member…</source>
         <translation>整理成员碎片…</translation>
     </message>
@@ -2565,6 +2668,62 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>The status of %1 is unknown.</source>
         <translation>%1 的状态未知。</translation>
     </message>
+    <message>
+        <source>Show Usage</source>
+        <translation>显示用量</translation>
+    </message>
+    <message>
+        <source>Compact…</source>
+        <translation>压缩…</translation>
+    </message>
+    <message>
+        <source>Watch Folder</source>
+        <translation>监听文件夹</translation>
+    </message>
+    <message>
+        <source>Watch Key</source>
+        <translation>监听键</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>打开键</translation>
+    </message>
+    <message>
+        <source>The database of %1 will be full in about %2.</source>
+        <translation>%1 的数据库将在约 %2 后写满。</translation>
+    </message>
+    <message>
+        <source>It grows by %1 a second. At the quota, etcd refuses new data. Find what is written, and stop it or compact.</source>
+        <translation>它每秒增长 %1。达到配额后，etcd 会拒绝新数据。请找出正在写入的内容并停止写入，或进行压缩。</translation>
+    </message>
+    <message>
+        <source>Nobody has compacted for a long time.</source>
+        <translation>已经很久没有压缩。</translation>
+    </message>
+    <message>
+        <source>The database keeps %1 revisions. Compact, and start etcd with --auto-compaction-retention.</source>
+        <translation>数据库保留了 %1 个修订版本。请压缩，并使用 --auto-compaction-retention 启动 etcd。</translation>
+    </message>
+    <message>
+        <source>One folder gets most of what is written.</source>
+        <translation>大部分写入集中在一个文件夹。</translation>
+    </message>
+    <message>
+        <source>One key gets most of what is written.</source>
+        <translation>大部分写入集中在一个键。</translation>
+    </message>
+    <message>
+        <source>%1 gets %2 of it, in %3 writes a second. Each stays until a compaction.</source>
+        <translation>%1 占其中的 %2，每秒写入 %3 次。每次写入都会保留到压缩为止。</translation>
+    </message>
+    <message>
+        <source>A value is near the request limit.</source>
+        <translation>有一个值接近请求大小上限。</translation>
+    </message>
+    <message>
+        <source>%1 has %2. By default, etcd refuses a request above 1.5 MiB. Split the value, or raise --max-request-bytes.</source>
+        <translation>%1 的大小为 %2。etcd 默认拒绝超过 1.5 MiB 的请求。请拆分该值，或调高 --max-request-bytes。</translation>
+    </message>
 </context>
 <context>
     <name>Format</name>
@@ -2691,6 +2850,45 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Kubernetes Fields</source>
         <translation>Kubernetes 字段</translation>
+    </message>
+</context>
+<context>
+    <name>GainText</name>
+    <message>
+        <source>Whether this frees enough is not known, because no member tells its quota.</source>
+        <translation>没有成员报告其配额，因此无法得知能否释放足够的空间。</translation>
+    </message>
+    <message>
+        <source>This frees enough: about %1 will stay, and the limit is %2.</source>
+        <translation>可以释放足够的空间：约剩 %1，须低于 %2。</translation>
+    </message>
+    <message>
+        <source>By an estimate, this frees enough: about %1 will stay, and the limit is %2.</source>
+        <translation>据估算，可以释放足够的空间：约剩 %1，须低于 %2。</translation>
+    </message>
+    <message>
+        <source>This frees enough: at most %1 will stay, and the limit is %2.</source>
+        <translation>可以释放足够的空间：最多剩 %1，须低于 %2。</translation>
+    </message>
+    <message>
+        <source>Whether this frees enough is not known so far.</source>
+        <translation>目前还不知道能否释放足够的空间。</translation>
+    </message>
+    <message>
+        <source>Whether this frees enough is not known: the estimate cannot tell what fills the rest of the file. “Measure Exactly” in Usage can.</source>
+        <translation>无法得知能否释放足够的空间：估算无法判断文件的其余部分被什么占用。“用量”中的“精确测量”可以判断。</translation>
+    </message>
+    <message>
+        <source>This does not free enough: about %1 will stay, and the limit is %2.</source>
+        <translation>无法释放足够的空间：约剩 %1，须低于 %2。</translation>
+    </message>
+    <message>
+        <source>By an estimate, this does not free enough: about %1 will stay, and the limit is %2.</source>
+        <translation>据估算，无法释放足够的空间：约剩 %1，须低于 %2。</translation>
+    </message>
+    <message>
+        <source>Delete keys first, keep fewer revisions, or raise --quota-backend-bytes.</source>
+        <translation>请先删除键、减少保留的修订版本，或调高 --quota-backend-bytes。</translation>
     </message>
 </context>
 <context>
@@ -3149,6 +3347,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Recording events</source>
         <translation>正在录制事件</translation>
+    </message>
+    <message>
+        <source>Measuring the database</source>
+        <translation>正在测量数据库</translation>
     </message>
 </context>
 <context>
@@ -6081,6 +6283,16 @@ a spreadsheet waits for you to click Preview.</source>
         <translation>在搜索框中输入以下内容，然后按 Enter：
 %1</translation>
     </message>
+    <message>
+        <source>Usage</source>
+        <translation>用量</translation>
+    </message>
+    <message>
+        <source>Under Cause Trouble, start a runaway writer. See which
+key it writes, and when the database will be full.</source>
+        <translation>在“制造故障”中启动失控的写入方，看看它写的是
+哪个键，以及数据库何时写满。</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>
@@ -6879,6 +7091,559 @@ a spreadsheet waits for you to click Preview.</source>
     <message>
         <source>“%1” is not a lease ID. Enter it in hexadecimal as etcdctl prints it, or the long decimal number.</source>
         <translation>“%1”不是租约 ID。请按 etcdctl 的输出输入十六进制数，或输入那个较长的十进制数。</translation>
+    </message>
+</context>
+<context>
+    <name>UsageCells</name>
+    <message>
+        <source>Current</source>
+        <translation>当前</translation>
+    </message>
+    <message>
+        <source>Old revisions</source>
+        <translation>旧修订版本</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>数量</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>Overhead</source>
+        <translation>开销</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Writes/s</source>
+        <translation>写入/秒</translation>
+    </message>
+    <message>
+        <source>Deletes/s</source>
+        <translation>删除/秒</translation>
+    </message>
+    <message>
+        <source>Bytes/s</source>
+        <translation>字节/秒</translation>
+    </message>
+    <message>
+        <source>Last 60 min</source>
+        <translation>最近 60 分钟</translation>
+    </message>
+    <message>
+        <source>Level %1</source>
+        <translation>第 %1 级</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>命名空间</translation>
+    </message>
+    <message>
+        <source>Writer</source>
+        <translation>写入者</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>The values that the keys have now</source>
+        <translation>键当前的值</translation>
+    </message>
+    <message>
+        <source>Former values of keys that exist</source>
+        <translation>现有键以前的值</translation>
+    </message>
+    <message>
+        <source>The number of old revisions, also of deleted keys</source>
+        <translation>旧修订版本的数量，包括已删除的键</translation>
+    </message>
+    <message>
+        <source>The values of keys that no longer exist</source>
+        <translation>已不存在的键的值</translation>
+    </message>
+    <message>
+        <source>Names, records and unfilled pages</source>
+        <translation>名称、记录和未填满的页</translation>
+    </message>
+    <message>
+        <source>The number of keys that exist</source>
+        <translation>现有键的数量</translation>
+    </message>
+    <message>
+        <source>The average of the last minute. Groups and filtered folders have no rates.</source>
+        <translation>最近一分钟的平均值。分组和经过筛选的文件夹没有速率。</translation>
+    </message>
+    <message>
+        <source>Bytes per second. Each line has its own scale.</source>
+        <translation>每秒字节数。每条线有各自的刻度。</translation>
+    </message>
+    <message>
+        <source>Rates are known only for single keys and whole folders.</source>
+        <translation>只有单个键和整个文件夹的速率是已知的。</translation>
+    </message>
+    <message>
+        <source>%1, estimated</source>
+        <translation>%1，估算值</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln old revision(s)</source>
+        <translation>
+            <numerusform>%Ln 个旧修订版本</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln deleted key(s)</source>
+        <translation>
+            <numerusform>%Ln 个已删除的键</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, mostly overhead</source>
+        <translation>%1，主要是开销</translation>
+    </message>
+    <message>
+        <source>The size is not known: this is new, or was too small for a row of its own.</source>
+        <translation>大小未知：此项是新的，或此前太小而未单独列出。</translation>
+    </message>
+    <message>
+        <source>Current: %1 in %2</source>
+        <translation>当前：%1（%2）</translation>
+    </message>
+    <message>
+        <source>Old revisions: %1</source>
+        <translation>旧修订版本：%1</translation>
+    </message>
+    <message>
+        <source>Deleted: %1 in %2</source>
+        <translation>已删除：%1（%2）</translation>
+    </message>
+    <message>
+        <source>Number of old revisions: %1</source>
+        <translation>旧修订版本数量：%1</translation>
+    </message>
+    <message>
+        <source>Overhead: %1</source>
+        <translation>开销：%1</translation>
+    </message>
+    <message>
+        <source>All but the current values is estimated.</source>
+        <translation>除当前值外均为估算。</translation>
+    </message>
+    <message>
+        <source>Now: %1 writes, %2 deletes and %3 per second</source>
+        <translation>现在：每秒 %1 次写入、%2 次删除、%3</translation>
+    </message>
+    <message>
+        <source>Last hour, as far as watched: %1 writes, %2 deletes and %3 per second</source>
+        <translation>最近一小时（已观察的部分）：每秒 %1 次写入、%2 次删除、%3</translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %Ln more write(s) may not be counted.</source>
+        <translation>
+            <numerusform>可能另有最多 %Ln 次写入未计入。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Last written with the lease %1</source>
+        <translation>上次写入使用租约 %1</translation>
+    </message>
+</context>
+<context>
+    <name>UsageFacts</name>
+    <message>
+        <source>writes are not counted yet</source>
+        <translation>尚未统计写入</translation>
+    </message>
+    <message>
+        <source>rewritten %1 times a second</source>
+        <translation>每秒重写 %1 次</translation>
+    </message>
+    <message>
+        <source>%1 writes a second in all</source>
+        <translation>每秒共写入 %1 次</translation>
+    </message>
+    <message>
+        <source>%1 writes a second in this folder</source>
+        <translation>此文件夹每秒写入 %1 次</translation>
+    </message>
+    <message>
+        <source>since %1 or earlier</source>
+        <translation>自 %1 或更早</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>自 %1 起</translation>
+    </message>
+    <message>
+        <source>writer %1</source>
+        <translation>写入方 %1</translation>
+    </message>
+    <message>
+        <source>written with the lease %1</source>
+        <translation>使用租约 %1 写入</translation>
+    </message>
+    <message>
+        <source>last compaction %1 ago</source>
+        <translation>上次压缩在 %1前</translation>
+    </message>
+    <message>
+        <source>never compacted</source>
+        <translation>从未压缩</translation>
+    </message>
+    <message>
+        <source>compacted to r %1</source>
+        <translation>已压缩至 r %1</translation>
+    </message>
+    <message>
+        <source>calls a second: %1</source>
+        <translation>每秒调用：%1</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+</context>
+<context>
+    <name>UsageOutput</name>
+    <message>
+        <source>Snapshot at revision %1</source>
+        <translation>修订版本 %1 的快照</translation>
+    </message>
+    <message>
+        <source>Member at %1, revision %2</source>
+        <translation>位于 %1 的成员，修订版本 %2</translation>
+    </message>
+    <message>
+        <source>Member %1 at %2, revision %3</source>
+        <translation>位于 %2 的成员 %1，修订版本 %3</translation>
+    </message>
+    <message>
+        <source>Database file: the member does not tell its size</source>
+        <translation>数据库文件：该成员未提供其大小</translation>
+    </message>
+    <message>
+        <source>Database file: %1; the quota is not known</source>
+        <translation>数据库文件：%1；配额未知</translation>
+    </message>
+    <message>
+        <source>Database file: %1, which is %2 of the quota of %3</source>
+        <translation>数据库文件：%1，占配额 %3 的 %2</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Current</source>
+        <translation>当前</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>版本数</translation>
+    </message>
+    <message>
+        <source>This is an estimate, in which unseen deleted keys count as overhead. --exact measures.</source>
+        <translation>这是估算，未发现的已删除键计为开销。--exact 可精确测量。</translation>
+    </message>
+    <message>
+        <source>The others count as overhead.</source>
+        <translation>其余的键计为开销。</translation>
+    </message>
+    <message>
+        <source>Largest folders</source>
+        <translation>最大的文件夹</translation>
+    </message>
+    <message>
+        <source>Largest keys</source>
+        <translation>最大的键</translation>
+    </message>
+</context>
+<context>
+    <name>UsageSentences</name>
+    <message>
+        <source>The member does not tell the size of its file.</source>
+        <translation>该成员未提供其文件的大小。</translation>
+    </message>
+    <message>
+        <source>Names of keys, the records around values, unfilled pages, leases and users.</source>
+        <translation>键名、值的附加记录、未填满的页、租约和用户。</translation>
+    </message>
+    <message>
+        <source>The keys that are not counted are in here too.</source>
+        <translation>未统计的键也计入其中。</translation>
+    </message>
+    <message>
+        <source>Whatever the estimate misses is in here too.</source>
+        <translation>估算遗漏的部分也计入其中。</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>the keys without a group</comment>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>encrypted</source>
+        <translation>已加密</translation>
+    </message>
+    <message>
+        <source>cannot be decoded</source>
+        <translation>无法解码</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Current values</source>
+        <translation>当前值</translation>
+    </message>
+    <message>
+        <source>Old revisions</source>
+        <translation>旧修订版本</translation>
+    </message>
+    <message>
+        <source>Deleted keys</source>
+        <translation>已删除的键</translation>
+    </message>
+    <message>
+        <source>Overhead</source>
+        <translation>开销</translation>
+    </message>
+    <message>
+        <source>Free pages</source>
+        <translation>空闲页</translation>
+    </message>
+    <message>
+        <source>The newest value of each key.</source>
+        <translation>每个键的最新值。</translation>
+    </message>
+    <message>
+        <source>Former values of keys that exist. A compaction frees them.</source>
+        <translation>现有键以前的值。压缩历史可将其释放。</translation>
+    </message>
+    <message>
+        <source>The estimate counts them, but does not read their sizes.</source>
+        <translation>估算只统计其数量，不读取其大小。</translation>
+    </message>
+    <message>
+        <source>Values of keys that no longer exist. A compaction frees them.</source>
+        <translation>已不存在的键的值。压缩历史可将其释放。</translation>
+    </message>
+    <message>
+        <source>The estimate misses most keys that came and went unwatched.</source>
+        <translation>在未监听期间创建又删除的键，估算大多无法发现。</translation>
+    </message>
+    <message>
+        <source>etcd reuses them for new writes. A defragmentation gives them back to the disk.</source>
+        <translation>etcd 会将其用于新的写入。碎片整理可将其归还给磁盘。</translation>
+    </message>
+    <message>
+        <source>The member does not tell how much of its file is free.</source>
+        <translation>该成员未提供其文件中的空闲大小。</translation>
+    </message>
+    <message>
+        <source>All keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more folder(s)</source>
+        <translation>
+            <numerusform>另外 %Ln 个文件夹</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>more folders</source>
+        <translation>更多文件夹</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more key(s)</source>
+        <translation>
+            <numerusform>另外 %Ln 个键</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>more keys</source>
+        <translation>更多键</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more group(s)</source>
+        <translation>
+            <numerusform>另外 %Ln 个分组</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>more groups</source>
+        <translation>更多分组</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>（空）</translation>
+    </message>
+    <message>
+        <source>A compaction to revision %1 frees about %2 inside the file.</source>
+        <translation>压缩到修订版本 %1 可在文件内释放约 %2。</translation>
+    </message>
+    <message>
+        <source>A compaction to revision %1 frees nothing.</source>
+        <translation>压缩到修订版本 %1 不会释放空间。</translation>
+    </message>
+    <message>
+        <source>The estimate finds nothing that a compaction to revision %1 frees.</source>
+        <translation>估算未发现压缩到修订版本 %1 可释放的内容。</translation>
+    </message>
+    <message>
+        <source>What a defragmentation frees is not known.</source>
+        <translation>碎片整理可释放的空间未知。</translation>
+    </message>
+    <message>
+        <source>A defragmentation alone does not shrink the file.</source>
+        <translation>仅做碎片整理不会缩小文件。</translation>
+    </message>
+    <message>
+        <source>Compact first, and it shrinks to about %1.</source>
+        <translation>先压缩历史，则可缩小到约 %1。</translation>
+    </message>
+    <message>
+        <source>Only keys with the chosen prefixes are counted.</source>
+        <translation>仅统计具有所选前缀的键。</translation>
+    </message>
+    <message>
+        <source>Only keys that %1 may read are counted.</source>
+        <translation>仅统计 %1 可读取的键。</translation>
+    </message>
+    <message>
+        <source>Measuring exactly needs the role root. An estimate does not.</source>
+        <translation>精确测量需要 root 角色，估算则不需要。</translation>
+    </message>
+    <message>
+        <source>The snapshot cannot be written to %1. Set TMPDIR to another folder.</source>
+        <comment>a folder and why</comment>
+        <translation>无法将快照写入 %1。请将 TMPDIR 设为其他文件夹。</translation>
+    </message>
+    <message>
+        <source>The snapshot cannot be read: %1.</source>
+        <translation>无法读取快照：%1。</translation>
+    </message>
+    <message>
+        <source>The file changed while it was read. Open it again.</source>
+        <translation>文件在读取期间发生了变化。请重新打开。</translation>
+    </message>
+    <message>
+        <source>The snapshot is damaged or incomplete, so it cannot be measured.</source>
+        <translation>快照已损坏或不完整，无法测量。</translation>
+    </message>
+    <message>
+        <source>The snapshot of %1 needs more room than the %2 that are free in %3.</source>
+        <translation>%1 的快照所需空间超过了 %3 中可用的 %2。</translation>
+    </message>
+    <message>
+        <source>The snapshot needs more room than the %1 that are free in %2.</source>
+        <translation>快照所需空间超过了 %2 中可用的 %1。</translation>
+    </message>
+    <message>
+        <source>Make room, or set TMPDIR to a folder on a larger disk.</source>
+        <translation>请腾出空间，或将 TMPDIR 设为更大磁盘上的文件夹。</translation>
+    </message>
+    <message>
+        <source>less than 1 %</source>
+        <translation>不到 1%</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>A defragmentation shrinks the file by about %1.</source>
+        <translation>碎片整理可使文件缩小约 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>UsageVerb</name>
+    <message>
+        <source>Reading a snapshot of %1 from %2 into a temporary file in %3.</source>
+        <translation>正在从 %2 读取 %1 的快照，存入 %3 中的临时文件。</translation>
+    </message>
+    <message>
+        <source>Reading a snapshot from %1 into a temporary file in %2.</source>
+        <translation>正在从 %1 读取快照，存入 %2 中的临时文件。</translation>
+    </message>
+    <message>
+        <source>Keys read: %1</source>
+        <translation>已读取的键：%1</translation>
+    </message>
+    <message>
+        <source>Received: %1</source>
+        <translation>已接收：%1</translation>
+    </message>
+    <message>
+        <source>Measuring: %1%</source>
+        <translation>正在测量：%1%</translation>
+    </message>
+    <message>
+        <source>The output cannot be written: %1</source>
+        <translation>无法写入输出：%1</translation>
+    </message>
+    <message>
+        <source>usage takes only options. Give a file with --snapshot.</source>
+        <translation>usage 只接受选项。请用 --snapshot 指定文件。</translation>
+    </message>
+    <message>
+        <source>--rev does not apply: the file has all revisions at once. --compact-to says what a compaction would free.</source>
+        <translation>--rev 不适用：文件同时包含所有修订版本。--compact-to 可显示压缩历史能释放多少空间。</translation>
+    </message>
+    <message>
+        <source>--prefix only applies to an estimate. Exact figures are of the whole file.</source>
+        <translation>--prefix 仅适用于估算。精确数据针对整个文件。</translation>
+    </message>
+    <message>
+        <source>--limit needs a number from 0 to %1.</source>
+        <translation>--limit 需要 0 到 %1 之间的数字。</translation>
+    </message>
+    <message>
+        <source>--compact-to needs a revision, such as 48213.</source>
+        <translation>--compact-to 需要一个修订版本，例如 48213。</translation>
+    </message>
+    <message>
+        <source>Measures a cluster with a snapshot of one member. Needs root, and room for a temporary file.</source>
+        <translation>用一个成员的快照测量集群。需要 root 和存放临时文件的空间。</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object, with sizes in bytes.</source>
+        <translation>输出一个 JSON 对象，大小以字节为单位。</translation>
+    </message>
+    <message>
+        <source>Lists this many folders and keys, up to 100. The default is 10, and 100 for JSON.</source>
+        <translation>列出这么多个文件夹和键，最多 100 个。默认为 10，JSON 为 100。</translation>
+    </message>
+    <message>
+        <source>Says what a compaction to this revision would free. Nothing is compacted.</source>
+        <translation>显示压缩到此修订版本能释放多少空间。不会实际压缩。</translation>
+    </message>
+    <message>
+        <source>Prints what fills the database file.</source>
+        <translation>输出数据库文件的占用情况。</translation>
+    </message>
+    <message>
+        <source>The figures of a cluster are an estimate, unless --exact is given. Those of a snapshot are exact.
+Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.
+Exit status: 0, or 2 after an error.</source>
+        <translation>未指定 --exact 时，集群的数据是估算值。快照的数据是精确的。
+未指定来源时，使用 ETCDCTL_ 变量，其次是 127.0.0.1:2379。
+退出状态：0，出错时为 2。</translation>
     </message>
 </context>
 <context>
@@ -14864,10 +15629,6 @@ Not available: %2</source>
         <translation>整理成员碎片(&amp;F)…</translation>
     </message>
     <message>
-        <source>&amp;What Takes the Space?</source>
-        <translation>空间占用分析(&amp;W)</translation>
-    </message>
-    <message>
         <source>&amp;Alarms</source>
         <translation>告警(&amp;A)</translation>
     </message>
@@ -15077,6 +15838,10 @@ Not available: %2</source>
         <source>The downgrade is disabled</source>
         <translation>降级已停用</translation>
     </message>
+    <message>
+        <source>Sho&amp;w Usage</source>
+        <translation>显示用量(&amp;W)</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ManualDialog</name>
@@ -15095,6 +15860,37 @@ Not available: %2</source>
     <message>
         <source>No chapter has all of these words.</source>
         <translation>没有同时包含这些词的章节。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::MeasureSheet</name>
+    <message>
+        <source>Measure the database of %1 exactly?</source>
+        <translation>要精确测量 %1 的数据库吗？</translation>
+    </message>
+    <message>
+        <source>Measure</source>
+        <translation>测量</translation>
+    </message>
+    <message>
+        <source>The member %1 reads its whole database and sends it as a snapshot: %2.</source>
+        <translation>成员 %1 将读取其整个数据库并以快照形式发送：%2。</translation>
+    </message>
+    <message>
+        <source>The member %1 reads its whole database and sends it as a snapshot. It does not say how large that is.</source>
+        <translation>成员 %1 将读取其整个数据库并以快照形式发送，但未告知其大小。</translation>
+    </message>
+    <message>
+        <source>That loads its disk and the network, and its file can grow faster meanwhile. Where authentication is enabled, it needs the role root.</source>
+        <translation>这会增加其磁盘和网络的负载，期间其文件可能增长得更快。启用认证时需要 root 角色。</translation>
+    </message>
+    <message>
+        <source>Looking for free space…</source>
+        <translation>正在检查可用空间…</translation>
+    </message>
+    <message>
+        <source>The snapshot is kept in %1, where %2 are free, in a file that has no name. It holds every value, secrets too. It is gone with the next estimate, or when this tab closes.</source>
+        <translation>快照以无名文件的形式保存在 %1（可用 %2）。其中包含所有值，也包括机密。下次估算或关闭此标签页时，它即消失。</translation>
     </message>
 </context>
 <context>
@@ -16234,10 +17030,6 @@ Not available: %2</source>
         <translation>复制为命令</translation>
     </message>
     <message>
-        <source>A database has reached its quota, so the cluster only reads and deletes. Old revisions often take most of the space.</source>
-        <translation>有数据库已达到配额，集群只能读取和删除。大部分空间往往被旧的修订版本占用。</translation>
-    </message>
-    <message>
         <source>Requests also go to %1, with the login of this tab if it has one.</source>
         <translation>请求也会发往 %1，并带上本标签页的登录信息（如有）。</translation>
     </message>
@@ -16296,6 +17088,22 @@ Not available: %2</source>
     <message>
         <source>Only defragmenting makes the files smaller.</source>
         <translation>只有碎片整理才能缩小文件。</translation>
+    </message>
+    <message>
+        <source>What fills the database is not known.</source>
+        <translation>数据库的占用情况未知。</translation>
+    </message>
+    <message>
+        <source>Finding out what fills the database…</source>
+        <translation>正在查明数据库的占用情况…</translation>
+    </message>
+    <message>
+        <source>Show Usage</source>
+        <translation>显示用量</translation>
+    </message>
+    <message>
+        <source>That was counted at revision %1.</source>
+        <translation>这是在修订版本 %1 时统计的。</translation>
     </message>
 </context>
 <context>
@@ -18534,20 +19342,8 @@ To restore it, stop all members. Run the command for each member on its host, an
 <context>
     <name>etcdscope::SnapshotWorkspace</name>
     <message>
-        <source>&amp;What Takes the Space?</source>
-        <translation>空间占用分析(&amp;W)</translation>
-    </message>
-    <message>
         <source>Snapshot</source>
         <translation>快照</translation>
-    </message>
-    <message>
-        <source>&amp;Back to the Snapshot</source>
-        <translation>返回快照(&amp;B)</translation>
-    </message>
-    <message>
-        <source>The snapshot is shown.</source>
-        <translation>已在显示快照。</translation>
     </message>
     <message>
         <source>Members, as the file lists them. Etcdscope does not contact them.</source>
@@ -18678,100 +19474,9 @@ To restore it, stop all members. Run the command for each member on its host, an
         <source>File in the archive</source>
         <translation>归档中的文件</translation>
     </message>
-</context>
-<context>
-    <name>etcdscope::SpacePage</name>
     <message>
-        <source>Name</source>
-        <translation>名称</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>大小</translation>
-    </message>
-    <message>
-        <source>Share</source>
-        <translation>占比</translation>
-    </message>
-    <message>
-        <source>Keys</source>
-        <translation>键数</translation>
-    </message>
-    <message>
-        <source>Writes</source>
-        <translation>写入次数</translation>
-    </message>
-    <message>
-        <source>What takes the space?</source>
-        <translation>空间占用分析</translation>
-    </message>
-    <message>
-        <source>Show in Keys</source>
-        <translation>在“键”中显示</translation>
-    </message>
-    <message>
-        <source>Count Again</source>
-        <translation>重新统计</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>&amp;Up</source>
-        <translation>上一级(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Folders</source>
-        <translation>文件夹</translation>
-    </message>
-    <message>
-        <source>Largest Keys</source>
-        <translation>最大的键</translation>
-    </message>
-    <message>
-        <source>Most Written</source>
-        <translation>写入最多</translation>
-    </message>
-    <message>
-        <source>%1 in %2</source>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
-        <source>Reading every value. So far: %1.</source>
-        <translation>正在读取所有值。目前已读：%1。</translation>
-    </message>
-    <message>
-        <source>Stopped after %1, so the figures are incomplete. %2</source>
-        <translation>读取 %1 后停止，数据不完整。%2</translation>
-    </message>
-    <message>
-        <source>At revision %1, names and values take %2.</source>
-        <translation>截至修订版本 %1，键名和值共占用 %2。</translation>
-    </message>
-    <message>
-        <source>Only the keys that this tab shows are counted.</source>
-        <translation>只统计本标签页显示的键。</translation>
-    </message>
-    <message>
-        <source>Writes count from the creation of each key.</source>
-        <translation>写入次数从各键创建时算起。</translation>
-    </message>
-    <message>
-        <source>Other keys in this folder</source>
-        <translation>此文件夹中的其他键</translation>
-    </message>
-    <message>
-        <source>The keys of this folder itself, and folders that are too small to be listed</source>
-        <translation>此文件夹自身的键，以及太小而未列出的文件夹</translation>
-    </message>
-    <message>
-        <source>%1 %</source>
-        <translation>%1%</translation>
-    </message>
-    <message>
-        <source>The database file takes %1. It also holds older revisions, free pages and etcd&apos;s own bookkeeping.</source>
-        <translation>数据库文件占用 %1。其中还包含旧的修订版本、空闲页和 etcd 自身的管理数据。</translation>
+        <source>Sho&amp;w Usage</source>
+        <translation>显示用量(&amp;W)</translation>
     </message>
 </context>
 <context>
@@ -20409,6 +21114,50 @@ The certificate claims, without proof: %3</source>
         <source>The quota is full already.</source>
         <translation>配额已经写满。</translation>
     </message>
+    <message>
+        <source>Start a &amp;Runaway Writer</source>
+        <translation>启动失控的写入方(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Stop the Runaway &amp;Writer</source>
+        <translation>停止失控的写入方(&amp;W)</translation>
+    </message>
+    <message>
+        <source>You have stopped the runaway writer.</source>
+        <translation>您已停止失控的写入方。</translation>
+    </message>
+    <message>
+        <source>A client rewrites one key four times a second, for five minutes.</source>
+        <translation>一个客户端每秒重写同一个键四次，持续五分钟。</translation>
+    </message>
+    <message>
+        <source>Find It in Usage</source>
+        <translation>在“用量”中查找</translation>
+    </message>
+    <message>
+        <source>Stop the Writer</source>
+        <translation>停止写入方</translation>
+    </message>
+    <message>
+        <source>The runaway writer has ended after five minutes.</source>
+        <translation>失控的写入方已在五分钟后结束。</translation>
+    </message>
+    <message>
+        <source>The runaway writer has ended, because the quota is full.</source>
+        <translation>配额已满，失控的写入方已结束。</translation>
+    </message>
+    <message>
+        <source>%1 Its old revisions stay until you compact and defragment.</source>
+        <translation>%1在压缩历史并进行碎片整理之前，它的旧修订版本仍会保留。</translation>
+    </message>
+    <message>
+        <source>The runaway writer is running.</source>
+        <translation>失控的写入方正在运行。</translation>
+    </message>
+    <message>
+        <source>No runaway writer is running.</source>
+        <translation>没有失控的写入方在运行。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TunnelGroup</name>
@@ -20822,6 +21571,375 @@ The certificate claims, without proof: %3</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::UsageBar</name>
+    <message>
+        <source>Parts of the database file</source>
+        <translation>数据库文件的组成</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Quota %1</source>
+        <translation>配额 %1</translation>
+    </message>
+    <message>
+        <source>Quota not known</source>
+        <translation>配额未知</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>剩余 %1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageBreakdown</name>
+    <message>
+        <source>Filter by key or field</source>
+        <translation>按键或字段筛选</translation>
+    </message>
+    <message>
+        <source>Filter Rows</source>
+        <translation>筛选行</translation>
+    </message>
+    <message>
+        <source>Usage</source>
+        <translation>用量</translation>
+    </message>
+    <message>
+        <source>Press Enter to filter.</source>
+        <translation>按 Enter 键筛选。</translation>
+    </message>
+    <message>
+        <source>The rows change when all keys are read.</source>
+        <translation>读取完所有键后，各行才会更新。</translation>
+    </message>
+    <message>
+        <source>The rows are still those of the choice before.</source>
+        <translation>各行仍对应之前的选择。</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>There are no keys, and no old revisions.</source>
+        <translation>没有键，也没有旧修订版本。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageGains</name>
+    <message>
+        <source>Compact…</source>
+        <translation>压缩…</translation>
+    </message>
+    <message>
+        <source>Defragment…</source>
+        <translation>碎片整理…</translation>
+    </message>
+    <message>
+        <source>Revision to compact to</source>
+        <translation>压缩到的修订版本</translation>
+    </message>
+    <message>
+        <source>to revision</source>
+        <translation>至修订版本</translation>
+    </message>
+    <message>
+        <source>Stop the writer first, or it is full again in about %1.</source>
+        <translation>请先停止写入方，否则约 %1后会再次写满。</translation>
+    </message>
+    <message>
+        <source>Enter a revision from %1 to %2.</source>
+        <translation>请输入 %1 到 %2 之间的修订版本。</translation>
+    </message>
+    <message>
+        <source>What another compaction frees is not known.</source>
+        <translation>再次压缩能释放多少空间尚不清楚。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageGroupBar</name>
+    <message>
+        <source>Group by</source>
+        <translation>分组依据</translation>
+    </message>
+    <message>
+        <source>Field or fact to group by</source>
+        <translation>用于分组的字段或属性</translation>
+    </message>
+    <message>
+        <source>The newest manager in the managedFields of an object</source>
+        <translation>对象的 managedFields 中最新的 manager</translation>
+    </message>
+    <message>
+        <source>etcd does not say who writes, and no object here has managedFields.</source>
+        <translation>etcd 不会说明写入者是谁，且此处没有对象带有 managedFields。</translation>
+    </message>
+    <message>
+        <source>Other</source>
+        <translation>其他</translation>
+    </message>
+    <message>
+        <source>Level %1, such as “%2”</source>
+        <translation>第 %1 级，例如“%2”</translation>
+    </message>
+    <message>
+        <source>Field or Fact…</source>
+        <translation>字段或属性…</translation>
+    </message>
+    <message>
+        <source>Type a field such as metadata.name, or a fact such as @lease.</source>
+        <translation>请输入字段（如 metadata.name）或属性（如 @lease）。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageHead</name>
+    <message>
+        <source>More actions for Usage</source>
+        <translation>用量的更多操作</translation>
+    </message>
+    <message>
+        <source>Exact at r %1</source>
+        <translation>r %1 时的精确值</translation>
+    </message>
+    <message>
+        <source>Sizes are estimated</source>
+        <translation>大小为估算值</translation>
+    </message>
+    <message>
+        <source>Read at %1.</source>
+        <translation>读取于 %1。</translation>
+    </message>
+    <message>
+        <source>Estimated at %1, from the number of versions and the present size of each key.</source>
+        <translation>估算于 %1，依据是每个键的版本数和当前大小。</translation>
+    </message>
+    <message>
+        <source>Finding out what fills the database…</source>
+        <translation>正在查明数据库的占用情况…</translation>
+    </message>
+    <message>
+        <source>What fills the database is not known.</source>
+        <translation>数据库的占用情况未知。</translation>
+    </message>
+    <message>
+        <source>Estimating, keys read: %1</source>
+        <translation>正在估算，已读取的键：%1</translation>
+    </message>
+    <message>
+        <source>Receiving the snapshot: %1</source>
+        <translation>正在接收快照：%1</translation>
+    </message>
+    <message>
+        <source>Reading the snapshot…</source>
+        <translation>正在读取快照…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageMapCaption</name>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>current</source>
+        <translation>当前</translation>
+    </message>
+    <message>
+        <source>old</source>
+        <translation>旧</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>overhead</source>
+        <translation>开销</translation>
+    </message>
+    <message>
+        <source>Space in %1</source>
+        <translation>%1 中的空间</translation>
+    </message>
+    <message>
+        <source>Space of all rows</source>
+        <translation>所有行的空间</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageRowActions</name>
+    <message>
+        <source>Usage</source>
+        <translation>用量</translation>
+    </message>
+    <message>
+        <source>Show Keys</source>
+        <translation>显示键</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>Copy Name</source>
+        <translation>复制名称</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>打开键</translation>
+    </message>
+    <message>
+        <source>No row is selected.</source>
+        <translation>未选择任何行。</translation>
+    </message>
+    <message>
+        <source>No query finds exactly this group. Open the group, and choose one of its keys.</source>
+        <translation>没有查询能恰好找到此分组。请展开分组并选择其中一个键。</translation>
+    </message>
+    <message>
+        <source>Nothing changes in a snapshot.</source>
+        <translation>快照中的内容不会变化。</translation>
+    </message>
+    <message>
+        <source>This row has no name.</source>
+        <translation>此行没有名称。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageSummary</name>
+    <message>
+        <source>No member tells the size of its database file.</source>
+        <translation>没有成员告知其数据库文件的大小。</translation>
+    </message>
+    <message>
+        <source>Database file %1</source>
+        <translation>数据库文件 %1</translation>
+    </message>
+    <message>
+        <source>on %1, which has the largest</source>
+        <translation>位于 %1（各成员中最大）</translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>位于 %1</translation>
+    </message>
+    <message>
+        <source>Full in about %1 at %2/s</source>
+        <translation>按 %2/s 计，约 %1后写满</translation>
+    </message>
+    <message>
+        <source>Reading was stopped. These are the figures from before.</source>
+        <translation>读取已停止。这些是之前的数据。</translation>
+    </message>
+    <message>
+        <source>Reading was stopped.</source>
+        <translation>读取已停止。</translation>
+    </message>
+    <message>
+        <source>These figures are from %1. The history was compacted since.</source>
+        <translation>这些数据来自 %1。此后历史已被压缩。</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>刷新</translation>
+    </message>
+    <message>
+        <source>These figures are from %1. The file has %2 now, of which %3 are in use.</source>
+        <translation>这些数据来自 %1。文件现在为 %2，其中 %3 在使用。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageTable</name>
+    <message>
+        <source>Space and writes</source>
+        <translation>空间和写入</translation>
+    </message>
+    <message>
+        <source>&amp;Sort By</source>
+        <translation>排序方式(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Total size</source>
+        <translation>总大小</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageTreemap</name>
+    <message>
+        <source>Map of the space</source>
+        <translation>空间分布图</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UsageWorkspace</name>
+    <message>
+        <source>&amp;Measure Exactly…</source>
+        <translation>精确测量(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>&amp;Refresh</source>
+        <translation>刷新(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>停止(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Select the &amp;Largest</source>
+        <translation>选中最大项(&amp;L)</translation>
+    </message>
+    <message>
+        <source>The tab is not connected.</source>
+        <translation>此标签页未连接。</translation>
+    </message>
+    <message>
+        <source>The database is being measured.</source>
+        <translation>正在测量数据库。</translation>
+    </message>
+    <message>
+        <source>The figures of a snapshot are exact.</source>
+        <translation>快照的数据是精确的。</translation>
+    </message>
+    <message>
+        <source>This needs the role root. Sign in as a user who has it.</source>
+        <translation>需要 root 角色。请以拥有该角色的用户登录。</translation>
+    </message>
+    <message>
+        <source>Nothing is being read.</source>
+        <translation>当前没有在读取。</translation>
+    </message>
+    <message>
+        <source>No key or folder is known to take a third of the file.</source>
+        <translation>没有已知占用文件三分之一的键或文件夹。</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Usage</source>
+        <translation>用量</translation>
+    </message>
+    <message>
+        <source>The v2 API keeps its keys in memory. It has no database file, no old revisions and no quota.</source>
+        <translation>v2 API 将键保存在内存中，没有数据库文件、旧修订版本和配额。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ValueBar</name>
     <message>
         <source>Reads the value in another format. No byte is changed.</source>
@@ -21144,6 +22262,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>The user “%1” may not read all of %2.</source>
         <translation>用户“%1”无权读取 %2 中的全部键。</translation>
+    </message>
+    <message>
+        <source>This needs the v3 API. The keys of v2 are not in the database file.</source>
+        <translation>此操作需要 v3 API。v2 的键不在数据库文件中。</translation>
     </message>
 </context>
 <context>

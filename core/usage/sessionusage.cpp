@@ -105,6 +105,12 @@ public:
         rates->setWatching(feed.state() == LiveFeed::State::Live, steadyNow() - feed.staleFor());
         if (!checkedAt.isValid() && feed.state() == LiveFeed::State::Live)
             checkedAt = feed.position();
+        if (feed.state() == LiveFeed::State::Live && survey &&
+            survey->step() == UsageSurvey::Step::Estimating && survey->error() &&
+            survey->error()->mayPass()) {
+            dropSurvey(); // its error is past
+            emit q.surveyChanged();
+        }
         // A session learns the rights of its user only when the server has refused keys.
         const bool isEstimating = survey && survey->step() == UsageSurvey::Step::Estimating &&
                                   survey->state() != Job::State::Stopped;
@@ -230,12 +236,24 @@ public:
         }
     }
 
+    /// A request for a snapshot goes on to the next member if the first fails before it answers.
+    [[nodiscard]] std::shared_ptr<const UsageReport> ofMemberInUse(UsageReport report) const
+    {
+        const std::vector<MemberState> &members = monitor->state().members;
+        const auto found = std::ranges::find(members, session.endpointInUse(), &MemberState::endpoint);
+        report.memberId = found == members.end() ? 0 : found->member.id;
+        return std::make_shared<const UsageReport>(std::move(report));
+    }
+
     void takeReport()
     {
-        const std::shared_ptr<const UsageReport> report = survey->report();
+        std::shared_ptr<const UsageReport> report = survey->report();
         if (const auto *const exact = dynamic_cast<const ExactUsage *>(survey); exact && !q.isFile()) {
-            if (exact->contents().get() != contents.get())
+            if (exact->contents().get() != contents.get()) {
                 contents = releasedOnWorker(exact->contents());
+                if (session.endpointInUse() != measuredEndpoint)
+                    report = ofMemberInUse(*report);
+            }
         }
         dropSurvey();
         if (!q.isFile())
@@ -275,6 +293,7 @@ public:
     UsageSurvey *survey = nullptr; // a child of q
     UsageRequest request;
     UsageRequest surveyed;
+    QUrl measuredEndpoint;
     KeyRanges surveyedRanges;
     std::shared_ptr<const UsageReport> whole;
     std::shared_ptr<const UsageReport> forRequest;
@@ -373,6 +392,7 @@ void SessionUsage::measure()
     d->contents.reset(); // the disk need not hold two
     auto survey =
         std::make_unique<ExactUsage>(std::move(stream), d->exactChoice({}, status ? status->memberId : 0));
+    d->measuredEndpoint = d->session.endpointInUse();
     d->session.jobs().add(*survey, nullptr);
     d->follow(std::move(survey), {});
 }
@@ -420,6 +440,28 @@ std::shared_ptr<const UsageReport> SessionUsage::shown() const
 UsageCulprit SessionUsage::culprit() const
 {
     return d->culprit;
+}
+
+bool SessionUsage::isMeasured() const
+{
+    return !isFile() && d->whole && d->whole->isExact && !d->isOfOtherHistory;
+}
+
+bool SessionUsage::isCompactedSince() const
+{
+    return d->whole && d->oldest > d->whole->oldest.value;
+}
+
+std::optional<MemberStatus> SessionUsage::changedSizes() const
+{
+    const MemberState *const member = d->whole && cluster() ? cluster()->find(d->whole->memberId) : nullptr;
+    if (!member || !member->status || member->answeredAt <= d->reportedTime || !d->whole->freeBytes)
+        return std::nullopt;
+    const MemberStatus &now = *member->status;
+    const qint64 file = d->whole->fileBytes;
+    const qint64 change = std::max(std::abs(now.databaseSize - file),
+                                   std::abs(now.databaseInUse - (file - *d->whole->freeBytes)));
+    return change > std::max(4 * noticeableBytes, file / 10) ? member->status : std::nullopt;
 }
 
 QByteArray SessionUsage::managerOf(const QByteArray &key)

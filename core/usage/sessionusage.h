@@ -60,6 +60,12 @@ public:
     [[nodiscard]] std::shared_ptr<const UsageReport> shown() const;
     [[nodiscard]] UsageCulprit culprit() const; ///< of whole()
 
+    /// whole() is a measurement of this cluster. It was costly, so a page should not replace it unasked.
+    [[nodiscard]] bool isMeasured() const;
+    /// A compaction is known to have taken history that whole() counts.
+    [[nodiscard]] bool isCompactedSince() const;
+    /// The status of the member of whole(), if its file or the used part of it has changed by a tenth since.
+    [[nodiscard]] std::optional<MemberStatus> changedSizes() const;
     /// The newest manager of a Kubernetes object, or empty. Reads the key if need be; ticked() follows.
     [[nodiscard]] QByteArray managerOf(const QByteArray &key);
     /// When the oldest revision was last seen to move, in milliseconds since 1970; 0 = not since the session

@@ -20,6 +20,8 @@ Alert AlertText::of(const ClusterState &state, const QDateTime &now, bool serves
     const ClusterFinding &worst = findings[0];
     const auto [word, meaning] = words(worst, state);
     const FindingText text = FindingText::of(worst, state, false);
+    const bool isOfSpace =
+        worst.kind == ClusterFinding::Kind::NoSpace || worst.kind == ClusterFinding::Kind::NearQuota;
     return {.severity = worst.severity == Critical ? Alert::Severity::Critical : Alert::Severity::Warning,
             .word = word,
             .summary = meaning.isEmpty()
@@ -27,7 +29,8 @@ Alert AlertText::of(const ClusterState &state, const QDateTime &now, bool serves
                            : tr("%1: %2", "a finding in a word, what it means").arg(word, meaning),
             .detail = text.headline + u' ' + text.advice,
             .isAlarm = !state.alarms.empty(),
-            .blocksSession = worst.kind == ClusterFinding::Kind::NoSignIn};
+            .blocksSession = worst.kind == ClusterFinding::Kind::NoSignIn,
+            .workspace = isOfSpace ? "usage" : QByteArray()};
 }
 
 Alert AlertText::ofForecast(const ClusterState &state, const QDateTime &now)

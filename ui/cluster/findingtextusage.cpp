@@ -37,6 +37,10 @@ std::optional<Destination> FindingText::destination() const
         return Destination{.workspace = "usage", .item = {}};
     case Step::Compact:
         return Destination{.workspace = "cluster", .item = "compact"};
+    case Step::Defragment:
+        return Destination{.workspace = "cluster", .item = "defragment"};
+    case Step::Recover:
+        return Destination{.workspace = "cluster", .item = "recover"};
     case Step::Watch:
         return Destination{.workspace = "watch", .item = finding.key, .isFolder = finding.isFolder};
     case Step::OpenKey:

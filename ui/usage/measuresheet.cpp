@@ -2,7 +2,10 @@
 #include "ui/usage/measuresheet.h"
 
 #include "core/base/background.h"
+#include "core/cluster/clustermonitor.h"
 #include "core/session/session.h"
+#include "ui/cluster/membertext.h"
+#include "ui/usagetext/usagesentences.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/writetarget.h"
 
@@ -37,7 +40,9 @@ EffectSheet::Effect MeasureSheet::describe() const
 {
     Link &link = *m_session.firstLink();
     const auto &status = link.pulse().status();
-    const QString member = status ? link.memberName(status->memberId) : m_session.endpointInUse().authority();
+    const ClusterMonitor *const monitor = m_session.monitor();
+    const QString member = status && monitor ? MemberText::name(monitor->state(), status->memberId)
+                                             : m_session.endpointInUse().authority();
     QStringList parts;
     parts += m_bytes > 0 ? tr("The member %1 reads its whole database and sends it as a snapshot: %2.")
                                .arg(member, formatSize(m_bytes))
@@ -52,7 +57,7 @@ EffectSheet::Effect MeasureSheet::describe() const
     const QString free = formatSize(m_room->freeBytes);
     if (!m_room->isEnough)
         return {.text = parts.join(u"\n\n"),
-                .problem = tr("The snapshot does not fit into %1, where %2 are free.").arg(folder, free)};
+                .problem = lackOfRoomSentence(m_bytes, m_room->freeBytes, folder)};
     parts += tr("The snapshot is kept in %1, where %2 are free, in a file that has no name. It holds every "
                 "value, secrets too. It is gone with the next estimate, or when this tab closes.")
                  .arg(folder, free);

@@ -140,11 +140,16 @@ bool UsageBar::event(QEvent *event)
     return true;
 }
 
-void UsageBar::paintPart(QPainter &painter, const QRect &place, UsagePart part) const
+QColor UsageBar::colourOf(UsagePart part)
 {
     // They stand out from the light ground and from the dark one.
     constexpr std::array<QRgb, 5> colours{0x6f94cc, 0xe2b55e, 0xa98bc4, 0x8b93a0, 0x8b93a0};
-    const QColor colour(colours.at(size_t(part)));
+    return {colours.at(size_t(part))};
+}
+
+void UsageBar::paintPart(QPainter &painter, const QRect &place, UsagePart part) const
+{
+    const QColor colour = colourOf(part);
     if (place.width() <= 0)
         return;
     if (part != UsagePart::Free) {

@@ -20,6 +20,8 @@ class UsageBar final : public QWidget
     Q_DISABLE_COPY_MOVE(UsageBar)
 
 public:
+    [[nodiscard]] static QColor colourOf(UsagePart part);
+
     explicit UsageBar(QWidget *parent);
 
     /// `quota` is in bytes; 0 = not known.

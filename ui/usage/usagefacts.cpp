@@ -48,7 +48,7 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
     if (rates.watchedFor(now) < 1'000) // a shorter time gives no rate worth the name
         facts += Fact{UsageFacts::tr("writes are not counted yet"), {}};
     else if (isKey)
-        facts += Fact{UsageFacts::tr("rewritten %1 times a second"), factRate(rate.now.writes)};
+        facts += Fact{UsageFacts::tr("rewritten %1 times a second"), factRate(rate.current.writes)};
     else
         facts += Fact{culprit.name.isEmpty() ? UsageFacts::tr("%1 writes a second in all")
                                              : UsageFacts::tr("%1 writes a second in this folder"),

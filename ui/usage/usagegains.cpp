@@ -9,6 +9,7 @@
 #include "ui/widgets/format.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/typedtext.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
@@ -16,7 +17,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QRegularExpression>
 
 #include <algorithm>
 #include <memory>
@@ -80,10 +80,7 @@ std::optional<qint64> UsageGains::chosenRevision(const UsageReport &report) cons
 {
     if (m_revision->text().trimmed().isEmpty())
         return report.at.value;
-    // As the window shows a revision in any language: "r 48,213".
-    static const QRegularExpression decoration(QStringLiteral(R"(^\s*r|[\s,.'’](?=\d{3})|\s)"),
-                                               QRegularExpression::UseUnicodePropertiesOption);
-    const qint64 revision = m_revision->text().remove(decoration).toLongLong();
+    const qint64 revision = readPosition(m_revision->text());
     const bool isThere = revision >= std::max<qint64>(1, report.oldest.value) && revision <= report.at.value;
     return isThere ? std::optional(revision) : std::nullopt;
 }
@@ -112,7 +109,15 @@ void UsageGains::refresh()
                  : tr("Enter a revision from %1 to %2.")
                        .arg(formatNumber(std::max<qint64>(1, report->oldest.value)),
                             formatNumber(report->at.value)));
-    m_defragmentGain->setText(defragmentationSentence(*report));
+    if (m_usage.isCompactedSince())
+        m_compactGain->setText(tr("What another compaction frees is not known."));
+    const std::optional<MemberStatus> now = m_usage.changedSizes();
+    if (now)
+        m_defragmentGain->setText(defragmentationSentence(now->databaseSize - now->databaseInUse));
+    else if (m_usage.isCompactedSince())
+        m_defragmentGain->setText(defragmentationSentence(UsageReport()));
+    else
+        m_defragmentGain->setText(defragmentationSentence(*report, revision.value_or(0)));
     m_revision->setAccessibleDescription(m_compactGain->text());
     m_compact->setAccessibleDescription(m_compactGain->text());
     m_defragment->setAccessibleDescription(m_defragmentGain->text());

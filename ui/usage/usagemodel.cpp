@@ -67,7 +67,8 @@ void UsageModel::setReport(std::shared_ptr<const UsageReport> report, const Writ
 {
     beginResetModel();
     m_heldPositions.clear();
-    for (const UsageNode *parent : m_isHeld ? filledNodes() : QList<UsageNode *>()) {
+    const bool keepsOrder = m_isHeld && report->request == m_report->request;
+    for (const UsageNode *parent : keepsOrder ? filledNodes() : QList<UsageNode *>()) {
         for (const auto &child : parent->children)
             m_heldPositions.insert(child->id(), child->position);
     }

@@ -6,6 +6,7 @@
 #include "core/session/session.h"
 #include "core/usage/sessionusage.h"
 #include "ui/cluster/findinglist.h"
+#include "ui/cluster/membertext.h"
 #include "ui/usage/usagebar.h"
 #include "ui/usage/usagegains.h"
 #include "ui/usagetext/usagesentences.h"
@@ -96,6 +97,15 @@ QWidget *UsageSummary::buildFile(const WriteTarget &target)
     return file;
 }
 
+/// A layout that lacks room takes it from wrapped text, unless that has a minimum.
+bool UsageSummary::event(QEvent *event)
+{
+    const bool isHandled = QWidget::event(event);
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+        setMinimumHeight(std::max(0, heightForWidth(width())));
+    return isHandled;
+}
+
 void UsageSummary::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
@@ -125,7 +135,7 @@ void UsageSummary::refresh()
     const MemberState *const member = report && cluster ? cluster->find(report->memberId) : nullptr;
     const qint64 quota = member && member->now[Figure::Quota] > 0 ? qint64(member->now[Figure::Quota]) : 0;
     m_head->refresh(quota);
-    showAge(report.get(), member);
+    showAge(report.get());
     showNotes();
     m_file->setVisible(report != nullptr);
     if (!report)
@@ -150,7 +160,7 @@ void UsageSummary::showFile(const UsageReport &report, const MemberState *member
     if (member) {
         const bool isLargest = m_usage.cluster()->members.size() > 1 && member == m_usage.fullestMember();
         facts += Fact{isLargest ? tr("on %1, which has the largest") : tr("on %1"),
-                      shortName(m_session.firstLink()->memberName(report.memberId).toUtf8())};
+                      shortName(MemberText::name(*m_usage.cluster(), report.memberId).toUtf8())};
     }
     m_size->setFacts(facts);
     m_size->setToolTip(plainToolTip(formatExactSize(report.fileBytes)));
@@ -161,44 +171,42 @@ void UsageSummary::showForecast()
     const ClusterState *const cluster = m_usage.cluster();
     const bool isFull =
         cluster && std::ranges::count(cluster->alarms, QByteArray("NOSPACE"), &Alarm::kind) > 0;
-    const bool isSoon = cluster && cluster->quotaWarning;
+    const bool isSoon = cluster && cluster->quotaWarning && !isFull;
     const auto forecast = isSoon    ? cluster->quotaWarning
                           : cluster ? quotaForecast(*cluster, steadyNow())
                                     : std::nullopt;
     constexpr double year = 365.0 * 24 * 3'600;
     QString text;
-    if (isFull)
-        text = tr("The alarm NOSPACE is raised");
-    else if (forecast && forecast->secondsLeft < year)
+    if (!isFull && forecast && forecast->secondsLeft < year)
         text = tr("Full in about %1 at %2/s")
                    .arg(FindingText::timeLeft(forecast->secondsLeft),
                         formatSize(qRound64(forecast->bytesPerSecond)));
     m_forecast->setText(text);
-    const Tone tone = isFull ? Tone::Error : isSoon ? Tone::Warning : Tone::Muted;
+    const Tone tone = isSoon ? Tone::Warning : Tone::Muted;
     QPalette colours;
     colours.setColor(m_forecast->foregroundRole(), toneText(palette(), tone));
     m_forecast->setPalette(colours);
     QFont letters = font();
-    letters.setBold(isFull || isSoon);
+    letters.setBold(isSoon);
     m_forecast->setFont(letters);
-    m_forecastIcon->setPixmap(
-        glyphIcon(isFull ? Glyph::Error : Glyph::Warning).pixmap(QSize(14, 14), devicePixelRatio()));
-    m_forecastIcon->setVisible(isFull || isSoon);
+    m_forecastIcon->setPixmap(glyphIcon(Glyph::Warning).pixmap(QSize(14, 14), devicePixelRatio()));
+    m_forecastIcon->setVisible(isSoon);
 }
 
-void UsageSummary::showAge(const UsageReport *report, const MemberState *member)
+void UsageSummary::showAge(const UsageReport *report)
 {
     const UsageSurvey *const survey = m_usage.survey();
-    const qint64 size = member && member->status ? member->status->databaseSize : 0;
-    constexpr qint64 noise = 256 * 1'024;
     QString text;
     if (survey && survey->state() == Job::State::Stopped) {
         text = report ? tr("Reading was stopped. These are the figures from before.")
                       : tr("Reading was stopped.");
     } else if (report && !(survey && survey->isActive())) {
         const QString time = QDateTime::fromMSecsSinceEpoch(report->time).toString(u"HH:mm");
-        if (size > 0 && std::abs(size - report->fileBytes) > std::max(noise, report->fileBytes / 10))
-            text = tr("These figures are from %1. The file has %2 now.").arg(time, formatSize(size));
+        if (const std::optional<MemberStatus> now = m_usage.changedSizes())
+            text = tr("These figures are from %1. The file has %2 now, of which %3 are in use.")
+                       .arg(time, formatSize(now->databaseSize), formatSize(now->databaseInUse));
+        else if (m_usage.isCompactedSince())
+            text = tr("These figures are from %1. The history was compacted since.").arg(time);
     }
     m_age->setText(text, tr("Refresh"));
 }
@@ -207,6 +215,11 @@ void UsageSummary::showNotes()
 {
     std::vector<FindingText> notes;
     if (const ClusterState *const cluster = m_usage.cluster()) {
+        const std::vector<ClusterFinding> findings = findingsOf(*cluster, QDateTime::currentDateTimeUtc());
+        if (const auto full =
+                std::ranges::find(findings, ClusterFinding::Kind::NoSpace, &ClusterFinding::kind);
+            full != findings.end())
+            notes.push_back(FindingText::of(*full, *cluster, false));
         for (const ClusterFinding &note : m_usage.notes())
             notes.push_back(FindingText::of(note, *cluster, false));
     }

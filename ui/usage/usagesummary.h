@@ -31,6 +31,7 @@ public:
                  const UsageActions &actions, QWidget *parent);
 
 protected:
+    bool event(QEvent *event) override;
     void showEvent(QShowEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
@@ -40,7 +41,7 @@ private:
     void refresh();
     void showFile(const UsageReport &report, const MemberState *member);
     void showForecast();
-    void showAge(const UsageReport *report, const MemberState *member);
+    void showAge(const UsageReport *report);
     void showNotes();
 
     Session &m_session;

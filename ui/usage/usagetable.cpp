@@ -202,6 +202,9 @@ bool UsageTable::saysSomething(UsageColumn column) const
         return false;
     if (int(column) == m_model.sortColumn())
         return true;
+    if (column >= UsageColumn::Writes &&
+        m_model.report().request.grouping.kind != UsageGrouping::Kind::Folder)
+        return false;
     switch (column) {
     case UsageColumn::Deleted:
         return root.figures.deletedKeys > 0;
@@ -214,7 +217,7 @@ bool UsageTable::saysSomething(UsageColumn column) const
                std::ranges::any_of(m_model.report().largestFolders, dominates);
     }
     case UsageColumn::Deletes:
-        return m_model.totalRate().hour.deletes > 0;
+        return !m_isNarrow && m_model.totalRate().hour.deletes > 0;
     case UsageColumn::Keys:
     case UsageColumn::Writes:
         return !m_isNarrow;
@@ -226,7 +229,7 @@ bool UsageTable::saysSomething(UsageColumn column) const
 /// Has room for the longest number that the column can get, so that no width changes with the rates.
 int UsageTable::widthOf(UsageColumn column) const
 {
-    constexpr int padding = 14;
+    constexpr int padding = 19;
     const UsageFigures &all = m_model.report().root.figures;
     QString longest = formatSize(qint64(888) << 20) + u' ';
     if (column == UsageColumn::Revisions || column == UsageColumn::Keys)

@@ -3,6 +3,7 @@
 
 #include "core/usage/usagereport.h"
 #include "ui/usage/treemaplayout.h"
+#include "ui/usage/usagebar.h"
 #include "ui/usage/usagecells.h"
 #include "ui/usage/usagemodel.h"
 #include "ui/usage/usagenode.h"
@@ -59,11 +60,7 @@ UsageTreemap::UsageTreemap(UsageModel &model, QItemSelectionModel &selection, QW
 
 QColor UsageTreemap::colourOf(UsagePart part, const QPalette &palette)
 {
-    const QColor full = part == UsagePart::Current   ? QColor(0x6f, 0x94, 0xcc)
-                        : part == UsagePart::Old     ? QColor(0xe2, 0xb5, 0x5e)
-                        : part == UsagePart::Deleted ? QColor(0xa9, 0x8b, 0xc4)
-                                                     : QColor(0x8b, 0x93, 0xa0);
-    return blended(palette.color(QPalette::Base), full, 0.4);
+    return blended(palette.color(QPalette::Base), UsageBar::colourOf(part), 0.4);
 }
 
 // --- the tiles ---
@@ -331,7 +328,7 @@ void UsageTreemap::paintTile(QPainter &painter, const Tile &tile, const QByteArr
     write(usageRowName(*tile.node->row, prefix), isLarge && !tile.node->isRest() ? monospaceFont() : font(),
           true);
     write(formatSize(figures.storedBytes()), sizeFont, false);
-    if (isLarge)
+    if (isLarge && !tile.node->isRest())
         write(UsageCells::mainPart(figures), font(), false);
 }
 

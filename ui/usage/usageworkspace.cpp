@@ -130,7 +130,7 @@ void UsageWorkspace::showEvent(QShowEvent *event)
 {
     Workspace::showEvent(event);
     buildPage();
-    if (!event->spontaneous() && m_session.state() == Session::State::Open)
+    if (!event->spontaneous() && m_session.state() == Session::State::Open && !m_usage->isMeasured())
         m_usage->refreshIfStale();
 }
 
@@ -203,9 +203,12 @@ void UsageWorkspace::refresh()
 /// A defragmentation shrinks the file. A compaction frees its pages only some time after it was ordered.
 void UsageWorkspace::refreshAfterMaintenance()
 {
+    if (isVisible() && !m_usage->survey() && !m_usage->whole())
+        refresh(); // the cluster could not be reached when the page was shown
     const MemberState *const member = m_usage->fullestMember();
     // What has failed or was stopped is not started again unasked.
-    if (!isVisible() || m_usage->survey() || !m_usage->whole() || !member || !member->status)
+    if (!isVisible() || m_usage->survey() || !m_usage->whole() || m_usage->isMeasured() || !member ||
+        !member->status)
         return;
     const MemberStatus &status = *member->status;
     if (m_peak.memberId != status.memberId)

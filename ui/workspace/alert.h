@@ -17,7 +17,7 @@ struct Alert
     QString detail = {};        ///< what it is and what helps, in sentences
     bool isAlarm = false;       ///< an alarm of etcd is raised, also if something else is worse
     bool blocksSession = false; ///< nothing can be read, and only `detail` says why
-    QByteArray workspace = {};  ///< the id of the one that shows it; empty = the one that tells of it
+    QByteArray workspace = {};  ///< the id of the one that explains it; empty = the one that tells of it
 
     explicit operator bool() const { return severity != Severity::None; }
     friend bool operator==(const Alert &, const Alert &) = default;

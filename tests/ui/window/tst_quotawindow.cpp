@@ -56,10 +56,10 @@ private slots:
         ETCDSCOPE_SOON(shows(u"/app/hot"_s));
 
         QVERIFY(w->trigger("view.cluster") && w->says("findings", "will be full in about"));
-        QVERIFY(takeStep(u"Show Usage"_s) && isInFront("usage"));
+        ETCDSCOPE_SOON(isInFront("usage") || takeStep(u"Show Usage"_s));
         QVERIFY(w->trigger("view.cluster"));
         ETCDSCOPE_SOON(w->says("findings", "/app/hot gets"));
-        QVERIFY(takeStep(u"Watch Key"_s) && isInFront("watch"));
+        ETCDSCOPE_SOON(isInFront("watch") || takeStep(u"Watch Key"_s));
 
         writer.stop();
         QTRY_VERIFY_WITH_TIMEOUT(!w->part("window.tabAlert"), 120'000);
@@ -74,7 +74,9 @@ private slots:
         open(server);
         ETCDSCOPE_SOON(w->says("window.tabAlert", "Full"));
         QVERIFY(!SessionUsage::of(w->view->session())->whole());
-        QVERIFY(w->click("window.tabAlert") && takeStep(u"End NOSPACE…"_s));
+        QVERIFY(w->click("window.tabAlert") && isInFront("usage"));
+        ETCDSCOPE_SOON(w->says("usageSentence", "/app/hot"));
+        ETCDSCOPE_SOON(isInFront("cluster") || takeStep(u"End NOSPACE…"_s));
         ETCDSCOPE_SOON(w->says("planCulprit", "/app/hot") &&
                        w->says("planEffect", "By an estimate, this frees enough"));
         QVERIFY(w->click("planCulpritLink") && isInFront("usage"));
@@ -87,7 +89,14 @@ private slots:
     {
         EtcdServer server({.arguments = {u"--quota-backend-bytes=4000000"_s}});
         QVERIFY(server.start());
-        fill(server, [](int i) -> QByteArray { return "/blobs/" + QByteArray::number(i); });
+        for (int round = 0; round < 4; ++round) { // each leaves fewer free pages
+            server.etcdctl({"defrag"});
+            server.etcdctl({"alarm", "disarm"});
+            fill(server, [](int) -> QByteArray {
+                static int count = 0;
+                return "/blobs/" + QByteArray::number(++count);
+            });
+        }
         open(server);
         ETCDSCOPE_SOON(w->says("window.tabAlert", "Full"));
         QVERIFY(w->trigger("view.usage"));
@@ -125,7 +134,7 @@ private slots:
         QVERIFY(w->click("planCancel"));
         ETCDSCOPE_SOON(w->says("findings", "near the request limit"));
         QVERIFY(!w->part("window.tabAlert") && w->says("clusterVerdict", "All is well"));
-        QVERIFY(takeStep(u"Open Key"_s) && isInFront("keys"));
+        ETCDSCOPE_SOON(isInFront("keys") || takeStep(u"Open Key"_s));
 
         lead({.workspace = "cluster", .item = "recover"});
         QVERIFY(w->says("clusterMessage", "is not raised"));

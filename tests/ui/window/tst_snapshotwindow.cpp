@@ -161,7 +161,7 @@ private slots:
                        shows(u"The SHA-256 matches."_s) && shows(u"1 to 6."_s));
         QCOMPARE(namelessWidgets(*m_run->window) + misnamedButtons(*m_run->window), QString());
         action("maintenance.space")->trigger();
-        ETCDSCOPE_SOON(view()->workspace("usage")->isVisible() && shows(u"Old revisions"_s));
+        ETCDSCOPE_SOON(view()->workspace("usage")->isVisible() && shows(u"Exact at r 6"_s));
 
         Workspace::lead(view()->workspace("cluster"),
                         {.workspace = "keys", .item = "/app/colour", .revision = 2});

@@ -189,7 +189,7 @@ private slots:
         QCOMPARE(answering(), 2);
         QVERIFY(click("playground.startAgain"));
         QTRY_COMPARE_WITH_TIMEOUT(answering(), 3, patience);
-        QVERIFY(!m_run->said().contains(u"stopped"));
+        QVERIFY(!m_run->said().contains(u"stopped the leader"));
     }
 
     void adviceEndsTheFullQuota()

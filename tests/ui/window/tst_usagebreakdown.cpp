@@ -37,6 +37,7 @@ class TestUsageBreakdown : public QObject
 
     void open()
     {
+        m_server->etcdctl({"defrag"}); // else free pages may be the culprit of so small a file
         SessionSettings settings = settingsAt(m_server->port());
         settings.api = Profile::ApiChoice::V3;
         w = std::make_unique<DrivenWindow>(std::vector{keysWorkspace(), watchWorkspace(), usageWorkspace()},
@@ -165,7 +166,7 @@ private slots:
         QVERIFY(shows(UsageColumn::Writes) && w->part("usageTreemap"));
         w->window.resize(900, 700);
         ETCDSCOPE_SOON(!w->part("usageTreemap") && !shows(UsageColumn::Keys) && !shows(UsageColumn::Writes));
-        QVERIFY(w->part("usage.historyButton") && shows(UsageColumn::Bytes));
+        ETCDSCOPE_SOON(w->part("usage.historyButton") && shows(UsageColumn::Bytes));
     }
 
     void whatIsWrittenNowGetsARow()
@@ -243,7 +244,7 @@ private slots:
 
         QVERIFY(w->click("usageByFolder"));
         ETCDSCOPE_SOON(selected() == "/app/state/hot");
-        filter("team = red and (");
+        filter("has a and {");
         QVERIFY(lineSays(u"Expected"_s) && model().report().request.isPlain());
         QVERIFY(w->type("usageFilter", "team = red") && lineSays(u"Press Enter"_s));
         QVERIFY(SessionUsage::of(w->view->session())->request().isPlain());
@@ -263,12 +264,12 @@ private slots:
         put("/registry/configmaps/shop/a", "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{"
                                            "\"name\":\"a\",\"namespace\":\"shop\","
                                            "\"uid\":\"1\",\"managedFields\":[{\"manager\":\"reporter\","
-                                           "\"time\":\"2024-01-01T00:00:00Z\"}]}}");
-        put("/registry/namespaces/shop", "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\"}");
+                                           "\"time\":\"2024-01-01T00:00:00Z\"}]}}\n");
+        put("/registry/namespaces/shop", "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\"}\n");
         open();
         QVERIFY(w->click("usageByNamespace"));
         ETCDSCOPE_SOON(rows() == "shop");
-        QVERIFY(w->click("usageByKind"));
+        QVERIFY(!shows(UsageColumn::Bytes) && w->click("usageByKind"));
         ETCDSCOPE_SOON(rows().contains("configmaps namespaces"));
         QVERIFY(w->click("usageByWriter"));
         ETCDSCOPE_SOON(rows() == "reporter");
@@ -293,6 +294,7 @@ private slots:
         m_server->etcdctl({"del", "/app/users/ann"});
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"a.db"_s);
+        m_server->etcdctl({"defrag"});
         m_server->etcdctl({"snapshot", "save", QFile::encodeName(path)});
         open();
         SnapshotOpening opening(path);

@@ -161,6 +161,13 @@ private slots:
         QCOMPARE(w->part("measureConfirm") != nullptr, isProduction);
         QVERIFY(!isProduction || w->confirm("measure"));
         ETCDSCOPE_SOON(w->says("usageMark", "Exact at r 46"));
+
+        m_server->etcdctl({"compact", "--physical", "46"});
+        m_server->etcdctl({"defrag"});
+        ETCDSCOPE_SOON(w->says("usageAge", "These figures are from"));
+        ETCDSCOPE_SOON(w->says("usageCompactGain", "is not known"));
+        QVERIFY(w->trigger("view.keys") && w->trigger("view.usage"));
+        QVERIFY(!usage()->survey() && w->says("usageMark", "Exact at r 46"));
     }
 
     void aMeasurementStopsOrFailsAndTheFiguresStay()
