@@ -52,7 +52,9 @@ int main(int argc, char **argv)
                 return;
             }
             const Transaction put{
-                .conditions = {}, .success = {PutStep{"bench/beside", QByteArray(90, 'w')}}, .failure = {}};
+                .conditions = {},
+                .success = {PutStep{"bench/beside", QByteArray(90, 'w'), LeaseChoice::detach()}},
+                .failure = {}};
             calls.push_back(keys->commit(put).then(
                 &tick, [&, sent = clock.nsecsElapsed()](const Result<TransactionResult> &written) {
                     times.push_back((clock.nsecsElapsed() - sent) / 1'000);
