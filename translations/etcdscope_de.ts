@@ -2709,10 +2709,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Sie wächst um %1 pro Sekunde. An der Quota lehnt etcd neue Daten ab. Finden Sie, was geschrieben wird, und stoppen Sie es oder kompaktieren Sie.</translation>
     </message>
     <message>
-        <source>Nobody has compacted for a long time.</source>
-        <translation>Lange wurde nicht kompaktiert.</translation>
-    </message>
-    <message>
         <source>The database keeps %1 revisions. Compact, and start etcd with --auto-compaction-retention.</source>
         <translation>Die Datenbank hält %1 Revisionen. Kompaktieren Sie und starten Sie etcd mit --auto-compaction-retention.</translation>
     </message>
@@ -2735,6 +2731,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>%1 has %2. By default, etcd refuses a request above 1.5 MiB. Split the value, or raise --max-request-bytes.</source>
         <translation>%1 hat %2. Standardmäßig lehnt etcd Anfragen über 1,5 MiB ab. Teilen Sie den Wert oder erhöhen Sie --max-request-bytes.</translation>
+    </message>
+    <message>
+        <source>Much history has not been compacted.</source>
+        <translation>Viel Verlauf ist nicht kompaktiert.</translation>
     </message>
 </context>
 <context>
@@ -7392,6 +7392,10 @@ Sehen Sie, was er schreibt und wann die Datenbank voll ist.</translation>
         <source>, </source>
         <translation>, </translation>
     </message>
+    <message>
+        <source>not being written</source>
+        <translation>wird nicht geschrieben</translation>
+    </message>
 </context>
 <context>
     <name>UsageOutput</name>
@@ -7652,6 +7656,10 @@ Sehen Sie, was er schreibt und wann die Datenbank voll ist.</translation>
     <message>
         <source>A defragmentation shrinks the file by about %1.</source>
         <translation>Eine Defragmentierung verkleinert die Datei um etwa %1.</translation>
+    </message>
+    <message>
+        <source>A compaction to revision %1 frees about %2 of the counted keys, and an unknown amount of the others.</source>
+        <translation>Eine Kompaktierung bis Revision %1 gibt bei den gezählten Schlüsseln etwa %2 frei, bei den übrigen eine unbekannte Menge.</translation>
     </message>
 </context>
 <context>
@@ -22105,6 +22113,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>The v2 API keeps its keys in memory. It has no database file, no old revisions and no quota.</source>
         <translation>Die v2-API hält ihre Schlüssel im Arbeitsspeicher. Sie hat keine Datenbankdatei, keine alten Revisionen und keine Quota.</translation>
+    </message>
+    <message>
+        <source>The database was not measured. %1</source>
+        <translation>Die Datenbank wurde nicht gemessen. %1</translation>
     </message>
 </context>
 <context>

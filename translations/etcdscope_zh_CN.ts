@@ -2697,10 +2697,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>它每秒增长 %1。达到配额后，etcd 会拒绝新数据。请找出正在写入的内容并停止写入，或进行压缩。</translation>
     </message>
     <message>
-        <source>Nobody has compacted for a long time.</source>
-        <translation>已经很久没有压缩。</translation>
-    </message>
-    <message>
         <source>The database keeps %1 revisions. Compact, and start etcd with --auto-compaction-retention.</source>
         <translation>数据库保留了 %1 个修订版本。请压缩，并使用 --auto-compaction-retention 启动 etcd。</translation>
     </message>
@@ -2723,6 +2719,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>%1 has %2. By default, etcd refuses a request above 1.5 MiB. Split the value, or raise --max-request-bytes.</source>
         <translation>%1 的大小为 %2。etcd 默认拒绝超过 1.5 MiB 的请求。请拆分该值，或调高 --max-request-bytes。</translation>
+    </message>
+    <message>
+        <source>Much history has not been compacted.</source>
+        <translation>大量历史尚未压缩。</translation>
     </message>
 </context>
 <context>
@@ -7312,6 +7312,10 @@ key it writes, and when the database will be full.</source>
         <source>, </source>
         <translation>，</translation>
     </message>
+    <message>
+        <source>not being written</source>
+        <translation>当前没有写入</translation>
+    </message>
 </context>
 <context>
     <name>UsageOutput</name>
@@ -7569,6 +7573,10 @@ key it writes, and when the database will be full.</source>
     <message>
         <source>A defragmentation shrinks the file by about %1.</source>
         <translation>碎片整理可使文件缩小约 %1。</translation>
+    </message>
+    <message>
+        <source>A compaction to revision %1 frees about %2 of the counted keys, and an unknown amount of the others.</source>
+        <translation>压缩到修订版本 %1 可为已统计的键释放约 %2，其余键能释放多少尚不清楚。</translation>
     </message>
 </context>
 <context>
@@ -21937,6 +21945,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>The v2 API keeps its keys in memory. It has no database file, no old revisions and no quota.</source>
         <translation>v2 API 将键保存在内存中，没有数据库文件、旧修订版本和配额。</translation>
+    </message>
+    <message>
+        <source>The database was not measured. %1</source>
+        <translation>未能测量数据库。%1</translation>
     </message>
 </context>
 <context>

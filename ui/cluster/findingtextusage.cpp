@@ -62,7 +62,7 @@ FindingText FindingText::ofUsage(const ClusterFinding &finding, const ClusterSta
                               .arg(formatSize(qRound64(finding.rate))),
                 .step = Step::ShowUsage};
     case ClusterFinding::Kind::NotCompacted:
-        return {.headline = tr("Nobody has compacted for a long time."),
+        return {.headline = tr("Much history has not been compacted."),
                 .advice = tr("The database keeps %1 revisions. Compact, and start etcd with "
                              "--auto-compaction-retention.")
                               .arg(formatNumber(qRound64(finding.figure))),

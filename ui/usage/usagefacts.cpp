@@ -47,6 +47,8 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
     QList<Fact> facts;
     if (rates.watchedFor(now) < 1'000) // a shorter time gives no rate worth the name
         facts += Fact{UsageFacts::tr("writes are not counted yet"), {}};
+    else if (isKey && rate.now.writes == 0)
+        facts += Fact{UsageFacts::tr("not being written"), {}};
     else if (isKey)
         facts += Fact{UsageFacts::tr("rewritten %1 times a second"), factRate(rate.current.writes)};
     else

@@ -18,6 +18,7 @@
 #include <QMenu>
 #include <QPainter>
 #include <QPainterPath>
+#include <QScrollArea>
 #include <QScrollBar>
 #include <QStyledItemDelegate>
 
@@ -309,6 +310,11 @@ void UsageTable::keyPressEvent(QKeyEvent *event)
         emit openRequested();
     else
         QTreeView::keyPressEvent(event);
+    // On a small screen the page scrolls, and the table may lie below its edge.
+    for (QWidget *above = parentWidget(); above && event->isAccepted(); above = above->parentWidget()) {
+        if (auto *const page = qobject_cast<QScrollArea *>(above))
+            page->ensureWidgetVisible(this, 0, 0);
+    }
 }
 
 } // namespace etcdscope

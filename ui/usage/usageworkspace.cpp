@@ -79,8 +79,7 @@ void UsageWorkspace::buildActions()
         if (isSurveying())
             m_usage->survey()->stop();
     });
-    m_actions.culprit = add("culprit", tr("Select the &Largest"), Local,
-                            [this] { showItem({.workspace = "usage", .item = {}}); });
+    m_actions.culprit = add("culprit", tr("Select the &Largest"), Local, [this] { selectRow({}, false); });
     m_actions.refresh->setIcon(glyphIcon(Glyph::Refresh));
     updateActions();
 }
@@ -153,9 +152,16 @@ void UsageWorkspace::focusFirst()
 
 void UsageWorkspace::showItem(const Destination &destination)
 {
+    if (!m_usage->isMeasured() && m_usage->changedSizes() && !isSurveying())
+        refresh();
+    selectRow(destination.item, destination.isFolder);
+}
+
+void UsageWorkspace::selectRow(const QByteArray &name, bool isFolder)
+{
     m_sheets->closeSheet();
     focusFirst();
-    m_breakdown->reveal(destination.item, destination.isFolder);
+    m_breakdown->reveal(name, isFolder);
 }
 
 QJsonObject UsageWorkspace::saveState() const
@@ -189,7 +195,9 @@ void UsageWorkspace::followSurvey()
         return;
     }
     const bool wasMeasuring = !m_usage->isFile() && survey->step() != UsageSurvey::Step::Estimating;
-    message.showMessage(MessageBar::Severity::Error, surveyFailureSentence(*survey));
+    const QString cause = surveyFailureSentence(*survey);
+    message.showMessage(MessageBar::Severity::Error,
+                        wasMeasuring ? tr("The database was not measured. %1").arg(cause) : cause);
     connect(message.addButton(tr("Try Again"), QStringLiteral("usageRetry")), &QPushButton::clicked,
             wasMeasuring ? m_actions.measure : m_actions.refresh, &QAction::trigger, Qt::QueuedConnection);
 }

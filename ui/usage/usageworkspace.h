@@ -53,6 +53,8 @@ private:
 
     void buildActions();
     void buildPage();
+    /// An empty name selects the culprit.
+    void selectRow(const QByteArray &name, bool isFolder);
     void updateActions();
     void followSurvey();
     void refresh();

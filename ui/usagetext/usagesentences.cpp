@@ -143,6 +143,11 @@ QString usageRowName(const UsageRow &row, const QByteArray &parent)
 QString compactionSentence(const UsageReport &report, qint64 revision)
 {
     const qint64 gain = report.compactionGain(revision);
+    if (report.isPartial)
+        return UsageSentences::tr(
+                   "A compaction to revision %1 frees about %2 of the counted keys, and an unknown "
+                   "amount of the others.")
+            .arg(formatNumber(revision), formatSize(gain));
     if (gain > 0)
         return UsageSentences::tr("A compaction to revision %1 frees about %2 inside the file.")
             .arg(formatNumber(revision), formatSize(gain));
@@ -167,7 +172,7 @@ QString defragmentationSentence(const UsageReport &report, qint64 revision)
     QString text = defragmentationSentence(report.fileBytes - *alone);
     const qint64 both =
         report.sizeAfterDefragmenting(revision > 0 ? revision : report.at.value).value_or(*alone);
-    if (both < *alone)
+    if (!report.isPartial && both < *alone && formatSize(both) != formatSize(*alone))
         text += u' ' + UsageSentences::tr("Compact first, and it shrinks to about %1.").arg(formatSize(both));
     return text;
 }

@@ -108,6 +108,12 @@ private slots:
         ETCDSCOPE_SOON(w->says("usageAge", "The file has"));
         QVERIFY(w->click("usageAgeLink"));
         ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(55 * valueSize)) && !w->part("usageAge"));
+
+        // A warning that leads here does not show the old culprit.
+        writeHotKey(15);
+        ETCDSCOPE_SOON(w->says("usageAge", "The file has"));
+        w->view->workspace("usage")->showItem({.workspace = "usage", .item = {}});
+        ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(70 * valueSize)));
     }
 
     void leadsToACompactionAndFollowsIt()
@@ -186,6 +192,7 @@ private slots:
         ETCDSCOPE_SOON(w->part("usageStep"));
         m_server->kill();
         ETCDSCOPE_SOON(w->part("usageRetry"));
+        QVERIFY(w->says("usageMessage", "was not measured"));
         QVERIFY(w->says("usageMark", "estimated") && w->says("usageSentence", "Old revisions"));
     }
 
@@ -201,6 +208,8 @@ private slots:
         show();
         ETCDSCOPE_SOON(w->says("usagePartial", "Only keys that ada may read") && isHotKeySelected());
         QCOMPARE(usage()->whole()->total.keys, 2);
+        QVERIFY(w->says("usageCompactGain", "unknown amount") &&
+                !w->says("usageDefragmentGain", "Compact first"));
         QVERIFY(ActionRegistry::reasonOf(action("usage.measure")).contains(u"root"));
     }
 
