@@ -1663,6 +1663,10 @@ Hilfe: &apos;%1 --help&apos;
         <source>too large to format (the limits are %1 and %2 items)</source>
         <translation>zu groß zum Formatieren (die Grenzen sind %1 und %2 Elemente)</translation>
     </message>
+    <message>
+        <source>This Kubernetes object ends with a line feed, such as etcdctl prints after a value. An API server cannot read it.</source>
+        <translation>Dieses Kubernetes-Objekt endet mit einem Zeilenumbruch, wie ihn etcdctl nach einem Wert ausgibt. Ein API-Server kann es nicht lesen.</translation>
+    </message>
 </context>
 <context>
     <name>DiffRows</name>
@@ -17151,7 +17155,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>&amp;Number</source>
-        <translation>An&amp;zahl</translation>
+        <translation>&amp;Zahl</translation>
     </message>
     <message>
         <source>Make room in %1, and end the alarm NOSPACE?</source>
@@ -22351,6 +22355,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Not pasted: with this text, the value is too large to edit. %1</source>
         <translation>Nicht eingefügt: Mit diesem Text ist der Wert zu groß zum Bearbeiten. %1</translation>
+    </message>
+    <message>
+        <source>%1 What can be read is shown.</source>
+        <translation>%1 Angezeigt wird, was sich lesen lässt.</translation>
     </message>
 </context>
 <context>

@@ -1655,6 +1655,10 @@ Try &apos;%1 --help&apos;.
         <source>too large to format (the limits are %1 and %2 items)</source>
         <translation>太大，无法格式化（上限为 %1 和 %2 个元素）</translation>
     </message>
+    <message>
+        <source>This Kubernetes object ends with a line feed, such as etcdctl prints after a value. An API server cannot read it.</source>
+        <translation>此 Kubernetes 对象以换行符结尾，etcdctl 在值之后会输出这样的换行符。API 服务器无法读取它。</translation>
+    </message>
 </context>
 <context>
     <name>DiffRows</name>
@@ -22183,6 +22187,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Not pasted: with this text, the value is too large to edit. %1</source>
         <translation>未粘贴：加上这段文本后，值太大，无法编辑。%1</translation>
+    </message>
+    <message>
+        <source>%1 What can be read is shown.</source>
+        <translation>%1 现显示可以读取的部分。</translation>
     </message>
 </context>
 <context>

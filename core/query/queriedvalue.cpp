@@ -179,7 +179,10 @@ ValueText QueriedValue::shown()
 {
     if (isKubernetesCbor())
         return {.text = yamlOf(datum()), .syntax = TextSyntax::Yaml};
-    return textOfValue(bytes().toByteArray(), encoding(), m_limits);
+    ValueText whole = textOfValue(bytes().toByteArray(), encoding(), m_limits);
+    if (whole.value.error && whole.value.encoding.format == "kubernetes")
+        whole.text.clear(); // a part of the object would pass for all of it
+    return whole;
 }
 
 } // namespace etcdscope

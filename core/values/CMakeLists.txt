@@ -32,6 +32,8 @@ etcdscope_room(
   formats/picklereader.h
   formats/protobuf.cpp
   formats/protobuf.h
+  formats/protobufsalvage.cpp
+  formats/protobufsalvage.h
   formats/protobufwriter.cpp
   formats/scalars.cpp
   formats/schema.cpp

@@ -2,6 +2,7 @@
 #include "core/values/valuetext.h"
 
 #include "core/values/charsetedit.h"
+#include "core/values/formats/formats.h"
 #include "core/values/formats/yaml.h"
 #include "core/values/jsonrewriter.h"
 #include "core/values/jsonstyle.h"
@@ -40,6 +41,18 @@ void layOutJson(ValueText &shown, const DecodingLimits &limits)
         shown.text = rewriter.result();
 }
 
+void showReadablePart(ValueText &shown, const DecodingLimits &limits)
+{
+    using enum DecodingProblem;
+    const DecodingProblem problem = shown.value.error->problem;
+    if (problem != Malformed && problem != UnexpectedEnd && problem != TrailingContent)
+        return;
+    if (const Datum part = readablePartOfKubernetes(shown.value.layers.last(), limits); !part.items.empty()) {
+        shown.text = yamlOf(part);
+        shown.subject = kubernetesSubject(part);
+    }
+}
+
 bool isOneLine(const QByteArray &text)
 {
     return !QByteArrayView(text).trimmed().contains('\n');
@@ -58,6 +71,8 @@ ValueText textOfValue(const QByteArray &value, const Encoding &encoding, Decodin
     if (shown.value.error) {
         if (decoder.isText && detectValue(content).format != ValueFormat::Binary)
             shown.text = content;
+        else if (&decoder == &kubernetesDecoder)
+            showReadablePart(shown, limits);
     } else if (decoder.isText) {
         shown.text = content;
         if (decoder.syntax == TextSyntax::Json)

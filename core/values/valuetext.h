@@ -15,7 +15,7 @@ inline constexpr qsizetype longestText = 17 * 1024 * 1024;
 struct ValueText
 {
     DecodedValue value = {}; ///< without its datum, which is costly to keep and to destroy
-    QByteArray text = {};    ///< after an error: the innermost content if that is text, else empty
+    QByteArray text = {};    ///< after an error: the innermost text, or the readable part of an object
     TextSyntax syntax = TextSyntax::Plain;
     bool isEditable = false;
     QString subject = {}; ///< of a Kubernetes object: "Pod default/web"

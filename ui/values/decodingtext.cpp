@@ -81,6 +81,10 @@ QString DecodingText::place(const DecodingError &error)
 
 QString DecodingText::notDecoded(const DecodingError &error)
 {
+    if (error.problem == DecodingProblem::TrailingContent && error.detail == u"\n")
+        return tr("This Kubernetes object ends with a line feed, such as etcdctl prints after a value. An "
+                  "API server "
+                  "cannot read it.");
     switch (error.problem) {
     case DecodingProblem::Encrypted:
         return tr("This Kubernetes object is %1. Only the API server can read it.").arg(problem(error));

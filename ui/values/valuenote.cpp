@@ -125,7 +125,10 @@ void ValueNote::sayNotDecoded()
     const bool hasPlace = m_reader.decoded().value.layers.size() == 1 &&
                           error.problem != DecodingProblem::NoSchema &&
                           error.problem != DecodingProblem::Encrypted;
-    if (!say(m_reader.decoded().text.isEmpty() ? text : tr("%1 The original text is shown.").arg(text)))
+    const ValueText &shown = m_reader.decoded();
+    if (!say(shown.text.isEmpty()                          ? text
+             : shown.value.encoding.format == "kubernetes" ? tr("%1 What can be read is shown.").arg(text)
+                                                           : tr("%1 The original text is shown.").arg(text)))
         return;
     if (charsetNamed(error.step))
         offerCharsets(tr("Character Set…"), m_reader.decoded().value.encoding);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/formats/formats.h"
 #include "core/values/formats/protobuf.h"
+#include "core/values/formats/protobufsalvage.h"
 #include "core/values/scalartype.h"
 
 #include <QByteArrayList>
@@ -11,6 +12,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace etcdscope {
 
@@ -60,8 +62,6 @@ const MessageType *kubernetesType(const std::string &name)
         Schema all;
         for (const char *const line : kubernetesFields)
             addKubernetesType(all, QByteArray(line).split(' '));
-        // Older servers store this field in every object.
-        addKubernetesType(all, {"meta/v1.ObjectMeta", "15:clusterName:string:omit"});
         addKubernetesType(all, {"other", "1:metadata:meta/v1.ObjectMeta"});
         return all;
     }();
@@ -86,6 +86,27 @@ MessageType envelopeType(const QByteArray &message, const DecodingLimits &limits
     return type;
 }
 
+/// Names the two usual causes of a malformed envelope: a line end that a terminal or an editor has added, and
+/// a value that was cut.
+DecodingError causeOfDamage(const Coding &message)
+{
+    DecodingError error = message.error.value_or(DecodingError());
+    const qsizetype size = message.source.size();
+    std::vector<WireRecord> records;
+    const qsizetype reached = splitRecords(message, 0, size, records);
+    if (error.problem != DecodingProblem::Malformed || reached == size)
+        return error;
+    const QByteArray rest = message.source.sliced(reached);
+    const bool hasObject = std::ranges::find(records, 2U, &WireRecord::number) != records.end();
+    if (hasObject && (rest == "\n" || rest == "\r\n"))
+        return {
+            .problem = DecodingProblem::TrailingContent, .offset = reached, .detail = QStringLiteral("\n")};
+    if (uchar(rest.front()) ==
+        ((records.size() + 1) << 3 | size_t(WireType::Counted))) // the field that is due
+        return {.problem = DecodingProblem::UnexpectedEnd, .offset = size};
+    return error;
+}
+
 Datum decodeEnvelope(Coding &coding, MessageType &type)
 {
     if (coding.source.startsWith("k8s:enc:")) { // then provider:version:key:
@@ -97,9 +118,10 @@ Datum decodeEnvelope(Coding &coding, MessageType &type)
     Coding message(coding.source.sliced(kubernetesMagic.size()), {}, coding.limits);
     type = envelopeType(message.source, coding.limits);
     Datum envelope = decodeMessage(message, &type);
-    if (message.error)
-        coding.fail(message.error->problem, message.error->offset + kubernetesMagic.size(),
-                    message.error->detail);
+    if (message.error) {
+        const DecodingError cause = causeOfDamage(message);
+        coding.fail(cause.problem, cause.offset + kubernetesMagic.size(), cause.detail);
+    }
     return envelope;
 }
 
@@ -200,6 +222,23 @@ ValueDecoder::Guess recogniseKubernetes(const QByteArray &bytes, bool)
 }
 
 } // namespace
+
+Datum readablePartOfKubernetes(const QByteArray &value, const DecodingLimits &limits)
+{
+    if (!value.startsWith(kubernetesMagic))
+        return {};
+    const auto isOneValue = [](const MessageType &type) {
+        return type.name == "meta/v1.Time" || type.name == "meta/v1.MicroTime" ||
+               type.name == "intstr.IntOrString";
+    };
+    const QByteArray message = value.sliced(kubernetesMagic.size());
+    const MessageType type = envelopeType(
+        readableFieldsOf(message, *kubernetesType("runtime.Unknown"), isOneValue, limits), limits);
+    Coding coding(kubernetesMagic.toByteArray() + readableFieldsOf(message, type, isOneValue, limits), {},
+                  limits);
+    Datum object = decodeKubernetes(coding);
+    return coding.ok() && !object.items.empty() ? std::move(object) : Datum();
+}
 
 const ValueDecoder kubernetesDecoder{"kubernetes",     "Kubernetes", recogniseKubernetes,
                                      decodeKubernetes, nullptr,      TextSyntax::Yaml};

@@ -113,7 +113,11 @@ private slots:
             QByteArray("k8s\0", 4) + "\x0a\x09\x0a\x02v1\x12\x03Pod\x12\x0d\x0a\x0b\x0a\x03web\x1a\x04shop";
         server->etcdctl({"put", "/pod"}, pod);
         server->etcdctl({"put", "/secret"}, "k8s:enc:aescbc:v1:x:\xff\x01");
+        server->etcdctl({"put", "/printed"}, pod + '\n');
         open();
+        QVERIFY(goTo("/printed"));
+        ETCDSCOPE_SOON(w->says("valueNote", "ends with a line feed") &&
+                       textOf("valueReader").contains("name: web"));
         QVERIFY(goTo("/secret"));
         ETCDSCOPE_SOON(w->says("valueNote", "encrypted at rest: aescbc, key x"));
         QVERIFY(goTo("/pod"));

@@ -120,7 +120,13 @@ private slots:
     {
         for (const QString &kind : {u"pod"_s, u"job"_s}) {
             QByteArray stored = read(u"kubernetes/storage/%1.bin"_s.arg(kind));
-            stored.chop(stored.endsWith('\n')); // etcdctl has printed it
+            if (stored.endsWith('\n')) { // etcdctl has printed it
+                const ValueText damaged = textOfValue(stored);
+                stored.chop(1);
+                QVERIFY(damaged.value.error &&
+                        damaged.value.error->problem == DecodingProblem::TrailingContent);
+                QCOMPARE(damaged.text, textOfValue(stored).text);
+            }
             const ValueText shown = textOfValue(stored);
             QVERIFY(!shown.isEditable);
             QVERIFY2(shown.subject.contains(u" default/pi"), qPrintable(shown.subject));
@@ -135,7 +141,52 @@ private slots:
         for (QDirIterator files(m_folder.filePath(u"kubernetes/testdata"_s), {u"*.pb"_s}); files.hasNext();) {
             const QByteArrayList got = leaves(decodeValue(read(files.next())).datum);
             for (const QByteArray &leaf : leaves(datumOf(read(files.filePath().chopped(2) + u"json"_s))))
-                QVERIFY2(got.contains(leaf), qPrintable(files.fileName() + QString::fromUtf8(leaf)));
+                QVERIFY2(got.contains(leaf) || leaf.endsWith("=null"),
+                         qPrintable(files.fileName() + QString::fromUtf8(leaf)));
+        }
+    }
+
+    void storedObjectsAreWhatKubectlShows()
+    {
+        const QDir objects(sharedPath(u"kubernetes/objects"_s));
+        QStringList names = objects.entryList({u"*.bin"_s});
+        names.removeOne(u"CustomResourceDefinition.bin"_s); // stored as v1beta1, which has another shape
+        QVERIFY(names.size() > 50);
+        // The stored version may be another, and null counts as absent. The API server adds the type of a
+        // StatefulSet's claims when it reads them.
+        const auto compared = [](const Datum &object) {
+            QByteArrayList all = leaves(object);
+            all.removeIf([](const QByteArray &leaf) {
+                return leaf.startsWith(".metadata.resourceVersion=") || leaf.startsWith(".apiVersion=") ||
+                       leaf.endsWith("=null") ||
+                       leaf.startsWith(".spec.volumeClaimTemplates.0.apiVersion=") ||
+                       leaf.startsWith(".spec.volumeClaimTemplates.0.kind=");
+            });
+            return all;
+        };
+        QByteArrayList differences;
+        for (const QString &name : names) {
+            const QByteArrayList got = compared(decodeValue(read(objects.filePath(name))).datum);
+            const QByteArrayList expected =
+                compared(datumOf(read(objects.filePath(name.chopped(3) + u"json"_s))));
+            for (const QByteArray &leaf : got + expected) {
+                if (!got.contains(leaf) || !expected.contains(leaf))
+                    differences += name.toUtf8() + (got.contains(leaf) ? " has " : " lacks ") + leaf;
+            }
+        }
+        QVERIFY2(differences.isEmpty(), differences.join('\n').constData());
+    }
+
+    void aCutObjectShowsOnlyWhatTheWholeOneHas()
+    {
+        const QByteArray pod = read(sharedPath(u"kubernetes/objects/Pod.bin"_s));
+        const QByteArrayList whole = leaves(decodeValue(pod).datum);
+        for (qsizetype size = 100; size < pod.size() - 4; size += 7) {
+            const ValueText cut = textOfValue(pod.first(size));
+            QVERIFY(cut.value.error && cut.value.error->problem == DecodingProblem::UnexpectedEnd);
+            QVERIFY(!cut.isEditable && cut.subject.startsWith(u"Pod "));
+            for (const QByteArray &leaf : leaves(decodeValue(cut.text, {"yaml"}).datum))
+                QVERIFY2(whole.contains(leaf) || leaf.endsWith("={}"), leaf.constData());
         }
     }
 };

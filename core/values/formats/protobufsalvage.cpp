@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/formats/protobufsalvage.h"
+
+#include <google/protobuf/io/coded_stream.h>
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+void appendVarint(QByteArray &bytes, quint64 number)
+{
+    for (; number >= 0x80; number >>= 7)
+        bytes += char(number | 0x80);
+    bytes += char(number);
+}
+
+/// The record at `begin`, if its head is whole and its content runs past `end`.
+std::optional<WireRecord> cutRecordAt(const QByteArray &source, qsizetype begin, qsizetype end)
+{
+    google::protobuf::io::CodedInputStream stream(reinterpret_cast<const uchar *>(source.constData()) + begin,
+                                                  int(end - begin));
+    const quint32 tag = stream.ReadTag();
+    std::uint64_t length = 0;
+    if (WireType(tag & 7) != WireType::Counted || !stream.ReadVarint64(&length))
+        return std::nullopt;
+    return WireRecord{tag >> 3, WireType::Counted, begin, begin + stream.CurrentPosition(), end};
+}
+
+QByteArray readableFields(Coding &coding, qsizetype begin, qsizetype end, const MessageType &type,
+                          const OneValueTest &isOneValue, int depth)
+{
+    std::vector<WireRecord> records;
+    const qsizetype reached = splitRecords(coding, begin, end, records);
+    if (const std::optional<WireRecord> cut = cutRecordAt(coding.source, reached, end);
+        cut && fieldOf(&type, cut->number).message != nullptr)
+        records.push_back(*cut);
+
+    QByteArray kept;
+    for (const WireRecord &record : records) {
+        if (!coding.admit(depth, record.begin))
+            break;
+        const MessageField &field = fieldOf(&type, record.number);
+        if (field.type != MessageField::Type::Unknown && record.type != wireTypeOf(field.type))
+            continue;
+        if (field.message == nullptr) {
+            kept += coding.source.sliced(record.begin, record.end - record.begin);
+            continue;
+        }
+        const QByteArray inner =
+            readableFields(coding, record.content, record.end, *field.message, isOneValue, depth + 1);
+        // Half an entry of a map, or half a time, would read as another value.
+        const bool isWhole =
+            inner == QByteArrayView(coding.source).sliced(record.content, record.end - record.content) &&
+            record.begin != reached;
+        if (!isWhole && (inner.isEmpty() || field.isMap || isOneValue(*field.message)))
+            continue;
+        appendVarint(kept, quint64(record.number) << 3 | quint64(WireType::Counted));
+        appendVarint(kept, quint64(inner.size()));
+        kept += inner;
+    }
+    return kept;
+}
+
+} // namespace
+
+QByteArray readableFieldsOf(const QByteArray &message, const MessageType &type,
+                            const OneValueTest &isOneValue, const DecodingLimits &limits)
+{
+    Coding coding(message, {}, limits);
+    return readableFields(coding, 0, message.size(), type, isOneValue, 0);
+}
+
+} // namespace etcdscope
