@@ -61,7 +61,7 @@ class TestLiveUsage final : public QObject
         return commit(hundreds, 4, [=](size_t i) {
             std::vector<Step> steps;
             for (size_t key = i * 100; key < (i + 1) * 100; ++key)
-                steps.emplace_back(PutStep{prefix + QByteArray::number(quint64(100'000 + key)),
+                steps.emplace_back(PutStep{prefix + QByteArray::number(quint64(key) + 100'000),
                                            QByteArray(size, 'v'), LeaseChoice::detach()});
             return steps;
         });

@@ -165,6 +165,7 @@ class TestUsageRows : public QObject
         qint64 (*of)(const UsageFigures &) = [](const UsageFigures &one) { return one.valueBytes(); })
     {
         std::vector<qint64> bytes;
+        bytes.reserve(rows.size());
         for (const UsageRow &row : rows)
             bytes.push_back(sizes.at(row.name) == row.figures ? of(row.figures) : -1);
         return bytes == largest(sizes, count, of);
