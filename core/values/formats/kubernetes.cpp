@@ -6,6 +6,7 @@
 
 #include <QByteArrayList>
 #include <QByteArrayView>
+#include <QRegularExpression>
 #include <QStringList>
 
 #include <algorithm>
@@ -125,10 +126,39 @@ Datum decodeEnvelope(Coding &coding, MessageType &type)
     return envelope;
 }
 
+/// One such quantity makes every list of its kind fail in the API server.
+void findInvalidQuantities(const Datum &message, const MessageType *type, std::vector<const Datum *> &found)
+{
+    static const QRegularExpression valid(
+        QStringLiteral(R"(^[+-]?([0-9]+\.?[0-9]*|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]{1,9})?\z)"));
+    for (size_t i = 1; type && message.kind == Datum::Kind::Map && i < message.items.size(); i += 2) {
+        const quint32 number = fieldNumber(type, message.items[i - 1]);
+        const MessageField &field = fieldOf(type, number);
+        const Datum &value = message.items[i];
+        if (type->name == "resource.Quantity") {
+            if (number == 1 && !valid.match(QString::fromStdString(value.text)).hasMatch())
+                found.push_back(&value);
+        } else if (field.isRepeated) {
+            for (const Datum &item : value.items)
+                findInvalidQuantities(item, field.isMap ? fieldOf(field.message, 2).message : field.message,
+                                      found);
+        } else {
+            findInvalidQuantities(value, field.message, found);
+        }
+    }
+}
+
 QByteArray encodeEnvelope(Coding &coding, const Datum &wanted, const Datum *former)
 {
     Coding message(coding.source.mid(kubernetesMagic.size()));
     const MessageType type = envelopeType(message.source, coding.limits);
+    std::vector<const Datum *> before;
+    std::vector<const Datum *> after;
+    if (former)
+        findInvalidQuantities(*former, &type, before);
+    findInvalidQuantities(wanted, &type, after);
+    if (before.empty() && !after.empty()) // a broken object may be mended step by step
+        return coding.refuse(*after.front());
     const QByteArray bytes = encodeMessage(message, &type, wanted, former);
     coding.error = message.error;
     return kubernetesMagic.toByteArray() + bytes;
@@ -144,9 +174,10 @@ std::optional<Datum> apiScalar(Coding &coding, const Datum &message, const Messa
     if (const bool isFine = type.name == "meta/v1.MicroTime"; isFine || type.name == "meta/v1.Time") {
         const qint64 nanoseconds =
             isFine ? member(2).toSigned().value_or(0) : 0; // as the API server reads it
-        return message.items.empty()
-                   ? Datum()
-                   : Datum::ofText(utcText(member(1).toSigned().value_or(0), nanoseconds).toLatin1());
+        QString text = utcText(member(1).toSigned().value_or(0), 0);
+        if (isFine && !text.isEmpty()) // always with six digits
+            text.insert(text.size() - 1, QString::asprintf(".%06lld", nanoseconds / 1'000));
+        return message.items.empty() ? Datum() : Datum::ofText(text.toLatin1());
     }
     if (type.name == "resource.Quantity" || type.name.ends_with(".ExtraValue"))
         return member(1);

@@ -248,6 +248,25 @@ private slots:
         }
     }
 
+    void aQuantityThatKubernetesCannotReadIsRefused()
+    {
+        const Encoding fields{"kubernetes-fields"};
+        const QByteArray pod =
+            QByteArray("k8s\0", 4) +
+            encodeValue(
+                {{"protobuf"}},
+                datumOf(
+                    "{1: {1: \"v1\", 2: \"Pod\"}, 2: {2: {2: {8: {1: {1: \"memory\", 2: {1: \"1Gi\"}}}}}}}"))
+                .bytes;
+        for (const char *text : {"2Gi", "1.5G", "500m", "12e6", "7"})
+            QVERIFY2(decodeValue(retyped(pod, "1Gi", text, fields).bytes).datum.find("spec"), text);
+        for (const char *text : {"2GB", "2 Gi", "2K", "1,5Gi", ""}) {
+            const EncodedValue edited = retyped(pod, "1Gi", text, fields);
+            QVERIFY2(edited.error && edited.error->problem == DecodingProblem::CannotStore, text);
+        }
+        QCOMPARE(retyped(QByteArray(pod).replace("1Gi", "2GB"), "2GB", "1Gi", fields).bytes, pod);
+    }
+
     void ordinaryTextsAreNotDecoded()
     {
         for (const char *text : {"", "42", "administrator", "(none).", "Note: this\nis prose.",
