@@ -7665,6 +7665,14 @@ Sehen Sie, was er schreibt und wann die Datenbank voll ist.</translation>
         <source>A compaction to revision %1 frees about %2 of the counted keys, and an unknown amount of the others.</source>
         <translation>Eine Kompaktierung bis Revision %1 gibt bei den gezählten Schlüsseln etwa %2 frei, bei den übrigen eine unbekannte Menge.</translation>
     </message>
+    <message>
+        <source>A compaction to revision %1 frees between %2 and %3 inside the file.</source>
+        <translation>Eine Kompaktierung bis Revision %1 gibt in der Datei etwa %2 bis %3 frei.</translation>
+    </message>
+    <message>
+        <source>A defragmentation shrinks the file by between %1 and %2.</source>
+        <translation>Eine Defragmentierung verkleinert die Datei um etwa %1 bis %2.</translation>
+    </message>
 </context>
 <context>
     <name>UsageVerb</name>

@@ -7582,6 +7582,14 @@ key it writes, and when the database will be full.</source>
         <source>A compaction to revision %1 frees about %2 of the counted keys, and an unknown amount of the others.</source>
         <translation>压缩到修订版本 %1 可为已统计的键释放约 %2，其余键能释放多少尚不清楚。</translation>
     </message>
+    <message>
+        <source>A compaction to revision %1 frees between %2 and %3 inside the file.</source>
+        <translation>压缩到修订版本 %1 可在文件内释放约 %2 至 %3。</translation>
+    </message>
+    <message>
+        <source>A defragmentation shrinks the file by between %1 and %2.</source>
+        <translation>碎片整理可使文件缩小约 %1 至 %2。</translation>
+    </message>
 </context>
 <context>
     <name>UsageVerb</name>

@@ -311,9 +311,10 @@ void UsageTable::keyPressEvent(QKeyEvent *event)
     else
         QTreeView::keyPressEvent(event);
     // On a small screen the page scrolls, and the table may lie below its edge.
+    const QRect row = visualRect(currentIndex());
     for (QWidget *above = parentWidget(); above && event->isAccepted(); above = above->parentWidget()) {
         if (auto *const page = qobject_cast<QScrollArea *>(above))
-            page->ensureWidgetVisible(this, 0, 0);
+            page->ensureVisible(0, viewport()->mapTo(page->widget(), row.center()).y(), 0, row.height());
     }
 }
 

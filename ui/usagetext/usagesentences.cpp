@@ -34,6 +34,16 @@ QString overheadExplanation(const UsageReport &report)
     return text;
 }
 
+/// What an estimate cannot explain, if that matters. It may be history, which a compaction frees, or unfilled
+/// pages, which a defragmentation frees.
+qint64 bytesInDoubt(const UsageReport &report)
+{
+    if (report.isExact || report.isPartial || report.defragmentedBytes > 0 || report.at <= report.oldest)
+        return 0;
+    const qint64 unexplained = report.overheadBytes() - report.total.overheadBytes;
+    return unexplained * 10 > report.fileBytes ? unexplained : 0;
+}
+
 QString ungroupedName(const UsageRow &row)
 {
     if (!row.obstacle)
@@ -148,6 +158,13 @@ QString compactionSentence(const UsageReport &report, qint64 revision)
                    "A compaction to revision %1 frees about %2 of the counted keys, and an unknown "
                    "amount of the others.")
             .arg(formatNumber(revision), formatSize(gain));
+    if (const qint64 doubt = bytesInDoubt(report); doubt > 0 && gain > 0) {
+        const double share = std::min(1.0, double(revision - report.oldest.value) /
+                                               double(report.at.value - report.oldest.value));
+        return UsageSentences::tr("A compaction to revision %1 frees between %2 and %3 inside the file.")
+            .arg(formatNumber(revision),
+                 formatSize(std::max<qint64>(0, gain - qint64(share * double(doubt)))), formatSize(gain));
+    }
     if (gain > 0)
         return UsageSentences::tr("A compaction to revision %1 frees about %2 inside the file.")
             .arg(formatNumber(revision), formatSize(gain));
@@ -169,7 +186,11 @@ QString defragmentationSentence(const UsageReport &report, qint64 revision)
     const std::optional<qint64> alone = report.sizeAfterDefragmenting();
     if (!alone)
         return UsageSentences::tr("What a defragmentation frees is not known.");
-    QString text = defragmentationSentence(report.fileBytes - *alone);
+    const qint64 gain = report.fileBytes - *alone;
+    const qint64 doubt = bytesInDoubt(report);
+    QString text = doubt > 0 ? UsageSentences::tr("A defragmentation shrinks the file by between %1 and %2.")
+                                   .arg(formatSize(gain), formatSize(gain + doubt))
+                             : defragmentationSentence(gain);
     const qint64 both =
         report.sizeAfterDefragmenting(revision > 0 ? revision : report.at.value).value_or(*alone);
     if (!report.isPartial && both < *alone && formatSize(both) != formatSize(*alone))
