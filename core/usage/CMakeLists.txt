@@ -13,6 +13,8 @@ etcdscope_room(
   fileusage.h
   historyestimate.cpp
   historyestimate.h
+  knownmanagers.cpp
+  knownmanagers.h
   listedpage.h
   pastversions.cpp
   pastversions.h

@@ -2,8 +2,6 @@
 #include "core/usage/sessionusage.h"
 
 #include "core/base/call.h"
-#include "core/base/chained.h"
-#include "core/base/onworker.h"
 #include "core/base/steadytime.h"
 #include "core/cluster/clustermonitor.h"
 #include "core/history/historyspan.h"
@@ -13,7 +11,7 @@
 #include "core/session/session.h"
 #include "core/usage/estimatedusage.h"
 #include "core/usage/exactusage.h"
-#include "core/usage/usagecollector.h"
+#include "core/usage/knownmanagers.h"
 #include "core/usage/usagenotes.h"
 
 #include <QByteArray>
@@ -28,7 +26,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdlib>
-#include <map>
 #include <optional>
 #include <utility>
 
@@ -39,9 +36,7 @@ namespace {
 // In milliseconds.
 constexpr qint64 spanCheckInterval = 60'000;
 constexpr qint64 leastSpanCheckInterval = 10'000;
-constexpr qint64 managerLifetime = 60'000;
 
-constexpr size_t maxKnownManagers = 256;
 constexpr qint64 noticeableBytes = 64 * 1024; // the sizes of an idle member vary by some pages
 
 using SharedContents = std::shared_ptr<const SnapshotContents>;
@@ -274,13 +269,6 @@ public:
             emit q.surveyChanged();
     }
 
-    struct KnownManager
-    {
-        QByteArray name;
-        qint64 askedTime = 0;
-        Call<QByteArray> call;
-    };
-
     SessionUsage &q;
     Session &session;
     Link &link;
@@ -299,7 +287,7 @@ public:
     std::shared_ptr<const UsageReport> forRequest;
     UsageCulprit culprit;
     bool isOfOtherHistory = false;
-    std::map<QByteArray, KnownManager> managers;
+    KnownManagers managers{keys, session.snapshot() != nullptr};
 
     // Times are as steadyNow(), but for lastCompaction.
     Call<HistorySpan> spanCheck;
@@ -326,6 +314,7 @@ std::shared_ptr<SessionUsage> SessionUsage::of(Session &session)
 SessionUsage::SessionUsage(Session &session)
     : d(std::make_unique<Private>(*this, session))
 {
+    connect(&d->managers, &KnownManagers::changed, this, &SessionUsage::ticked);
 }
 
 SessionUsage::~SessionUsage()
@@ -466,27 +455,7 @@ std::optional<MemberStatus> SessionUsage::changedSizes() const
 
 QByteArray SessionUsage::managerOf(const QByteArray &key)
 {
-    if (key.isEmpty())
-        return {};
-    if (d->managers.size() >= maxKnownManagers && !d->managers.contains(key))
-        d->managers.clear();
-    Private::KnownManager &known = d->managers[key];
-    if (known.askedTime > 0 && (isFile() || steadyNow() - known.askedTime < managerLifetime))
-        return known.name;
-    known.askedTime = steadyNow();
-    known.call = chained<QByteArray>(
-        d->keys.store().get(key, {.isAutomatic = true}), this, [this, key](const Result<ReadResult> &read) {
-            if (!read)
-                return answered<QByteArray>(read.error());
-            return onWorker<QByteArray>(
-                this, [key, value = read->entry.value_or(Entry()).value,
-                       rules = d->keys.preferences().rules()] { return newestManager(key, value, rules); });
-        });
-    known.call.then(this, [this, &known](const Result<QByteArray> &name) {
-        if (name && std::exchange(known.name, *name) != *name)
-            emit ticked();
-    });
-    return known.name;
+    return d->managers.of(key);
 }
 
 qint64 SessionUsage::lastCompaction() const

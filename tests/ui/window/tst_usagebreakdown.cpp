@@ -273,6 +273,8 @@ private slots:
         ETCDSCOPE_SOON(rows().contains("configmaps namespaces"));
         QVERIFY(w->click("usageByWriter"));
         ETCDSCOPE_SOON(rows() == "reporter");
+        ETCDSCOPE_SOON(SessionUsage::of(w->view->session())->managerOf("/registry/configmaps/shop/a") ==
+                       "reporter");
     }
 
     void rowsLeadToTheirKeys()
