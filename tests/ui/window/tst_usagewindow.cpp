@@ -196,6 +196,17 @@ private slots:
         QVERIFY(w->says("usageMark", "estimated") && w->says("usageSentence", "Old revisions"));
     }
 
+    void theErrorOfAnOutageGoesWithIt()
+    {
+        open(settingsAt(m_server->port()));
+        show();
+        m_server->kill();
+        usage()->refresh();
+        ETCDSCOPE_SOON(w->part("usageRetry"));
+        QVERIFY(m_server->start());
+        ETCDSCOPE_SOON(!w->part("usageRetry") && w->says("usageSentence", "Old revisions"));
+    }
+
     void aLimitedUserGetsHisKeys()
     {
         for (const char *command :
