@@ -11,6 +11,7 @@
 #include "ui/window/sessionview.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/errortext.h"
+#include "ui/workspace/workspace.h"
 
 #include <QAction>
 #include <QMenu>
@@ -223,7 +224,11 @@ void TroubleMenu::startRunaway()
     m_view.messages().show(runawayTopic,
                            {.text = tr("A client rewrites one key four times a second, for five minutes."),
                             .buttons = {{tr("Find It in Usage"), QStringLiteral("playground.showUsage"),
-                                         [view = &m_view] { view->showWorkspace("usage"); }},
+                                         [view = &m_view] {
+                                             if (view->showWorkspace("usage"))
+                                                 view->workspace("usage")->showItem(
+                                                     {.workspace = "usage", .item = {}});
+                                         }},
                                         {tr("Stop the Writer"), QStringLiteral("playground.stopWriter"),
                                          [action = m_stopRunaway] { action->trigger(); }}}});
     updateActions();

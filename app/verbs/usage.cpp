@@ -193,8 +193,16 @@ private:
         return surveyFailureSentence(*m_survey);
     }
 
-    void print(const UsageReport &report)
+    void print(UsageReport report)
     {
+        // After a failover, the name and the quota are those of the member that has failed.
+        if (UsageOutput &output = m_choice.output;
+            !m_source.isSnapshot() && output.endpoint != endpointVia(m_source.session())) {
+            output.endpoint = endpointVia(m_source.session());
+            output.memberName.clear();
+            output.quota = 0;
+            report.memberId = 0;
+        }
         const QByteArray text = m_choice.isJson ? usageAsJson(report, m_choice.output)
                                                 : usageAsText(report, m_choice.output).toUtf8();
         m_writing =

@@ -185,9 +185,11 @@ QByteArray usageAsJson(const UsageReport &report, const UsageOutput &output)
         integerMember("revision", report.at.value),
         integerMember("oldestRevision", unlessZero(report.oldest.value)),
         integerMember("compactTo", revision),
-        integerMember("compactionGainBytes", report.compactionGain(revision)),
+        integerMember("compactionGainBytes",
+                      report.isPartial ? std::nullopt : std::optional(report.compactionGain(revision))),
         integerMember("defragmentedBytes", report.sizeAfterDefragmenting()),
-        integerMember("compactedAndDefragmentedBytes", report.sizeAfterDefragmenting(revision)),
+        integerMember("compactedAndDefragmentedBytes",
+                      report.isPartial ? std::nullopt : report.sizeAfterDefragmenting(revision)),
         rowsMember("folders", listedRows(report.largestFolders, output)),
         rowsMember("keys", listedRows(report.largestKeys, output))};
     return '{' + members.join(',') + "}\n";

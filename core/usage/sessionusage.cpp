@@ -15,10 +15,7 @@
 #include "core/usage/usagenotes.h"
 
 #include <QByteArray>
-#include <QCoreApplication>
 #include <QDateTime>
-#include <QThread>
-#include <QThreadPool>
 #include <QTimer>
 #include <QUrl>
 #include <QVariant>
@@ -40,17 +37,6 @@ constexpr qint64 leastSpanCheckInterval = 10'000;
 constexpr qint64 noticeableBytes = 64 * 1024; // the sizes of an idle member vary by some pages
 
 using SharedContents = std::shared_ptr<const SnapshotContents>;
-
-/// Closing the file of a received snapshot frees its blocks, which takes long.
-SharedContents releasedOnWorker(const SharedContents &contents)
-{
-    return {contents.get(), [kept = std::make_shared<SharedContents>(contents)](const SnapshotContents *) {
-                if (qApp && QThread::currentThread() == qApp->thread())
-                    QThreadPool::globalInstance()->start([kept] { kept->reset(); });
-                else
-                    kept->reset();
-            }};
-}
 
 } // namespace
 
@@ -245,7 +231,7 @@ public:
         std::shared_ptr<const UsageReport> report = survey->report();
         if (const auto *const exact = dynamic_cast<const ExactUsage *>(survey); exact && !q.isFile()) {
             if (exact->contents().get() != contents.get()) {
-                contents = releasedOnWorker(exact->contents());
+                contents = exact->contents();
                 if (session.endpointInUse() != measuredEndpoint)
                     report = ofMemberInUse(*report);
             }
@@ -319,7 +305,7 @@ SessionUsage::SessionUsage(Session &session)
 
 SessionUsage::~SessionUsage()
 {
-    // Surveys go first, so that a worker is the last to hold a measured snapshot.
+    // Surveys borrow from the session, so they do not wait for QObject to delete them.
     qDeleteAll(findChildren<UsageSurvey *>(Qt::FindDirectChildrenOnly));
 }
 

@@ -115,7 +115,7 @@ void PlanSheet::showCulprit()
 void PlanSheet::sayGain(Effect &effect, Position position) const
 {
     std::shared_ptr<const UsageReport> report = m_usage.whole();
-    if (report && (m_usage.lastCompaction() > report->time || (m_culprit && isSurveying(m_usage))))
+    if (report && (m_usage.isCompactedSince() || (m_culprit && isSurveying(m_usage))))
         report.reset(); // it no longer fits
     GainText gain;
     if (m_purpose == Purpose::Recover)
