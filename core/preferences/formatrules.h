@@ -30,14 +30,20 @@ public:
     void set(const FormatRule &rule);
     void remove(const QString &pattern);
     [[nodiscard]] QList<FormatRule> all() const;
-    /// Of the rules that match, the one with the most fixed bytes. An empty rule if none does.
+    /// Of the rules that match, the one with the most fixed bytes. An empty rule if none does. Its encoding
+    /// has `key` and the encryptionKeys().
     [[nodiscard]] FormatRule ruleOf(QByteArrayView key) const;
+
+    /// Null = encrypted values stay unread.
+    [[nodiscard]] const std::shared_ptr<const EncryptionKeys> &encryptionKeys() const { return m_keys; }
+    void setEncryptionKeys(std::shared_ptr<const EncryptionKeys> keys) { m_keys = std::move(keys); }
 
     bool operator==(const FormatRules &) const = default;
 
 private:
     QList<std::pair<FormatRule, QByteArrayList>>
         m_rules; // with the bytes between the asterisks; the most specific first
+    std::shared_ptr<const EncryptionKeys> m_keys;
 };
 
 } // namespace etcdscope

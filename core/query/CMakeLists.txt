@@ -76,6 +76,7 @@ etcdscope_room(
   USES
   base
   text
+  kubernetes
   values
   preferences
   store

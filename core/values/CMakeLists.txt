@@ -90,6 +90,7 @@ etcdscope_room(
   USES
   base
   text
+  kubernetes
   LIBRARIES
   OpenSSL::Crypto
   PkgConfig::Formats

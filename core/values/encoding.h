@@ -4,7 +4,11 @@
 #include <QByteArrayList>
 #include <QString>
 
+#include <memory>
+
 namespace etcdscope {
+
+class EncryptionKeys;
 
 /// How the bytes of a value are to be read.
 struct Encoding
@@ -15,11 +19,21 @@ struct Encoding
     QByteArrayList wrappers = {};
     QString schemaFile = {}; ///< for protobuf and FlatBuffers; empty = fields by number
     QString message = {};    ///< the full name of a message or table in `schemaFile`
+    /// With these keys, a value that Kubernetes has encrypted is decrypted first, and encrypted again when it
+    /// is written. They are never saved.
+    std::shared_ptr<const EncryptionKeys> encryptionKeys = {};
+    /// The etcd key of the value; empty = unknown. The encryption may be bound to it, and it names an object
+    /// that cannot be decrypted. It is never saved, and not compared.
+    QByteArray key = {};
 
     [[nodiscard]] bool isAutomatic() const { return format.isEmpty() && wrappers.isEmpty(); }
     /// Whether the value is in this format with nothing around it.
     [[nodiscard]] bool isBare(const char *id) const { return wrappers.isEmpty() && format == id; }
-    bool operator==(const Encoding &) const = default;
+    bool operator==(const Encoding &other) const
+    {
+        return format == other.format && wrappers == other.wrappers && schemaFile == other.schemaFile &&
+               message == other.message && encryptionKeys == other.encryptionKeys;
+    }
 };
 
 /// The text in which a person sees a format.

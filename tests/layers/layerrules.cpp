@@ -33,7 +33,7 @@ const QMap<QString, Rooms> &coreOrder()
     static const QMap<QString, Rooms> order = {
         {QStringLiteral("core/base"), rooms("")},
         {QStringLiteral("core/text"), rooms("base")},
-        {QStringLiteral("core/values"), rooms("base text")},
+        {QStringLiteral("core/values"), rooms("base text kubernetes")},
         {QStringLiteral("core/kubernetes"), rooms("base")},
         {QStringLiteral("core/playground"), rooms("base text")},
         {QStringLiteral("core/net"), rooms("base text")},
@@ -45,10 +45,12 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/snapshot"), rooms("base text store")},
         {QStringLiteral("core/keys"), rooms("base store")},
         {QStringLiteral("core/preferences"), rooms("base text values")},
-        {QStringLiteral("core/query"), rooms("base text values preferences store keys")},
+        {QStringLiteral("core/query"), rooms("base text kubernetes values preferences store keys")},
         {QStringLiteral("core/edit"), rooms("base kubernetes preferences store keys")},
         {QStringLiteral("core/tables"), rooms("base text values preferences store keys query edit")},
         {QStringLiteral("core/transfer"), rooms("base text values preferences store keys query edit")},
+        {QStringLiteral("core/objects"),
+         rooms("base text kubernetes values preferences store keys query edit transfer")},
         {QStringLiteral("core/transactions"), rooms("base text store keys edit")},
         {QStringLiteral("core/history"), rooms("base store keys edit")},
         {QStringLiteral("core/watch"), rooms("base text values preferences store keys query edit history")},
@@ -88,6 +90,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/tunnel"),       QStringLiteral("core/kubernetes"),
         QStringLiteral("core/commands"),     QStringLiteral("core/text"),
         QStringLiteral("core/query"),        QStringLiteral("core/usage"),
+        QStringLiteral("core/objects"),
     };
     return rooms;
 }

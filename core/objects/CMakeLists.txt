@@ -1,0 +1,17 @@
+etcdscope_room(
+  objects
+  SOURCES
+  apiserverprefixes.h
+  manifest.h
+  namespaceplan.h
+  USES
+  base
+  text
+  kubernetes
+  values
+  preferences
+  store
+  keys
+  query
+  edit
+  transfer)

@@ -1,0 +1,24 @@
+etcdscope_tests(
+  ui_objects
+  USES
+  base
+  net
+  values
+  store
+  keys
+  edit
+  objects
+  profiles
+  session
+  playground
+  widgets
+  ui_workspace
+  ui_keys
+  ui_window
+  app
+  keysaccess
+  testsupport
+  LIBRARIES
+  etcdscope_proto
+  Qt6::Network
+  Qt6::Widgets)
