@@ -36,6 +36,18 @@ enum class DecodingProblem {
     TooPrecise,    ///< when writing: the number `detail` does not fit the 16-bit or 32-bit float that it
                    ///< replaces
     ReadOnly,      ///< when writing: the decoder has no encode()
+    // Of Kubernetes objects:
+    MissingKind,     ///< it does not say its apiVersion and kind
+    InvalidQuantity, ///< `detail` is the text, such as "2GB"
+    InvalidTime,     ///< `detail` is the text
+    InvalidBase64,
+    ExpectedText,
+    ExpectedList,
+    ExpectedMap,
+    UnknownField,   ///< when writing: the type has no field `detail`
+    DuplicateField, ///< when writing: the name `detail` stands twice in one map
+    ChangedKind,    ///< when writing: `detail` is "kind" or "apiVersion"
+    NeedsQuotes,    ///< when writing: `detail` has no quotes, and may be meant as a text or as something else
 };
 
 /// The first problem and its place. Line and column count from 1; the column counts characters (code points).
@@ -50,6 +62,7 @@ struct DecodingError
     QString step = {};       ///< the name of the format or compression in whose bytes `offset` counts
     qsizetype mostBytes = 0; ///< with TooLarge: the limits that were in force
     qsizetype mostItems = 0;
+    QString field = {}; ///< in a Kubernetes object, if it is known: "spec.containers[0].image"
 };
 
 /// An error in a text, with the line and column of `offset`.

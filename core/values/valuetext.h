@@ -18,7 +18,9 @@ struct ValueText
     QByteArray text = {};    ///< after an error: the innermost text, or the readable part of an object
     TextSyntax syntax = TextSyntax::Plain;
     bool isEditable = false;
-    QString subject = {}; ///< of a Kubernetes object: "Pod default/web"
+    QString subject = {};              ///< of a Kubernetes object: "Pod default/web"
+    QByteArrayList unknownFields = {}; ///< of a Kubernetes object, see ApiObject
+    bool isKindUnknown = false;
 };
 
 /// Decodes a value and lays it out. Call it on a worker.
@@ -38,7 +40,13 @@ struct ValueText
 [[nodiscard]] Difference readableDifference(const QByteArray &left, const QByteArray &right,
                                             const Encoding &encoding = {});
 
-/// Returns the error of `edited` if `saved` is valid in a format and `edited` is not. Call it on a worker.
+/// Returns the cause if an API server can read the object `saved`, and cannot read `edited`. Such an edit
+/// must be refused, in whatever view it was made: of `encoding`, only the keys for decryption count. Call it
+/// on a worker.
+[[nodiscard]] std::optional<DecodingError> objectDamageOf(const QByteArray &saved, const QByteArray &edited,
+                                                          const Encoding &encoding = {});
+/// Returns objectDamageOf(), or else the error of `edited` if `saved` is valid in a format and `edited` is
+/// not. Call it on a worker.
 [[nodiscard]] std::optional<DecodingError> damageOf(const QByteArray &saved, const QByteArray &edited,
                                                     const Encoding &encoding = {});
 

@@ -4,7 +4,22 @@
 #include "ui/widgets/format.h"
 #include "ui/widgets/formatname.h"
 
+#include <QRegularExpression>
+
 namespace etcdscope {
+
+QString DecodingText::invalidQuantity(const QString &text)
+{
+    static const QRegularExpression sizeWithUnit(
+        QStringLiteral("^([0-9]{1,18}(?:\\.[0-9]{1,9})?) *([KMGTPE])i?B?\\z"),
+        QRegularExpression::CaseInsensitiveOption);
+    const QRegularExpressionMatch size = sizeWithUnit.match(text);
+    if (!size.hasMatch())
+        return tr("“%1” is not a quantity; write a number such as 2, 0.5, 500m, 128Mi or 1G").arg(text);
+    const QString unit = size.captured(2).toUpper();
+    return tr("“%1” is not a quantity; write %2 or %3")
+        .arg(text, size.captured(1) + unit + u'i', size.captured(1) + (unit == u"K" ? unit.toLower() : unit));
+}
 
 QString DecodingText::problem(const DecodingError &error)
 {
@@ -69,12 +84,37 @@ QString DecodingText::problem(const DecodingError &error)
             .arg(error.detail);
     case DecodingProblem::ReadOnly:
         return tr("%1 is read-only here").arg(formatName(error.step));
+    case DecodingProblem::MissingKind:
+        return tr("apiVersion or kind is missing");
+    case DecodingProblem::InvalidQuantity:
+        return invalidQuantity(error.detail);
+    case DecodingProblem::InvalidTime:
+        return tr("“%1” is not a time; write it like 2026-01-31T12:00:00Z").arg(error.detail);
+    case DecodingProblem::InvalidBase64:
+        return tr("this field holds bytes, which are written in Base64");
+    case DecodingProblem::ExpectedText:
+        return tr("text expected");
+    case DecodingProblem::ExpectedList:
+        return tr("list expected");
+    case DecodingProblem::ExpectedMap:
+        return tr("names with values expected");
+    case DecodingProblem::UnknownField:
+        return tr("there is no field “%1” here").arg(error.detail);
+    case DecodingProblem::DuplicateField:
+        return tr("“%1” occurs twice").arg(error.detail);
+    case DecodingProblem::ChangedKind:
+        return tr("the %1 of a stored object cannot be changed").arg(error.detail);
+    case DecodingProblem::NeedsQuotes:
+        return tr("%1 is ambiguous; write \"%1\" for a text, or else true, false or a plain number")
+            .arg(error.detail);
     }
     return {};
 }
 
 QString DecodingText::place(const DecodingError &error)
 {
+    if (error.line == 0 && !error.field.isEmpty())
+        return error.field;
     return error.line > 0 ? tr("line %1, column %2").arg(formatNumber(error.line), formatNumber(error.column))
                           : tr("byte %1").arg(formatNumber(error.offset));
 }

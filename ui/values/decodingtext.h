@@ -26,6 +26,7 @@ public:
 
 private:
     [[nodiscard]] static QString place(const DecodingError &error);
+    [[nodiscard]] static QString invalidQuantity(const QString &text);
 };
 
 } // namespace etcdscope
