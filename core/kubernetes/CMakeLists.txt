@@ -4,6 +4,8 @@ etcdscope_room(
   objectkey.cpp
   objectkey.h
   protobuffields.h
+  resourcepath.cpp
+  resourcepath.h
   storedobject.cpp
   storedobject.h
   writeeffects.cpp

@@ -1,62 +1,77 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/kubernetes/objectkey.h"
 
-#include <QByteArrayList>
-#include <QHash>
+#include <algorithm>
 
 namespace etcdscope {
 
 namespace {
 
-QHash<QByteArray, QByteArray> kindsByResourcePath()
+bool isOpaqueObject(const StoredObject &object)
 {
-    QHash<QByteArray, QByteArray> kinds{
-        {"minions", "Node"},
-        {"controllers", "ReplicationController"},
-        {"ingress", "Ingress"},
-        {"services/specs", "Service"},
-        {"services/endpoints", "Endpoints"},
-        {"apiextensions.k8s.io/customresourcedefinitions", "CustomResourceDefinition"},
-        {"apiregistration.k8s.io/apiservices", "APIService"}};
-    const QByteArrayList regular =
-        QByteArray("CertificateSigningRequest ClusterRole ClusterRoleBinding ConfigMap ControllerRevision "
-                   "CronJob CSIDriver CSINode CSIStorageCapacity DaemonSet Deployment DeviceClass "
-                   "EndpointSlice Event FlowSchema HorizontalPodAutoscaler IngressClass IPAddress Job Lease "
-                   "LimitRange MutatingWebhookConfiguration Namespace NetworkPolicy PersistentVolume "
-                   "PersistentVolumeClaim Pod PodDisruptionBudget PodTemplate PriorityClass "
-                   "PriorityLevelConfiguration ReplicaSet ResourceClaim ResourceClaimTemplate ResourceQuota "
-                   "ResourceSlice Role RoleBinding RuntimeClass Secret ServiceAccount ServiceCIDR "
-                   "StatefulSet StorageClass ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding "
-                   "ValidatingWebhookConfiguration VolumeAttachment VolumeAttributesClass")
-            .split(' ');
-    for (const QByteArray &kind : regular) {
-        QByteArray plural = kind.toLower();
-        if (plural.endsWith('y'))
-            plural.replace(plural.size() - 1, 1, "ie");
-        else if (plural.endsWith('s'))
-            plural += 'e';
-        kinds.insert(plural + 's', kind);
-    }
-    return kinds;
+    return object.isDamaged || !object.provider.isEmpty();
+}
+
+/// Whether an API server would keep the object at this path.
+bool belongsAt(const StoredObject &object, const ResourcePath &path)
+{
+    if (path.isRecord())
+        return object.name.isEmpty();
+    if (path.name != QByteArrayView(object.name) || path.nameSpace != QByteArrayView(object.nameSpace))
+        return false;
+    if (path.builtIn) // without the group, since some kinds have changed theirs
+        return path.kind() == QByteArrayView(object.kind);
+    const QByteArray group = object.apiVersion.left(std::max<qsizetype>(object.apiVersion.indexOf('/'), 0));
+    if (!path.group().isEmpty())
+        return path.group() == QByteArrayView(group);
+    // An API server of its own, such as OpenShift's, or a newer Kubernetes.
+    const BuiltInResource *const known = BuiltInResource::ofKind(object.kind);
+    return group.contains('.') && !(known && known->group == QByteArrayView(group));
 }
 
 } // namespace
 
-std::optional<StoredObject> objectNamedBy(const QByteArray &key)
+std::optional<StoredObject> objectNamedBy(QByteArrayView key)
 {
-    static const QHash<QByteArray, QByteArray> kinds = kindsByResourcePath();
-    if (usualResourceFolder(key).isEmpty())
+    const std::optional<ResourcePath> path = ResourcePath::guessed(key);
+    if (!path || path->isRecord())
         return std::nullopt;
-    QByteArrayList parts = key.split('/').mid(2);
-    QByteArray kind = kinds.value(parts.first());
-    if (kind.isEmpty()) {
-        kind = kinds.value(parts.first() + '/' + parts.at(1));
-        parts.removeFirst();
+    return StoredObject{.kind = path->kind().toByteArray(),
+                        .nameSpace = path->nameSpace.toByteArray(),
+                        .name = path->name.toByteArray()};
+}
+
+std::optional<StoredObject> identifiedObject(QByteArrayView key, const QByteArray &value)
+{
+    std::optional<StoredObject> object = storedObject(value);
+    if (!object || !isOpaqueObject(*object))
+        return object;
+    if (const std::optional<StoredObject> named = objectNamedBy(key)) {
+        if (!named->kind.isEmpty())
+            object->kind = named->kind;
+        object->nameSpace = named->nameSpace;
+        object->name = named->name;
     }
-    parts.removeFirst();
-    if (kind.isEmpty() || parts.isEmpty() || parts.size() > 2 || parts.contains(QByteArray()))
+    return object;
+}
+
+std::optional<ResourcePath> pathOfObject(QByteArrayView key, const QByteArray &value)
+{
+    const std::optional<StoredObject> object = key.startsWith('/') ? storedObject(value) : std::nullopt;
+    if (!object)
         return std::nullopt;
-    return StoredObject{.kind = kind, .nameSpace = parts.value(parts.size() - 2), .name = parts.last()};
+    if (isOpaqueObject(*object))
+        return ResourcePath::guessed(key);
+    // A folder has one part or two, and the longer path wins.
+    std::optional<ResourcePath> best;
+    qsizetype slash = key.lastIndexOf('/');
+    for (int parts = 2; parts <= 4 && slash > 0; ++parts) {
+        slash = key.lastIndexOf('/', slash - 1);
+        const std::optional<ResourcePath> path = ResourcePath::below(key.first(slash + 1), key);
+        if (path && path->isWellFormed() && belongsAt(*object, *path))
+            best = path;
+    }
+    return best;
 }
 
 } // namespace etcdscope

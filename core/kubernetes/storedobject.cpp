@@ -2,6 +2,7 @@
 #include "core/kubernetes/storedobject.h"
 
 #include "core/kubernetes/protobuffields.h"
+#include "core/kubernetes/resourcepath.h"
 
 #include <QCborMap>
 #include <QCborValue>
@@ -20,7 +21,8 @@ StoredObject protobufObject(QByteArrayView message)
     const ProtobufFields metadata = envelope[2][1];
     StoredObject object{.kind = envelope[1][2].bytes.toByteArray(),
                         .nameSpace = metadata[3].bytes.toByteArray(),
-                        .name = metadata[1].bytes.toByteArray()};
+                        .name = metadata[1].bytes.toByteArray(),
+                        .apiVersion = envelope[1][1].bytes.toByteArray()};
     object.isDamaged = isBroken || object.kind.isEmpty();
     return object;
 }
@@ -52,9 +54,10 @@ std::optional<StoredObject> documentObject(const QCborValue &document)
     const QCborValue metadata = memberOf(document, "metadata");
     StoredObject object{.kind = stringOf(document, "kind"),
                         .nameSpace = stringOf(metadata, "namespace"),
-                        .name = stringOf(metadata, "name")};
-    if (object.kind.isEmpty() || stringOf(document, "apiVersion").isEmpty() ||
-        stringOf(metadata, "uid").isEmpty() || !stringOf(metadata, "resourceVersion").isEmpty())
+                        .name = stringOf(metadata, "name"),
+                        .apiVersion = stringOf(document, "apiVersion")};
+    if (object.kind.isEmpty() || object.apiVersion.isEmpty() || stringOf(metadata, "uid").isEmpty() ||
+        !stringOf(metadata, "resourceVersion").isEmpty())
         return std::nullopt;
     return object;
 }
@@ -97,8 +100,7 @@ std::optional<StoredObject> storedObject(const QByteArray &value)
 
 QByteArray usualResourceFolder(const QByteArray &key)
 {
-    for (const QByteArrayView prefix : {QByteArrayView("/registry/"), QByteArrayView("/kubernetes.io/"),
-                                        QByteArrayView("/openshift.io/")}) {
+    for (const QByteArray &prefix : usualApiServerPrefixes()) {
         if (key.startsWith(prefix))
             return key.left(key.indexOf('/', prefix.size()) + 1);
     }
@@ -107,22 +109,9 @@ QByteArray usualResourceFolder(const QByteArray &key)
 
 bool isBuiltInResourceFolder(const QByteArray &folder)
 {
-    static const QByteArrayList names =
-        QByteArray(
-            "certificatesigningrequests clusterrolebindings clusterroles configmaps controllerrevisions "
-            "controllers cronjobs csidrivers csinodes csistoragecapacities daemonsets deployments "
-            "deviceclasses endpointslices events flowschemas horizontalpodautoscalers ingress "
-            "ingressclasses ipaddresses jobs leases limitranges masterleases minions "
-            "mutatingwebhookconfigurations namespaces networkpolicies persistentvolumeclaims "
-            "persistentvolumes poddisruptionbudgets pods podtemplates priorityclasses "
-            "prioritylevelconfigurations ranges replicasets resourceclaims resourceclaimtemplates "
-            "resourcequotas resourceslices rolebindings roles runtimeclasses secrets serviceaccounts "
-            "servicecidrs services statefulsets storageclasses validatingadmissionpolicies "
-            "validatingadmissionpolicybindings validatingwebhookconfigurations volumeattachments "
-            "volumeattributesclasses")
-            .split(' ');
     const QByteArray name = folder.split('/').value(2);
-    return names.contains(name) || name.endsWith(".k8s.io");
+    return BuiltInResource::inFolder(name) || name == "services" || name.endsWith(".k8s.io") ||
+           ResourcePath{.folder = name}.isRecord();
 }
 
 } // namespace etcdscope

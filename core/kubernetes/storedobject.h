@@ -15,6 +15,7 @@ struct StoredObject
     QByteArray kind = {};
     QByteArray nameSpace = {};
     QByteArray name = {};
+    QByteArray apiVersion = {};
     QByteArray provider = {}; ///< of the encryption, such as "aesgcm"; empty = not encrypted
     bool isDamaged = false;   ///< certainly unreadable; false does not prove the opposite
 
