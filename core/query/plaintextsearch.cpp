@@ -130,10 +130,8 @@ QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
         return found;
     const QByteArray line =
         decoder.isText ? decoded.layers.last()
-                       : m_budget->exempt([&value] { return notationLine(value.datum(), longestText); });
+                       : m_budget->exempt([&decoded] { return notationLine(decoded.datum, longestText); });
     if (!decoder.isText && has(inText(asStdView(line))))
-        return found;
-    if (value.isKubernetesCbor() && has(inText(asStdView(notationLine(decoded.datum, longestText)))))
         return found;
     return mayBeInLayoutOf(asStdView(line))
                ? eitherVerdict(found,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/queriedvalue.h"
 
-#include "core/values/formats/yaml.h"
+#include "core/values/formats/formats.h"
 #include "core/values/secret.h"
 
 #include <QByteArray>
@@ -64,7 +64,6 @@ void QueriedValue::reset(const QueriedKey &key)
         m_chosen.reset();
     m_form.reset();
     m_decoded.reset();
-    m_object.reset();
     m_hasTree = false;
 }
 
@@ -143,17 +142,7 @@ const DecodedValue &QueriedValue::decoded()
 
 const Datum &QueriedValue::datum()
 {
-    const Datum &stored = decoded().datum;
-    if (!stored.hasTag("55799"))
-        return stored;
-    if (!m_object)
-        m_object = withoutKubernetesCbor(stored);
-    return *m_object;
-}
-
-bool QueriedValue::isKubernetesCbor()
-{
-    return form() == Form::Decoded && datum().kind != decoded().datum.kind;
+    return decoded().datum;
 }
 
 const Encoding &QueriedValue::encoding()
@@ -163,7 +152,8 @@ const Encoding &QueriedValue::encoding()
     if (form() == Form::Line)
         return text;
     const bool mayBeKubernetes =
-        bytes().startsWith("{\"apiVersion\":\"") || bytes().startsWith("{\"kind\":\"");
+        kubernetesDecoder.recognises(QByteArray::fromRawData(bytes().data(), bytes().size()), true) !=
+        ValueDecoder::Guess::No;
     return form() == Form::Json && !mayBeKubernetes ? json : decoded().encoding;
 }
 
@@ -177,8 +167,6 @@ std::optional<Datum> QueriedValue::covered()
 
 ValueText QueriedValue::shown()
 {
-    if (isKubernetesCbor())
-        return {.text = yamlOf(datum()), .syntax = TextSyntax::Yaml};
     ValueText whole = textOfValue(bytes().toByteArray(), encoding(), m_limits);
     if (whole.value.error && whole.value.encoding.format == "kubernetes")
         whole.text.clear(); // a part of the object would pass for all of it

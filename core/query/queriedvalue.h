@@ -48,15 +48,14 @@ public:
     [[nodiscard]] Form form();
     [[nodiscard]] const FieldTree &tree();
     [[nodiscard]] const DecodedValue &decoded();
-    /// The tree of decoded(), with the names of Kubernetes CBOR as texts.
+    /// The tree of decoded().
     [[nodiscard]] const Datum &datum();
     /// The format and the wrappers that the value turned out to have.
     [[nodiscard]] const Encoding &encoding();
     /// The object with masks, if the value is a Secret.
     [[nodiscard]] std::optional<Datum> covered();
-    /// As the editor shows it, without masks. Kubernetes CBOR, which it shows in hexadecimal, becomes YAML.
+    /// As the editor shows it, without masks.
     [[nodiscard]] ValueText shown();
-    [[nodiscard]] bool isKubernetesCbor();
 
 private:
     FormatRules m_rules;
@@ -66,7 +65,6 @@ private:
     mutable std::optional<Encoding> m_chosen;
     std::optional<Form> m_form;
     std::optional<DecodedValue> m_decoded;
-    std::optional<Datum> m_object; // of CBOR with the tag that Kubernetes writes
     FieldTree m_tree;
     bool m_hasTree = false;
 };

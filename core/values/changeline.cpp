@@ -153,12 +153,10 @@ ChangeLine changeWithin(const std::optional<QByteArray> &before, const std::opti
     }
     DecodingLimits withTree = limits;
     withTree.needsTree = true;
-    DecodedValue former = decodeValue(*before, encoding, withTree);
-    DecodedValue present = decodeValue(*after, encoding, withTree);
+    const DecodedValue former = decodeValue(*before, encoding, withTree);
+    const DecodedValue present = decodeValue(*after, encoding, withTree);
     if (!former.error && !present.error) {
-        const Datum formerTree = withoutKubernetesCbor(std::move(former.datum));
-        const Datum presentTree = withoutKubernetesCbor(std::move(present.datum));
-        if (std::optional<ChangeLine> line = ChangedFields(formerTree, presentTree).line())
+        if (std::optional<ChangeLine> line = ChangedFields(former.datum, present.datum).line())
             return std::move(*line);
     }
     const auto isText = [](const DecodedValue &value) {

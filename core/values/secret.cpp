@@ -84,16 +84,6 @@ bool holdsSecretObject(const Datum &datum)
     return isSecretObject(datum) || std::ranges::any_of(datum.items, holdsSecretObject);
 }
 
-void turnBytesToText(Datum &datum)
-{
-    if (datum.hasTag("22") && datum.items.size() == 1) // RFC 8949: these bytes are Base64 in JSON
-        datum = Datum::ofText(datum.items[0].bytes().toBase64());
-    else if (datum.kind == Datum::Kind::Bytes)
-        datum = Datum::ofTextOrBytes(datum.bytes());
-    for (Datum &item : datum.items)
-        turnBytesToText(item);
-}
-
 /// Returns the decoded Secret; Null if it cannot be decoded.
 std::optional<Datum> readSecret(const QByteArray &value, const Encoding &encoding, DecodingLimits limits)
 {
@@ -110,7 +100,7 @@ std::optional<Datum> readSecret(const QByteArray &value, const Encoding &encodin
     const std::string_view bytes = asStringView(decoded.layers.last());
     if (!looksLikeSecret(decoded.layers.last()))
         return std::nullopt;
-    Datum object = withoutKubernetesCbor(std::move(decoded.datum));
+    Datum object = std::move(decoded.datum);
     if (holdsSecretObject(object))
         return object;
     const QByteArray &format = decoded.encoding.format;
@@ -248,16 +238,6 @@ bool mayBeSecret(const QByteArray &value, const Encoding &encoding)
     };
     return !encoding.wrappers.isEmpty() || markedCharset(value).value_or(Charset::Utf8) != Charset::Utf8 ||
            looksLikeSecret(value) || std::ranges::any_of(valueWrappers(), isWrappedIn);
-}
-
-Datum withoutKubernetesCbor(Datum datum)
-{
-    if (!datum.hasTag("55799") || datum.items.size() != 1 || datum.items[0].kind != Datum::Kind::Map ||
-        datum.items[0].find("kind") == nullptr)
-        return datum;
-    Datum object = std::move(datum.items[0]);
-    turnBytesToText(object);
-    return object;
 }
 
 std::optional<std::vector<Datum>> coveredVersions(const QByteArrayList &versions, const Encoding &encoding,

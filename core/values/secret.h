@@ -52,8 +52,4 @@ coveredVersions(const QByteArrayList &versions, const Encoding &encoding, const 
 [[nodiscard]] std::optional<Merge> coveredMerge(const QByteArray &base, const QByteArray &mine,
                                                 const QByteArray &theirs, const Encoding &encoding = {});
 
-/// Kubernetes writes the names and strings of CBOR as bytes, inside a tag. Returns such an object as it
-/// would be in JSON, and any other datum as it is.
-[[nodiscard]] Datum withoutKubernetesCbor(Datum datum);
-
 } // namespace etcdscope

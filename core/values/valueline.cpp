@@ -75,7 +75,7 @@ bool beginsAsPlainText(const QByteArray &begin)
            detection.content == KnownContent::None && richSummary(begin).isEmpty();
 }
 
-ValueLine lineOfDecoded(DecodedValue value, const Encoding &chosen, const DecodingLimits &limits)
+ValueLine lineOfDecoded(const DecodedValue &value, const Encoding &chosen, const DecodingLimits &limits)
 {
     using enum ValueLine::Kind;
     const qint64 size = value.layers.first().size();
@@ -100,7 +100,7 @@ ValueLine lineOfDecoded(DecodedValue value, const Encoding &chosen, const Decodi
     }
     if (value.encoding.format == "binary" || decoderOf(value.encoding.format).isText)
         return {Binary, QString::fromLatin1(contentName(detectValue(value.layers.first()).content)), size};
-    return {Text, datumLine(withoutKubernetesCbor(std::move(value.datum))), size};
+    return {Text, datumLine(value.datum), size};
 }
 
 std::optional<DecodedValue> quickDecoding(const QByteArray &value, const Encoding &encoding)
@@ -163,7 +163,7 @@ std::optional<ValueLine> quickValueLine(const QByteArray &begin, qint64 size, co
 {
     if (std::optional<DecodedValue> decoded =
             begin.size() == size ? quickDecoding(begin, encoding) : std::nullopt)
-        return lineOfDecoded(std::move(*decoded), encoding, quickLineLimits());
+        return lineOfDecoded(*decoded, encoding, quickLineLimits());
     if (size <= ValueLine::maxBytes || begin.isEmpty() ||
         !(encoding.isAutomatic() || encoding.isBare("text") || encoding.isBare("json")))
         return std::nullopt;

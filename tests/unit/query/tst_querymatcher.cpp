@@ -97,8 +97,9 @@ private slots:
         row("wrappers", stored("{\"a\": 1}", {"json", {"gzip"}}),
             "a = 1; @format = gzip; @format = JSON; @format != yaml", "@format != gzip; @format !~ js");
         row("character set", utf16("{\"a\": \"ü\"}"), "a = Ü", "a = u");
-        row("Kubernetes CBOR", stored("55799({h'6b696e64': h'506f64'})", {"cbor"}), "kind = Pod",
-            "kind = Job");
+        row("Kubernetes CBOR",
+            stored("55799({h'6b696e64': h'506f64', h'61706956657273696f6e': h'7631'})", {"cbor"}),
+            "kind = Pod", "kind = Job");
     }
 
     void judgesFields()
