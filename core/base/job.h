@@ -27,6 +27,7 @@ public:
         Recording,
         Comparison,
         Usage,
+        ObjectCheck,
     };
     enum class State {
         Ready, ///< not started

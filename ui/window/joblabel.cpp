@@ -46,6 +46,8 @@ JobLabel JobLabel::of(const Job &job)
         return {JobText::tr("Recording events"), "watch"};
     case Job::Type::Usage:
         return {JobText::tr("Measuring the database"), "usage"};
+    case Job::Type::ObjectCheck:
+        return {JobText::tr("Checking objects"), "cluster"};
     case Job::Type::Comparison: // never listed, because nothing is lost with it
         break;
     }

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/base/job.h"
+#include "core/objects/objectreport.h"
+#include "core/transfer/keysource.h"
+#include "core/values/encryption.h"
+
+#include <QByteArrayList>
+#include <QPointer>
+
+#include <deque>
+#include <memory>
+#include <optional>
+
+namespace etcdscope {
+
+class KeySpace;
+class ObjectTally;
+struct CheckContext;
+
+/// Finds the objects that break or block a Kubernetes API server, and counts how objects are encrypted. It
+/// reads all keys below the prefixes at one revision, from a server or a snapshot, and judges them on
+/// workers. It writes nothing. Destroying it cancels its work.
+class ObjectCheck final : public Job
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ObjectCheck)
+
+public:
+    /// An object is stuck this long after its deletionTimestamp, which includes its grace period.
+    static constexpr qint64 stuckAfterSeconds = 300;
+
+    struct Options
+    {
+        QByteArrayList prefixes = {}; ///< see findApiServerPrefixes()
+        std::shared_ptr<const EncryptionKeys> encryptionKeys = {};
+        qint64 now = 0; ///< in seconds since 1970; 0 = the present
+    };
+
+    /// Starts at once; finished() comes from the event loop. `keys` may be closed at any time. It reads only
+    /// within the ranges of their feed, which need not be loaded.
+    ObjectCheck(KeySpace &keys, const Options &options);
+    ~ObjectCheck() override;
+
+    /// Valid after finished(). After a stop or a failure it has what was found until then.
+    [[nodiscard]] const ObjectReport &report() const { return m_report; }
+    [[nodiscard]] const std::optional<TransferFailure> &failure() const { return m_failure; }
+
+    [[nodiscard]] qint64 progress() const override { return m_judged; } ///< keys
+    [[nodiscard]] qint64 total() const override { return m_expected; }
+    [[nodiscard]] bool needsSession() const override { return false; }
+    void stop() override;
+
+private:
+    /// A part that is with a worker, or waits for the parts before it.
+    struct Turn
+    {
+        Call<void> work = {};
+        std::shared_ptr<ObjectTally> tally = {};
+        qint64 keys = 0;
+    };
+
+    void readNamespaces();
+    void readObjects();
+    void judge(const SharedPart &part);
+    void collect();
+    void end(State state);
+
+    const QPointer<KeySpace> m_keys;
+    const std::shared_ptr<CheckContext> m_context; // constant once the Namespaces are read
+    const std::unique_ptr<ObjectTally> m_tally;
+    KeyRanges m_ranges;
+    std::unique_ptr<KeySource> m_source;
+    Call<SharedPart> m_reading;
+    std::deque<Turn> m_turns;
+    ObjectReport m_report;
+    std::optional<TransferFailure> m_failure;
+    qint64 m_judged = 0;
+    qint64 m_expected = 0;
+    bool m_isRead = false;
+};
+
+} // namespace etcdscope
