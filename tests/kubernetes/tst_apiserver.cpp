@@ -1,0 +1,347 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/keyspace.h"
+#include "core/objects/apiserverprefixes.h"
+#include "core/objects/manifest.h"
+#include "core/objects/objectcheck.h"
+#include "core/values/kubernetesobject.h"
+#include "core/values/notation.h"
+#include "core/values/valuetext.h"
+#include "tests/integration/sessionfixture.h"
+#include "tests/kubernetes/apiserver.h"
+#include "tests/support/otherclient.h"
+#include "tests/support/testclass.h"
+
+#include <QDateTime>
+#include <QDirIterator>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+#include <QSet>
+#include <QTest>
+
+#include <map>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Adds a line such as `.spec.ports.0.port=80` for each value. A null counts as absent.
+void addLeaves(const QJsonValue &value, const QString &path, QSet<QString> &leaves)
+{
+    const QJsonObject members = value.toObject();
+    const QJsonArray items = value.toArray();
+    for (auto member = members.begin(); member != members.end(); ++member)
+        addLeaves(member.value(), path + u'.' + member.key(), leaves);
+    for (qsizetype i = 0; i < items.size(); ++i)
+        addLeaves(items[i], path + u'.' + QString::number(i), leaves);
+    if (members.isEmpty() && items.isEmpty() && !value.isNull())
+        leaves +=
+            path + u'=' + QString::fromUtf8(QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact));
+}
+
+QString nameOf(const QJsonValue &object)
+{
+    return object[u"kind"].toString() + u' ' + object[u"metadata"][u"namespace"].toString() + u'/' +
+           object[u"metadata"][u"name"].toString();
+}
+
+/// What only one of two objects has, without the lines that match `ignored`.
+QStringList differencesOf(const QJsonValue &got, const QJsonValue &expected,
+                          const QRegularExpression &ignored)
+{
+    QSet<QString> ours;
+    QSet<QString> theirs;
+    addLeaves(got, {}, ours);
+    addLeaves(expected, {}, theirs);
+    QStringList lines;
+    for (const QString &leaf : (ours - theirs) + (theirs - ours)) {
+        if (!ignored.match(leaf).hasMatch())
+            lines += nameOf(expected) + (ours.contains(leaf) ? u" has "_s : u" lacks "_s) + leaf;
+    }
+    return lines;
+}
+
+QJsonObject jsonOf(const Datum &datum)
+{
+    return QJsonDocument::fromJson(notationLine(asJson(datum))).object();
+}
+
+std::map<QString, QJsonValue> byName(const QJsonArray &objects)
+{
+    std::map<QString, QJsonValue> named;
+    for (const QJsonValue object : objects)
+        named[nameOf(object)] = object;
+    return named;
+}
+
+} // namespace
+
+/// The API server is the judge. The functions share one cluster, which the last one breaks.
+class TestApiServer : public QObject
+{
+    Q_OBJECT
+
+    EtcdServer m_etcd;
+    ApiServer m_api;
+    std::shared_ptr<const EncryptionKeys> m_keys;
+
+    [[nodiscard]] bool kubectl(const QString &words, const QByteArray &input = {}) const
+    {
+        const Printed printed = m_api.kubectl(words.split(u' '), input);
+        if (!printed.ok)
+            qInfo().noquote() << words << printed.errors;
+        return printed.ok;
+    }
+    [[nodiscard]] QByteArray printedBy(const QString &words) const
+    {
+        return m_api.kubectl(words.split(u' ')).output;
+    }
+    /// The Deployment has two Pods; the StatefulSet, the DaemonSet and the Job have one each; one has no
+    /// owner.
+    [[nodiscard]] bool hasAllPods() const
+    {
+        return QTest::qWaitFor(
+            [this] {
+                QTest::qWait(500);
+                return printedBy(u"get pods -n shop -o name"_s).count('\n') == 6;
+            },
+            120'000);
+    }
+    [[nodiscard]] std::map<QByteArray, QByteArray> stored() const
+    {
+        std::map<QByteArray, QByteArray> values;
+        const QJsonArray all =
+            QJsonDocument::fromJson(m_etcd.etcdctl({"get", "--prefix", "/registry/", "-w", "json"}))[u"kvs"]
+                .toArray();
+        for (const QJsonValue one : all) {
+            values[QByteArray::fromBase64(one[u"key"].toString().toLatin1())] =
+                QByteArray::fromBase64(one[u"value"].toString().toLatin1());
+        }
+        return values;
+    }
+    [[nodiscard]] bool put(const QByteArray &key, const QByteArray &value) const
+    {
+        return m_etcd.etcdctl({"put", key}, value).startsWith("OK");
+    }
+    [[nodiscard]] Encoding encodingFor(const QByteArray &key) const
+    {
+        return {.encryptionKeys = m_keys, .key = key};
+    }
+    /// Checks as if an hour had passed, so that a deletion that has just begun is overdue.
+    [[nodiscard]] ObjectReport checked() const
+    {
+        Session session(settingsFor({m_etcd.url()}));
+        session.open();
+        if (!QTest::qWaitFor([&] { return isLive(session); }, 60'000))
+            return {};
+        KeySpace &keys = session.firstLink()->keys();
+        const Result<QByteArrayList> prefixes = awaited(findApiServerPrefixes(keys.store()));
+        const ObjectCheck check(keys, {.prefixes = prefixes ? *prefixes : QByteArrayList(),
+                                       .encryptionKeys = m_keys,
+                                       .now = QDateTime::currentSecsSinceEpoch() + 3'600});
+        return QTest::qWaitFor([&] { return !check.isActive(); }, 60'000) ? check.report() : ObjectReport();
+    }
+
+private slots:
+    void initTestCase()
+    {
+        if (!ApiServer::isInstalled())
+            QSKIP("needs kube-apiserver, kube-controller-manager and kubectl");
+        QVERIFY(m_etcd.start());
+        QVERIFY(m_api.start(m_etcd));
+        m_keys = EncryptionKeys::read(m_api.encryptionFile()).keys;
+        QVERIFY(m_keys);
+        QVERIFY(
+            m_api.kubectl({u"create"_s, u"--validate=false"_s, u"-f"_s, QStringLiteral(ETCDSCOPE_OBJECTS)})
+                .ok);
+        QVERIFY(kubectl(u"wait --for=condition=established crd/gadgets.example.org"_s));
+        QVERIFY(kubectl(
+            u"apply -f -"_s,
+            "{apiVersion: example.org/v1, kind: Gadget, metadata: {name: cog, namespace: shop},\n"
+            " spec: {teeth: 12, tags: ['1e3', 'null'], rest: {ratio: 0.5, list: [], map: {}}}}\n"_ba.prepend(
+                "---\n")));
+        const Printed request = runToEnd(u"openssl"_s, {u"req"_s, u"-new"_s, u"-subj"_s, u"/CN=test"_s,
+                                                        u"-key"_s, m_api.path("accounts.key")});
+        QVERIFY(kubectl(
+            u"create -f -"_s,
+            "apiVersion: certificates.k8s.io/v1\nkind: CertificateSigningRequest\nmetadata: {name: one}\n"
+            "spec: {signerName: example.org/test, usages: [client auth], request: " +
+                request.output.toBase64() + "}\n"));
+        m_api.startControllers();
+        QVERIFY(hasAllPods());
+        m_api.stopControllers();
+    }
+
+    void everyKindIsWhatKubectlShows()
+    {
+        std::map<QString, QJsonObject> ours;
+        QSet<QByteArray> providers;
+        const std::map<QByteArray, QByteArray> before = stored();
+        const QJsonArray theirs = m_api.objects();
+        const std::map<QByteArray, QByteArray> after = stored();
+        QSet<QString> renewed; // the API server renews its own lease
+        for (const auto &[key, value] : before) {
+            const QJsonObject object = jsonOf(decodeValue(value, encodingFor(key)).datum);
+            ours[nameOf(object)] = object;
+            providers += encryptedBy(value).value_or(EncryptedBy()).provider;
+            if (!after.contains(key) || after.at(key) != value)
+                renewed += nameOf(object);
+        }
+        QCOMPARE(providers, (QSet<QByteArray>{"", "aescbc", "aesgcm", "secretbox"}));
+
+        static const QRegularExpression ignored(uR"(^\.(metadata\.resourceVersion|apiVersion)=)"_s);
+        QStringList differences;
+        QSet<QString> kinds;
+        for (const QJsonValue expected : theirs) {
+            if (renewed.contains(nameOf(expected)))
+                continue;
+            kinds += expected[u"kind"].toString();
+            QJsonObject got = ours[nameOf(expected)];
+            if (expected[u"kind"] == "CustomResourceDefinition"_L1) { // the stored version has another spec
+                const QByteArray key =
+                    "/registry/apiextensions.k8s.io/customresourcedefinitions/gadgets.example.org";
+                got[u"spec"] = jsonOf(manifestOf(apiObject(before.at(key)).datum).datum)[u"spec"];
+            }
+            differences += differencesOf(got, expected, ignored);
+        }
+        QVERIFY2(differences.isEmpty(), qPrintable(differences.join(u'\n')));
+        qInfo() << theirs.size() << "objects of" << kinds.size() << "kinds";
+        QVERIFY2(kinds.size() == m_api.resources().size(), "objects.yaml lacks a kind of this release");
+    }
+
+    void anEditedObjectIsReadByTheApiServer()
+    {
+        const std::map<QByteArray, QByteArray> values = stored();
+        const auto edited = [&](const QByteArray &key, const char *before, const char *after) {
+            const ValueText shown = textOfValue(values.at(key), encodingFor(key));
+            return valueOfText(shown, QByteArray(shown.text).replace(before, after));
+        };
+        const QByteArray pod = "/registry/podtemplates/shop/plain";
+        QVERIFY(edited(pod, "memory: 1Gi", "memory: 2GB").error);
+        QVERIFY(put(pod, edited(pod, "memory: 1Gi", "memory: 1536Mi").bytes));
+        QTRY_COMPARE(printedBy(u"get podtemplate plain -n shop -o jsonpath={..limits.memory}"_s), "1536Mi");
+
+        for (const char *key : {"/registry/secrets/shop/login", "/registry/configmaps/shop/settings",
+                                "/registry/example.org/gadgets/shop/cog"}) {
+            const QByteArray value =
+                edited(key, "\n  namespace: shop", "\n  namespace: shop\n  labels: {by: hand}").bytes;
+            QVERIFY(encryptedBy(value) && encryptedBy(value) == encryptedBy(values.at(key)));
+            QVERIFY(put(key, value));
+        }
+        QTRY_COMPARE(printedBy(u"get secrets,configmaps,gadgets -n shop -l by=hand -o name"_s),
+                     "secret/login\nconfigmap/settings\ngadget.example.org/cog\n");
+    }
+
+    void aDeletedNamespaceComesBack()
+    {
+        std::map<QString, QJsonValue> before = byName(m_api.objects(u"shop"_s));
+        const QByteArray definition = printedBy(u"get crd gadgets.example.org -o jsonpath={.spec}"_s);
+        bool isSaved = false;
+        m_etcd.etcdctl({"snapshot", "save", QFile::encodeName(m_api.path("backup.db"))}, {}, &isSaved);
+        QVERIFY(isSaved);
+        m_api.startControllers();
+        QVERIFY(kubectl(u"delete namespace shop --timeout=150s"_s));
+        QVERIFY(kubectl(u"delete crd gadgets.example.org"_s));
+        m_api.stopControllers();
+        QVERIFY(m_api.objects(u"shop"_s).isEmpty());
+        const std::map<QString, QJsonValue> others = byName(m_api.objects());
+
+        const QTemporaryDir home;
+        QProcessEnvironment environment;
+        environment.insert(u"HOME"_s, home.path());
+        environment.insert(u"TMPDIR"_s, home.path());
+        environment.insert(u"LANG"_s, u"C.UTF-8"_s);
+        const Printed manifests =
+            runToEnd(QStringLiteral(ETCDSCOPE_PROGRAM),
+                     {u"manifests"_s, u"--snapshot"_s, m_api.path("backup.db"), u"--namespace"_s, u"shop"_s,
+                      u"--encryption-config"_s, m_api.encryptionFile()},
+                     {}, environment);
+        QVERIFY2(manifests.ok, manifests.errors.constData());
+        const QByteArray password = QByteArray("invented-for-the-test").toBase64();
+        QVERIFY(manifests.output.contains(password) && !manifests.errors.contains(password));
+        QVERIFY(
+            !QDirIterator(home.path(), QDir::Files | QDir::Hidden, QDirIterator::Subdirectories).hasNext());
+
+        m_api.kubectl({u"apply"_s, u"-f"_s, u"-"_s}, manifests.output); // it does not know gadgets yet
+        QVERIFY(kubectl(u"wait --for=condition=established crd/gadgets.example.org"_s));
+        QVERIFY(kubectl(u"apply -f -"_s, manifests.output));
+        QCOMPARE(printedBy(u"get crd gadgets.example.org -o jsonpath={.spec}"_s), definition);
+
+        static const QRegularExpression leftOut(
+            uR"(^(Event |ServiceAccount shop/default$|ConfigMap shop/kube-root-ca\.crt$|Endpoints shop/(web|db)$))"_s);
+        std::erase_if(before, [](const auto &one) {
+            const bool isClaim = one.second[u"kind"] == "PersistentVolumeClaim"_L1;
+            return leftOut.match(one.first).hasMatch() ||
+                   (!isClaim && one.second[u"metadata"][u"ownerReferences"].isArray());
+        });
+        static const QRegularExpression assigned(
+            uR"(^\.(status[.=]|metadata\.(uid|resourceVersion|generation|creationTimestamp|managedFields)\b)"
+            uR"(|metadata\.annotations\.(kubectl\.kubernetes\.io/last-applied|deployment\.kubernetes\.io/revision))"
+            uR"(|spec\.clusterIPs?(\.0)?=\["10\.)|controller-uid=|kube-api-access-)"_s);
+        const std::map<QString, QJsonValue> after = byName(m_api.objects(u"shop"_s));
+        QStringList differences;
+        for (const auto &[name, object] : before)
+            differences +=
+                after.contains(name) ? differencesOf(after.at(name), object, assigned) : QStringList{name};
+        // Apart from the namespace, only its definition and the addresses of its Services are new.
+        for (const auto &[name, object] : byName(m_api.objects())) {
+            if (!before.contains(name) && !others.contains(name) && !name.startsWith(u"IPAddress ") &&
+                !name.endsWith(u"example.org"))
+                differences += name + u" is new"_s;
+        }
+        QVERIFY2(differences.isEmpty(), qPrintable(differences.join(u'\n')));
+        QVERIFY(before.size() > 20);
+
+        m_api.startControllers();
+        QVERIFY(hasAllPods());
+        m_api.stopControllers();
+    }
+
+    void eachPlantedFaultIsFound()
+    {
+        const ObjectReport healthy = checked();
+        QVERIFY(healthy.isComplete && healthy.checked > 250);
+        QCOMPARE(healthy.findingCount() + healthy.notChecked.count(), 0);
+
+        QVERIFY(kubectl(u"delete configmap held -n other --wait=false"_s));
+        QVERIFY(kubectl(u"create namespace lost"_s));
+        QVERIFY(kubectl(u"create serviceaccount orphan -n lost"_s));
+        const std::map<QByteArray, QByteArray> values = stored();
+        QVERIFY(!m_etcd.etcdctl({"del", "/registry/namespaces/lost"}).isEmpty());
+        struct Planted
+        {
+            ObjectFault fault;
+            QByteArray key;
+            QByteArray value = {};
+            QString brokenList = {};
+        };
+        const std::vector<Planted> all{
+            {ObjectFault::Undecodable, "/registry/deployments/shop/web",
+             values.at("/registry/deployments/shop/web") + '\n', u"deployments"_s},
+            {ObjectFault::WrongKind, "/registry/cronjobs/shop/web", values.at("/registry/ingress/shop/web"),
+             u"cronjobs"_s},
+            {ObjectFault::InvalidQuantity, "/registry/pods/shop/alone",
+             QByteArray(values.at("/registry/pods/shop/alone")).replace("1Gi", "2GB"), u"pods"_s},
+            {ObjectFault::NotDecryptable, "/registry/secrets/shop/copy",
+             values.at("/registry/secrets/shop/login"), u"secrets"_s},
+            {ObjectFault::Misnamed, "/registry/roles/shop/copy", values.at("/registry/roles/shop/look")},
+            {ObjectFault::Stuck, "/registry/configmaps/other/held"},
+            {ObjectFault::NamespaceGone, "/registry/namespaces/lost"}};
+        for (const Planted &planted : all)
+            QVERIFY(planted.value.isEmpty() || put(planted.key, planted.value));
+
+        const ObjectReport report = checked();
+        QCOMPARE(report.findingCount(), qint64(all.size()));
+        for (const Planted &planted : all) {
+            QCOMPARE(report.findings(planted.fault).listed.value(0).key, planted.key);
+            if (!planted.brokenList.isEmpty())
+                QTRY_VERIFY2(!m_api.kubectl({u"get"_s, planted.brokenList, u"-A"_s}).ok,
+                             planted.key.constData());
+        }
+        QCOMPARE(report.findings(ObjectFault::Stuck).listed[0].head.finalizers, {"example.org/keep"});
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestApiServer, QCoreApplication)
+#include "tst_apiserver.moc"
