@@ -7,10 +7,31 @@
 
 namespace etcdscope {
 
+namespace {
+
+/// In the YAML of an object, from 1; 0 = it has none. A template in its spec has metadata too.
+qsizetype lineOfManagedFields(const QByteArray &yaml)
+{
+    const QByteArrayView heading("\nmetadata:");
+    const qsizetype metadata = yaml.indexOf(heading);
+    for (qsizetype end = metadata < 0 ? -1 : metadata + heading.size(); end >= 0;
+         end = yaml.indexOf('\n', end + 1)) {
+        const QByteArrayView rest = QByteArrayView(yaml).sliced(end);
+        if (rest.startsWith("\n  managedFields:\n"))
+            return QByteArrayView(yaml).first(end).count('\n') + 2;
+        if (!rest.startsWith("\n ") && !rest.startsWith("\n\n"))
+            break;
+    }
+    return 0;
+}
+
+} // namespace
+
 ValueReader::ValueReader(QWidget *parent)
     : CodeEditor(parent)
 {
     setEditable(false);
+    connect(this, &CodeEditor::loaded, this, &ValueReader::foldManagedFields);
 }
 
 ValueReader::~ValueReader()
@@ -46,7 +67,19 @@ void ValueReader::present(const ValueText &decoded)
     setMayEdit(m_mayEdit);
     setSyntax(decoded.syntax);
     setCharset(charsetOf(decoded.value.encoding));
+    m_showsManagedFields = m_hasManagedFields && !isAutomaticFoldClosed();
     updateBytes(decoded.text);
+}
+
+/// An unfinished edit that comes back is not folded, because its mistake may be in those lines.
+void ValueReader::foldManagedFields()
+{
+    const bool isObject =
+        m_decoded.value.encoding.format == "kubernetes" && bytes().isSharedWith(m_decoded.text);
+    const qsizetype line = isObject ? lineOfManagedFields(m_decoded.text) : 0;
+    m_hasManagedFields = line > 0;
+    if (m_hasManagedFields)
+        setAutomaticFold(line, !m_showsManagedFields);
 }
 
 void ValueReader::cancel()
@@ -70,7 +103,7 @@ std::function<ValueReader::Edit()> ValueReader::encoder() const
         const EncodedValue encoded = valueOfText(former, text);
         if (encoded.error)
             return {{}, encoded.error};
-        if (former.syntax == TextSyntax::Notation)
+        if (!decoderOf(former.value.encoding.format).isText)
             return {encoded.bytes};
         return {encoded.bytes, decodeValue(text, {former.value.encoding.format}, {.needsTree = false}).error};
     };

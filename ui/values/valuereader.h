@@ -13,7 +13,8 @@
 
 namespace etcdscope {
 
-/// Shows the decoded text of a value, and turns edits of that text back into bytes.
+/// Shows the decoded text of a value, and turns edits of that text back into bytes. The managedFields of a
+/// Kubernetes object are folded. Once opened, they stay open for further versions, until the text is cleared.
 class ValueReader final : public CodeEditor
 {
     Q_OBJECT
@@ -49,8 +50,12 @@ public:
     [[nodiscard]] std::function<Edit()> encoder() const;
 
 private:
+    void foldManagedFields();
+
     ValueText m_decoded;
     bool m_mayEdit = false;
+    bool m_hasManagedFields = false; // in the text that is shown
+    bool m_showsManagedFields = false;
     std::shared_ptr<std::atomic<bool>> m_isCancelled; // shared with the worker; null when nothing is decoded
 };
 

@@ -329,4 +329,15 @@ void CodeEditor::setMarks(std::vector<TextStretch> marks)
     viewport()->update();
 }
 
+void CodeEditor::setAutomaticFold(qsizetype line, bool isClosed)
+{
+    if (const QTextBlock head = m_breaks->blockOfLine(int(line - 1)); head.isValid())
+        m_folding->setAutomatic(head, isClosed);
+}
+
+bool CodeEditor::isAutomaticFoldClosed() const
+{
+    return m_folding->isAutomaticClosed();
+}
+
 } // namespace etcdscope

@@ -57,7 +57,8 @@ struct TextSnapshot
 ///
 /// Tab leaves the editor. After Ctrl+M, Tab writes a tab, until Ctrl+M is pressed again. Enter keeps the
 /// indentation. With a syntax, Ctrl+[ folds the lines around the cursor and Ctrl+] unfolds them, as a click
-/// beside the line number does.
+/// beside the line number does. A fold says how many lines it hides. A click on these words opens it, and so
+/// does Enter in a text that is read-only.
 class CodeEditor : public SpacedTextEdit
 {
     Q_OBJECT
@@ -122,6 +123,10 @@ public:
     void select(const TextStretch &stretch);
     /// Sets the parts that are painted as search results. They must be in order and must not overlap.
     void setMarks(std::vector<TextStretch> marks);
+    /// Gives the lines below `line` a fold, see Folding::setAutomatic(). It counts as for goTo(), and must be
+    /// loaded.
+    void setAutomaticFold(qsizetype line, bool isClosed);
+    [[nodiscard]] bool isAutomaticFoldClosed() const;
 
 signals:
     /// setBytes() got a value that is too large. `shown` of its `total` bytes are shown.
@@ -150,6 +155,7 @@ protected:
     bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void inputMethodEvent(QInputMethodEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
@@ -168,6 +174,8 @@ private:
     void placeGutter();
     void paintGutter(QPainter &painter, const QRect &area);
     void paintMarks();
+    void paintFolds();
+    [[nodiscard]] static QString foldLabel(const QTextBlock &head);
     void paintLineEndings();
     void colourVisible();
     void updateLook();

@@ -8,6 +8,7 @@
 #include <QInputMethodEvent>
 #include <QKeyEvent>
 #include <QMimeData>
+#include <QMouseEvent>
 #include <QTextBlock>
 
 #include <algorithm>
@@ -60,6 +61,10 @@ void CodeEditor::keyPressEvent(QKeyEvent *event)
     }
     const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     const Qt::KeyboardModifiers modifiers = event->modifiers() & ~Qt::KeypadModifier;
+    if (enter && isReadOnly() && Folding::isFolded(textCursor().block())) {
+        m_folding->unfold(textCursor().block());
+        return;
+    }
     // With Shift, Qt would insert U+2028 instead of a line ending.
     if (enter && !isReadOnly() && (modifiers == Qt::NoModifier || modifiers == Qt::ShiftModifier)) {
         breakLine();
@@ -84,6 +89,19 @@ void CodeEditor::keyPressEvent(QKeyEvent *event)
     QPlainTextEdit::keyPressEvent(event);
     if (isLoading())
         keyPressedWhileLoading(*event);
+}
+
+void CodeEditor::mousePressEvent(QMouseEvent *event)
+{
+    SpacedTextEdit::mousePressEvent(event);
+    QTextCursor end = textCursor();
+    if (event->button() != Qt::LeftButton || !Folding::isFolded(end.block()))
+        return;
+    end.movePosition(QTextCursor::EndOfBlock);
+    const int beyond = event->pos().x() - cursorRect(end).right();
+    if (beyond > fontMetrics().horizontalAdvance(u' ') &&
+        beyond < fontMetrics().horizontalAdvance(foldLabel(end.block())))
+        m_folding->unfold(end.block());
 }
 
 void CodeEditor::inputMethodEvent(QInputMethodEvent *event)

@@ -19,27 +19,29 @@
 
 namespace etcdscope {
 
-namespace {
-
-/// Paints "…" behind each folded line from `block` on, whose top left corner is `at`.
-void paintFolds(const QPlainTextEdit &editor, QTextBlock block, QPointF at)
+QString CodeEditor::foldLabel(const QTextBlock &head)
 {
-    QPainter painter(editor.viewport());
-    painter.setPen(toneText(editor.palette(), Tone::Muted));
-    for (; block.isValid() && at.y() < editor.viewport()->height(); block = block.next()) {
+    return QStringLiteral(" … ") + tr("%Ln line(s)", nullptr, Folding::hiddenLines(head));
+}
+
+void CodeEditor::paintFolds()
+{
+    QPainter painter(viewport());
+    painter.setPen(toneText(palette(), Tone::Muted));
+    QPointF at = contentOffset();
+    for (QTextBlock block = firstVisibleBlock(); block.isValid() && at.y() < viewport()->height();
+         block = block.next()) {
         if (!block.isVisible())
             continue;
-        const qreal height = editor.document()->documentLayout()->blockBoundingRect(block).height();
+        const qreal height = blockBoundingRect(block).height();
         if (const QTextLayout &layout = *block.layout(); Folding::isFolded(block) && layout.lineCount() > 0) {
             const QTextLine last = layout.lineAt(layout.lineCount() - 1);
             painter.drawText(at + QPointF(last.naturalTextRect().right(), last.y() + last.ascent()),
-                             QStringLiteral(" …"));
+                             foldLabel(block));
         }
         at.ry() += height;
     }
 }
-
-} // namespace
 
 void CodeEditor::paintEvent(QPaintEvent *event)
 {
@@ -53,7 +55,7 @@ void CodeEditor::paintEvent(QPaintEvent *event)
     if (!m_marks.empty())
         paintMarks();
     SpacedTextEdit::paintEvent(event);
-    paintFolds(*this, firstVisibleBlock(), contentOffset());
+    paintFolds();
     if (mixesLineEndings())
         paintLineEndings();
 }
@@ -123,7 +125,7 @@ void CodeEditor::paintMarks()
             const QTextLayout &layout = *block.layout();
             const int from = std::max(0, mark->from - block.position());
             const int to = std::min(mark->to - block.position(), block.length() - 1);
-            for (int i = 0; i < layout.lineCount(); ++i) {
+            for (int i = 0; block.isVisible() && i < layout.lineCount(); ++i) {
                 const QTextLine line = layout.lineAt(i);
                 const int lineFrom = std::max(from, line.textStart());
                 const int lineTo = std::min(to, line.textStart() + line.textLength());

@@ -45,6 +45,31 @@ Folding::Folding(QPlainTextEdit &editor)
     connect(
         editor.document(), &QTextDocument::undoCommandAdded, this,
         [this] { unfold(m_editor.textCursor().block()); }, Qt::QueuedConnection);
+    connect(&editor, &QPlainTextEdit::selectionChanged, this, [this] {
+        if (!isAutomaticClosed())
+            return;
+        const int hidden = m_automatic.block().next().position();
+        if (m_editor.textCursor().selectionStart() < hidden && m_editor.textCursor().selectionEnd() >= hidden)
+            unfold(m_automatic.block());
+    });
+}
+
+int Folding::hiddenLines(const QTextBlock &head)
+{
+    int lines = 0;
+    for (QTextBlock block = head.next(); block.isValid() && !block.isVisible(); block = block.next()) {
+        const bool isEnd = block.length() == 1 && !block.next().isValid();
+        if (!isEnd && !SoftBreaks::isContinuation(block))
+            ++lines;
+    }
+    return lines;
+}
+
+void Folding::setAutomatic(const QTextBlock &head, bool isClosed)
+{
+    m_automatic = QTextCursor(head);
+    if (isClosed != isFolded(head))
+        toggle(head);
 }
 
 bool Folding::canFold(const QTextBlock &head)

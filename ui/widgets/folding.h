@@ -4,6 +4,7 @@
 #include <QObject>
 #include <QPlainTextEdit>
 #include <QTextBlock>
+#include <QTextCursor>
 
 namespace etcdscope {
 
@@ -22,7 +23,14 @@ public:
         return head.next().isValid() && !head.next().isVisible();
     }
 
+    /// How many lines of the value the fold below `head` hides.
+    [[nodiscard]] static int hiddenLines(const QTextBlock &head);
+
     void toggle(const QTextBlock &head);
+    /// Sets the one fold that the user has not made. It also opens when a selection includes it, so that its
+    /// lines are never replaced unseen.
+    void setAutomatic(const QTextBlock &head, bool isClosed);
+    [[nodiscard]] bool isAutomaticClosed() const { return isFolded(m_automatic.block()); }
     /// Folds this line, or else the nearest line that it is below.
     void foldAround(QTextBlock block);
     /// Opens the fold that begins at this line, or that hides it.
@@ -32,6 +40,7 @@ private:
     void relayout();
 
     QPlainTextEdit &m_editor;
+    QTextCursor m_automatic; // in its first line
 };
 
 } // namespace etcdscope
