@@ -417,23 +417,24 @@ void OpenKey::rebase()
 
 /// Other writes of the same key may end meanwhile, such as the renewal of its time to live: each outcome
 /// comes through the call of its own write. It comes also when another key is open by then.
-void OpenKey::write(const Write &write)
+quint64 OpenKey::write(const Write &write)
 {
     KeyWriter &writer = m_keys.writer();
     Writing &writing = m_writing[write.key];
-    writing = {write.valueAfter(), writer.outcomeOf(writer.start(write)),
-               write.valueAfter() ? m_staged : nullptr};
+    const quint64 run = writer.start(write);
+    writing = {write.valueAfter(), writer.outcomeOf(run), write.valueAfter() ? m_staged : nullptr};
     writing.outcome.then(this, [this](const Result<WriteOutcome> &result) {
         if (result)
             writeFinished(*result);
     });
+    return run;
 }
 
-void OpenKey::save()
+quint64 OpenKey::save()
 {
     const Draft *edited = draft();
     if (!edited || isWriting())
-        return;
+        return 0;
     m_troubles.remove(m_key);
     Write saving = edited->isNew || edited->base.modRevision == 0 ? Write::create(m_key, edited->value)
                                                                   : Write::save(edited->base, edited->value);
@@ -441,8 +442,9 @@ void OpenKey::save()
         saving.lease = staged()->lease;
         saving.timeToLive = staged()->timeToLive;
     }
-    write(saving);
+    const quint64 run = write(saving);
     emit factsChanged();
+    return run;
 }
 
 void OpenKey::stage()

@@ -104,7 +104,8 @@ public:
     void rebase();
 
     /// Writes the draft if the key in the cluster still equals base(). Creates the key if it did not exist.
-    void save();
+    /// Returns the id of the run; 0 = nothing is written.
+    quint64 save();
     /// Moves the draft to the stage.
     void stage();
     /// Deletes a key if the cluster still has it with the revision of `entry`.
@@ -143,7 +144,7 @@ private:
     void compareWithIndex();
     void feedChanged();
     void setState(State state);
-    void write(const Write &write);
+    quint64 write(const Write &write);
     void writeFinished(const WriteOutcome &outcome);
     void settleDraft(const WriteOutcome &outcome, const QByteArray &wrote);
     void takeOutcome(const WriteOutcome &outcome, const std::optional<QByteArray> &wrote);

@@ -6,15 +6,18 @@
 namespace etcdscope {
 
 bool WriteEffects::addPut(const QByteArray &key, const QByteArray &before, const QByteArray &after,
-                          Expiry expiry)
+                          Expiry expiry, const ObjectReader &read)
 {
     using enum ApiServerEffect;
     const std::optional<StoredObject> former = storedObject(before);
-    const std::optional<StoredObject> object = storedObject(after);
+    std::optional<StoredObject> object = storedObject(after);
     if (!former && !object)
         return false;
-    if (!object || object->isDamaged)
-        add(Unreadable, key, former ? *former : *object);
+    const ObjectReading reading = read && object && before != after ? read(key, after) : ObjectReading{after};
+    if (object && reading.value != after)
+        object = storedObject(reading.value).value_or(*object);
+    if (!object || object->isDamaged || !reading.defect.isEmpty())
+        add(Unreadable, key, former ? *former : *object, 1, reading.defect);
     else if (!object->provider.isEmpty() && before != after)
         add(object->isBoundToKey() ? BoundToKey : Encrypted, key, *object);
     else if (object->contradicts(key))
@@ -69,19 +72,30 @@ int WriteEffects::harm() const
     return worst;
 }
 
+bool WriteEffects::onlySkipsValidation() const
+{
+    return std::ranges::all_of(m_findings, [](const auto &found) {
+        return found.first == ApiServerEffect::Changed || found.first == ApiServerEffect::Created;
+    });
+}
+
 void WriteEffects::addStrangers(const QByteArray &key, qint64 count)
 {
     add(ApiServerEffect::Unreadable, key, {}, count);
 }
 
 void WriteEffects::add(ApiServerEffect effect, const QByteArray &key, const StoredObject &object,
-                       qint64 count)
+                       qint64 count, const QString &defect)
 {
     Finding &finding = m_findings[effect];
     if (!finding.isInUsualPlace) {
         const bool isUsual = !usualResourceFolder(key).isEmpty();
         if (finding.count == 0 || isUsual)
-            finding = {.key = key, .object = object, .count = finding.count, .isInUsualPlace = isUsual};
+            finding = {.key = key,
+                       .object = object,
+                       .count = finding.count,
+                       .isInUsualPlace = isUsual,
+                       .defect = defect};
     }
     finding.count += count;
 }

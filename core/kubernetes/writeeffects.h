@@ -3,6 +3,9 @@
 
 #include "core/kubernetes/storedobject.h"
 
+#include <QString>
+
+#include <functional>
 #include <map>
 
 namespace etcdscope {
@@ -22,6 +25,15 @@ enum class ApiServerEffect {
     NoLongerExpires ///< it loses its lease or its time to live
 };
 
+/// What decrypting and decoding have found in a stored object.
+struct ObjectReading
+{
+    QByteArray value = {}; ///< decrypted, if it is encrypted and that is possible
+    QString defect = {};   ///< why an API server cannot read it, in words for the user; empty = none is known
+};
+/// Comes from above, since this room knows neither formats nor encryption keys.
+using ObjectReader = std::function<ObjectReading(const QByteArray &key, const QByteArray &value)>;
+
 /// Sums up what an API server will make of some writes.
 class WriteEffects final
 {
@@ -37,11 +49,13 @@ public:
         StoredObject object;
         qint64 count = 0;
         bool isInUsualPlace = false; ///< otherwise it is not known whether an API server sees the keys
+        QString defect = {};         ///< of Unreadable, see ObjectReading
     };
 
     /// Notes that `key` gets the value `after`. `before` is empty if the key is new. Returns whether one of
-    /// the two values is a stored object.
-    bool addPut(const QByteArray &key, const QByteArray &before, const QByteArray &after, Expiry expiry);
+    /// the two values is a stored object. Without `read`, only the outside of an object is judged.
+    bool addPut(const QByteArray &key, const QByteArray &before, const QByteArray &after, Expiry expiry,
+                const ObjectReader &read = {});
     /// Notes that `key` keeps its value.
     void addExpiry(const QByteArray &key, const QByteArray &value, Expiry expiry);
     /// Deleting a damaged object has no effect here: it is the way to mend a cluster.
@@ -58,12 +72,15 @@ public:
     /// Orders effects by their worst finding; 0 = none. Any finding in a usual place is worse than all
     /// others.
     [[nodiscard]] int harm() const;
+    /// Whether there is no effect but Changed and Created.
+    [[nodiscard]] bool onlySkipsValidation() const;
 
     bool revokesLease = false; ///< the keys are deleted by revoking their lease
     bool isPartial = false;    ///< not all keys were looked at, so the counts may be too low
 
 private:
-    void add(ApiServerEffect effect, const QByteArray &key, const StoredObject &object, qint64 count = 1);
+    void add(ApiServerEffect effect, const QByteArray &key, const StoredObject &object, qint64 count = 1,
+             const QString &defect = {});
     void addExpiry(const QByteArray &key, const StoredObject &object, Expiry expiry);
 
     std::map<ApiServerEffect, Finding> m_findings;

@@ -5,6 +5,7 @@
 #include "core/base/chained.h"
 #include "core/edit/keyspace.h"
 #include "core/store/readsteps.h"
+#include "core/values/valuetext.h"
 
 #include <map>
 
@@ -47,6 +48,12 @@ struct RowStager::Plan
                                        : EncodedValue{row.value};
         if (after.error) {
             refusal = {row.key, after.error};
+            return;
+        }
+        if (const auto damage = edit.kind == Edit::Kind::SetField
+                                    ? objectDamageOf(*before, after.bytes, edit.layout.encodingOf(row.key))
+                                    : std::nullopt) {
+            refusal = {.key = row.key, .encoding = damage, .breaksObject = true};
             return;
         }
         if (edit.kind == Edit::Kind::Remove)

@@ -42,7 +42,8 @@ public:
         QByteArray key = {};
         std::optional<DecodingError> encoding = {};
         std::optional<Error> reading = {};
-        bool isRenamed = false; ///< `key` is a half of a staged renaming
+        bool isRenamed = false;    ///< `key` is a half of a staged renaming
+        bool breaksObject = false; ///< `encoding` says why a Kubernetes API server could not read the row
     };
 
     /// `keys` is borrowed.

@@ -27,6 +27,7 @@ etcdscope_room(
   tables
   session
   commands
+  kubernetes
   widgets
   ui_workspace
   ui_review

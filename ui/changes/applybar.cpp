@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/changes/applybar.h"
 
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/keyspace.h"
+#include "core/kubernetes/storedobject.h"
 #include "ui/changes/changetext.h"
+#include "ui/values/objecttext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/jobbar.h"
@@ -23,6 +26,23 @@
 #include <QPushButton>
 
 namespace etcdscope {
+
+namespace {
+
+/// Gives up after some milliseconds. The guard then asks by itself.
+bool stagesKubernetesObject(const StagedChanges &changes)
+{
+    const QDeadlineTimer deadline(10);
+    for (const SharedChange &change : changes) {
+        if (change->write.wanted == Write::Wanted::Value && storedObject(change->write.value))
+            return true;
+        if (deadline.hasExpired())
+            break;
+    }
+    return false;
+}
+
+} // namespace
 
 ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAction &apply)
     : FrameRow(Kind::Actions, &sheets)
@@ -143,7 +163,7 @@ void ApplyBar::ask()
     if (!m_apply.isEnabled())
         return;
     if (m_parts == 1 && !m_target.asksToType(std::max<qint64>(counts.deletions, 1)))
-        return start(StageApply::Manner::AtOnce);
+        return start(StageApply::Manner::AtOnce, false);
 
     auto *const sheet = new EffectSheet(m_target, QStringLiteral("apply"), Sheet::Kind::Question);
     sheet->setWords(tr("Apply %Ln change(s) to %1?", nullptr, int(counts.changes)).arg(m_target.text()),
@@ -155,7 +175,8 @@ void ApplyBar::ask()
                                false)
             : nullptr;
     const auto isSplit = [tryOne, parts = m_parts] { return parts > 1 && !(tryOne && tryOne->isChecked()); };
-    sheet->showEffect([this, counts, limits, isSplit] {
+    const bool warnsOfApiServer = stagesKubernetesObject(m_keys.stage().changes());
+    sheet->showEffect([this, counts, limits, isSplit, warnsOfApiServer] {
         EffectSheet::Effect effect{.text = tr("One transaction writes all changes or none.")};
         if (counts.deletions > WriteTarget::mostWithoutTyping)
             effect.danger = tr("This deletes or renames %1.").arg(keysText(counts.deletions));
@@ -170,20 +191,25 @@ void ApplyBar::ask()
                           .arg(formatNumber(limits.transactionLimit), formatSize(limits.requestLimit))
                     : promise();
         }
+        if (warnsOfApiServer)
+            effect.warning = QString(ObjectText::bypassWarning() + u'\n' + effect.warning).trimmed();
         return effect;
     });
     connect(&m_keys.stage(), &Stage::edited, sheet,
             &Sheet::cancelled); // the question was about other changes
-    connect(sheet, &EffectSheet::confirmed, this,
-            [this, isSplit] { start(isSplit() ? StageApply::Manner::InParts : StageApply::Manner::AtOnce); });
+    connect(sheet, &EffectSheet::confirmed, this, [this, isSplit, warnsOfApiServer] {
+        start(isSplit() ? StageApply::Manner::InParts : StageApply::Manner::AtOnce, warnsOfApiServer);
+    });
     m_sheets.present(sheet);
 }
 
-void ApplyBar::start(StageApply::Manner manner)
+void ApplyBar::start(StageApply::Manner manner, bool isWarned)
 {
     m_sheets.closeSheet();
     m_sheets.message().dismiss();
     m_keys.apply().start(manner);
+    if (WriteGuard *const guard = WriteGuard::of(m_keys.store()); guard && isWarned)
+        guard->noteWarned(m_keys.apply().runId());
 }
 
 void ApplyBar::showEvent(QShowEvent *)

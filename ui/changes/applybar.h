@@ -37,7 +37,7 @@ protected:
 private:
     void follow();
     void showProgress();
-    void start(StageApply::Manner manner);
+    void start(StageApply::Manner manner, bool isWarned);
     [[nodiscard]] QString promise() const;
 
     KeySpace &m_keys;

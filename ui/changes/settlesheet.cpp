@@ -5,9 +5,12 @@
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
 #include "core/values/valuemerge.h"
+#include "core/values/valuetext.h"
 #include "ui/changes/changetext.h"
 #include "ui/review/threesides.h"
+#include "ui/values/objecttext.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/keytext.h"
@@ -25,12 +28,15 @@ SettleSheet::SettleSheet(WriteTarget &target, KeySpace &keys, SharedChange chang
     , m_keys(keys)
     , m_change(std::move(change))
     , m_cause(makeSentences(QStringLiteral("settleCause"), this))
+    , m_refusal(new MessageBar(this))
     , m_sides(new ThreeSides(QStringLiteral("settleSides"), keys.store().features(), this))
     , m_byHand(addSideButton(tr("Merge by Hand…"), QStringLiteral("settleByHand")))
     , m_both(addSideButton(tr("Take Both"), QStringLiteral("settleBoth")))
 {
     setWritesNothing();
     add(m_cause);
+    add(m_refusal);
+    m_refusal->setObjectName(QStringLiteral("settleRefusal"));
     addWide(m_sides);
     setFirstFocus(*this, &backButton());
     connect(addSideButton(tr("Take Theirs"), QStringLiteral("settleTheirs")), &QPushButton::clicked, this,
@@ -41,8 +47,7 @@ SettleSheet::SettleSheet(WriteTarget &target, KeySpace &keys, SharedChange chang
     setButtonRole(*m_both, ButtonRole::Main);
     connect(m_sides, &ThreeSides::compared, this,
             [this] { m_both->setVisible(m_sides->isWhole() && !m_byHand->isHidden()); });
-    connect(m_both, &QPushButton::clicked, this,
-            [this] { m_keys.stage().rebase(SharedChange(m_change), m_sides->merged()); });
+    connect(m_both, &QPushButton::clicked, this, [this] { choose(m_sides->merged()); });
     connect(m_byHand, &QPushButton::clicked, this, &SettleSheet::mergeByHand);
     connect(&keys.stage(), &Stage::changed, this, [this] {
         const SharedChange now = m_keys.stage().find(m_change->write.key);
@@ -65,6 +70,7 @@ void SettleSheet::present()
     confirmButton().setText(!item.after        ? tr("Delete Theirs")
                             : m_change->theirs ? tr("Keep Mine")
                                                : tr("Create Again"));
+    m_refusal->dismiss();
     m_both->hide();
     m_byHand->setVisible(write.wanted == Write::Wanted::Value && m_change->theirs);
     m_sides->present({.key = write.key, .base = write.expected.value_or(Entry()), .value = m_mine},
@@ -74,7 +80,25 @@ void SettleSheet::present()
 
 void SettleSheet::confirm()
 {
-    m_keys.stage().rebase(SharedChange(m_change), m_mine);
+    choose(m_mine);
+}
+
+void SettleSheet::choose(const QByteArray &value)
+{
+    if (const QString refusal = settle(m_keys, SharedChange(m_change), value); !refusal.isEmpty())
+        m_refusal->showMessage(MessageBar::Severity::Error, refusal);
+}
+
+QString SettleSheet::settle(KeySpace &keys, const SharedChange &change, const QByteArray &value)
+{
+    const Write &write = change->write;
+    if (write.wanted == Write::Wanted::Value && change->theirs) {
+        const Encoding encoding = keys.preferences().rules().ruleOf(write.key).encoding;
+        if (const auto damage = objectDamageOf(change->theirs->value, value, encoding))
+            return ObjectText::refusal(*damage);
+    }
+    keys.stage().rebase(change, value);
+    return {};
 }
 
 /// The editor gets both texts, on top of their revision. Staging the result there settles the conflict.

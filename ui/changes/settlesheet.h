@@ -22,17 +22,23 @@ public:
     /// `target` and `keys` are borrowed.
     SettleSheet(WriteTarget &target, KeySpace &keys, SharedChange change);
 
+    /// Lets an overtaken change overwrite theirs with `value`. If that would make a Kubernetes object
+    /// unreadable, it changes nothing and returns the reason.
+    [[nodiscard]] static QString settle(KeySpace &keys, const SharedChange &change, const QByteArray &value);
+
 protected:
     void confirm() override;
 
 private:
     void present();
+    void choose(const QByteArray &value);
     void mergeByHand();
 
     KeySpace &m_keys;
     SharedChange m_change;
     QByteArray m_mine;
     QLabel *m_cause;
+    MessageBar *m_refusal;
     ThreeSides *m_sides;
     QPushButton *m_byHand;
     QPushButton *m_both;

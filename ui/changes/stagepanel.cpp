@@ -187,7 +187,10 @@ void StagePanel::addConflict(ReviewItem &item, const SharedChange &change)
     const bool bothSetLease = change->write.expected && change->write.changesExpiry() &&
                               change->write.expected->lease != change->theirs->lease;
     if (item.before && item.after && !bothSetLease)
-        item.takeBoth = [this, change](const QByteArray &value) { m_keys.stage().rebase(change, value); };
+        item.takeBoth = [this, change](const QByteArray &value) {
+            if (const QString refusal = SettleSheet::settle(m_keys, change, value); !refusal.isEmpty())
+                m_sheets.message().showMessage(MessageBar::Severity::Error, refusal);
+        };
 }
 
 void StagePanel::askForTimeToLive()

@@ -19,6 +19,8 @@ etcdscope_room(
   linecache.h
   linetext.cpp
   linetext.h
+  objecttext.cpp
+  objecttext.h
   secretbutton.cpp
   secretbutton.h
   valueanalysis.cpp

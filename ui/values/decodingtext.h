@@ -23,9 +23,10 @@ public:
     [[nodiscard]] static QString notEncoded(const DecodingError &error);
     /// Why typed or pasted text is not in the editor.
     [[nodiscard]] static QString notInserted(const DecodingError &error);
+    /// "line 1, column 73", "byte 16", or the path of a field.
+    [[nodiscard]] static QString place(const DecodingError &error);
 
 private:
-    [[nodiscard]] static QString place(const DecodingError &error);
     [[nodiscard]] static QString invalidQuantity(const QString &text);
 };
 

@@ -14,6 +14,7 @@
 #include "ui/widgets/findbar.h"
 #include "ui/widgets/hexview.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
 #include "ui/widgets/taborder.h"
 
 #include <QStackedWidget>
@@ -36,6 +37,7 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     , m_analysis(new ValueAnalysis(this))
     , m_bar(new ValueBar(name, this))
     , m_noteBar(new MessageBar(this))
+    , m_objectNote(new NoteLine(Glyph::Information, name + QLatin1String("ObjectNote"), this))
     , m_findBar(new FindBar(name + QLatin1String("Find"), this))
     , m_finder(new ValueFinder(*m_findBar, this))
     , m_stack(new QStackedWidget(this))
@@ -71,6 +73,8 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     layout->setSpacing(0);
     layout->addWidget(m_bar);
     layout->addWidget(m_noteBar);
+    layout->addWidget(m_objectNote);
+    m_objectNote->setContentsMargins(16, 4, 12, 4);
     layout->addWidget(m_stack, 1);
     layout->addWidget(m_inspector);
     m_inspector->hide();

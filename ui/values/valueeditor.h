@@ -32,6 +32,7 @@ class HexInspector;
 class HexView;
 class ImageView;
 class MessageBar;
+class NoteLine;
 class ValueAnalysis;
 class ValueBar;
 class ValueFinder;
@@ -108,6 +109,8 @@ public:
 
     /// The "…" button offers these actions, which are borrowed.
     void setMenuActions(const QList<QAction *> &actions);
+    /// From now on, the note of an encrypted value has a button for encryptionFileRequested().
+    void offerEncryptionFile();
 
 signals:
     /// The user changed the value. For a value up to 64 KiB this comes at once. For a larger one it comes
@@ -119,6 +122,8 @@ signals:
     void fileDropped(const QString &path);
     /// The user wants the value in a file.
     void saveToFileRequested();
+    /// The user wants to choose the EncryptionConfiguration.
+    void encryptionFileRequested();
     /// The user asked for the viewer with this id.
     void viewerChosen(const QByteArray &id);
     /// The user chose an encoding, which is in use already.
@@ -190,6 +195,7 @@ private:
 
     ValueBar *m_bar;
     MessageBar *m_noteBar;
+    NoteLine *m_objectNote;
     FindBar *m_findBar;
     ValueFinder *m_finder;
     QStackedWidget *m_stack;

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/kubernetes/storedobject.h"
+#include "core/values/encryption.h"
 #include "core/values/richcontent.h"
 #include "ui/values/credentialview.h"
 #include "ui/values/decodingtext.h"
 #include "ui/values/formatmenu.h"
+#include "ui/values/objecttext.h"
 #include "ui/values/valueanalysis.h"
 #include "ui/values/valuebar.h"
 #include "ui/values/valueeditor.h"
 #include "ui/values/valuenote.h"
 #include "ui/values/valuereader.h"
 #include "ui/widgets/formatname.h"
+#include "ui/widgets/noteline.h"
 
 #include <QByteArrayView>
 #include <QMenu>
@@ -52,11 +55,11 @@ void ValueEditor::connectFormats()
         chooseEncoding(chosen);
         focusViewer();
     });
+    connect(m_note, &ValueNote::encryptionFileRequested, this, &ValueEditor::encryptionFileRequested);
     connect(m_note, &ValueNote::unlockRequested, this, [this] {
         m_isUnlocked = true;
         focusViewer();
         analysed();
-        refillReader();
         updateNote();
     });
 }
@@ -71,6 +74,11 @@ void ValueEditor::setEncoding(const Encoding &encoding)
     if (encoding == m_chosen)
         return;
     flush();
+    // Keys that arrive or go disturb neither a value that is not encrypted, nor a text that has no bytes yet.
+    if (m_chosen.withKeysOf(encoding) == encoding && (!isEncrypted(m_value) || m_isBlocked)) {
+        m_chosen = encoding;
+        return;
+    }
     m_isBlocked = false;
     m_chosen = encoding;
     m_analysis->forget();
@@ -81,9 +89,14 @@ void ValueEditor::setEncoding(const Encoding &encoding)
     m_awaitsEncoding = m_analysis->encoding().isAutomatic();
 }
 
+void ValueEditor::offerEncryptionFile()
+{
+    m_note->setOffersEncryptionFile(true);
+}
+
 void ValueEditor::chooseEncoding(const Encoding &encoding)
 {
-    setEncoding(encoding);
+    setEncoding(encoding.withKeysOf(m_chosen));
     emit encodingChosen(encoding);
 }
 
@@ -96,7 +109,8 @@ const Encoding &ValueEditor::expectedEncoding() const
 /// Whether nothing but a character set stands between the bytes and their text.
 bool ValueEditor::isRecoded() const
 {
-    return expectedEncoding().wrappers.size() == 1 && charsetOf(expectedEncoding()) != Charset::Utf8;
+    return !isEncrypted(m_value) && expectedEncoding().wrappers.size() == 1 &&
+           charsetOf(expectedEncoding()) != Charset::Utf8;
 }
 
 void ValueEditor::setSaved(const QByteArray &value)
@@ -129,14 +143,14 @@ bool ValueEditor::isLocked() const
 
 Encoding ValueEditor::readerEncoding() const
 {
-    return m_viewer.id == recodedViewer ? Encoding{"text", expectedEncoding().wrappers} : formattedEncoding();
+    const Encoding used =
+        m_viewer.id == recodedViewer ? Encoding{"text", expectedEncoding().wrappers} : formattedEncoding();
+    return used.withKeysOf(m_chosen);
 }
 
 /// A text without a format is tried as JSON, so that the reader says where it fails.
 Encoding ValueEditor::formattedEncoding() const
 {
-    if (encoding().format == "kubernetes" && !isLocked())
-        return {m_detection.format == ValueFormat::Json ? "json" : "kubernetes-fields", encoding().wrappers};
     return (m_chosen.isAutomatic() && hasNoFormat(encoding())) ||
                    (expectedEncoding().isAutomatic() && m_detection.format == ValueFormat::Json)
                ? Encoding{"json"}
@@ -172,7 +186,7 @@ ValueViewer ValueEditor::viewerFor(const QByteArray &id) const
 
 QByteArray ValueEditor::suitableViewer() const
 {
-    if (m_chosen.format.isEmpty() && m_content != RichContent::None)
+    if (isEncrypted(m_value) || (m_chosen.format.isEmpty() && m_content != RichContent::None))
         return decodedViewer;
     const Encoding used = withCharset(encoding(), Charset::Utf8);
     // JSON that is short, or that somebody has laid out already, is shown as it is.
@@ -230,9 +244,11 @@ QString ValueEditor::problem() const
 void ValueEditor::updateNote()
 {
     m_proposal = m_analysis->proposal();
+    m_objectNote->setText(m_viewer.id == decodedViewer ? ObjectText::remarks(m_reader->decoded())
+                                                       : QString());
     if (m_viewer.isRich())
         return m_note->sayOfCredential(showsImage() ? CredentialText() : m_credential->shown());
-    m_note->update(m_viewer, m_editable && isLocked(), m_proposal);
+    m_note->update(m_viewer, m_editable && isLocked(), m_proposal, m_chosen.key);
 }
 
 void ValueEditor::updateDetection()

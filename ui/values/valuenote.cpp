@@ -3,7 +3,9 @@
 
 #include "ui/values/credentialtext.h"
 #include "ui/values/decodingtext.h"
+#include "ui/values/encryptionchooser.h"
 #include "ui/values/formatmenu.h"
+#include "ui/values/objecttext.h"
 #include "ui/values/valuereader.h"
 #include "ui/values/valueviewer.h"
 #include "ui/widgets/charsetbox.h"
@@ -27,11 +29,14 @@ ValueNote::ValueNote(MessageBar &bar, const CodeEditor &text, const ValueReader 
 {
 }
 
-void ValueNote::update(const ValueViewer &viewer, bool isLocked, const std::optional<Encoding> &proposal)
+void ValueNote::update(const ValueViewer &viewer, bool isLocked, const std::optional<Encoding> &proposal,
+                       const QByteArray &key)
 {
     const bool isText = viewer.id == textViewer;
     if (proposal) {
         propose(*proposal);
+    } else if (viewer.decodes() && m_reader.decoded().value.decryptionProblem) {
+        sayNotDecrypted(*m_reader.decoded().value.decryptionProblem, key);
     } else if (viewer.decodes() && m_reader.error()) {
         sayNotDecoded();
     } else if (isLocked) {
@@ -111,6 +116,14 @@ void ValueNote::propose(const Encoding &proposal)
     connect(m_bar.addButton(tr("Read as %1").arg(charsetName(charset)), QStringLiteral("noteReadAs")),
             &QPushButton::clicked, this, [this, proposal] { emit encodingChosen(Encoding(proposal)); });
     offerCharsets(tr("Other Set…"), withCharset({"binary", proposal.wrappers}, Charset::Utf8));
+}
+
+void ValueNote::sayNotDecrypted(DecryptionProblem problem, const QByteArray &key)
+{
+    if (!say(ObjectText::notDecrypted(m_reader.decoded().value, key)) || !m_offersEncryptionFile)
+        return;
+    if (const QPushButton *const choose = offerEncryptionFile(m_bar, problem))
+        connect(choose, &QPushButton::clicked, this, &ValueNote::encryptionFileRequested);
 }
 
 void ValueNote::sayNotDecoded()

@@ -30,14 +30,16 @@ public:
     ValueNote(MessageBar &bar, const CodeEditor &text, const ValueReader &reader, QObject *parent);
 
     /// Says what is wrong with the value in `viewer`, or closes the bar. The editor calls this when the
-    /// viewer or the value changes. `proposal` is that of ValueAnalysis.
-    void update(const ValueViewer &viewer, bool isLocked, const std::optional<Encoding> &proposal);
+    /// viewer or the value changes. `proposal` is that of ValueAnalysis. `key` is as Encoding::key.
+    void update(const ValueViewer &viewer, bool isLocked, const std::optional<Encoding> &proposal,
+                const QByteArray &key);
     /// In place of update(): shows the note of a certificate or a JWT, or closes the bar if it has none.
     void sayOfCredential(const CredentialText &credential);
     void sayLoading();
     void sayPasteRefused(qint64 bytes, qint64 limit);
     void sayCharacterRefused(const DecodingError &error);
     void sayPasteLevelled();
+    void setOffersEncryptionFile(bool offers) { m_offersEncryptionFile = offers; }
 
 signals:
     /// The user wants to edit the value as hex.
@@ -49,12 +51,14 @@ signals:
     void encodingChosen(const etcdscope::Encoding &encoding);
     /// The user wants to edit a Kubernetes object.
     void unlockRequested();
+    void encryptionFileRequested();
 
 private:
     [[nodiscard]] bool say(const QString &text);
     void offerHex();
     void offerFile();
     void sayNotDecoded();
+    void sayNotDecrypted(DecryptionProblem problem, const QByteArray &key);
     void offerCharsets(const QString &words, const Encoding &used);
     void propose(const Encoding &proposal);
     void sayCut(const CodeEditor &editor);
@@ -64,6 +68,7 @@ private:
     const CodeEditor &m_text;
     const ValueReader &m_reader;
     Encoding m_proposal;
+    bool m_offersEncryptionFile = false;
 };
 
 } // namespace etcdscope

@@ -70,7 +70,10 @@ etcdscope_room(
   profiles
   session
   models
+  values
+  preferences
   widgets
+  ui_values
   ui_workspace
   ui_log
   ui_connections

@@ -2,6 +2,11 @@
 #include "ui/window/kubernetesquestion.h"
 
 #include "core/edit/guard/writeguard.h"
+#include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
+#include "core/values/encryption.h"
+#include "core/values/kubernetesobject.h"
+#include "ui/values/objecttext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/plaintext.h"
@@ -90,7 +95,7 @@ public:
             if (!finding.isInUsualPlace)
                 lines += tr("This is not where an API server usually keeps its objects. The following holds "
                             "only if one uses this prefix.");
-            lines += consequence(effect);
+            lines += finding.defect.isEmpty() ? consequence(effect) : finding.defect;
             if (effect == ApiServerEffect::MisnamedGone ||
                 (effect == ApiServerEffect::EncryptedGone && !finding.object.isBoundToKey()))
                 lines += tr("If deleting a copy takes the original off the lists, write the same bytes to "
@@ -111,13 +116,23 @@ public:
     }
 };
 
+/// This runs on the GUI thread, so a huge custom resource is not followed to its end.
+ObjectReading readingOfObject(const QByteArray &key, const QByteArray &value, const EncryptionKeys *keys)
+{
+    const Decrypted clear = clearValue(value, key, keys);
+    if (clear.problem)
+        return {value};
+    const std::optional<ObjectDefect> defect = examineObject(clear.bytes, {.items = 50'000}).defect;
+    return {clear.bytes, defect ? ObjectText::defect(*defect) : QString()};
+}
+
 } // namespace
 
-void KubernetesQuestion::install(Session &session, KeyStore &store, QWidget &view)
+void KubernetesQuestion::install(Session &session, KeySpace &keys, QWidget &view)
 {
-    if (WriteGuard::of(store))
+    if (WriteGuard::of(keys.store()))
         return;
-    new WriteGuard(store, [&session, view = QPointer(&view)](const WriteEffects &effects) {
+    const auto ask = [&session, view = QPointer(&view)](const WriteEffects &effects) {
         if (!view)
             return answered<bool>(false);
         const Promise<bool> promise;
@@ -130,6 +145,9 @@ void KubernetesQuestion::install(Session &session, KeyStore &store, QWidget &vie
                 [question, promise] { promise.finish(question->clickedButton() == question->m_confirm); });
         question->open();
         return promise.call();
+    };
+    new WriteGuard(keys.store(), ask, [&keys](const QByteArray &key, const QByteArray &value) {
+        return readingOfObject(key, value, keys.preferences().rules().encryptionKeys().get());
     });
 }
 

@@ -5,7 +5,7 @@
 
 namespace etcdscope {
 
-class KeyStore;
+class KeySpace;
 class Session;
 class WriteEffects;
 
@@ -17,8 +17,9 @@ class KubernetesQuestion final : public QMessageBox
     Q_DISABLE_COPY_MOVE(KubernetesQuestion)
 
 public:
-    /// Gives a store of `session` its guard, unless it has one. The questions appear over `view`.
-    static void install(Session &session, KeyStore &store, QWidget &view);
+    /// Gives the store of a key space of `session` its guard, unless it has one. The questions appear over
+    /// `view`.
+    static void install(Session &session, KeySpace &keys, QWidget &view);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

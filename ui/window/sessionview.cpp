@@ -491,7 +491,7 @@ void SessionView::makeEntry(int index)
 
 void SessionView::followKeys(KeySpace &space)
 {
-    KubernetesQuestion::install(*m_session, space.store(), *this);
+    KubernetesQuestion::install(*m_session, space, *this);
     LiveFeed &feed = space.feed();
     connect(&space.drafts(), &DraftStore::changed, this, &SessionView::scheduleUpdate);
     connect(&space.drafts(), &DraftStore::keptChanged, this, &SessionView::scheduleUpdate);

@@ -47,9 +47,9 @@ QByteArray prefixOf(const QByteArray &resourceFolder)
     return resourceFolder.left(resourceFolder.indexOf('/', 1) + 1);
 }
 
-WriteExaminer examinerFor(const CheckedWrites &writes)
+WriteExaminer examinerFor(const WriteGuard &guard, const CheckedWrites &writes)
 {
-    WriteExaminer examiner;
+    WriteExaminer examiner(guard.reader());
     if (writes.isPart || !writes.hasValues)
         examiner.setPartial();
     if (writes.isRevocation)
@@ -116,7 +116,7 @@ public:
         , m_store(store)
         , m_run(run)
         , m_writes(std::move(writes))
-        , m_examiner(examinerFor(m_writes))
+        , m_examiner(examinerFor(guard, m_writes))
     {
     }
 
@@ -217,7 +217,7 @@ void WriteExaminer::add(const Write &write, bool isUndo)
         return m_effects.addDeletion(write.key, before);
     if (write.wanted == Write::Wanted::Unchanged)
         return m_effects.addExpiry(write.key, before, expiryOf(write));
-    if (m_effects.addPut(write.key, before, write.value, expiryOf(write)))
+    if (m_effects.addPut(write.key, before, write.value, expiryOf(write), m_reader))
         return;
     if (const QByteArray folder = usualResourceFolder(write.key); !folder.isEmpty()) {
         WriteEffects::Finding &strangers = m_strangers[folder];
@@ -294,7 +294,7 @@ Call<void> checkWrites(KeyStore &store, const RunTag &run, CheckedWrites writes)
         return {};
     if (writes.groups > maxCheckedAtOnce || !writes.hasValues)
         return (new WriteCheck(store, *guard, run.id, std::move(writes)))->start();
-    WriteExaminer examiner = examinerFor(writes);
+    WriteExaminer examiner = examinerFor(*guard, writes);
     for (quint32 group = 0; group < writes.groups; ++group)
         examineGroup(examiner, writes, group);
     return examiner.hasFindings() ? examiner.finish(store, run.id) : Call<void>();

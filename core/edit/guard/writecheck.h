@@ -7,6 +7,7 @@
 
 #include <functional>
 #include <map>
+#include <utility>
 #include <vector>
 
 namespace etcdscope {
@@ -19,6 +20,12 @@ struct RunTag;
 class WriteExaminer final
 {
 public:
+    /// See WriteGuard::reader().
+    explicit WriteExaminer(ObjectReader reader)
+        : m_reader(std::move(reader))
+    {
+    }
+
     void add(const Write &write, bool isUndo = false);
     [[nodiscard]] bool hasEffects() const { return !m_effects.isEmpty(); }
     /// Whether finish() has something to read, or has effects to report.
@@ -32,6 +39,7 @@ public:
     [[nodiscard]] Call<void> finish(KeyStore &store, quint64 run) const;
 
 private:
+    ObjectReader m_reader;
     WriteEffects m_effects;
     std::map<QByteArray, WriteEffects::Finding> m_strangers; // by folder
 };

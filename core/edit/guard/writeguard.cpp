@@ -10,9 +10,10 @@ namespace {
 constexpr QLatin1String declinedDetail("the write to a Kubernetes object was declined");
 }
 
-WriteGuard::WriteGuard(KeyStore &store, Question question)
+WriteGuard::WriteGuard(KeyStore &store, Question question, ObjectReader reader)
     : QObject(&store)
     , m_question(std::move(question))
+    , m_reader(std::move(reader))
 {
 }
 
@@ -24,7 +25,7 @@ WriteGuard *WriteGuard::of(const KeyStore &store)
 Call<void> WriteGuard::confirm(const WriteEffects &effects, quint64 run)
 {
     const int harm = effects.harm();
-    if (harm <= m_confirmedHarm.value(run))
+    if (harm <= m_confirmedHarm.value(run) || (m_warned.contains(run) && effects.onlySkipsValidation()))
         return answered<void>({});
     return chained<void>(m_question(effects), this, [this, run, harm](const Result<bool> &isConfirmed) {
         if (!isConfirmed || !*isConfirmed)

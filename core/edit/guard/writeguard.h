@@ -26,7 +26,7 @@ public:
     /// Answers true if the write may go on. Cancelling the call withdraws the question.
     using Question = std::function<Call<bool>(const WriteEffects &)>;
 
-    WriteGuard(KeyStore &store, Question question);
+    WriteGuard(KeyStore &store, Question question, ObjectReader reader = {});
 
     /// Null if the store has no guard.
     [[nodiscard]] static WriteGuard *of(const KeyStore &store);
@@ -35,16 +35,23 @@ public:
     /// `run` is a RunTag::id, or 0 for a write that has none. A run is asked about again only for a greater
     /// WriteEffects::harm().
     [[nodiscard]] Call<void> confirm(const WriteEffects &effects, quint64 run = 0);
+    /// Says that the user has confirmed this run beside a warning that it bypasses the API server. The guard
+    /// then asks only if it finds more than WriteEffects::onlySkipsValidation(). Call it in the turn of the
+    /// event loop in which the run starts.
+    void noteWarned(quint64 run) { m_warned.insert(run); }
     /// Asks nothing more about this run.
     void allow(quint64 run) { m_allowed.insert(run); }
     [[nodiscard]] bool isAllowed(quint64 run) const { return m_allowed.contains(run); }
+    [[nodiscard]] const ObjectReader &reader() const { return m_reader; } ///< may be null
 
     /// Whether nothing was sent because the user has declined.
     [[nodiscard]] static bool isDeclined(const Error &error);
 
 private:
     const Question m_question;
+    const ObjectReader m_reader;
     QSet<quint64> m_allowed;
+    QSet<quint64> m_warned;
     QHash<quint64, int> m_confirmedHarm; // by run
 };
 

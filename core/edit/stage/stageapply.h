@@ -66,6 +66,7 @@ public:
     [[nodiscard]] qint64 progress() const override;
     [[nodiscard]] qint64 total() const override { return m_report.total; }
     [[nodiscard]] const Report &report() const { return m_report; } ///< complete at finished()
+    [[nodiscard]] quint64 runId() const { return m_runId; }         ///< RunTag::id of the last start()
 
 private:
     void checked(const std::optional<Error> &error);

@@ -119,7 +119,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("valueNote", "ends with a line feed") &&
                        textOf("valueReader").contains("name: web"));
         QVERIFY(goTo("/secret"));
-        ETCDSCOPE_SOON(w->says("valueNote", "encrypted at rest: aescbc, key x"));
+        ETCDSCOPE_SOON(w->says("valueNote", "is encrypted with x (aescbc)"));
         QVERIFY(goTo("/pod"));
         ETCDSCOPE_SOON(textOf("valueReader") ==
                            "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n  namespace: shop\n" &&
@@ -127,7 +127,7 @@ private slots:
         QVERIFY(w->part<CodeEditor>("valueReader")->isReadOnly() && w->click("valueAsHex") &&
                 w->part("valueHex")->property("readOnly").toBool());
         QVERIFY(w->click("valueAsDecoded") && w->click("noteUnlock") && retype("web", "api"));
-        QVERIFY(w->trigger("keys.save") && w->click("saveConfirm") && w->click("kubernetesConfirm"));
+        QVERIFY(w->trigger("keys.save") && w->click("saveConfirm"));
         ETCDSCOPE_SOON(keys().drafts().size() == 0);
         QCOMPARE(entry("/pod").value, pod.replace("web", "api"));
     }

@@ -5,6 +5,7 @@
 #include "core/edit/openkey.h"
 #include "core/preferences/preferences.h"
 #include "core/tables/slots.h"
+#include "ui/values/encryptionchooser.h"
 #include "ui/values/formatdialog.h"
 #include "ui/values/valueeditor.h"
 
@@ -34,6 +35,9 @@ KeyFormat::KeyFormat(OpenKey &key, ValueEditor &editor, QAction &showTable, QWid
     connect(&editor, &ValueEditor::encodingChosen, this, [this](const Encoding &chosen) {
         m_key.keys().preferences().choose(m_key.key(), {keyPattern(m_key.key()), chosen});
     });
+    editor.offerEncryptionFile();
+    connect(&editor, &ValueEditor::encryptionFileRequested, this,
+            [this] { askForEncryptionFile(m_key.keys().preferences(), m_editor); });
     connect(&editor, &ValueEditor::formatsRequested, this, [this](QMenu *menu) {
         menu->addAction(tr("Schema and Key Pattern…"), this, &KeyFormat::editRule);
     });

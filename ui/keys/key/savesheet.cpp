@@ -3,10 +3,12 @@
 
 #include "core/base/onworker.h"
 #include "core/edit/journal.h"
+#include "core/kubernetes/storedobject.h"
 #include "core/values/secret.h"
 #include "core/values/valuetext.h"
 #include "ui/keys/key/targetname.h"
 #include "ui/values/decodingtext.h"
+#include "ui/values/objecttext.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/diffrows.h"
 #include "ui/widgets/diffview.h"
@@ -33,6 +35,7 @@ SaveSheet::SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent)
     , m_limit(new MessageBar(this))
     , m_undoNote(new UndoNote(journal, QStringLiteral("save"), this))
     , m_damage(new MessageBar(this))
+    , m_apiServer(new MessageBar(this))
     , m_stack(new QStackedWidget(this))
     , m_difference(new DiffView(this))
     , m_secret(new SecretButton(QStringLiteral("save"), this))
@@ -50,6 +53,9 @@ SaveSheet::SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent)
     add(m_damage);
     m_damage->setObjectName(QStringLiteral("saveDamage"));
     m_damage->setClosable(false);
+    add(m_apiServer);
+    m_apiServer->setObjectName(QStringLiteral("saveApiServer"));
+    m_apiServer->setClosable(false);
     auto *const secretRow = new QHBoxLayout;
     secretRow->addWidget(m_secret, 0, Qt::AlignLeft);
     add(secretRow);
@@ -65,7 +71,12 @@ void SaveSheet::nameButton()
     confirmButton().setText(m_isWarned ? tr("Save Anyway")
                                        : tr("Save to %1").arg(nameOnButton(target(), fontMetrics())));
     confirmButton().setAccessibleName(confirmButton().text());
-    setButtonRole(confirmButton(), m_isWarned ? ButtonRole::Danger : ButtonRole::Main);
+    setButtonRole(confirmButton(), m_isWarned || warnsOfApiServer() ? ButtonRole::Danger : ButtonRole::Main);
+}
+
+bool SaveSheet::warnsOfApiServer() const
+{
+    return !m_apiServer->isHidden();
 }
 
 void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreFeatures &features,
@@ -78,6 +89,10 @@ void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreF
     m_difference->setSides(isNew ? tr("nothing") : positionText(features, base.modRevision), tr("your edit"));
     m_isWarned = false;
     m_damage->dismiss();
+    if (storedObject(value))
+        m_apiServer->showMessage(MessageBar::Severity::Warning, ObjectText::bypassWarning());
+    else
+        m_apiServer->dismiss();
     nameButton();
     m_compared = false;
     check();
@@ -130,7 +145,7 @@ void SaveSheet::compare()
             m_compared = true;
             check();
             if (isVisible() && isAncestorOf(QWidget::focusWidget() ? QWidget::focusWidget() : this))
-                confirmButton().setFocus();
+                (warnsOfApiServer() ? backButton() : confirmButton()).setFocus();
         });
 }
 

@@ -33,6 +33,8 @@ public:
     /// takes a second click.
     void present(const Entry &base, const QByteArray &value, const StoreFeatures &features,
                  const Encoding &encoding);
+    /// Whether the sheet warns that the value goes past a Kubernetes API server. Then Back has the focus.
+    [[nodiscard]] bool warnsOfApiServer() const;
 
 signals:
     void confirmed();
@@ -49,6 +51,7 @@ private:
     MessageBar *m_limit;
     UndoNote *m_undoNote;
     MessageBar *m_damage;
+    MessageBar *m_apiServer;
     QStackedWidget *m_stack;
     DiffView *m_difference;
     SecretButton *m_secret;

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/values/objecttext.h"
+
+#include "core/base/printable.h"
+#include "core/kubernetes/objectkey.h"
+#include "core/values/encryption.h"
+#include "core/values/kubernetesobject.h"
+#include "core/values/valuetext.h"
+#include "ui/values/decodingtext.h"
+#include "ui/widgets/format.h"
+
+#include <QStringList>
+
+namespace etcdscope {
+
+namespace {
+
+QString briefObjectName(const QByteArray &name)
+{
+    constexpr qsizetype longestName = 200;
+    return printable(name.left(longestName));
+}
+
+/// "spec.containers[0].resources.limits.memory: “2GB” is not a quantity".
+QString placeAndCause(const DecodingError &error)
+{
+    const QString place = error.field.isEmpty() ? DecodingText::place(error) : error.field;
+    return ObjectText::tr("%1: %2", "a place in a value, and what is wrong there")
+        .arg(place, DecodingText::problem(error));
+}
+
+} // namespace
+
+QString ObjectText::remarks(const ValueText &shown)
+{
+    QStringList sentences;
+    if (const auto &by = shown.value.encryptedBy; by && !shown.value.decryptionProblem)
+        sentences +=
+            tr("Decrypted with %1 (%2).").arg(briefObjectName(by->keyName), briefObjectName(by->provider));
+    const QString release = QString::fromLatin1(newestKubernetes());
+    if (shown.isKindUnknown) {
+        sentences += tr("Kubernetes %1 does not have this kind, so only its metadata has names. The other "
+                        "fields are shown by number.")
+                         .arg(release);
+    } else if (!shown.unknownFields.isEmpty()) {
+        constexpr qsizetype maxListed = 3;
+        const bool isCut = shown.unknownFields.size() > maxListed;
+        sentences += tr("%Ln field(s) newer than Kubernetes %1, shown by number: %2", nullptr,
+                        int(shown.unknownFields.size()))
+                         .arg(release, briefObjectName(shown.unknownFields.mid(0, maxListed).join(", ")) +
+                                           (isCut ? QStringLiteral(", …") : QString()));
+    }
+    return sentences.join(u' ');
+}
+
+QString ObjectText::notDecrypted(const DecodedValue &value, const QByteArray &key)
+{
+    if (!value.encryptedBy || !value.decryptionProblem)
+        return {};
+    const StoredObject named = objectNamedBy(key).value_or(StoredObject());
+    const QByteArray path =
+        named.nameSpace.isEmpty() ? named.name : QByteArray(named.nameSpace + '/' + named.name);
+    const QString subject = !named.kind.isEmpty() ? briefObjectName(named.subject())
+                            : !path.isEmpty()     ? tr("The object %1").arg(briefObjectName(path))
+                                                  : tr("This Kubernetes object");
+    const QString keyName = briefObjectName(value.encryptedBy->keyName);
+    const QString encrypted = tr("%1 is encrypted with %2 (%3).")
+                                  .arg(subject, keyName, briefObjectName(value.encryptedBy->provider)) +
+                              u' ';
+    switch (*value.decryptionProblem) {
+    case DecryptionProblem::NoKeys:
+        return encrypted + tr("To read it, choose the EncryptionConfiguration of the API server.");
+    case DecryptionProblem::MissingKey:
+        return encrypted + tr("The chosen EncryptionConfiguration does not have this key.");
+    case DecryptionProblem::Kms:
+        return tr("%1 is encrypted by the KMS plugin %2. Only its key management service can decrypt it.")
+            .arg(subject, keyName);
+    case DecryptionProblem::Rejected:
+        return encrypted + tr("The chosen key of that name does not decrypt it: it is another key, the value "
+                              "is damaged, or it was copied from another etcd key.");
+    }
+    return {};
+}
+
+QString ObjectText::defect(const ObjectDefect &defect)
+{
+    if (defect.error.problem == DecodingProblem::TooLarge || defect.error.problem == DecodingProblem::TooDeep)
+        return {};
+    return tr("The API server cannot read this object (%1). Listing its kind fails until it is mended or "
+              "deleted.")
+        .arg(placeAndCause(defect.error));
+}
+
+QString ObjectText::refusal(const DecodingError &damage)
+{
+    return tr("This edit is refused: the API server could no longer read the object, and listing its kind "
+              "would fail (%1).")
+        .arg(placeAndCause(damage));
+}
+
+QString ObjectText::bypassWarning()
+{
+    return tr("This write bypasses the Kubernetes API server. Nothing validates it, and controllers act on "
+              "it. kubectl is the safe way.");
+}
+
+} // namespace etcdscope

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QCoreApplication>
+#include <QString>
+
+namespace etcdscope {
+
+struct DecodedValue;
+struct DecodingError;
+struct ObjectDefect;
+struct ValueText;
+
+/// The sentences about one Kubernetes object that is shown or edited. All are plain text.
+struct ObjectText
+{
+    Q_DECLARE_TR_FUNCTIONS(ObjectText)
+
+public:
+    /// The key that has decrypted the object, and what is shown by number. Empty if neither applies.
+    [[nodiscard]] static QString remarks(const ValueText &shown);
+    /// What an encrypted object is, as far as its etcd key tells, and why it is not decrypted. Empty unless
+    /// `value` has a decryptionProblem.
+    [[nodiscard]] static QString notDecrypted(const DecodedValue &value, const QByteArray &key);
+    /// Why an API server cannot read an object. Empty if only our own limits have ended the check.
+    [[nodiscard]] static QString defect(const ObjectDefect &defect);
+    /// Why an edit is neither saved nor staged. `damage` is from objectDamageOf().
+    [[nodiscard]] static QString refusal(const DecodingError &damage);
+    /// The warning beside the button that writes an object.
+    [[nodiscard]] static QString bypassWarning();
+};
+
+} // namespace etcdscope
