@@ -32,6 +32,8 @@ etcdscope_room(
   key/comparepage.h
   key/conflictsheet.cpp
   key/conflictsheet.h
+  key/copiedmanifests.cpp
+  key/copiedmanifests.h
   key/deletekeysheet.cpp
   key/deletekeysheet.h
   key/directorypage.cpp
@@ -62,6 +64,8 @@ etcdscope_room(
   key/mergepanel.h
   key/newkeypage.cpp
   key/newkeypage.h
+  key/objectpanel.cpp
+  key/objectpanel.h
   key/savesheet.cpp
   key/savesheet.h
   key/targetname.h
@@ -192,6 +196,8 @@ etcdscope_room(
   session
   models
   commands
+  kubernetes
+  objects
   widgets
   ui_workspace
   ui_leases

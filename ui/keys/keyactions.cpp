@@ -66,6 +66,7 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     copyRemove = add(lists, "keys.copyDelete", tr("etcdctl &del Command"), Effect::Local);
     copyJson = add(lists, "keys.copyJson", tr("&JSON"), Effect::Reads);
     copyYaml = add(lists, "keys.copyYaml", tr("&YAML"), Effect::Reads);
+    copyManifest = add(lists, "keys.copyManifest", tr("&Manifest"), Effect::Reads);
     copyCurl = add(lists, "keys.copyCurl", tr("&curl put Command"), Effect::Reads);
     copyGo = add(lists, "keys.copyGo", tr("G&o put Statement"), Effect::Reads);
     copyPython = add(lists, "keys.copyPython", tr("Py&thon put Statement"), Effect::Reads);
@@ -198,8 +199,8 @@ void KeyActions::updateAvailability()
     const QString forDirectory = target.isDirectory() ? QString() : tr("Select a folder first.");
     for (QAction *const action : {copyKey, copyKeyOnly, favourite, table})
         ActionRegistry::setUnavailable(action, nothing);
-    for (QAction *const action : {compare, copyValue, copyJson, copyYaml, copyCurl, copyGo, copyPython,
-                                  copyHex, copyBase64, copyRevision})
+    for (QAction *const action : {compare, copyValue, copyJson, copyYaml, copyManifest, copyCurl, copyGo,
+                                  copyPython, copyHex, copyBase64, copyRevision})
         ActionRegistry::setUnavailable(action, notThis);
     if (!m_features.changes)
         ActionRegistry::setUnavailable(copyCurl, noServer);
@@ -234,11 +235,12 @@ QMenu *KeyActions::makeMenu(QWidget *parent) const
     auto *const menu = new QMenu(parent);
     menu->setObjectName(QStringLiteral("keyMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    QList<QAction *> actions{newKeyHere,   rename,       duplicate,  remove,      copyKey,       copyValue,
-                             copyKeyOnly,  copyGet,      copyPut,    copyRemove,  copyJson,      copyHex,
-                             copyBase64,   copyRevision, saveFile,   expandBelow, collapseBelow, readAgain,
-                             readOnDemand, history,      watch,      compare,     table,         copyYaml,
-                             copyCurl,     copyGo,       copyPython, exportKeys,  copyTo,        differences};
+    QList<QAction *> actions{newKeyHere,   rename,       duplicate, remove,      copyKey,       copyValue,
+                             copyKeyOnly,  copyGet,      copyPut,   copyRemove,  copyJson,      copyHex,
+                             copyBase64,   copyRevision, saveFile,  expandBelow, collapseBelow, readAgain,
+                             readOnDemand, history,      watch,     compare,     table,         copyYaml,
+                             copyManifest, copyCurl,     copyGo,    copyPython,  exportKeys,    copyTo,
+                             differences};
     if (m_features.explicitDirectories)
         actions += newDirectory;
     if (m_features.hiddenKeys)

@@ -77,6 +77,7 @@ public:
     QAction *copyRemove;
     QAction *copyJson;
     QAction *copyYaml;
+    QAction *copyManifest;
     QAction *copyCurl;
     QAction *copyGo;
     QAction *copyPython;

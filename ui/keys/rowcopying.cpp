@@ -31,6 +31,7 @@ RowCopying::RowCopying(const KeyActions &actions, KeyCopier &copier, const KeyBr
     onCopy(actions.copyRemove, &KeyCopier::copyRemove);
     onCopy(actions.copyJson, &KeyCopier::copyJson);
     onCopy(actions.copyYaml, &KeyCopier::copyYaml);
+    onCopy(actions.copyManifest, &KeyCopier::copyManifests);
     onCopy(actions.copyCurl, &KeyCopier::copyCurl);
     onCopy(actions.copyGo, &KeyCopier::copyGo);
     onCopy(actions.copyPython, &KeyCopier::copyPython);

@@ -34,6 +34,7 @@ QHash<QByteArray, QStringList> paletteTerms()
         {"keys.schema", list(CommandPalette::tr("protobuf, FlatBuffers, format of values"))},
         {"keys.typedTables", list(CommandPalette::tr("slots, txaioetcd"))},
         {"keys.differences", list(CommandPalette::tr("differences, compare clusters"))},
+        {"keys.copyManifest", list(CommandPalette::tr("Copy as Manifest, kubectl apply"))},
         {"keys.copyTo", list(CommandPalette::tr("migrate from v2 to v3"))},
         {"file.settings", list(CommandPalette::tr("preferences, language, text size"))},
     };

@@ -12,6 +12,7 @@
 #include "core/values/jsonscanner.h"
 #include "core/values/textconversion.h"
 #include "core/values/valuedecoder.h"
+#include "ui/keys/key/copiedmanifests.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
@@ -186,6 +187,22 @@ void KeyCopier::copyYaml(const QByteArrayList &keys)
                 if (text.isEmpty())
                     return emit noted(tr("Nothing was copied: the text has more than 32 MiB"));
                 put({text}, tr("%n key(s) copied as YAML", nullptr, count));
+            });
+    });
+}
+
+void KeyCopier::copyManifests(const QByteArrayList &keys)
+{
+    withEntries(keys, [this](const std::vector<Entry> &entries) {
+        inBackground(
+            this,
+            [entries, secret = m_link.keys().preferences().rules().encryptionKeys()] {
+                return CopiedManifests::of(entries, secret.get());
+            },
+            [this](const CopiedManifests &copied) {
+                if (copied.text.isEmpty())
+                    return emit noted(copied.note);
+                put({copied.text}, copied.note);
             });
     });
 }

@@ -39,6 +39,8 @@ public:
     void copyJson(const QByteArrayList &keys);
     /// A member for each key, with its decoded value.
     void copyYaml(const QByteArrayList &keys);
+    /// Kubernetes objects as `kubectl apply` takes them, see CopiedManifests.
+    void copyManifests(const QByteArrayList &keys);
     void copyCurl(const QByteArrayList &keys);
     void copyGo(const QByteArrayList &keys);
     void copyPython(const QByteArrayList &keys);

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/keypage.h"
 
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/openkey.h"
 #include "core/session/link.h"
 #include "core/values/safefilename.h"
+#include "core/values/valuetext.h"
 #include "ui/keys/key/changenote.h"
 #include "ui/keys/key/conflictsheet.h"
 #include "ui/keys/key/keyfooter.h"
@@ -14,9 +16,11 @@
 #include "ui/keys/key/leasepanel.h"
 #include "ui/keys/key/locknote.h"
 #include "ui/keys/key/mergepanel.h"
+#include "ui/keys/key/objectpanel.h"
 #include "ui/keys/key/savesheet.h"
 #include "ui/keys/key/timetolivepanel.h"
 #include "ui/keys/keyactions.h"
+#include "ui/values/objecttext.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/widgets/announce.h"
@@ -54,6 +58,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     , m_merging(new MergePanel(key.features(), this))
     , m_editor(new ValueEditor(QStringLiteral("value"), this))
     , m_fileMessage(new MessageBar(this))
+    , m_refusal(new MessageBar(this))
     , m_files(new ValueFiles(*m_editor, *m_fileMessage, this))
     , m_save(new SaveSheet(target, key.keys().journal(), this))
     , m_notice(new EmptyView(this))
@@ -62,6 +67,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     setObjectName(QStringLiteral("keyPage"));
     m_message->setObjectName(QStringLiteral("keyMessage"));
     m_fileMessage->setObjectName(QStringLiteral("fileMessage"));
+    m_refusal->setObjectName(QStringLiteral("keyRefusal"));
     setAccessibleRole(*m_editor, QAccessible::Grouping); // the key is spoken before its value
     m_notice->setObjectName(QStringLiteral("keyNotice"));
     auto *const editing = new QSplitter(Qt::Vertical, this);
@@ -100,6 +106,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     m_format = new KeyFormat(key, *m_editor, *actions.table, this);
     connect(actions.schema, &QAction::triggered, m_format, &KeyFormat::editRule);
     layout->addWidget(m_format);
+    layout->addWidget(new ObjectPanel(key, this));
     layout->addWidget(new ChangeNote(key, this));
     auto *const stale = new NoteLine(Glyph::Warning, QStringLiteral("keyStale"), this);
     stale->setContentsMargins(16, 4, 12, 4);
@@ -108,12 +115,14 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
             [stale, &link] { stale->setText(localReadText(link)); });
     layout->addWidget(m_message);
     layout->addWidget(m_fileMessage);
+    layout->addWidget(m_refusal);
     m_body->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // a new bar must not push the window
     layout->addWidget(m_body, 1);
     layout->addWidget(m_footer);
 
     connect(m_editor, &ValueEditor::edited, this, [this](const QByteArray &value) {
         m_messages->dismissPassing();
+        m_refusal->dismiss();
         m_footer->forgetPassing();
         m_key.edit(value);
         m_unfinished.remove(m_key.key());
@@ -144,7 +153,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     });
     connect(m_save, &SaveSheet::cancelled, this, &KeyPage::backToEditor);
     connect(m_save, &SaveSheet::staged, this, &KeyPage::stage);
-    connect(m_save, &SaveSheet::confirmed, this, &KeyPage::confirmSave);
+    connect(m_save, &SaveSheet::confirmed, this, [this] { confirmSave(m_save->warnsOfApiServer()); });
     connect(&key, &OpenKey::opened, this, &KeyPage::showKey);
     connect(&key, &OpenKey::valueReplaced, this, &KeyPage::showValue);
     connect(&key, &OpenKey::factsChanged, this, &KeyPage::showFacts);
@@ -170,6 +179,7 @@ void KeyPage::showKey()
 {
     if (m_header->key() != m_key.key()) {
         m_files->leave();
+        m_refusal->dismiss();
         m_messages->reset();
         m_footer->forgetPassing();
         announce(*m_footer, {}); // it was about the other key
@@ -350,11 +360,34 @@ void KeyPage::written(const WriteOutcome &outcome)
     }
 }
 
+/// Says why if the draft would make a Kubernetes object unreadable. Every view edits the same draft, so this
+/// holds for all of them. The draft replaces what it began with, what is staged, and what is stored by now.
+bool KeyPage::refusesEdit()
+{
+    const Draft *draft = m_key.draft();
+    if (!draft)
+        return false;
+    QByteArrayList replaced{draft->base.value};
+    if (m_key.staged())
+        replaced += m_key.staged()->value;
+    if (m_key.current() && m_key.isOvertaken())
+        replaced += m_key.current()->value;
+    for (const QByteArray &former : std::as_const(replaced)) {
+        if (const auto damage = objectDamageOf(former, draft->value, m_format->encoding())) {
+            m_refusal->showMessage(MessageBar::Severity::Error, ObjectText::refusal(*damage));
+            backToEditor();
+            return true;
+        }
+    }
+    return false;
+}
+
 void KeyPage::startSave()
 {
     flush();
     const Draft *draft = m_key.draft();
-    if (!draft || m_key.isWriting() || m_editor->isBlocked() || m_body->currentIndex() == SavePage)
+    if (!draft || m_key.isWriting() || m_editor->isBlocked() || m_body->currentIndex() == SavePage ||
+        refusesEdit())
         return;
     if (m_key.isOvertaken()) {
         compare(); // the cluster would refuse it, and this is what would be shown then
@@ -368,6 +401,8 @@ void KeyPage::startSave()
 void KeyPage::stage()
 {
     flush();
+    if (refusesEdit())
+        return;
     if (!valueProblem(m_key.features(), m_key.value()).isEmpty() ||
         (!m_editor->problem().isEmpty() && m_body->currentIndex() == EditorPage))
         return startSave(); // which says it
@@ -384,10 +419,12 @@ void KeyPage::editTimeToLive()
         m_timeToLive->focusField();
 }
 
-void KeyPage::confirmSave()
+void KeyPage::confirmSave(bool isWarned)
 {
     m_body->setCurrentIndex(EditorPage);
-    m_key.save();
+    const quint64 run = refusesEdit() ? 0 : m_key.save();
+    if (WriteGuard *const guard = WriteGuard::of(m_key.keys().store()); guard && isWarned && run != 0)
+        guard->noteWarned(run);
     focusValue();
 }
 
@@ -429,6 +466,7 @@ void KeyPage::putAside()
     if (!m_key.draft())
         return;
     m_key.discard();
+    m_refusal->dismiss();
     backToEditor();
     showKey();
     m_messages->sayPutAside();
@@ -454,11 +492,13 @@ void KeyPage::merge(const QByteArray &value, bool byHand)
 
 void KeyPage::overwrite()
 {
+    if (refusesEdit()) // before it loses its base
+        return;
     m_key.rebase();
     if (!valueProblem(m_key.features(), m_key.value()).isEmpty())
         startSave(); // which says it
     else
-        confirmSave();
+        confirmSave(false);
 }
 
 void KeyPage::backToEditor()

@@ -73,7 +73,8 @@ private:
     void followed(qint64 fromRevision);
     void written(const WriteOutcome &outcome);
     void compare();
-    void confirmSave();
+    [[nodiscard]] bool refusesEdit();
+    void confirmSave(bool isWarned);
     void putAside();
     void bringBack();
     void merge(const QByteArray &value, bool byHand);
@@ -100,6 +101,7 @@ private:
     MergePanel *m_merging;
     ValueEditor *m_editor;
     MessageBar *m_fileMessage;
+    MessageBar *m_refusal;
     ValueFiles *m_files;
     SaveSheet *m_save;
     ConflictSheet *m_conflict = nullptr; // made when it is needed

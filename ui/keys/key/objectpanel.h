@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/objects/owners.h"
+
+#include <QByteArray>
+#include <QList>
+#include <QTimer>
+#include <QWidget>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+class QPushButton;
+
+namespace etcdscope {
+
+class CutLabel;
+class NoteLine;
+class OpenKey;
+
+/// The lines above the value of a stored Kubernetes object: its owners, a link to what it owns, and a
+/// quantity that breaks it. It is empty for any other value. It follows the key, the owners and the
+/// encryption keys.
+class ObjectPanel final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ObjectPanel)
+
+public:
+    /// `key` is borrowed.
+    ObjectPanel(OpenKey &key, QWidget *parent);
+
+private:
+    void followKey();
+    void present(const std::optional<PlacedObject> &object);
+    [[nodiscard]] QList<qint64> ownerRevisions() const;
+    void readOwners();
+    void showOwners();
+    void goToOwner();
+    void open(const QByteArray &key);
+    [[nodiscard]] static QString ownerText(const ObjectOwner &owner);
+
+    OpenKey &m_key;
+    QWidget *m_relations;
+    QPushButton *m_ownerLink;
+    CutLabel *m_ownerText;
+    QPushButton *m_owned;
+    NoteLine *m_defect;
+
+    // What is shown was read from these.
+    QByteArray m_shownKey;
+    QByteArray m_value;
+    std::weak_ptr<const EncryptionKeys> m_encryptionKeys;
+    std::optional<QList<qint64>> m_revisions; // of the owners' keys in the index; empty = not read
+
+    std::optional<PlacedObject> m_object;
+    std::vector<ObjectOwner> m_owners;
+    Call<void> m_examining;
+    Call<std::vector<ObjectOwner>> m_reading;
+    QTimer m_recheck;
+};
+
+} // namespace etcdscope
