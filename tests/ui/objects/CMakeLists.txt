@@ -22,3 +22,4 @@ etcdscope_tests(
   etcdscope_proto
   Qt6::Network
   Qt6::Widgets)
+etcdscope_test_classes(ui_objects CLASSES objectedits objectpage LABELS ui)
