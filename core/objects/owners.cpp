@@ -145,7 +145,9 @@ Call<std::vector<ObjectOwner>> findOwners(KeySpace &keys, const PlacedObject &ob
 
 QueryText ownedObjectsQuery(const PlacedObject &object)
 {
-    const auto literal = [](const QByteArray &text) { return inQuotes(QString::fromUtf8(text)); };
+    const auto literal = [](const QByteArray &text) {
+        return querysyntax::inQuotes(QString::fromUtf8(text));
+    };
     QString text = QStringLiteral("metadata.ownerReferences.uid = ") + literal(object.head.uid);
     if (!object.head.nameSpace.isEmpty() && !object.prefix.isEmpty())
         text.prepend(QStringLiteral("@namespace = %1 and ").arg(literal(object.head.nameSpace)));
