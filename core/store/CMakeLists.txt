@@ -16,6 +16,7 @@ etcdscope_room(
   keyranges.h
   keystore.h
   leases.h
+  listedpage.h
   lockrecipe.cpp
   lockrecipe.h
   locks.h

@@ -15,11 +15,8 @@ etcdscope_room(
   historyestimate.h
   knownmanagers.cpp
   knownmanagers.h
-  listedpage.h
   pastversions.cpp
   pastversions.h
-  resourcepath.cpp
-  resourcepath.h
   sessionusage.cpp
   sessionusage.h
   usagecollector.cpp

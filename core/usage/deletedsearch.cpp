@@ -7,7 +7,7 @@
 #include "core/store/keyrange.h"
 #include "core/store/keyranges.h"
 #include "core/store/keystore.h"
-#include "core/usage/listedpage.h"
+#include "core/store/listedpage.h"
 
 #include <QByteArrayView>
 #include <QObject>

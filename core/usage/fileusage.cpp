@@ -136,7 +136,8 @@ private:
     [[nodiscard]] bool add(UsageCollector &collector, const StoredVersion &version,
                            const UsageFigures &figures)
     {
-        QueriedKey key{.key = version.key, .modified = version.modRevision};
+        QueriedKey key{
+            .key = version.key, .modified = version.modRevision, .isValueLost = version.isDelete()};
         if (!version.isDelete()) {
             key.version = version.version;
             key.created = version.createRevision;

@@ -5,7 +5,7 @@
 #include "core/base/foreachcall.h"
 #include "core/store/keyrange.h"
 #include "core/store/keystore.h"
-#include "core/usage/listedpage.h"
+#include "core/store/listedpage.h"
 
 #include <QByteArray>
 

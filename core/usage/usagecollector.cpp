@@ -1,20 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/usage/usagecollector.h"
 
+#include "core/kubernetes/objectkey.h"
+#include "core/kubernetes/resourcepath.h"
 #include "core/kubernetes/storedobject.h"
-#include "core/query/fieldfinder.h"
-#include "core/query/fieldtree.h"
-#include "core/query/queriedvalue.h"
 #include "core/query/query.h"
-#include "core/usage/resourcepath.h"
 #include "core/usage/usagegroups.h"
 #include "core/usage/usageranking.h"
 #include "core/usage/usagetree.h"
 
 #include <QList>
 
+#include <algorithm>
 #include <optional>
-#include <string_view>
+#include <string>
 #include <utility>
 
 namespace etcdscope {
@@ -24,6 +23,7 @@ namespace {
 constexpr size_t largestValuesListed = 10;
 constexpr int samplesOfResource = 3;
 constexpr int samplesOfAllResources = 300;
+constexpr int maxPrefixProbes = 10'000;
 
 /// An empty segment is none.
 QByteArrayView segmentAtLevel(QByteArrayView key, int level, char separator)
@@ -38,34 +38,71 @@ QByteArrayView segmentAtLevel(QByteArrayView key, int level, char separator)
     return key.sliced(begin, (end < 0 ? key.size() : end) - begin);
 }
 
-QueryCell managerCellOf(QueriedValue &value, const QueriedKey &key)
+QueryCell managerCellOf(QueryMatcher &matcher, const QueriedKey &key)
 {
-    value.reset(key);
-    if (const std::optional<QueryVerdict> obstacle = value.obstacleToFields())
-        return {.obstacle = obstacle};
-    const FieldTree &tree = value.tree();
-    FieldFinder entries({"metadata", "managedFields"});
-    QueryCell newest;
-    std::string_view newestTime;
-    for (const quint32 entry : entries.find(tree, true)) {
-        if (tree[entry].kind != FieldTree::Node::Kind::Map)
-            continue;
-        std::string_view manager;
-        std::string_view time;
-        for (quint32 name = entry + 1; name < tree[entry].next; name = tree[tree[name].next].next) {
-            if (tree[name].text == "manager")
-                manager = tree[tree[name].next].text;
-            else if (tree[name].text == "time" && tree[tree[name].next].text != "null")
-                time = tree[tree[name].next].text;
-        }
-        // The times are in UTC and in whole seconds, so their texts have their order.
-        if (!manager.empty() && time >= newestTime) {
-            newest.text = QByteArrayView(manager.substr(0, QueryCell::mostBytes)).toByteArray();
-            newestTime = time;
-        }
-    }
-    return newest;
+    return matcher.cells(key, {QuerySubject{QuerySubject::Kind::Manager}}).front();
 }
+
+/// The prefixes of API servers: the usual ones, and others as soon as an object has shown them.
+class PassingPrefixes
+{
+public:
+    PassingPrefixes() { sort(); }
+
+    [[nodiscard]] const QByteArrayList &all() const { return m_prefixes; }
+
+    /// One key of a folder is enough, so most keys cost one comparison.
+    [[nodiscard]] bool wantsValueOf(QByteArrayView key) const
+    {
+        return isInNewFolder(key) && mayShowPrefix(key);
+    }
+
+    void add(const QueriedKey &key)
+    {
+        if (!isInNewFolder(key.key))
+            return;
+        if (mayShowPrefix(key.key)) {
+            if (!key.value)
+                return;
+            --m_probesLeft;
+            const std::optional<ResourcePath> path = pathOfObject(key.key, key.value->toByteArray());
+            if (path && !isKnown(path->prefix)) {
+                m_prefixes += path->prefix.toByteArray();
+                sort();
+            }
+        }
+        m_folder.assign(key.key.data(), size_t(key.key.lastIndexOf('/') + 1));
+    }
+
+private:
+    [[nodiscard]] bool isInNewFolder(QByteArrayView key) const
+    {
+        const QByteArrayView folder(m_folder);
+        return key.startsWith('/') && (!key.startsWith(folder) || key.indexOf('/', folder.size()) >= 0);
+    }
+
+    [[nodiscard]] bool mayShowPrefix(QByteArrayView key) const
+    {
+        const std::optional<ResourcePath> path = m_probesLeft > 0 ? ResourcePath::guessed(key) : std::nullopt;
+        return path && !isKnown(path->prefix);
+    }
+
+    [[nodiscard]] bool isKnown(QByteArrayView prefix) const
+    {
+        return std::ranges::any_of(m_prefixes, [prefix](QByteArrayView one) { return one == prefix; });
+    }
+
+    void sort()
+    {
+        std::stable_sort(
+            m_prefixes.begin(), m_prefixes.end(),
+            [](const QByteArray &one, const QByteArray &other) { return one.size() > other.size(); });
+    }
+
+    QByteArrayList m_prefixes = usualApiServerPrefixes();
+    std::string m_folder; // of the last key that was looked at
+    int m_probesLeft = maxPrefixProbes;
+};
 
 } // namespace
 
@@ -80,8 +117,7 @@ public:
         , separator(givenSeparator)
         , query(request.filter)
         , isFiltered(query.kind() != Query::Kind::Empty)
-        , matcher(query, rules, isCancelled)
-        , value(std::move(rules), std::move(isCancelled))
+        , matcher(query, std::move(rules), std::move(isCancelled))
         , whole(separator)
     {
         const UsageGrouping &grouping = request.grouping;
@@ -102,13 +138,14 @@ public:
             return false;
         if (!sampledFolder.isEmpty() && key.startsWith(sampledFolder))
             return samplesLeftInFolder > 0;
-        return ResourcePath::of(key).has_value();
+        return ResourcePath::belowAny(prefixes.all(), key).has_value();
     }
 
     void sample(const QueriedKey &key)
     {
         if (sampledFolder.isEmpty() || !key.key.startsWith(sampledFolder)) {
-            const ResourcePath path = ResourcePath::of(key.key).value_or(ResourcePath());
+            const ResourcePath path =
+                ResourcePath::belowAny(prefixes.all(), key.key).value_or(ResourcePath());
             sampledFolder = key.key.first(path.prefix.size() + path.folder.size() + 1).toByteArray();
             samplesLeftInFolder = samplesOfResource;
         }
@@ -117,7 +154,7 @@ public:
         if (!storedObject(key.value->toByteArray()))
             return;
         isKubernetes = true;
-        hasManagers = managerCellOf(value, key).text.has_value();
+        hasManagers = managerCellOf(matcher, key).text.has_value();
         if (hasManagers)
             samplesLeft = 0;
     }
@@ -128,12 +165,14 @@ public:
         if (grouping.kind == Kind::Subject)
             return matcher.cells(key, {grouping.subject}).front();
         if (grouping.kind == Kind::Writer)
-            return managerCellOf(value, key);
+            return managerCellOf(matcher, key);
         QByteArray name;
         if (grouping.kind == Kind::Level)
             name = segmentAtLevel(key.key, grouping.level, separator).toByteArray();
-        else if (const std::optional<ResourcePath> path = ResourcePath::of(key.key))
-            name = grouping.kind == Kind::ObjectKind ? path->resource() : path->nameSpace.toByteArray();
+        else if (const std::optional<ResourcePath> path = ResourcePath::belowAny(prefixes.all(), key.key))
+            name = grouping.kind == Kind::Namespace ? path->nameSpace.toByteArray()
+                   : path->folder.contains('.')     ? path->qualifiedResource()
+                                                    : path->resource().toByteArray();
         return name.isEmpty() ? QueryCell() : QueryCell{.text = name};
     }
 
@@ -143,7 +182,6 @@ public:
     const bool isFiltered;
     bool needsValues = false;
     QueryMatcher matcher;
-    QueriedValue value;
 
     UsageTree whole;
     // A request that is not plain has one of these.
@@ -151,6 +189,7 @@ public:
     std::unique_ptr<UsageGroups> groups;
     UsageRanking largestValues{largestValuesListed};
 
+    PassingPrefixes prefixes;
     QByteArray sampledFolder;
     int samplesLeftInFolder = 0;
     int samplesLeft = samplesOfAllResources;
@@ -168,7 +207,7 @@ UsageCollector::~UsageCollector() = default;
 
 bool UsageCollector::wantsValueOf(QByteArrayView key) const
 {
-    return d->needsValues || d->isSample(key);
+    return d->needsValues || d->isSample(key) || d->prefixes.wantsValueOf(key);
 }
 
 void UsageCollector::add(const QueriedKey &key, const UsageFigures &figures)
@@ -176,6 +215,7 @@ void UsageCollector::add(const QueriedKey &key, const UsageFigures &figures)
     d->whole.add(key.key, figures);
     if (figures.keys == 1)
         d->largestValues.offer(figures.currentBytes, key.key, figures);
+    d->prefixes.add(key);
     if (key.value && d->isSample(key.key))
         d->sample(key);
     if (d->isFiltered && d->matcher.match(key) != QueryVerdict::Yes)
@@ -213,6 +253,7 @@ void UsageCollector::finish(UsageReport &report)
     report.largestFolders = std::move(whole.largestFolders);
     report.largestValues = d->largestValues.rows(UsageRow::Kind::Key);
     report.isKubernetes = d->isKubernetes;
+    report.apiServerPrefixes = d->prefixes.all();
     report.hasManagers = d->hasManagers;
     report.tally = d->matcher.takeTally();
     if (d->groups)
@@ -223,9 +264,8 @@ void UsageCollector::finish(UsageReport &report)
 
 QByteArray newestManager(QByteArrayView key, const QByteArray &value, const FormatRules &rules)
 {
-    QueriedValue decoded(rules, nullptr);
-    const QueriedKey queried{.key = key, .value = QByteArrayView(value)};
-    return managerCellOf(decoded, queried).text.value_or(QByteArray());
+    QueryMatcher matcher(Query(), rules);
+    return managerCellOf(matcher, {.key = key, .value = QByteArrayView(value)}).text.value_or(QByteArray());
 }
 
 } // namespace etcdscope

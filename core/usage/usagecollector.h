@@ -36,7 +36,7 @@ public:
     void addUnnamed(const QByteArray &folder, const UsageFigures &figures);
     /// The next key need not follow the last one. The folders at both ends of each run stay in memory.
     void endRun();
-    /// Fills in request, separator, total, root, tally, the leaders, isKubernetes and hasManagers.
+    /// Fills in request, separator, total, root, tally, the leaders, and what is known of Kubernetes.
     void finish(UsageReport &report);
 
 private:

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/usage/usageculprit.h"
 
-#include "core/usage/resourcepath.h"
+#include "core/kubernetes/resourcepath.h"
 
 #include <algorithm>
 #include <array>
@@ -34,6 +34,18 @@ UsageCulprit largestPartOf(const UsageFigures &figures)
     return largest;
 }
 
+/// Among several clusters in one etcd, the prefix of one is worth naming.
+bool isOnlyApiServerPrefix(const UsageReport &report, const QByteArray &folder)
+{
+    const QByteArrayList &usual = usualApiServerPrefixes();
+    if (usual.contains(folder))
+        return true;
+    return report.apiServerPrefixes.size() == usual.size() + 1 &&
+           std::ranges::any_of(report.apiServerPrefixes, [&](const QByteArray &prefix) {
+               return !usual.contains(prefix) && prefix.startsWith(folder);
+           });
+}
+
 } // namespace
 
 UsageCulprit culpritOf(const UsageReport &report)
@@ -46,7 +58,7 @@ UsageCulprit culpritOf(const UsageReport &report)
     while (!row->children.empty() && !row->children.front().name.isEmpty() &&
            standsOut(row->children.front().figures.storedBytes()))
         row = &row->children.front();
-    if (report.isKubernetes && ResourcePath::isPrefix(row->name))
+    if (report.isKubernetes && isOnlyApiServerPrefix(report, row->name))
         row = &report.root; // it holds everything
     UsageCulprit culprit = largestPartOf(row == &report.root ? report.total : row->figures);
     culprit.name = row->name;

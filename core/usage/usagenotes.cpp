@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/usage/usagenotes.h"
 
+#include "core/kubernetes/resourcepath.h"
 #include "core/store/keystore.h"
 #include "core/usage/usagereport.h"
 #include "core/usage/writerates.h"
@@ -51,7 +52,8 @@ bool isCommonRoot(const WriteRate &folder, const std::vector<WriteRate> &leaders
 
 /// `least` is the rate from which one key is worth a note. A folder needs ten times as much.
 std::optional<ClusterFinding> busyWriterBy(RateMeasure measure, double least,
-                                           const std::vector<WriteRate> &leaders, const WriteRate &total)
+                                           const std::vector<WriteRate> &leaders, const WriteRate &total,
+                                           const QByteArrayList &apiServerPrefixes)
 {
     constexpr qint64 lasting = 10'000; // milliseconds
     const WriteRate *deepest = nullptr;
@@ -65,8 +67,8 @@ std::optional<ClusterFinding> busyWriterBy(RateMeasure measure, double least,
         deepest->last - deepest->since < lasting || deepest->current.writes < 0.1)
         return std::nullopt;
     // The heartbeats of the nodes are most writes of every healthy Kubernetes cluster.
-    if (deepest->isFolder &&
-        (deepest->name.startsWith("/registry/leases/") || isCommonRoot(*deepest, leaders, total)))
+    const std::optional<ResourcePath> path = ResourcePath::belowAny(apiServerPrefixes, deepest->name);
+    if (deepest->isFolder && ((path && path->kind() == "Lease") || isCommonRoot(*deepest, leaders, total)))
         return std::nullopt;
     return ClusterFinding{.kind = ClusterFinding::Kind::BusyWriter,
                           .severity = ClusterFinding::Severity::Note,
@@ -87,9 +89,12 @@ std::optional<ClusterFinding> busyWriterNote(const UsageEvidence &evidence)
     if (total.now.bytes < leastBytes && total.now.writes < leastWrites)
         return std::nullopt;
     const std::vector<WriteRate> leaders = evidence.rates->leaders(enoughLeaders, evidence.now);
-    if (auto note = busyWriterBy(&WriteRate::Rates::bytes, leastBytes, leaders, total))
+    const QByteArrayList &prefixes = evidence.report && evidence.report->isKubernetes
+                                         ? evidence.report->apiServerPrefixes
+                                         : usualApiServerPrefixes();
+    if (auto note = busyWriterBy(&WriteRate::Rates::bytes, leastBytes, leaders, total, prefixes))
         return note;
-    return busyWriterBy(&WriteRate::Rates::writes, leastWrites, leaders, total);
+    return busyWriterBy(&WriteRate::Rates::writes, leastWrites, leaders, total, prefixes);
 }
 
 /// etcd does not tell its limit. A value above the default shows that the limit is another one.

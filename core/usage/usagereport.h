@@ -8,6 +8,7 @@
 #include "core/store/keyranges.h"
 
 #include <QByteArray>
+#include <QByteArrayList>
 
 #include <optional>
 #include <vector>
@@ -128,6 +129,8 @@ struct UsageReport
     std::vector<UsageRow> largestFolders = {};
     std::vector<UsageRow> largestValues = {}; ///< the ten with the most currentBytes
     bool isKubernetes = false;
+    /// Of API servers: the usual ones, and those that an object has shown. The longest come first.
+    QByteArrayList apiServerPrefixes = {};
     bool hasManagers = false; ///< some object has `managedFields`
 
     UsageRequest request = {};

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/printable.h"
 #include "core/keys/decodedkey.h"
+#include "core/kubernetes/resourcepath.h"
 #include "core/query/query.h"
 #include "core/query/querysyntax.h"
-#include "core/usage/resourcepath.h"
 #include "core/usage/usagecollector.h"
 #include "core/values/secret.h"
 
 #include <QString>
+#include <QStringList>
 #include <QStringView>
 
 #include <optional>
@@ -33,12 +34,24 @@ QString expressionOfBytes(QByteArrayView bytes)
     return escaped;
 }
 
+/// "nodes" is kept in "minions", and "widgets.example.com" in "example.com/widgets".
+QByteArray folderOfGroup(const QByteArray &resource)
+{
+    for (const BuiltInResource &builtIn : BuiltInResource::all()) {
+        if (builtIn.resource == QByteArrayView(resource))
+            return builtIn.folder.toByteArray();
+    }
+    const qsizetype dot = resource.indexOf('.');
+    return dot < 0 ? resource : resource.sliced(dot + 1).append('/').append(resource.first(dot));
+}
+
 /// Writes the condition of one row. It minds case also in a query that does not. Empty = there is none.
 class RowCondition
 {
 public:
     RowCondition(const UsageReport &report, bool matchCase)
         : m_grouping(report.request.grouping)
+        , m_prefixes(report.apiServerPrefixes)
         , m_separator(expressionOfBytes({&report.separator, 1}))
         , m_matchCase(matchCase)
     {
@@ -56,6 +69,8 @@ public:
         case UsageRow::Kind::Ungrouped:
             if (m_grouping.kind == UsageGrouping::Kind::Subject && !row.obstacle)
                 return QLatin1String("not has ") + m_grouping.subject.text();
+            if (m_grouping.kind == UsageGrouping::Kind::Writer && !row.obstacle)
+                return QStringLiteral("not has @manager");
             return {};
         default:
             return {};
@@ -77,9 +92,25 @@ private:
         return matches(u'^' + expressionOfBytes(bytes) + QLatin1String("\\z"), subject);
     }
 
+    [[nodiscard]] QString ofText(const QString &subject, const QByteArray &cell) const
+    {
+        const QString text = QString::fromUtf8(cell);
+        return cell.endsWith("…") || text.toUtf8() != cell ? QString() : equals(subject, text, cell);
+    }
+
     [[nodiscard]] QString ofKey(const QByteArray &key) const
     {
         return equals(QStringLiteral("@key"), printable(key), key);
+    }
+
+    /// Kinds and namespaces are grouped by the names of keys, also of those that hold no object. So @kind and
+    /// @namespace could find other keys, and would read all values.
+    [[nodiscard]] QString belowPrefixes(const QString &expression) const
+    {
+        QStringList prefixes;
+        for (const QByteArray &prefix : m_prefixes)
+            prefixes += expressionOfBytes(prefix);
+        return matches(QStringLiteral("^(?>%1)%2/").arg(prefixes.join(u'|'), expression));
     }
 
     [[nodiscard]] QString ofGroup(const QByteArray &name) const
@@ -90,14 +121,15 @@ private:
                 QStringLiteral("^%1?+([^%1]*%1){%2}%3(%1|\\z)")
                     .arg(m_separator, QString::number(m_grouping.level - 1), expressionOfBytes(name)));
         case UsageGrouping::Kind::ObjectKind:
-            return matches(ResourcePath::prefixExpression() +
-                           expressionOfBytes(ResourcePath::folderOf(name)) + u'/');
+            return belowPrefixes(expressionOfBytes(folderOfGroup(name)));
         case UsageGrouping::Kind::Namespace:
-            return matches(ResourcePath::prefixExpression() + ResourcePath::folderExpression() +
-                           expressionOfBytes(name) + u'/');
+            return belowPrefixes(QLatin1String("((services|oauth|[^/.]*\\.[^/]*)/)?+[^/]+/") +
+                                 expressionOfBytes(name));
+        case UsageGrouping::Kind::Writer:
+            return ofText(QStringLiteral("@manager"), name);
         case UsageGrouping::Kind::Subject:
             return ofCell(name);
-        default: // no query can ask for the newest of several managers
+        default:
             return {};
         }
     }
@@ -119,6 +151,11 @@ private:
             if (cell.startsWith('{') || cell == "[]")
                 return subject + QLatin1String(" = ") + querysyntax::inQuotes(text);
             return equals(subject, text, cell);
+        case QuerySubject::Kind::ObjectKind:
+        case QuerySubject::Kind::Name:
+        case QuerySubject::Kind::Namespace:
+        case QuerySubject::Kind::Manager:
+            return ofText(subject, cell);
         case QuerySubject::Kind::Lease:
             return subject + QLatin1String(" = 0x") + text;
         case QuerySubject::Kind::Format: // `=` also finds a format inside wrappers
@@ -130,6 +167,7 @@ private:
     }
 
     const UsageGrouping &m_grouping;
+    const QByteArrayList &m_prefixes;
     QString m_separator;
     bool m_matchCase;
 };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/printable.h"
-#include "core/kubernetes/objectkey.h"
+#include "core/kubernetes/resourcepath.h"
 #include "core/kubernetes/storedobject.h"
 #include "core/usage/usageculprit.h"
 #include "core/usage/usagereport.h"
@@ -87,8 +87,12 @@ CulpritSentence culpritSentence(const UsageReport &report, const UsageCulprit &c
         return {.before = CulpritText::tr("Nothing stands out. The database uses %1 of its quota.")
                               .arg(percentText(double(report.fileBytes) / double(quota)))};
     }
-    const std::optional<StoredObject> object =
-        report.isKubernetes && !culprit.isFolder ? objectNamedBy(culprit.name) : std::nullopt;
+    const std::optional<ResourcePath> path = ResourcePath::belowAny(report.apiServerPrefixes, culprit.name);
+    std::optional<StoredObject> object;
+    if (report.isKubernetes && !culprit.isFolder && path && path->builtIn && path->isWellFormed())
+        object = {.kind = path->kind().toByteArray(),
+                  .nameSpace = path->nameSpace.toByteArray(),
+                  .name = path->name.toByteArray()};
     const CulpritName name = culprit.name.isEmpty() ? CulpritName::None
                              : culprit.isFolder     ? CulpritName::Folder
                              : object               ? CulpritName::Object

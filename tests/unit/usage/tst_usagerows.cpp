@@ -8,6 +8,7 @@
 #include "core/usage/usageculprit.h"
 #include "core/usage/usagereport.h"
 #include "core/values/secret.h"
+#include "tests/support/kubernetesobjects.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 
@@ -362,6 +363,19 @@ private slots:
         QCOMPARE(collectValues(cluster(), {.filter = filter("kind = Thing")}).tally.encrypted, 1);
     }
 
+    void otherPrefixesCountOnceAnObjectShowsThem()
+    {
+        const Values values{{"/app/jobs/mail/7", "{}"},
+                            {"/clusters/a/minions/n", testing::protobufObject("Node", "", "n")},
+                            {"/clusters/a/pods/shop/web", "damaged"},
+                            {"/tenant-b/secrets/lab/db", "k8s:enc:aescbc:v1:key1:abc"}};
+        QVERIFY(collectValues(values).isKubernetes);
+        QCOMPARE(groupsOf(collectValues(values, {.grouping = {.kind = By::ObjectKind}})),
+                 QByteArray("(without):1 nodes:1 pods:1 secrets:1"));
+        QCOMPARE(groupsOf(collectValues(values, {.grouping = {.kind = By::Namespace}})),
+                 QByteArray("(without):2 lab:1 shop:1"));
+    }
+
     void aPlainRequestWantsFewValues()
     {
         QVERIFY(collectValues(cluster()).isKubernetes);
@@ -387,10 +401,12 @@ private slots:
         Values values = cluster();
         values.insert({{"/a.b (c)/\"x\\", "{\"kind\":\"thing\"}"},
                        {"/axb (c)/y", "{\"kind\":\"\"}"},
+                       {"/clusters/a/pods/shop/x", testing::protobufObject("Pod", "shop", "x")},
                        {"//e\xff\n/ü", "1"}});
         for (const UsageGrouping &grouping :
              {UsageGrouping(), UsageGrouping{.kind = By::Level}, UsageGrouping{.kind = By::Level, .level = 3},
-              UsageGrouping{.kind = By::ObjectKind}, UsageGrouping{.kind = By::Namespace}, field("kind"),
+              UsageGrouping{.kind = By::ObjectKind}, UsageGrouping{.kind = By::Namespace},
+              UsageGrouping{.kind = By::Writer}, field("kind"), field("@kind"), field("@namespace"),
               field("@size"), field("@lease"), field("@key")}) {
             for (const char *narrowing : {"", "E", "kind = THING or @size < 20"}) {
                 const UsageReport report = collectValues(values, {filter(narrowing), grouping});
