@@ -36,6 +36,8 @@ etcdscope_room(
   matcherpool.h
   matchinglines.cpp
   matchinglines.h
+  objectfacts.cpp
+  objectfacts.h
   plaintextsearch.cpp
   plaintextsearch.h
   queriedvalue.cpp

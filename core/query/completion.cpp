@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/completion.h"
 
+#include "core/query/objectfacts.h"
 #include "core/query/query.h"
 #include "core/query/queryparser.h"
 #include "core/query/querysyntax.h"
@@ -37,6 +38,10 @@ Completions valueCompletions(const QueryNode &comparison, QuerySpan replaces, co
     FieldCatalog::Field field;
     if (comparison.subject.kind == QuerySubject::Kind::Field) {
         field = catalog.find(comparison.subject.path);
+    } else if (comparison.subject.kind == QuerySubject::Kind::ObjectKind) {
+        field.values = knownKinds(catalog);
+    } else if (comparison.subject.isOfObject()) {
+        field = catalog.find(fieldOfObjectFact(comparison.subject.kind));
     } else if (comparison.subject.kind == QuerySubject::Kind::Format) {
         for (const ValueDecoder *const decoder : valueDecoders())
             field.values += QString::fromLatin1(decoder->id);

@@ -5,6 +5,7 @@
 #include "core/query/exactdecimal.h"
 #include "core/query/fieldfinder.h"
 #include "core/query/fieldtree.h"
+#include "core/query/objectfacts.h"
 #include "core/query/queriedvalue.h"
 #include "core/values/secret.h"
 #include "core/values/textconversion.h"
@@ -29,6 +30,13 @@ QueryCell cellOfNumber(std::optional<qint64> number)
     return number ? QueryCell{QByteArray::number(*number), true} : unknownCell();
 }
 
+QueryCell cellOfText(const QByteArray &text)
+{
+    if (text.size() > QueryCell::mostBytes)
+        return {QByteArray(utf8Prefix(text, QueryCell::mostBytes - 3).toByteArray() + "…")};
+    return {text, ExactDecimal::read(asStdView(text)).has_value()};
+}
+
 QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact)
 {
     using enum QuerySubject::Kind;
@@ -51,6 +59,13 @@ QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact)
         return key.secondsLeft == QueriedKey::never ? QueryCell() : cellOfNumber(key.secondsLeft);
     case Format:
         return value.isKnown() ? QueryCell{encodingName(value.encoding()).toUtf8()} : unknownCell();
+    case ObjectKind:
+    case Name:
+    case Namespace:
+    case Manager: {
+        QueryCell cell = objectFact(value, fact);
+        return cell.text ? cellOfText(*cell.text) : cell;
+    }
     default:
         return {printable(key.key).toUtf8()};
     }
@@ -72,9 +87,7 @@ QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder)
         else
             text += utf8Prefix(tree[found[i]].text, QueryCell::mostBytes + 4);
     }
-    if (text.size() > QueryCell::mostBytes)
-        return {QByteArray(utf8Prefix(text, QueryCell::mostBytes - 3).toByteArray() + "…")};
-    return {text, ExactDecimal::read(asStdView(text)).has_value()};
+    return cellOfText(text);
 }
 
 } // namespace

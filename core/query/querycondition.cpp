@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/querycondition.h"
 
+#include "core/query/objectfacts.h"
 #include "core/query/queriedvalue.h"
 #include "core/query/verdictlogic.h"
 #include "core/values/valuedecoder.h"
@@ -132,6 +133,11 @@ QueryVerdict QueryCondition::judgeChildren(QueriedValue &value)
 QueryVerdict QueryCondition::judgeFact(QueriedValue &value, FieldComparison &comparison) const
 {
     using enum QuerySubject::Kind;
+    if (m_node->subject.isOfObject()) {
+        const QueryCell fact = objectFact(value, m_node->subject.kind);
+        return fact.text ? comparison.ofText(asStdView(*fact.text), true)
+                         : fact.obstacle.value_or(QueryVerdict::No);
+    }
     const QueriedKey &key = value.key();
     switch (m_node->subject.kind) {
     case Size:

@@ -43,7 +43,7 @@ QueriedKey QueriedKey::of(const EntryBatch &batch, qsizetype i)
 {
     const EntryBatch::Item &item = batch.at(i);
     if (item.isDelete)
-        return {.key = batch.key(i), .modified = knownUnlessZero(item.modRevision)};
+        return {.key = batch.key(i), .modified = knownUnlessZero(item.modRevision), .isValueLost = true};
     return {.key = batch.key(i),
             .value = item.cutBytes == 0 ? std::optional(batch.value(i)) : std::nullopt,
             .version = knownUnlessZero(item.version),

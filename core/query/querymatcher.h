@@ -33,7 +33,8 @@ struct QueriedKey
     KeyLease lease = KeyLease::unknown();
     std::optional<qint64> secondsLeft = {}; ///< or `never`
     const DecodedValue *decoded = nullptr;  ///< of `value`, if the caller has decoded it with its tree
-    QString shownName = {}; ///< plain text is searched in it instead of `key`, if it is not null
+    QString shownName = {};   ///< plain text is searched in it instead of `key`, if it is not null
+    bool isValueLost = false; ///< `value` can no longer be read, so the name has to tell which object it was
 
     /// With its value, unless that is cut or deleted. `secondsLeft` is known unless the key has a lease. A
     /// version or a revision of 0 is not known.

@@ -17,23 +17,11 @@ namespace etcdscope::querysyntax {
 
 namespace {
 
-/// The Levenshtein distance.
-qsizetype editsBetween(QStringView one, QStringView other)
-{
-    std::vector<qsizetype> row(size_t(other.size()) + 1);
-    std::iota(row.begin(), row.end(), 0);
-    for (const QChar c : one) {
-        qsizetype diagonal = row[0]++;
-        for (size_t i = 1; i < row.size(); ++i) {
-            const qsizetype replaced = diagonal + (c == other[qsizetype(i) - 1] ? 0 : 1);
-            diagonal = std::exchange(row[i], std::min({replaced, row[i] + 1, row[i - 1] + 1}));
-        }
-    }
-    return row.back();
-}
-
 QString factNear(const QString &typed)
 {
+    // "@name" begins like it, and kubectl shortens it.
+    if (typed == u"@ns" || typed.startsWith(u"@names"))
+        return QuerySubject{QuerySubject::Kind::Namespace}.text();
     QString nearest;
     qsizetype fewest = typed.size() > 4 ? 3 : 2;
     for (const QString &fact : factNames()) {
@@ -400,6 +388,20 @@ private:
 };
 
 } // namespace
+
+qsizetype editsBetween(QStringView one, QStringView other)
+{
+    std::vector<qsizetype> row(size_t(other.size()) + 1);
+    std::iota(row.begin(), row.end(), 0);
+    for (const QChar c : one) {
+        qsizetype diagonal = row[0]++;
+        for (size_t i = 1; i < row.size(); ++i) {
+            const qsizetype replaced = diagonal + (c == other[qsizetype(i) - 1] ? 0 : 1);
+            diagonal = std::exchange(row[i], std::min({replaced, row[i] + 1, row[i - 1] + 1}));
+        }
+    }
+    return row.back();
+}
 
 ParsedCondition parseCondition(const QueryText &text)
 {

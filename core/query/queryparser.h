@@ -7,6 +7,7 @@
 
 #include <QList>
 #include <QString>
+#include <QStringView>
 
 #include <optional>
 #include <vector>
@@ -40,5 +41,8 @@ struct ParsedCondition
 
 /// Why the pattern, a regular expression, does not compile. The span is one character of it.
 [[nodiscard]] std::optional<QueryMistake> expressionMistake(const QString &pattern);
+
+/// The Levenshtein distance.
+[[nodiscard]] qsizetype editsBetween(QStringView one, QStringView other);
 
 } // namespace etcdscope::querysyntax

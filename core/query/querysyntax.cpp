@@ -366,7 +366,9 @@ bool readsAsCondition(QStringView text)
 const QStringList &factNames()
 {
     static const QStringList names =
-        QStringLiteral("@key @size @version @created @modified @lease @ttl @format @value").split(u' ');
+        QStringLiteral("@key @size @version @created @modified @lease @ttl @format @value "
+                       "@kind @name @namespace @manager")
+            .split(u' ');
     return names;
 }
 

@@ -23,7 +23,23 @@ struct QuerySpan
 /// What a condition, a column or a group is about: a fact of the key, or a field of its value.
 struct QuerySubject
 {
-    enum class Kind { Field, Key, Size, Version, Created, Modified, Lease, TimeToLive, Format, Value };
+    enum class Kind {
+        Field,
+        Key,
+        Size,
+        Version,
+        Created,
+        Modified,
+        Lease,
+        TimeToLive,
+        Format,
+        Value,
+        // Of a Kubernetes object.
+        ObjectKind,
+        Name,
+        Namespace,
+        Manager,
+    };
 
     Kind kind = Kind::Field;
     FieldPath path = {}; ///< of a Field, never empty; `[0]` is the name "0"
@@ -32,9 +48,11 @@ struct QuerySubject
     [[nodiscard]] QString text() const;
     /// std::nullopt unless all of `text` is a fact or a path.
     [[nodiscard]] static std::optional<QuerySubject> read(const QString &text);
+    [[nodiscard]] bool isOfObject() const { return kind >= Kind::ObjectKind; }
     [[nodiscard]] bool needsValue() const
     {
-        return kind == Kind::Field || kind == Kind::Size || kind == Kind::Format || kind == Kind::Value;
+        return kind == Kind::Field || kind == Kind::Size || kind == Kind::Format || kind == Kind::Value ||
+               isOfObject();
     }
 
     friend bool operator==(const QuerySubject &, const QuerySubject &) = default;

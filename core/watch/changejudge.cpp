@@ -87,7 +87,7 @@ QueryVerdict ChangeJudge::verdictOf(qsizetype i)
     if (!item.isDelete && item.version <= 1)
         return after;
     // The former value was compacted.
-    const QueryVerdict before = m_names.peek({.key = m_batch->key(i)});
+    const QueryVerdict before = m_names.peek({.key = m_batch->key(i), .isValueLost = true});
     return eitherVerdict(item.isDelete ? m_names.peek(QueriedKey::of(*m_batch, i)) : after, before);
 }
 

@@ -59,6 +59,7 @@ QueriedKey keyBeforeEvent(const WatchEvent &event)
     QueriedKey key = keyOfEvent(event, facts);
     if (event.previous)
         key.value = QByteArrayView(*event.previous);
+    key.isValueLost = !event.previous;
     return key;
 }
 

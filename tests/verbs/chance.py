@@ -26,6 +26,8 @@ TYPED_NUMBERS = ["9,000", "1,024", "1 KiB", "1kB", "1 MiB", "1.5 kb", "10 min", 
                  "18,446,744,073,709,551,615", "9,007,199,254,740,993", "1.024e3", "600m", "1k", "0.5Ki", "1M"]
 EXPRESSIONS = ["^r", "e[de]", r"^\d+$", r"\d\d\d", "(red|green)$", "^.$", "n.*x", "^-", "ä", r"\.", "^$"]
 ORDERS = ["=", "=", "==", "!=", "<>", "<", "<=", ">", ">="]
+OBJECT_WORDS = {"@kind": ["Secret", "ConfigMap", "Widget"], "@namespace": ["shop", "lab", "7"], "@name": ["db", "web", "007"],
+                "@manager": ["kubectl", "helm", "kubelet"]}
 LEASES = {0x694d7f3a1c2b4e05: 3_600, 0x7abc000000000001: 36_000}  # far from the times in the queries
 
 
@@ -60,6 +62,21 @@ def random_value(chance):
     return text.encode()
 
 
+def random_objects(chance, count):
+    """Kubernetes objects by their keys. Some are encrypted, some are cut, and some name themselves otherwise."""
+    objects = {}
+    for number in range(count):
+        kind, namespace, name = (chance.choice(OBJECT_WORDS[fact]) for fact in ("@kind", "@namespace", "@name"))
+        folder = "example.com/widgets" if kind == "Widget" else kind.lower() + "s"
+        key = f"{chance.choice(['/registry/', f'/clusters/c{number}/'])}{folder}/{namespace}/{name}"
+        managers = [{"manager": chance.choice(OBJECT_WORDS["@manager"]), "time": f"2026-0{chance.randrange(1, 4)}-01T00:00:00Z"}
+                    for _ in range(chance.randrange(3))]
+        metadata = {"managedFields": managers, "name": chance.choice([name] * 5 + ["other"]), "namespace": namespace, "uid": "1"}
+        text = json.dumps({"apiVersion": "v1", "kind": kind, "metadata": metadata}, separators=(",", ":")).encode()
+        objects[key] = chance.choice([text + b"\n"] * 3 + [text[:-1], b"k8s:enc:aescbc:v1:key1:\x80\x81"])
+    return objects
+
+
 def fill(client, chance, count=400):
     """Replaces all keys, and returns them as the server has them."""
     client.clear()
@@ -68,6 +85,7 @@ def fill(client, chance, count=400):
     names = [f"/{chance.choice(['app', 'App', 'users', 'größe'])}/{chance.choice(['', 'red-', 'n/'])}{n}" for n in range(count)]
     for batch in [names[start:start + 50] for start in range(0, count, 50)] + [chance.sample(names, 60) for _ in range(4)]:
         client.put({name: random_value(chance) for name in batch}, lambda: chance.choice([0, 0, 0, *LEASES]))
+    client.put(random_objects(chance, count // 10), lambda: 0)
     return [evaluator.Key(*facts, ttl=LEASES.get(facts[-1])) for facts in client.keys()]
 
 
@@ -144,7 +162,11 @@ class Writer:
         chance = self.chance
         key, order = chance.choice(self.keys), chance.choice(ORDERS)
         if chance.random() < 0.1:
-            return "has " + chance.choice(["@lease", "@ttl"])
+            return "has " + chance.choice(["@lease", "@ttl", *OBJECT_WORDS])
+        if chance.random() < 0.25:
+            fact = chance.choice(list(OBJECT_WORDS))
+            word = self.literal(self.any_case(chance.choice(OBJECT_WORDS[fact])))
+            return self.compared(self.any_case(fact), chance.choice([order, "~", "!~"]), word)
         fact, operator, literal = chance.choice([
             ("@key", order, self.literal(key.name)),
             ("@key", chance.choice(["~", "!~"]), self.literal(chance.choice(["/app/", "RED", "Größe", "1", "n/"]))),

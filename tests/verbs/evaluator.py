@@ -11,7 +11,9 @@ from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
 
-FACTS = ("@key", "@size", "@version", "@created", "@modified", "@lease", "@ttl", "@format", "@value")
+OBJECT_FACTS = ("@kind", "@name", "@namespace", "@manager")
+FACTS = ("@key", "@size", "@version", "@created", "@modified", "@lease", "@ttl", "@format", "@value", *OBJECT_FACTS)
+FOLDERS = {"secrets": "Secret", "configmaps": "ConfigMap"}  # of the built-in kinds, it knows these
 NUMERIC_FACTS = ("@size", "@version", "@created", "@modified", "@ttl")
 SIZES = {"b": 1, "bytes": 1} | {f"{letter}ib": 1024 ** power for power, letter in enumerate("kmgt", 1)} \
     | {f"{letter}b": 1000 ** power for power, letter in enumerate("kmgt", 1)}
@@ -265,7 +267,7 @@ class Parser:
             if number is None:
                 raise Mistake("no number")
             return Literal(text, number)
-        orders_fields = operator in ORDERS and subject not in ("@key", "@format")
+        orders_fields = operator in ORDERS and subject not in ("@key", "@format", *OBJECT_FACTS)
         number = number_of_literal(text) if quoted is None else None
         if number is None and quoted is None and orders_fields:
             number = number_of_quantity(text, AMOUNT)
@@ -279,6 +281,7 @@ class Parser:
 # --- values ---
 
 ENCRYPTED = object()
+BEGINS_LIKE_JSON = r'[\s\[]*\{\s*"(\\.|[^"\\])*"\s*:'
 
 
 def decode(value):
@@ -342,6 +345,33 @@ def names_and_scalars(thing):
     return [text for element in thing for text in names_and_scalars(element)] if is_list(thing) else [text_of(thing)]
 
 
+# --- Kubernetes objects ---
+
+UNKNOWN = object()
+
+
+def member(thing, *path):
+    return next(iter(follow(thing, path)), None)
+
+
+def object_fact(fact, key, tree):
+    """The text of the fact, None if the key lacks it, or UNKNOWN."""
+    is_damaged = isinstance(tree, str) and re.match(BEGINS_LIKE_JSON, tree)
+    if fact == "@manager":
+        if tree is ENCRYPTED or is_damaged:
+            return UNKNOWN
+        entries = elements(follow(tree, ("metadata", "managedFields")))
+        return member(max(reversed(entries), key=lambda entry: member(entry, "time")), "manager") if entries else None
+    named = re.fullmatch(rf"/.*/({'|'.join(FOLDERS)}|example\.com/widgets)/([^/]+)/([^/]+)", key.name)
+    if named and (tree is ENCRYPTED or is_damaged and "apiVersion" in tree):
+        return {"@kind": FOLDERS.get(named[1], UNKNOWN), "@namespace": named[2], "@name": named[3]}[fact]
+    if tree is ENCRYPTED:
+        return UNKNOWN
+    if member(tree, "apiVersion") is None:
+        return None
+    return member(tree, "kind") if fact == "@kind" else member(tree, "metadata", fact[1:])
+
+
 # --- judging ---
 
 class Query:
@@ -377,10 +407,13 @@ class Query:
             positive = {"!=": "=", "!~": "~"}.get(kind, kind)
             is_named = kind == "has" or any(self.holds(positive, name, literal) for name in formats)
             return None if tree is ENCRYPTED and not is_named else is_named == (positive == kind)
+        if subject in OBJECT_FACTS:
+            text = object_fact(subject, key, tree)
+            return None if text is UNKNOWN else text is not None and (kind == "has" or self.holds(kind, text, literal))
         if tree is ENCRYPTED:
             return None
         if subject != "@value" and "text" in formats:
-            return None if re.match(r'[\s\[]*\{\s*"(\\.|[^"\\])*"\s*:', tree) else False
+            return None if re.match(BEGINS_LIKE_JSON, tree) else False
         found = [tree] if subject == "@value" else follow(tree, subject)
         if kind == "has":
             return bool(found)

@@ -131,6 +131,14 @@ QString factHint(const QString &fact)
         return CompletionPopup::tr("such as json, yaml or gzip");
     case Value:
         return CompletionPopup::tr("the whole value");
+    case ObjectKind:
+        return CompletionPopup::tr("kind of a Kubernetes object, such as Pod");
+    case Name:
+        return CompletionPopup::tr("name of a Kubernetes object");
+    case Namespace:
+        return CompletionPopup::tr("namespace of a Kubernetes object");
+    case Manager:
+        return CompletionPopup::tr("last writer of a Kubernetes object");
     }
     return {};
 }

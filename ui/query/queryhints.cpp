@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/fieldcatalog.h"
+#include "core/query/objectfacts.h"
 #include "core/query/query.h"
 #include "core/query/querytally.h"
 #include "core/query/querytext.h"
@@ -104,6 +105,29 @@ QList<QueryHint> wholeNameHints(const Query &query)
     return {};
 }
 
+/// Folders and kubectl have the plural, so `@kind = pods` is a likely try.
+QList<QueryHint> unknownKindHints(const Query &query, const QueryNode &node, const FieldCatalog &seen)
+{
+    QList<QueryHint> hints;
+    for (const QueryNode &child : node.children)
+        hints += unknownKindHints(query, child, seen);
+    if (node.kind != QueryNode::Kind::Equal || node.subject.kind != QuerySubject::Kind::ObjectKind)
+        return hints;
+    // The span of a list with one value includes its bracket.
+    QuerySpan literal;
+    for (const QueryToken &token : query.tokens()) {
+        if (token.kind == QueryToken::Kind::Literal && token.span.end <= node.span.end)
+            literal = token.span;
+    }
+    QueryHint hint{HintWords::tr("No built-in kind is called “%1”.").arg(shownQueryText(node.literal))};
+    for (const QString &kind : kindsNear(node.literal, query.text().pattern.matchCase, seen)) {
+        hint.proposals += shownQueryText(kind);
+        hint.queries += QString(query.text().pattern.text)
+                            .replace(literal.begin, literal.end - literal.begin, queryLiteral(kind));
+    }
+    return hint.proposals.isEmpty() ? hints : hints << hint;
+}
+
 bool comparesSecretData(const QueryNode &node, const FieldCatalog &seen)
 {
     if (!node.children.empty())
@@ -153,7 +177,8 @@ QList<QueryHint> queryHints(const Query &query, const QueryTally &tally)
                                query, joined.otherReading);
     if (comparesSecretData(query.root(), tally.seen))
         hints += QueryHint{HintWords::tr("The data of a Secret is compared in Base64.")};
-    return hints + wholeNameHints(query);
+    return hints + wholeNameHints(query) +
+           unknownKindHints(query, query.root(), tally.seen).mid(0, maxHintProposals);
 }
 
 QString queryMissingSentence(const Query &query, const QueryTally &tally)

@@ -2,6 +2,7 @@
 #include "ui/query/querysentences.h"
 
 #include "core/query/query.h"
+#include "core/query/querysyntax.h"
 #include "core/query/querytally.h"
 #include "core/query/querytree.h"
 #include "ui/widgets/format.h"
@@ -93,6 +94,14 @@ QString subjectWords(const QuerySubject &subject)
         return QueryWords::tr("the format");
     case Value:
         return QueryWords::tr("the value");
+    case ObjectKind:
+        return QueryWords::tr("the object's kind");
+    case Name:
+        return QueryWords::tr("the object's name");
+    case Namespace:
+        return QueryWords::tr("the object's namespace");
+    case Manager:
+        return QueryWords::tr("the object's last writer");
     }
     return shownQueryText(subject.text());
 }
@@ -100,7 +109,7 @@ QString subjectWords(const QuerySubject &subject)
 bool comparesNumbers(const QueryNode &node)
 {
     return !node.number.empty() && node.subject.kind != QuerySubject::Kind::Key &&
-           node.subject.kind != QuerySubject::Kind::Format;
+           node.subject.kind != QuerySubject::Kind::Format && !node.subject.isOfObject();
 }
 
 QString literalWords(const QueryNode &node)
@@ -305,11 +314,9 @@ QString queryMistakeSentence(const Query &query)
                QueryWords::tr("If it belongs to a value, put the value in quotation marks.");
     case UnknownFact:
         return QueryWords::tr("%1 is not a fact of a key (at character %2).").arg(marked, at) + u' ' +
-               (mistake->detail.isEmpty()
-                    ? QueryWords::tr("The facts are %1.")
-                          .arg(QLatin1String(
-                              "@key, @size, @version, @created, @modified, @lease, @ttl, @format, @value"))
-                    : didYouMeanSentence({mistake->detail}));
+               (mistake->detail.isEmpty() ? QueryWords::tr("The facts are %1.")
+                                                .arg(querysyntax::factNames().join(QLatin1String(", ")))
+                                          : didYouMeanSentence({mistake->detail}));
     case NotANumber:
         return QueryWords::tr("Expected a number for %1, not %2 (at character %3).")
             .arg(mistake->detail, marked, at);

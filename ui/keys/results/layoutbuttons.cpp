@@ -14,6 +14,7 @@
 #include <QToolTip>
 #include <QWidgetAction>
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -139,6 +140,14 @@ void LayoutButtons::addSubjects(QMenu &menu, const QList<QuerySubject> &checked,
     menu.addSeparator();
     for (const QuerySubject &fact : m_facts)
         add(subjectTitle(fact), fact);
+    // Encrypted values give the catalog nothing.
+    if (catalog.find({"apiVersion"}).count == 0 && catalog.sampled() > 0 &&
+        std::ranges::none_of(candidates, &QuerySubject::isOfObject))
+        return;
+    using enum QuerySubject::Kind;
+    menu.addSeparator();
+    for (const QuerySubject::Kind fact : {ObjectKind, Namespace, Name, Manager})
+        add(subjectTitle({fact}), {fact});
 }
 
 } // namespace etcdscope

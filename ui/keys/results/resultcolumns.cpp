@@ -3,6 +3,7 @@
 
 #include "core/models/markedtext.h"
 #include "core/query/fieldcatalog.h"
+#include "core/query/objectfacts.h"
 #include "core/query/query.h"
 #include "core/store/keystore.h"
 #include "ui/widgets/format.h"
@@ -65,7 +66,8 @@ QList<QuerySubject> defaultColumns(const Query &query, const FieldCatalog &found
         usual = usualFields(found, 4 * maxColumns);
     for (const QuerySubject &field : std::as_const(usual)) {
         const bool isNew = std::ranges::none_of(std::as_const(columns), [&field](const QuerySubject &column) {
-            return column.text().compare(field.text(), Qt::CaseInsensitive) == 0;
+            return column.text().compare(field.text(), Qt::CaseInsensitive) == 0 ||
+                   fieldOfObjectFact(column.kind) == field.path;
         });
         if (columns.size() < wanted && isNew && 2 * found.find(field.path).count >= found.sampled())
             columns.append(field);
@@ -109,6 +111,14 @@ QString subjectTitle(const QuerySubject &subject, const QList<QuerySubject> &oth
         return ColumnWords::tr("Format");
     case QuerySubject::Kind::Value:
         return ColumnWords::tr("Value");
+    case QuerySubject::Kind::ObjectKind:
+        return ColumnWords::tr("Kind");
+    case QuerySubject::Kind::Name:
+        return ColumnWords::tr("Name");
+    case QuerySubject::Kind::Namespace:
+        return ColumnWords::tr("Namespace");
+    case QuerySubject::Kind::Manager:
+        return ColumnWords::tr("Writer");
     }
     const FieldPath &path = subject.path;
     const QByteArray last = path.last();

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/query/querymatcher.h"
+#include "core/query/querytree.h"
+#include "core/values/fields.h"
+
+#include <QString>
+#include <QStringList>
+
+namespace etcdscope {
+
+class FieldCatalog;
+class QueriedValue;
+
+/// @kind, @namespace, @name or @manager of a key, see QuerySubject::isOfObject(). The text is not cut.
+[[nodiscard]] QueryCell objectFact(QueriedValue &value, QuerySubject::Kind fact);
+
+/// Where an object has that fact: `metadata.name` for @name. Empty for any other subject.
+[[nodiscard]] FieldPath fieldOfObjectFact(QuerySubject::Kind fact);
+
+/// The kinds of the objects in `catalog`, and then all built-in ones.
+[[nodiscard]] QStringList knownKinds(const FieldCatalog &catalog);
+
+/// Up to three of the knownKinds() that the user may have meant, such as "Pod" for "pods". Empty if `typed`
+/// is one of them.
+[[nodiscard]] QStringList kindsNear(const QString &typed, bool matchCase, const FieldCatalog &catalog);
+
+} // namespace etcdscope
