@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/kubernetes/writeeffects.h"
 
+#include "core/kubernetes/resourcepath.h"
+
 #include <algorithm>
 
 namespace etcdscope {
@@ -89,7 +91,8 @@ void WriteEffects::add(ApiServerEffect effect, const QByteArray &key, const Stor
 {
     Finding &finding = m_findings[effect];
     if (!finding.isInUsualPlace) {
-        const bool isUsual = !usualResourceFolder(key).isEmpty();
+        const bool isUsual =
+            !usualResourceFolder(key).isEmpty() || ResourcePath::belowAny(foundPrefixes, key);
         if (finding.count == 0 || isUsual)
             finding = {.key = key,
                        .object = object,

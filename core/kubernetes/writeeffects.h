@@ -3,6 +3,7 @@
 
 #include "core/kubernetes/storedobject.h"
 
+#include <QByteArrayList>
 #include <QString>
 
 #include <functional>
@@ -75,8 +76,9 @@ public:
     /// Whether there is no effect but Changed and Created.
     [[nodiscard]] bool onlySkipsValidation() const;
 
-    bool revokesLease = false; ///< the keys are deleted by revoking their lease
-    bool isPartial = false;    ///< not all keys were looked at, so the counts may be too low
+    QByteArrayList foundPrefixes; ///< they are usual places too; set them before the first write
+    bool revokesLease = false;    ///< the keys are deleted by revoking their lease
+    bool isPartial = false;       ///< not all keys were looked at, so the counts may be too low
 
 private:
     void add(ApiServerEffect effect, const QByteArray &key, const StoredObject &object, qint64 count = 1,

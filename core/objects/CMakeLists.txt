@@ -1,9 +1,12 @@
 etcdscope_room(
   objects
   SOURCES
+  apiserverprefixes.cpp
   apiserverprefixes.h
   manifest.h
   namespaceplan.h
+  prefixscan.cpp
+  prefixscan.h
   USES
   base
   text

@@ -113,7 +113,7 @@ Call<void> checkTransaction(KeyStore &store, const Transaction &transaction)
         return {};
     TouchedKeys touched;
     touched.add(transaction);
-    const auto examiner = std::make_shared<WriteExaminer>(WriteGuard::of(store)->reader());
+    const auto examiner = std::make_shared<WriteExaminer>(*WriteGuard::of(store));
     std::vector<std::function<Call<void>()>> reads{
         [&store, writes = touched.writes, examiner] { return examineKeys(store, writes, examiner); }};
     for (const KeyRange &range : touched.deletedRanges)

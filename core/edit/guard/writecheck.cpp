@@ -6,6 +6,7 @@
 #include "core/base/slicer.h"
 #include "core/edit/guard/writeguard.h"
 #include "core/edit/journal.h"
+#include "core/kubernetes/resourcepath.h"
 #include "core/store/readsteps.h"
 
 #include <QPointer>
@@ -49,7 +50,7 @@ QByteArray prefixOf(const QByteArray &resourceFolder)
 
 WriteExaminer examinerFor(const WriteGuard &guard, const CheckedWrites &writes)
 {
-    WriteExaminer examiner(guard.reader());
+    WriteExaminer examiner(guard);
     if (writes.isPart || !writes.hasValues)
         examiner.setPartial();
     if (writes.isRevocation)
@@ -206,6 +207,12 @@ private:
 
 } // namespace
 
+WriteExaminer::WriteExaminer(const WriteGuard &guard)
+    : m_reader(guard.reader())
+{
+    m_effects.foundPrefixes = guard.foundPrefixes();
+}
+
 void WriteExaminer::add(const Write &write, bool isUndo)
 {
     if (write.quiet || write.isDirectory()) // a quiet write only renews what was asked about when it was set
@@ -223,6 +230,9 @@ void WriteExaminer::add(const Write &write, bool isUndo)
         WriteEffects::Finding &strangers = m_strangers[folder];
         if (strangers.count++ == 0)
             strangers.key = write.key;
+    } else if (const auto path = ResourcePath::belowAny(m_effects.foundPrefixes, write.key);
+               path && (path->builtIn || !path->group().isEmpty())) {
+        m_effects.addStrangers(write.key, 1);
     }
 }
 

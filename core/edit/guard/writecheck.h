@@ -14,17 +14,14 @@ namespace etcdscope {
 
 class Journal;
 class KeyStore;
+class WriteGuard;
 struct RunTag;
 
 /// Collects the effects of writes whose former values are known.
 class WriteExaminer final
 {
 public:
-    /// See WriteGuard::reader().
-    explicit WriteExaminer(ObjectReader reader)
-        : m_reader(std::move(reader))
-    {
-    }
+    explicit WriteExaminer(const WriteGuard &guard);
 
     void add(const Write &write, bool isUndo = false);
     [[nodiscard]] bool hasEffects() const { return !m_effects.isEmpty(); }

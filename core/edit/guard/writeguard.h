@@ -4,6 +4,7 @@
 #include "core/base/call.h"
 #include "core/kubernetes/writeeffects.h"
 
+#include <QByteArrayList>
 #include <QHash>
 #include <QObject>
 #include <QSet>
@@ -43,6 +44,9 @@ public:
     void allow(quint64 run) { m_allowed.insert(run); }
     [[nodiscard]] bool isAllowed(quint64 run) const { return m_allowed.contains(run); }
     [[nodiscard]] const ObjectReader &reader() const { return m_reader; } ///< may be null
+    /// The prefixes below which API servers are known to keep objects. They count like the usual ones.
+    void setFoundPrefixes(const QByteArrayList &prefixes) { m_foundPrefixes = prefixes; }
+    [[nodiscard]] const QByteArrayList &foundPrefixes() const { return m_foundPrefixes; }
 
     /// Whether nothing was sent because the user has declined.
     [[nodiscard]] static bool isDeclined(const Error &error);
@@ -50,6 +54,7 @@ public:
 private:
     const Question m_question;
     const ObjectReader m_reader;
+    QByteArrayList m_foundPrefixes;
     QSet<quint64> m_allowed;
     QSet<quint64> m_warned;
     QHash<quint64, int> m_confirmedHarm; // by run

@@ -1,2 +1,2 @@
 etcdscope_tests(kubernetes USES base kubernetes)
-etcdscope_test_classes(kubernetes CLASSES storedobject LABELS unit)
+etcdscope_test_classes(kubernetes CLASSES resourcepath storedobject LABELS unit)

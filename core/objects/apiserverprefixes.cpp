@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/objects/apiserverprefixes.h"
+
+#include "core/base/result.h"
+#include "core/edit/guard/writeguard.h"
+#include "core/edit/keyspace.h"
+#include "core/keys/keyindex.h"
+#include "core/keys/livefeed.h"
+#include "core/keys/watchedchanges.h"
+#include "core/kubernetes/resourcepath.h"
+#include "core/objects/prefixscan.h"
+
+#include <QByteArray>
+#include <QByteArrayView>
+
+#include <deque>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int lookingPause = 500; // milliseconds
+constexpr int pauseAfterError = 5'000;
+
+/// For an index that lacks keys: the folders whose own name, or that of a folder in them, is an API server's.
+KeyRanges foldersNamedLikeApiServers(const KeyIndex &index)
+{
+    std::vector<KeyRange> ranges;
+    for (const QByteArray &usual : usualApiServerPrefixes()) {
+        if (index.findDirectory(usual))
+            ranges.push_back(KeyRange::prefix(usual));
+    }
+    int rowsLeft = 10'000;
+    for (std::deque<DirectoryId> folders{rootDirectory}; !folders.empty(); folders.pop_front()) {
+        const DirectoryId folder = folders.front();
+        for (int i = 0; i < index.rowCount(folder) && rowsLeft-- > 0; ++i) {
+            const KeyIndex::Row row = index.row(folder, i);
+            if (!row.isDirectory())
+                continue;
+            // Each cluster has the first, and an etcd for events alone has the second.
+            if (row.label == "namespaces/" || row.label == "events/")
+                ranges.push_back(KeyRange::prefix(index.prefix(row.directory)));
+            else
+                folders.push_back(row.directory);
+        }
+    }
+    return KeyRanges(std::move(ranges));
+}
+
+/// A watch has only the first bytes of a value.
+bool beginsLikeObject(QByteArrayView value)
+{
+    return value.startsWith("k8s") || value.startsWith("\xd9\xd9\xf7") ||
+           value.startsWith("{\"apiVersion\":") || value.startsWith("{\"kind\":");
+}
+
+} // namespace
+
+Call<QByteArrayList> findApiServerPrefixes(KeyStore &store, const KeyRanges &readable)
+{
+    return scanForPrefixes(store, nullptr, readable);
+}
+
+Call<QByteArrayList> findApiServerPrefixes(KeySpace &keys)
+{
+    const LiveFeed &feed = keys.feed();
+    const bool isCurrent = feed.isComplete() && feed.state() == LiveFeed::State::Live;
+    return scanForPrefixes(keys.store(), isCurrent ? &keys.index() : nullptr,
+                           feed.ranges().isEmpty() ? KeyRanges(KeyRange::all()) : feed.ranges());
+}
+
+ApiServerPrefixes &ApiServerPrefixes::of(KeySpace &keys)
+{
+    auto *const known = keys.findChild<ApiServerPrefixes *>(QString(), Qt::FindDirectChildrenOnly);
+    return known ? *known : *new ApiServerPrefixes(keys);
+}
+
+ApiServerPrefixes::ApiServerPrefixes(KeySpace &keys)
+    : QObject(&keys)
+    , m_keys(keys)
+{
+    m_pause.setSingleShot(true);
+    connect(&m_pause, &QTimer::timeout, this, &ApiServerPrefixes::look);
+    const LiveFeed *const feed = &keys.feed();
+    const auto noteLoading = [this] {
+        if (m_keySet != m_keys.index().keySet() || !m_isKnown)
+            lookSoon();
+    };
+    connect(feed, &LiveFeed::stateChanged, this, noteLoading);
+    connect(feed, &LiveFeed::firstRows, this, noteLoading);
+    connect(feed, &LiveFeed::progressed, this, [feed, noteLoading] {
+        if (feed->mode() == LoadMode::OnDemand)
+            noteLoading();
+    });
+    connect(feed, &LiveFeed::changesTaken, this, &ApiServerPrefixes::noteChanges);
+    connect(&keys, &KeySpace::closing, this, [this, feed] {
+        feed->disconnect(this);
+        m_pause.stop();
+        m_looking.cancel();
+    });
+    lookSoon();
+}
+
+void ApiServerPrefixes::noteChanges(const WatchedChanges &changes)
+{
+    for (qsizetype i = changes.begin; i < changes.end && !m_isWanted; ++i) {
+        const QByteArrayView key = changes.batch->key(i);
+        if (beginsLikeObject(changes.batch->value(i)) && !ResourcePath::belowAny(m_prefixes, key) &&
+            ResourcePath::guessed(key))
+            lookSoon();
+    }
+}
+
+void ApiServerPrefixes::lookSoon()
+{
+    m_isWanted = true;
+    if (!m_pause.isActive() && !m_looking.isActive())
+        m_pause.start(0);
+}
+
+void ApiServerPrefixes::look()
+{
+    const LiveFeed &feed = m_keys.feed();
+    const KeyIndex &index = m_keys.index();
+    const bool isLoaded = feed.isComplete() || feed.state() == LiveFeed::State::Live;
+    if (!std::exchange(m_isWanted, false) || (!isLoaded && index.rowCount(rootDirectory) == 0))
+        return;
+    m_keySet = index.keySet();
+    const bool isWhole = feed.isComplete();
+    const bool isFinal = isLoaded || feed.state() != LiveFeed::State::Loading;
+    m_looking = isWhole ? scanForPrefixes(m_keys.store(), &index, feed.ranges())
+                        : scanForPrefixes(m_keys.store(), nullptr,
+                                          feed.ranges().within(foldersNamedLikeApiServers(index)));
+    m_looking.then(this, [this, isFinal](const Result<QByteArrayList> &found) { take(found, isFinal); });
+}
+
+void ApiServerPrefixes::take(const Result<QByteArrayList> &found, bool isFinal)
+{
+    if (!found) {
+        m_error = found.error();
+        m_keySet.reset();
+        m_isWanted = m_isWanted || m_error->mayPass();
+        m_pause.start(pauseAfterError);
+        emit changed();
+        return;
+    }
+    // While the keys are loading, the first rows may lack a prefix.
+    if (!isFinal && (m_isKnown || found->isEmpty())) {
+        m_keySet.reset();
+        m_pause.start(0);
+        return;
+    }
+    m_pause.start(lookingPause);
+    const bool isNews = !m_isKnown || m_error || m_prefixes != *found;
+    m_prefixes = *found;
+    m_isKnown = true;
+    m_error.reset();
+    if (!isFinal)
+        m_keySet.reset();
+    if (WriteGuard *const guard = WriteGuard::of(m_keys.store()))
+        guard->setFoundPrefixes(m_prefixes);
+    if (isNews)
+        emit changed();
+}
+
+} // namespace etcdscope

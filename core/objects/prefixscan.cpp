@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/objects/prefixscan.h"
+
+#include "core/base/error.h"
+#include "core/base/result.h"
+#include "core/keys/keyindex.h"
+#include "core/kubernetes/objectkey.h"
+#include "core/kubernetes/resourcepath.h"
+#include "core/kubernetes/storedobject.h"
+#include "core/store/keystore.h"
+#include "core/store/listedpage.h"
+
+#include <QByteArray>
+#include <QHash>
+#include <QObject>
+#include <QPointer>
+#include <QSet>
+
+#include <algorithm>
+#include <deque>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype namesInPage = 64;
+// What finds a prefix is not counted. etcd counts the whole range of each page, which takes a while.
+constexpr int maxStorePages = 48;
+constexpr int maxIndexPages = 2'000;
+constexpr int maxVainChecks = 32;
+constexpr int maxChecksOfPrefix = 3;
+constexpr int maxScannedLevels = 5;
+constexpr qsizetype maxFoundPrefixes = 2'000;
+
+/// The folder of `key` at this level, from 1. For a key above that level, its folder and one byte for each
+/// level that it lacks.
+QByteArray skippedPart(const QByteArray &key, int level)
+{
+    qsizetype end = 0;
+    for (; level > 0; --level) {
+        const qsizetype next = key.indexOf('/', end + 1);
+        if (next < 0)
+            return key.left(end + 1 + level);
+        end = next;
+    }
+    return key.left(end + 1);
+}
+
+/// The prefix of the API server that has stored this value; empty if none has. An encrypted or damaged object
+/// cannot say where it belongs, so it confirms the `candidate`.
+QByteArray prefixShownBy(QByteArrayView key, const QByteArray &value, const QByteArray &candidate)
+{
+    const std::optional<StoredObject> object = storedObject(value);
+    if (object && (object->isDamaged || !object->provider.isEmpty()))
+        return candidate;
+    const std::optional<ResourcePath> path = pathOfObject(key, value);
+    return path ? path->prefix.toByteArray() : QByteArray();
+}
+
+/// It deletes itself when its call has ended.
+class PrefixScan final : public QObject
+{
+public:
+    PrefixScan(KeyStore &store, const KeyIndex *index, const KeyRanges &ranges)
+        : QObject(&store)
+        , m_store(store)
+        , m_index(index)
+        , m_ranges(ranges)
+        , m_pagesLeft(index ? maxIndexPages : maxStorePages)
+    {
+        // The first comes before any prefix inside /registry/, and all come before the pages can run out.
+        add(KeyRange::prefix("/registry/namespaces/"), maxScannedLevels);
+        for (const QByteArray &usual : usualApiServerPrefixes())
+            add(KeyRange::prefix(usual), 2);
+        for (const KeyRange &range : m_ranges.within(KeyRange::prefix("/")))
+            m_parts.push_back({range, 1});
+    }
+
+    [[nodiscard]] Call<QByteArrayList> start()
+    {
+        // At once, because the store may end next.
+        m_promise.onCancel([self = QPointer(this)] { delete self.data(); });
+        readNext();
+        return m_promise.call();
+    }
+
+private:
+    /// Keys that are still to be looked at.
+    struct Part
+    {
+        KeyRange range;
+        int level = 1; ///< of the folders that are skipped after their first page
+    };
+
+    void add(const KeyRange &wanted, int level)
+    {
+        for (const KeyRange &range : m_ranges.within(wanted))
+            m_parts.push_back({range, level});
+    }
+
+    void end(Result<QByteArrayList> result)
+    {
+        deleteLater();
+        m_promise.finish(std::move(result));
+    }
+
+    void readNext()
+    {
+        while (!m_parts.empty() && m_pagesLeft > 0 && m_checksLeft > 0 && m_found.size() < maxFoundPrefixes) {
+            Part part = std::move(m_parts.front());
+            m_parts.pop_front();
+            if (const qsizetype known = foundAround(part.range.begin); known >= 0)
+                part.range = part.range.startingAt(prefixSuccessor(m_found[known]));
+            if (part.range.isEmpty())
+                continue;
+            --m_pagesLeft;
+            m_reading = namesIn(part.range);
+            m_reading.then(this, [this, part](const Result<ListedPage> &page) {
+                page ? takeNames(part, *page) : fail(page.error());
+            });
+            return;
+        }
+        std::sort(m_found.begin(), m_found.end());
+        if (m_found.isEmpty() && m_refusal)
+            return end(*m_refusal);
+        end(m_found);
+    }
+
+    /// A user may have the right to read one prefix alone.
+    void fail(const Error &error)
+    {
+        if (error.kind != ErrorKind::PermissionDenied)
+            return end(error);
+        m_refusal = error;
+        readNext();
+    }
+
+    [[nodiscard]] qsizetype foundAround(QByteArrayView key) const
+    {
+        for (qsizetype i = 0; i < m_found.size(); ++i) {
+            if (key.startsWith(m_found[i]))
+                return i;
+        }
+        return -1;
+    }
+
+    [[nodiscard]] Call<ListedPage> namesIn(const KeyRange &range)
+    {
+        if (!m_index)
+            return listPage(m_store, {.range = range, .limit = namesInPage, .keysOnly = true}, this);
+        ListedPage page;
+        m_index->visit(range.begin, [&](QByteArrayView key, const KeyIndex::Row &) {
+            if (!range.contains(key))
+                return false;
+            page.more = page.entries.size() == namesInPage;
+            if (!page.more)
+                page.entries.append(key, {}, {});
+            return !page.more;
+        });
+        return answered<ListedPage>(std::move(page));
+    }
+
+    void takeNames(const Part &part, const ListedPage &page)
+    {
+        for (qsizetype i = 0; i < page.entries.size(); ++i) {
+            const QByteArray key = page.entries.key(i).toByteArray();
+            const std::optional<ResourcePath> path = ResourcePath::guessed(key);
+            if (!path)
+                continue;
+            if (foundAround(key) >= 0) {
+                m_parts.push_front({part.range.startingAt(key), part.level});
+                ++m_pagesLeft;
+                return readNext();
+            }
+            const QByteArray candidate = path->prefix.toByteArray();
+            if (m_checks.value(candidate) < maxChecksOfPrefix &&
+                !m_checkedFolders.contains(path->folderKey())) {
+                m_checkedFolders.insert(path->folderKey());
+                m_parts.push_front({part.range.startingAt(successorOf(key)), part.level});
+                return check(candidate, key);
+            }
+        }
+        if (page.more && !page.entries.isEmpty())
+            skipAfter(page.entries.key(page.entries.size() - 1).toByteArray(), part);
+        readNext();
+    }
+
+    /// Goes on behind the folder of `last`. The rest of that folder waits for the next level.
+    void skipAfter(const QByteArray &last, const Part &part)
+    {
+        const QByteArray skipped = skippedPart(last, part.level);
+        const Part behind{part.range.startingAt(prefixSuccessor(skipped)), part.level};
+        m_parts.insert(part.level == 1 ? m_parts.begin() : m_parts.end(), behind);
+        if (part.level == maxScannedLevels)
+            return;
+        const KeyRanges rest(part.range.startingAt(successorOf(last)));
+        for (const KeyRange &range : rest.within(KeyRange::prefix(skipped)))
+            m_parts.push_back({range, part.level + 1});
+    }
+
+    /// Asks for a Namespace first: it is small, while the first key of a cluster is a definition of up to a
+    /// megabyte.
+    void check(const QByteArray &candidate, const QByteArray &key)
+    {
+        const KeyRanges namespaces = m_ranges.within(KeyRange::prefix(candidate + "namespaces/"));
+        if (m_checks[candidate]++ > 0 || namespaces.isEmpty() || namespaces.contains(key))
+            return checkFirstIn(KeyRange::single(key), candidate, {});
+        checkFirstIn(namespaces.front(), candidate, key);
+    }
+
+    void checkFirstIn(const KeyRange &range, const QByteArray &candidate, const QByteArray &nextKey)
+    {
+        m_reading = listPage(m_store, {.range = range, .limit = 1}, this);
+        m_reading.then(this, [this, candidate, nextKey](const Result<ListedPage> &page) {
+            if (!page && (page.error().kind != ErrorKind::PermissionDenied || nextKey.isEmpty()))
+                return fail(page.error());
+            const QByteArray prefix =
+                page && !page->entries.isEmpty()
+                    ? prefixShownBy(page->entries.key(0), page->entries.value(0).toByteArray(), candidate)
+                    : QByteArray();
+            if (prefix.isEmpty() && !nextKey.isEmpty())
+                return checkFirstIn(KeyRange::single(nextKey), candidate, {});
+            const bool overlaps =
+                std::ranges::any_of(std::as_const(m_found), [&prefix](const QByteArray &one) {
+                    return one.startsWith(prefix) || prefix.startsWith(one);
+                });
+            if (prefix.isEmpty() || overlaps) {
+                --m_checksLeft;
+            } else {
+                m_found += prefix;
+                ++m_pagesLeft;
+            }
+            readNext();
+        });
+    }
+
+    KeyStore &m_store;
+    const KeyIndex *const m_index;
+    const KeyRanges m_ranges;
+    std::deque<Part> m_parts;
+    int m_pagesLeft;
+    int m_checksLeft = maxVainChecks;
+    QHash<QByteArray, int> m_checks; // by candidate
+    QSet<QByteArray> m_checkedFolders;
+    QByteArrayList m_found;
+    std::optional<Error> m_refusal;
+    Call<ListedPage> m_reading;
+    Promise<QByteArrayList> m_promise;
+};
+
+} // namespace
+
+Call<QByteArrayList> scanForPrefixes(KeyStore &store, const KeyIndex *index, const KeyRanges &ranges)
+{
+    if (!store.features().pages) // v2, where Kubernetes has not stored anything since 1.13
+        return answered<QByteArrayList>(QByteArrayList());
+    return (new PrefixScan(store, index, ranges))->start();
+}
+
+} // namespace etcdscope

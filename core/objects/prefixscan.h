@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/store/keyranges.h"
+
+#include <QByteArrayList>
+
+namespace etcdscope {
+
+class KeyIndex;
+class KeyStore;
+
+/// Looks for the prefixes of API servers in `ranges`, see findApiServerPrefixes().
+///
+/// It takes the first names of each folder, level by level, and skips the rest. Where a name looks like that
+/// of an object, it reads a value. The names come from `index`, which must have all keys of `ranges`, or from
+/// the store if that is null. Both are borrowed until the call ends.
+[[nodiscard]] Call<QByteArrayList> scanForPrefixes(KeyStore &store, const KeyIndex *index,
+                                                   const KeyRanges &ranges);
+
+} // namespace etcdscope
