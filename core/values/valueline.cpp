@@ -2,7 +2,9 @@
 #include "core/values/valueline.h"
 
 #include "core/base/printable.h"
+#include "core/kubernetes/objectkey.h"
 #include "core/values/decodingerror.h"
+#include "core/values/encryption.h"
 #include "core/values/notation.h"
 #include "core/values/richcontent.h"
 #include "core/values/secret.h"
@@ -75,13 +77,15 @@ bool beginsAsPlainText(const QByteArray &begin)
            detection.content == KnownContent::None && richSummary(begin).isEmpty();
 }
 
-ValueLine lineOfDecoded(const DecodedValue &value, const Encoding &chosen, const DecodingLimits &limits)
+ValueLine lineOfContent(const DecodedValue &value, const Encoding &chosen, const DecodingLimits &limits)
 {
     using enum ValueLine::Kind;
     const qint64 size = value.layers.first().size();
     const QByteArray content = value.layers.last();
     if (size == 0)
         return {};
+    if (const std::optional<EncryptedBy> by = encryptedBy(content); by && !by->keyName.isEmpty())
+        return {Encrypted, textLine(by->keyName + " (" + by->provider + ')'), size};
     if (const std::optional<Datum> secret = coveredSecret(content, {}, limits))
         return {Text, datumLine(*secret), size};
     if (const QString summary = chosen.isAutomatic() ? richSummary(content) : QString(); !summary.isEmpty())
@@ -101,6 +105,16 @@ ValueLine lineOfDecoded(const DecodedValue &value, const Encoding &chosen, const
     if (value.encoding.format == "binary" || decoderOf(value.encoding.format).isText)
         return {Binary, QString::fromLatin1(contentName(detectValue(value.layers.first()).content)), size};
     return {Text, datumLine(value.datum), size};
+}
+
+ValueLine lineOfDecoded(const DecodedValue &value, const Encoding &chosen, const DecodingLimits &limits)
+{
+    ValueLine line = lineOfContent(value, chosen, limits);
+    if (const auto object = identifiedObject(chosen.key, value.layers.value(value.isDecrypted() ? 1 : 0))) {
+        line.objectKind = textLine(object->kind);
+        line.object = textLine(object->subject());
+    }
+    return line;
 }
 
 std::optional<DecodedValue> quickDecoding(const QByteArray &value, const Encoding &encoding)

@@ -17,9 +17,11 @@ namespace etcdscope {
 struct ValueLine
 {
     enum class Kind {
-        Text,   ///< `text` is the line
-        Binary, ///< the value has no line; `text` is the English name of its format, or empty
-        Misfit, ///< the value is not in the format that was chosen; `text` is the English name of that
+        Text,      ///< `text` is the line
+        Binary,    ///< the value has no line; `text` is the English name of its format, or empty
+        Misfit,    ///< the value is not in the format that was chosen; `text` is the English name of that
+        Encrypted, ///< it cannot be decrypted; `text` is the name of the key and the provider: "key2
+                   ///< (aesgcm)"
     };
     /// A longer line is cut after this many bytes, and ends with "…".
     static constexpr qsizetype maxBytes = 256;
@@ -27,6 +29,9 @@ struct ValueLine
     Kind kind = Kind::Text;
     QString text = {};
     qint64 size = 0; ///< of the stored value, in bytes
+    // Of a Kubernetes object, see identifiedObject(). Empty = it is none, or its kind is not known.
+    QString objectKind = {}; ///< "Secret"
+    QString object = {};     ///< "Secret shop/db"
 
     bool operator==(const ValueLine &) const = default;
 };

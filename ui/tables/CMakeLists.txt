@@ -18,6 +18,7 @@ etcdscope_room(
   USES
   base
   values
+  kubernetes
   preferences
   store
   keys

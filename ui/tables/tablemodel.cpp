@@ -4,6 +4,8 @@
 #include "core/base/printable.h"
 #include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
+#include "core/kubernetes/objectkey.h"
+#include "core/values/valueline.h"
 #include "ui/values/decodingtext.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/formatname.h"
@@ -114,6 +116,12 @@ QString TableModel::remark(const TableRow &row) const
         return tr("schema not usable");
     if (row.problem == DecodingProblem::TooLarge || row.problem == DecodingProblem::TooDeep)
         return tr("too large for a table");
+    if (const auto object =
+            row.problem == DecodingProblem::Encrypted ? objectNamedBy(row.entry.key) : std::nullopt;
+        object && !object->kind.isEmpty())
+        return QStringLiteral("%1 · %2").arg(
+            printable(object->kind),
+            DecodingText::problem({.problem = *row.problem, .detail = row.problemDetail}));
     if (row.problem == DecodingProblem::Encrypted || row.problem == DecodingProblem::Repetitive)
         return DecodingText::problem({.problem = *row.problem, .detail = row.problemDetail});
     return tr("not %1, %2").arg(formatName(row.problemDetail), formatExactSize(row.value().size()));
@@ -171,6 +179,10 @@ QVariant TableModel::data(const QModelIndex &index, int role) const
     case Qt::AccessibleTextRole:
         return text(*row, index);
     case Qt::ToolTipRole:
+        if (const auto object =
+                index.column() == 0 ? identifiedObject(row->entry.key, row->value()) : std::nullopt;
+            object && !object->kind.isEmpty())
+            return plainToolTip(textLine(object->subject()));
         return plainToolTip(text(*row, index));
     case Qt::EditRole:
         return cell ? QString::fromStdString(cell->text) : QString();

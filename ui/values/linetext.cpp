@@ -11,10 +11,14 @@ QString LineText::value(const ValueLine &line)
     if (line.kind == ValueLine::Kind::Text)
         return line.text;
     const QString size = formatExactSize(line.size);
-    if (line.text.isEmpty())
-        return tr("binary, %1", "a size").arg(size);
-    return (line.kind == ValueLine::Kind::Misfit ? tr("not %1, %2") : tr("%1, %2", "format, size"))
-        .arg(formatName(line.text), size);
+    const QString text =
+        line.kind == ValueLine::Kind::Encrypted
+            ? tr("encrypted with %1", "a key and its provider").arg(line.text)
+        : line.text.isEmpty()
+            ? tr("binary, %1", "a size").arg(size)
+            : (line.kind == ValueLine::Kind::Misfit ? tr("not %1, %2") : tr("%1, %2", "format, size"))
+                  .arg(formatName(line.text), size);
+    return line.objectKind.isEmpty() ? text : QStringLiteral("%1 · %2").arg(line.objectKind, text);
 }
 
 QString LineText::named(const ChangeLine &line, const QString &values)

@@ -17,7 +17,7 @@ class LineText
     Q_DECLARE_TR_FUNCTIONS(LineText)
 
 public:
-    /// The line itself, or "PNG, 1,204 bytes".
+    /// The line itself, "PNG, 1,204 bytes", or "Secret · encrypted with key2 (aesgcm)".
     [[nodiscard]] static QString value(const ValueLine &line);
     /// "port: 8080 → 8081 and 2 more"; "+ port: 8081" for a new field. The one side, if there is no other.
     [[nodiscard]] static QString change(const ChangeLine &line);

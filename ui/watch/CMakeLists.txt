@@ -19,6 +19,7 @@ etcdscope_room(
   base
   text
   values
+  kubernetes
   preferences
   store
   keys

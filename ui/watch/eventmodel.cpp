@@ -2,6 +2,9 @@
 #include "ui/watch/eventmodel.h"
 
 #include "core/base/onworker.h"
+#include "core/kubernetes/objectkey.h"
+#include "core/kubernetes/resourcepath.h"
+#include "core/kubernetes/storedobject.h"
 #include "core/values/valueline.h"
 #include "ui/values/linecache.h"
 #include "ui/values/linetext.h"
@@ -18,6 +21,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 namespace etcdscope {
@@ -234,6 +238,27 @@ QString EventModel::subjectText(const WatchEvent &event)
                                 : tr("Events before this were not recorded");
 }
 
+QString EventModel::objectText(const WatchEvent &event)
+{
+    constexpr qsizetype maxParsedBytes = 16 * 1024; // of JSON or CBOR, each time that a row is painted
+    if (event.isMarker() || event.isOfV2)
+        return {};
+    const std::optional<QByteArray> value = event.isDeletion() ? event.previous : event.value;
+    const bool isRead = value && (value->size() <= maxParsedBytes || value->startsWith("k8s"));
+    const auto path = isRead ? pathOfObject(event.key, *value) : ResourcePath::guessed(event.key);
+    if (!path || path->isRecord())
+        return {};
+    const bool isUsual = usualApiServerPrefixes().contains(path->prefix.toByteArray());
+    // Without its value, "/app/jobs/mail/7" must not pass for a Job.
+    const std::optional<StoredObject> object = isRead    ? identifiedObject(event.key, *value)
+                                               : isUsual ? objectNamedBy(event.key)
+                                                         : std::nullopt;
+    if (!object || object->kind.isEmpty())
+        return {};
+    const QString name = shortName(object->subject());
+    return isUsual ? name : QStringLiteral("%1 · %2").arg(name, shortName(path->prefix.toByteArray()));
+}
+
 QString EventModel::expiryText(const WatchEvent &event)
 {
     if (event.lease != 0)
@@ -251,6 +276,8 @@ QString EventModel::cellText(const WatchEvent &event, const QModelIndex &index) 
                : event.isOfV2   ? tr("v2 %1").arg(formatNumber(event.revision))
                                 : formatNumber(event.revision);
     case KeyColumn:
+        if (QString object = objectText(event); !object.isEmpty())
+            return object;
         return subjectText(event);
     case KindColumn:
         return kindText(event);
@@ -266,7 +293,7 @@ QString EventModel::cellText(const WatchEvent &event, const QModelIndex &index) 
 /// "status: up → down" also stands for "status: down".
 QStringList EventModel::rowTexts(const WatchEvent &event, const ChangeLine &line)
 {
-    QStringList texts{kindText(event), valueText(event, [&line] { return line; })};
+    QStringList texts{objectText(event), kindText(event), valueText(event, [&line] { return line; })};
     if (!line.field.isEmpty())
         texts << LineText::before(line) << LineText::after(line);
     return texts;
@@ -298,7 +325,8 @@ QVariant EventModel::data(const QModelIndex &index, int role) const
     case Qt::ToolTipRole:
         return plainToolTip(column == TimeColumn
                                 ? formatExactTime(QDateTime::fromMSecsSinceEpoch(event->time))
-                                : cellText(*event, index));
+                            : column == KeyColumn ? subjectText(*event)
+                                                  : cellText(*event, index));
     case Qt::TextAlignmentRole:
         return headerData(column, Qt::Horizontal, role);
     case Qt::FontRole:

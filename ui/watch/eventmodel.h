@@ -78,6 +78,9 @@ public:
     [[nodiscard]] static QString kindText(const WatchEvent &event);
     /// The key, or what a marker means.
     [[nodiscard]] static QString subjectText(const WatchEvent &event);
+    /// "Secret shop/db", and the prefix if that is no usual one. Empty unless the key is that of a Kubernetes
+    /// object whose kind is known.
+    [[nodiscard]] static QString objectText(const WatchEvent &event);
     /// "had lease 694d…"; empty if there is neither lease nor time to live.
     [[nodiscard]] static QString expiryText(const WatchEvent &event);
 

@@ -210,7 +210,8 @@ void EventPanel::choose(int row)
                                             "for them. They may or may not concern its keys.")
                                        : QString());
     const bool lacksPrevious = !event->previous && event->kind != WatchEvent::Kind::Created;
-    QStringList parts{shortName(event->key), EventModel::kindText(*event), EventModel::expiryText(*event),
+    QStringList parts{EventModel::objectText(*event), shortName(event->key), EventModel::kindText(*event),
+                      EventModel::expiryText(*event),
                       lacksPrevious ? tr("previous value not known") : QString()};
     parts.removeAll(QString());
     const auto after = event->isDeletion() ? std::nullopt : std::optional(event->value);

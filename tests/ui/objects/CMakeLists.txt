@@ -14,6 +14,12 @@ etcdscope_tests(
   widgets
   ui_workspace
   ui_keys
+  ui_watch
+  snapshot
+  query
+  watch
+  ui_changes
+  ui_query
   ui_window
   app
   keysaccess
@@ -23,3 +29,4 @@ etcdscope_tests(
   Qt6::Network
   Qt6::Widgets)
 etcdscope_test_classes(ui_objects CLASSES objectedits objectpage LABELS ui)
+etcdscope_test_classes(ui_objects CLASSES apiserverprefixes objectnames LABELS ui)

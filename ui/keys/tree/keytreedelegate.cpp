@@ -315,6 +315,9 @@ QString KeyTreeDelegate::stateText(const QModelIndex &index)
     if (index.data(KeyTreeModel::StagedRole).toInt() == KeyTreeModel::StagedCreation)
         return isDirectory ? tr("new folder, staged and not written yet")
                            : tr("new key, staged and not written yet");
+    if (const auto line = index.siblingAtColumn(KeyTreeModel::ValueColumn).data().value<ValueLine>();
+        !line.object.isEmpty())
+        parts += line.object;
     if (isDirectory) {
         const qint64 count = index.data(KeyTreeModel::CountRole).toLongLong();
         parts += count == 1 ? tr("folder with 1 key") : tr("folder with %1 keys").arg(formatNumber(count));
