@@ -5,6 +5,8 @@ etcdscope_room(
   apiserverprefixes.h
   manifest.h
   namespaceplan.h
+  owners.cpp
+  owners.h
   prefixscan.cpp
   prefixscan.h
   USES
