@@ -5,6 +5,13 @@ etcdscope_room(
   apiserverprefixes.h
   manifest.h
   namespaceplan.h
+  objectcheck.cpp
+  objectcheck.h
+  objectjudge.cpp
+  objectjudge.h
+  objectreport.h
+  objecttally.cpp
+  objecttally.h
   owners.cpp
   owners.h
   prefixscan.cpp

@@ -8,7 +8,6 @@
 #include "core/values/encryption.h"
 
 #include <QByteArrayList>
-#include <QPointer>
 
 #include <deque>
 #include <memory>
@@ -39,8 +38,8 @@ public:
         qint64 now = 0; ///< in seconds since 1970; 0 = the present
     };
 
-    /// Starts at once; finished() comes from the event loop. `keys` may be closed at any time. It reads only
-    /// within the ranges of their feed, which need not be loaded.
+    /// Starts at once; finished() never comes inside this call. `keys` may be closed at any time. It reads
+    /// only within the ranges of their feed, which need not be loaded.
     ObjectCheck(KeySpace &keys, const Options &options);
     ~ObjectCheck() override;
 
@@ -62,16 +61,21 @@ private:
         qint64 keys = 0;
     };
 
-    void readNamespaces();
-    void readObjects();
+    void open(const KeyRanges &ranges);
+    void read();
     void judge(const SharedPart &part);
     void collect();
+    void learnContainers();
+    void fail(const TransferFailure &failure);
     void end(State state);
 
-    const QPointer<KeySpace> m_keys;
-    const std::shared_ptr<CheckContext> m_context; // constant once the Namespaces are read
+    KeySpace *m_keys;                              // null once it is closed
+    const std::shared_ptr<CheckContext> m_context; // changes only while no worker has it
     const std::unique_ptr<ObjectTally> m_tally;
-    KeyRanges m_ranges;
+    KeyRanges m_readable;
+    KeyRanges m_unread;
+    KeyRanges m_containers; // Namespaces and definitions, which are read first
+    Position m_at;
     std::unique_ptr<KeySource> m_source;
     Call<SharedPart> m_reading;
     std::deque<Turn> m_turns;
@@ -79,7 +83,8 @@ private:
     std::optional<TransferFailure> m_failure;
     qint64 m_judged = 0;
     qint64 m_expected = 0;
-    bool m_isRead = false;
+    bool m_isRead = false; // the present source has ended
+    bool m_hasContainers = false;
 };
 
 } // namespace etcdscope

@@ -18,7 +18,8 @@
 namespace etcdscope {
 
 /// What breaks or blocks an API server, the worst first. Those up to NotDecryptable make every list of the
-/// resource fail. An object gets only its worst fault, and NamespaceGone besides.
+/// resource fail. An object gets only its worst fault, but a Stuck one may also be in a namespace that is
+/// gone.
 enum class ObjectFault {
     Undecodable,     ///< also a value that is no object, but stands among objects
     WrongKind,       ///< its folder is for another kind or API group
@@ -59,8 +60,9 @@ struct ObjectFinding
     bool hasOlderVersions = false; ///< unless they are compacted
 
     // What the key says.
-    QByteArray folder = {};   ///< "/registry/pods/"
-    QByteArray resource = {}; ///< as kubectl takes it: "pods", "deployments.apps"
+    QByteArray folder = {}; ///< "/registry/pods/"
+    /// As kubectl takes it: "pods", "deployments.apps". Empty for an API server's own records.
+    QByteArray resource = {};
     QByteArray nameSpace = {};
     QByteArray name = {};
 
@@ -96,13 +98,13 @@ struct EncryptionUse
     std::optional<EncryptedBy> writtenWith = {}; ///< of Outdated; std::nullopt = in the clear
 };
 
-/// What an ObjectCheck has found. Lists are in the order of the keys.
+/// What an ObjectCheck has found.
 struct ObjectReport
 {
     /// Objects that are neither well nor broken, as far as anybody knows.
     struct NotChecked
     {
-        qint64 withoutKeys = 0; ///< encrypted, and there is no EncryptionConfiguration
+        qint64 withoutKeys = 0; ///< encrypted, and there is no EncryptionConfiguration for them
         qint64 kms = 0;
         qint64 tooLarge = 0; ///< or nested too deeply for our decoder
 

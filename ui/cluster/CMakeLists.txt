@@ -62,6 +62,7 @@ etcdscope_room(
   widgets
   ui_workspace
   ui_values
+  ui_objects
   ui_usagetext
   LIBRARIES
   Qt6::Gui

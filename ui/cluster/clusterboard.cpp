@@ -168,6 +168,12 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
     layout->addWidget(scrolled, 1);
 }
 
+void ClusterBoard::addNote(QWidget *note)
+{
+    auto *const column = static_cast<QVBoxLayout *>(m_members->parentWidget()->layout());
+    column->insertWidget(column->indexOf(m_members), note);
+}
+
 quint64 ClusterBoard::selected() const
 {
     return m_members->current().toULongLong();

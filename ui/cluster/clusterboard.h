@@ -37,6 +37,8 @@ public:
     void refresh(const std::vector<ClusterFinding> &notes);
     /// Says how maintenance stands, with a link to its page. Empty = there is none.
     void setWork(const QString &headline);
+    /// Takes a line, and puts it between the findings and the members.
+    void addNote(QWidget *note);
     [[nodiscard]] quint64 selected() const; ///< 0 = no member
     void select(quint64 member);
     /// Shows the field for the addresses of metrics, with this text.

@@ -12,6 +12,7 @@
 #include "ui/cluster/memberpage.h"
 #include "ui/cluster/membertext.h"
 #include "ui/cluster/snapshotworkspace.h"
+#include "ui/objects/objectchecktool.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
@@ -57,6 +58,8 @@ ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, Q
     connect(m_tools, &MaintenanceTools::messageRequested, this, &Workspace::messageRequested);
     connect(m_tools, &MaintenanceTools::snapshotRequested, this, &Workspace::snapshotRequested);
     connect(m_tools, &MaintenanceTools::changed, this, &ClusterWorkspace::refresh);
+    m_objectCheck = new ObjectCheckTool(session, registry, m_actions.showBoard, *this);
+    connect(m_objectCheck, &ObjectCheckTool::pageRequested, this, &ClusterWorkspace::showPage);
     updateActions();
     connect(m_target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
     connect(m_sheets, &SheetStack::sheetLeft, this, &ClusterWorkspace::focusFirst);
@@ -144,7 +147,7 @@ QIcon ClusterWorkspace::icon() const
 
 void ClusterWorkspace::showJob(const Job &job)
 {
-    showPage(m_tools->pageOf(job));
+    showPage(job.type() == Job::Type::ObjectCheck ? m_objectCheck->page() : m_tools->pageOf(job));
 }
 
 void ClusterWorkspace::showItem(const Destination &destination)
@@ -183,6 +186,7 @@ ClusterBoard &ClusterWorkspace::board()
 {
     if (!m_board) {
         m_board = new ClusterBoard(m_session, m_monitor, m_actions);
+        m_board->addNote(m_objectCheck->newOffer(m_board));
         m_sheets->setPage(m_board);
         connect(m_board, &ClusterBoard::selectionChanged, this, &ClusterWorkspace::updateActions);
         connect(m_board, &ClusterBoard::stepChosen, this, &ClusterWorkspace::takeStep);
@@ -475,7 +479,7 @@ WorkspaceSpec clusterWorkspace()
             .icon = glyphIcon(Glyph::Cluster),
             .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
                 if (session.snapshot())
-                    return new SnapshotWorkspace(*session.firstLink(), actions, parent);
+                    return new SnapshotWorkspace(session, actions, parent);
                 return new ClusterWorkspace(session, actions, parent);
             },
             .whyNot =

@@ -24,6 +24,7 @@ class ClusterBoard;
 class MaintenanceTools;
 class MemberPage;
 class MemberSheet;
+class ObjectCheckTool;
 class SessionUsage;
 class SheetStack;
 class WriteTarget;
@@ -91,6 +92,7 @@ private:
     SheetStack *m_sheets;
     ClusterActions m_actions;
     MaintenanceTools *m_tools = nullptr;
+    ObjectCheckTool *m_objectCheck = nullptr;
     QWidget *m_front = nullptr;      // the page in place of the board
     ClusterBoard *m_board = nullptr; // both are made when they are needed
     MemberPage *m_page = nullptr;

@@ -3,12 +3,15 @@
 
 #include "core/base/printable.h"
 #include "core/session/link.h"
+#include "core/session/session.h"
+#include "ui/objects/objectchecktool.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/noteline.h"
+#include "ui/widgets/pagestack.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
@@ -18,6 +21,7 @@
 #include <QAction>
 #include <QDateTime>
 #include <QDir>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -26,23 +30,30 @@
 
 namespace etcdscope {
 
-SnapshotWorkspace::SnapshotWorkspace(Link &link, ActionRegistry &registry, QWidget *parent)
+SnapshotWorkspace::SnapshotWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
     : Workspace(parent)
-    , m_link(link)
+    , m_link(*session.firstLink())
     , m_showUsage(registry.add(this, {.id = "maintenance.space",
                                       .text = tr("Sho&w Usage"),
                                       .group = tr("Snapshot"),
                                       .effect = ActionRegistry::Effect::Reads}))
+    , m_pages(new PageStack(this))
 {
     setObjectName(QStringLiteral("snapshotWorkspace"));
     m_showUsage->setIcon(glyphIcon(Glyph::Usage));
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(buildOverview());
+    layout->addWidget(m_pages);
+    auto *const back = new QAction(icon(), tr("Back to the Snapshot"), this);
+    back->setObjectName(QStringLiteral("snapshotBack"));
+    m_objectCheck = new ObjectCheckTool(session, registry, back, *this);
+    m_pages->addWidget(buildOverview());
 
+    connect(back, &QAction::triggered, this, [this] { showPage(m_pages->widget(0)); });
+    connect(m_objectCheck, &ObjectCheckTool::pageRequested, this, &SnapshotWorkspace::showPage);
     connect(m_showUsage, &QAction::triggered, this,
             [this] { emit itemRequested({.workspace = "usage", .item = {}}); });
-    m_listing = link.members()->list().then(this, [this](Result<std::vector<Member>> members) {
+    m_listing = m_link.members()->list().then(this, [this](Result<std::vector<Member>> members) {
         if (members)
             m_members = std::move(*members);
         m_list->setNumberedRows(m_members.size());
@@ -91,6 +102,7 @@ QWidget *SnapshotWorkspace::buildOverview()
     layout->setSpacing(0);
     layout->addWidget(head);
     layout->addWidget(buildFacts(page));
+    layout->addWidget(m_objectCheck->newOffer(page));
     layout->addWidget(newLine(page));
     layout->addWidget(section);
     layout->addWidget(m_learnerNote);
@@ -179,7 +191,30 @@ ListCell SnapshotWorkspace::cell(const QByteArray &row, int column) const
 
 void SnapshotWorkspace::focusFirst()
 {
-    m_list->setFocus(Qt::OtherFocusReason);
+    m_pages->currentWidget()->setFocus(Qt::OtherFocusReason);
+}
+
+void SnapshotWorkspace::showJob(const Job &)
+{
+    showPage(m_objectCheck->page() ? m_objectCheck->page() : m_pages->widget(0));
+}
+
+void SnapshotWorkspace::showPage(QWidget *page)
+{
+    if (m_pages->indexOf(page) < 0) {
+        m_pages->addWidget(page);
+        orderTabsByLayout(*this);
+    }
+    m_pages->setCurrentWidget(page);
+    focusFirst();
+}
+
+void SnapshotWorkspace::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape && m_pages->currentIndex() > 0)
+        showPage(m_pages->widget(0));
+    else
+        Workspace::keyPressEvent(event);
 }
 
 } // namespace etcdscope

@@ -9,6 +9,7 @@
 #include <vector>
 
 class QAction;
+class QKeyEvent;
 
 namespace etcdscope {
 
@@ -16,6 +17,9 @@ class ActionRegistry;
 class GroupedList;
 class Link;
 class NoteLine;
+class ObjectCheckTool;
+class PageStack;
+class Session;
 
 /// Takes the place of the Cluster workspace in a snapshot: the facts of the file, and the members that it
 /// lists. It asks no member anything.
@@ -25,14 +29,19 @@ class SnapshotWorkspace final : public Workspace
     Q_DISABLE_COPY_MOVE(SnapshotWorkspace)
 
 public:
-    /// Both are borrowed and must outlive the workspace. `link` is that of a snapshot.
-    SnapshotWorkspace(Link &link, ActionRegistry &registry, QWidget *parent = nullptr);
+    /// Both are borrowed and must outlive the workspace. `session` is that of a snapshot.
+    SnapshotWorkspace(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
 
     [[nodiscard]] QString title() const override { return tr("Cluster"); }
     [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
+    void showJob(const Job &job) override;
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    void showPage(QWidget *page);
     [[nodiscard]] QWidget *buildOverview();
     [[nodiscard]] QWidget *buildFacts(QWidget *parent);
     [[nodiscard]] QString checksumText() const;
@@ -40,6 +49,8 @@ private:
 
     Link &m_link;
     QAction *m_showUsage;
+    PageStack *m_pages; // the overview is the first
+    ObjectCheckTool *m_objectCheck = nullptr;
     NoteLine *m_learnerNote = nullptr;
     GroupedList *m_list = nullptr;
     std::vector<Member> m_members;

@@ -23,6 +23,8 @@ etcdscope_tests(
   ui_window
   app
   keysaccess
+  preferences
+  ui_cluster
   testsupport
   LIBRARIES
   etcdscope_proto
@@ -30,3 +32,4 @@ etcdscope_tests(
   Qt6::Widgets)
 etcdscope_test_classes(ui_objects CLASSES objectedits objectpage LABELS ui)
 etcdscope_test_classes(ui_objects CLASSES apiserverprefixes objectnames LABELS ui)
+etcdscope_test_classes(ui_objects CLASSES objectcheckwindow LABELS ui)

@@ -4,6 +4,7 @@
 #include "core/edit/openkey.h"
 #include "core/profiles/profilestore.h"
 #include "tests/support/etcdserver.h"
+#include "tests/support/plantedobjects.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/keys/keysworkspace.h"
@@ -39,8 +40,9 @@ protected:
     void tour(ThemeChoice theme)
     {
         begin(theme);
-        for (const auto step : {&ProgramTour::walkKeys, &ProgramTour::walkEdits, &ProgramTour::walkWorkspaces,
-                                &ProgramTour::walkWork, &ProgramTour::walkConnections}) {
+        for (const auto step :
+             {&ProgramTour::walkKeys, &ProgramTour::walkEdits, &ProgramTour::walkWorkspaces,
+              &ProgramTour::walkWork, &ProgramTour::walkObjectCheck, &ProgramTour::walkConnections}) {
             if (!QTest::currentTestFailed())
                 (this->*step)();
         }
@@ -207,6 +209,25 @@ protected:
         QVERIFY(trigger("view.cluster") && trigger("maintenance.defragment") && click("planConfirm") &&
                 waitFor("runTitle"));
         look("maintenance");
+    }
+
+    void walkObjectCheck()
+    {
+        testing::PlantedKeys keys = testing::brokenShop();
+        keys["/registry/secrets/shop/db"] = "k8s:enc:aesgcm:v1:key2:sealed";
+        QVERIFY(testing::plant(*m_server, keys));
+        QVERIFY(trigger("objects.check") && waitFor("objectFindings"));
+        auto *const list = qobject_cast<QAbstractItemView *>(part("objectFindings"));
+        for (const char *row : {"shop/large", "namespaces/legacy", "key2"}) {
+            const QModelIndexList found = list->model()->match(
+                list->model()->index(0, 0), Qt::AccessibleTextRole, QLatin1String(row), 1, Qt::MatchContains);
+            QVERIFY2(!found.isEmpty(), row);
+            list->setCurrentIndex(found.first());
+            look("checked objects");
+        }
+        QVERIFY(trigger("cluster.showBoard") && waitFor("objectCheckOffer"));
+        look("the offer to check objects");
+        ctl("del --prefix /registry/");
     }
 
     /// A table that needs every option at once.

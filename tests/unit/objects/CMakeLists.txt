@@ -1,1 +1,2 @@
-etcdscope_tests(objects USES base text kubernetes values preferences store keys query edit transfer objects testsupport)
+etcdscope_tests(objects USES base text kubernetes values preferences store keys query edit transfer objects net profiles snapshot session testsupport)
+etcdscope_test_classes(objects CLASSES objectcheck LABELS integration)

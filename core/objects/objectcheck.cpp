@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/objects/objectcheck.h"
+
+#include "core/base/onworker.h"
+#include "core/edit/keyspace.h"
+#include "core/objects/objectjudge.h"
+#include "core/objects/objecttally.h"
+
+#include <QDateTime>
+#include <QThread>
+
+#include <algorithm>
+#include <atomic>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+ObjectCheck::ObjectCheck(KeySpace &keys, const Options &options)
+    : Job(Type::ObjectCheck, State::Running)
+    , m_keys(&keys)
+    , m_context(std::make_shared<CheckContext>(
+          CheckContext{.prefixes = options.prefixes,
+                       .encryptionKeys = options.encryptionKeys,
+                       .stuckBefore = (options.now != 0 ? options.now : QDateTime::currentSecsSinceEpoch()) -
+                                      stuckAfterSeconds,
+                       .limits = {.isCancelled = std::make_shared<std::atomic<bool>>(false)}}))
+    , m_tally(std::make_unique<ObjectTally>())
+{
+    std::vector<KeyRange> all;
+    std::vector<KeyRange> containers;
+    for (const QByteArray &prefix : options.prefixes) {
+        all.push_back(KeyRange::prefix(prefix));
+        containers.push_back(KeyRange::prefix(namespacesOf(prefix)));
+        containers.push_back(KeyRange::prefix(definitionsOf(prefix)));
+        m_expected += estimatedKeys(keys, prefix);
+    }
+    const KeyRanges wanted(std::move(all));
+    m_readable = wanted.within(keys.feed().ranges());
+    m_unread = wanted.minus(m_readable);
+    // With these known first, a worker can tell of each object where it belongs, and keeps nothing of it.
+    m_containers = m_readable.within(KeyRanges(std::move(containers)));
+    connect(&keys, &KeySpace::closing, this, [this] {
+        m_keys = nullptr;
+        if (isActive())
+            fail({TransferFailure::Cause::Closed});
+    });
+    open(m_containers);
+}
+
+ObjectCheck::~ObjectCheck()
+{
+    *m_context->limits.isCancelled = true;
+}
+
+void ObjectCheck::stop()
+{
+    if (isActive())
+        end(State::Stopped);
+}
+
+void ObjectCheck::open(const KeyRanges &ranges)
+{
+    m_source = KeySource::open({.ranges = ranges, .at = m_at}, m_keys);
+    m_isRead = false;
+    read();
+}
+
+void ObjectCheck::read()
+{
+    const auto maxTurns = size_t(std::clamp(QThread::idealThreadCount(), 2, 4));
+    if (m_isRead || m_reading.isActive() || m_turns.size() >= maxTurns)
+        return;
+    m_reading = m_source->next();
+    m_reading.then(this, [this](const Result<SharedPart> &part) {
+        if (!part)
+            return fail(m_source->failure());
+        m_at = m_source->facts().position;
+        m_isRead = !*part;
+        if (*part)
+            judge(*part);
+        collect();
+    });
+}
+
+void ObjectCheck::judge(const SharedPart &part)
+{
+    const auto work = [part, context = std::shared_ptr<const CheckContext>(m_context)] {
+        auto tally = std::make_shared<ObjectTally>();
+        tally->add(part->keys, *context);
+        return tally;
+    };
+    Turn &turn = m_turns.emplace_back(); // a deque keeps its place
+    turn.keys = part->keys.size();
+    turn.work = onWorker(this, work, [this, &turn](std::shared_ptr<ObjectTally> tally) {
+        turn.tally = std::move(tally);
+        collect();
+    });
+}
+
+void ObjectCheck::collect()
+{
+    for (; !m_turns.empty() && m_turns.front().tally; m_turns.pop_front()) {
+        m_tally->append(*m_turns.front().tally);
+        m_judged += m_turns.front().keys;
+    }
+    if (!m_isRead || !m_turns.empty())
+        return read();
+    if (std::exchange(m_hasContainers, true))
+        return end(State::Finished);
+    learnContainers();
+    open(m_readable.minus(m_containers));
+}
+
+void ObjectCheck::learnContainers()
+{
+    const QHash<QByteArray, bool> &found = m_context->containers = m_tally->containers();
+    for (const QByteArray &prefix : std::as_const(m_context->prefixes)) {
+        const QByteArray folder = namespacesOf(prefix);
+        const auto isInFolder = [&folder](const QByteArray &key) { return key.startsWith(folder); };
+        if (m_containers.covers(KeyRange::prefix(folder)) &&
+            std::any_of(found.keyBegin(), found.keyEnd(), isInFolder))
+            m_context->knownNamespaces += folder;
+    }
+}
+
+void ObjectCheck::fail(const TransferFailure &failure)
+{
+    m_failure = failure;
+    end(State::Failed);
+}
+
+void ObjectCheck::end(State state)
+{
+    *m_context->limits.isCancelled = true;
+    m_reading.cancel();
+    m_turns.clear();
+    m_source.reset();
+    m_report = m_tally->report(*m_context, state == State::Finished && m_unread.isEmpty());
+    m_report.at = m_at;
+    m_report.unread = m_unread;
+    setState(state);
+}
+
+} // namespace etcdscope

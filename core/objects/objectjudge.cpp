@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/objects/objectjudge.h"
+
+#include "core/kubernetes/protobuffields.h"
+#include "core/kubernetes/storedobject.h"
+#include "core/values/decodingerror.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+/// A damaged object does too.
+bool beginsLikeObject(const QByteArray &value)
+{
+    return value.startsWith(kubernetesProtobufMagic) || value.startsWith("k8s:enc:") ||
+           value.startsWith("\xd9\xd9\xf7") || (value.startsWith('{') && value.contains("\"apiVersion\""));
+}
+
+bool isBeyondOurLimits(const ObjectDefect &defect)
+{
+    return defect.kind == ObjectDefect::Kind::Undecodable &&
+           (defect.error.problem == DecodingProblem::TooLarge ||
+            defect.error.problem == DecodingProblem::TooDeep);
+}
+
+/// Built-in kinds have moved between groups, and the key of a custom resource does not have its kind.
+bool hasKindOfFolder(const ObjectHead &head, const ResourcePath &path)
+{
+    if (path.builtIn)
+        return QByteArrayView(head.kind) == path.kind();
+    return QByteArrayView(head.apiVersion).first(std::max<qsizetype>(head.apiVersion.indexOf('/'), 0)) ==
+           path.group();
+}
+
+bool hasNameOfKey(const ObjectHead &head, QByteArrayView key, const ResourcePath &path, bool isServed)
+{
+    if (isServed)
+        return QByteArrayView(head.name) == path.name && QByteArrayView(head.nameSpace) == path.nameSpace;
+    // An unknown folder may have more levels, and records without names.
+    return !StoredObject{.nameSpace = head.nameSpace, .name = head.name}.contradicts(key);
+}
+
+Judgement::Outcome outcomeOfUndecrypted(DecryptionProblem problem, const ObjectFolder &folder)
+{
+    if (problem == DecryptionProblem::Kms)
+        return Judgement::Outcome::Kms;
+    return problem == DecryptionProblem::NoKeys || folder.isForeign ? Judgement::Outcome::WithoutKeys
+                                                                    : Judgement::Outcome::Faulty;
+}
+
+} // namespace
+
+QByteArray namespacesOf(QByteArrayView prefix)
+{
+    // OpenShift's own API servers keep objects in the namespaces of Kubernetes.
+    const QByteArrayView home = prefix == QByteArrayView("/openshift.io/") ? "/kubernetes.io/" : prefix;
+    return home.toByteArray().append("namespaces/");
+}
+
+QByteArray definitionsOf(QByteArrayView prefix)
+{
+    return prefix.toByteArray().append("apiextensions.k8s.io/customresourcedefinitions/");
+}
+
+ObjectFolder::ObjectFolder(const ResourcePath &path, const CheckContext &context)
+    : key(path.folderKey())
+    , resource(path.isRecord() ? QByteArray() : path.qualifiedResource())
+    , isServed(path.builtIn || context.containers.contains(definitionsOf(path.prefix).append(resource)))
+{
+    const EncryptionKeys *const keys = context.encryptionKeys.get();
+    isForeign = keys && context.prefixes.size() > 1 && !keys->writesWith(resource);
+    // The group of an unknown folder is not known, and the file names resources with their groups.
+    isConfigured = keys && !isForeign && (path.builtIn || !path.group().isEmpty());
+}
+
+Judgement judgeObject(QByteArrayView key, const QByteArray &value, const ResourcePath &path,
+                      const ObjectFolder &folder, const CheckContext &context)
+{
+    Judgement judged{.encryptedBy = encryptedBy(value)};
+    const auto faulty = [&judged](ObjectFault fault) {
+        judged.outcome = Judgement::Outcome::Faulty;
+        judged.fault = fault;
+        return std::move(judged);
+    };
+
+    const Decrypted clear = clearValue(value, key, context.encryptionKeys.get());
+    if (clear.problem) {
+        judged.problem = clear.problem;
+        judged.outcome = outcomeOfUndecrypted(*clear.problem, folder);
+        judged.fault = ObjectFault::NotDecryptable;
+        return judged;
+    }
+    judged.head = examineObject(clear.bytes, context.limits);
+    const ObjectHead &head = judged.head;
+    if (head.defect && isBeyondOurLimits(*head.defect) && beginsLikeObject(clear.bytes)) {
+        judged.outcome = Judgement::Outcome::TooLarge;
+        return judged;
+    }
+    if (head.defect && head.defect->kind == ObjectDefect::Kind::Undecodable) {
+        judged.isNoObject = !judged.encryptedBy && !beginsLikeObject(clear.bytes);
+        return faulty(ObjectFault::Undecodable);
+    }
+    if (folder.isServed && !hasKindOfFolder(head, path))
+        return faulty(ObjectFault::WrongKind);
+    if (head.defect)
+        return faulty(ObjectFault::InvalidQuantity);
+    if (folder.isConfigured && !context.encryptionKeys->reads(folder.resource, judged.encryptedBy)) {
+        judged.problem = DecryptionProblem::MissingKey;
+        return faulty(ObjectFault::NotDecryptable);
+    }
+    if (path.isRecord())
+        return judged;
+    if (!hasNameOfKey(head, key, path, folder.isServed))
+        return faulty(ObjectFault::Misnamed);
+    if (head.deletedAt && *head.deletedAt <= context.stuckBefore)
+        return faulty(ObjectFault::Stuck);
+    if (head.deletedAt)
+        judged.outcome = Judgement::Outcome::Deleting;
+    return judged;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/objects/objectjudge.h"
+#include "core/objects/objectreport.h"
+#include "core/store/entry.h"
+
+#include <QByteArray>
+#include <QHash>
+
+#include <map>
+#include <utility>
+
+namespace etcdscope {
+
+/// Sums up the judgements of some keys. A worker fills one for each part, and they are appended in order. It
+/// keeps nothing of an object that is well.
+class ObjectTally final
+{
+public:
+    /// Judges all keys of the batch, unless the context's limits are cancelled meanwhile.
+    void add(const EntryBatch &batch, const CheckContext &context);
+    void append(const ObjectTally &later);
+
+    /// See CheckContext::containers.
+    [[nodiscard]] const QHash<QByteArray, bool> &containers() const { return m_containers; }
+    /// `isComplete` says that all keys below the prefixes were added.
+    [[nodiscard]] ObjectReport report(const CheckContext &context, bool isComplete) const;
+
+private:
+    struct Use
+    {
+        CappedList<QByteArray> keys = {};
+        Position newest = {};
+        qint64 decrypted = 0;
+        qint64 refused = 0; ///< the file lacks the key, or the key does not fit
+    };
+    struct Folder
+    {
+        ObjectFolder facts = {};
+        std::map<std::pair<QByteArray, QByteArray>, Use> uses = {}; ///< by provider and key; empty = clear
+        /// Values that are no objects. They are faults only if an API server reads the folder.
+        CappedList<ObjectFinding> strangers = {};
+    };
+
+    void count(QByteArrayView key, const EntryBatch::Item &item, const ResourcePath &path, Folder &folder,
+               const Judgement &judged);
+    void countInNamespace(QByteArrayView key, const ResourcePath &path, const ObjectFolder &folder,
+                          const Judgement &judged, const CheckContext &context);
+    void reportNamespaces(ObjectReport &report, const CheckContext &context) const;
+    void reportEncryption(ObjectReport &report, const CheckContext &context) const;
+
+    ObjectReport m_sums; // the counts, and the faults of single objects
+    std::map<QByteArray, Folder> m_folders;
+    std::map<QByteArray, CappedList<QByteArray>> m_contents; // by the keys of stuck and missing Namespaces
+    QHash<QByteArray, bool> m_containers;
+};
+
+} // namespace etcdscope

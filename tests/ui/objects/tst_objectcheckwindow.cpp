@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/preferences/preferences.h"
+#include "core/snapshot/snapshotopening.h"
+#include "tests/support/etcdserver.h"
+#include "tests/support/kubernetesencryption.h"
+#include "tests/support/otherclient.h"
+#include "tests/support/plantedobjects.h"
+#include "tests/ui/window/drivenwindow.h"
+#include "ui/cluster/clusterworkspace.h"
+#include "ui/keys/keysworkspace.h"
+#include "ui/objects/objectadvice.h"
+#include "ui/objects/objectcheckpage.h"
+#include "ui/workspace/actionregistry.h"
+
+#include <QApplication>
+#include <QClipboard>
+#include <QDir>
+#include <QFile>
+#include <QProcess>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <memory>
+#include <optional>
+
+using namespace etcdscope;
+using namespace etcdscope::testing;
+
+/// With ETCDSCOPE_PICTURES=folder, some pictures of the page are saved there.
+class TestObjectCheckWindow : public QObject
+{
+    Q_OBJECT
+
+    void open(const PlantedKeys &keys)
+    {
+        m_server.etcdctl({"del", "--prefix", ""});
+        QVERIFY(plant(m_server, keys));
+        w.emplace(std::vector{keysWorkspace(), clusterWorkspace()}, settingsAt(m_server.port()));
+    }
+
+    [[nodiscard]] bool tells(const char *label, const QByteArray &text) const
+    {
+        return QTest::qWaitFor([&] { return w->says(label, text); }, 30'000);
+    }
+    [[nodiscard]] bool checks(const QByteArray &verdict) const
+    {
+        return w->trigger("objects.check") && tells("objectCheckTitle", verdict);
+    }
+    [[nodiscard]] QByteArray copiedCommand(const QByteArray &row) const
+    {
+        QGuiApplication::clipboard()->clear();
+        return w->select("objectFindings", row) && w->click("adviceCopyButton")
+                   ? QGuiApplication::clipboard()->text().toUtf8()
+                   : QByteArray();
+    }
+    void takePicture(const char *name)
+    {
+        if (const QDir folder(qEnvironmentVariable("ETCDSCOPE_PICTURES")); folder.isAbsolute())
+            w->window.grab().save(folder.filePath(QStringLiteral("check-%1.png").arg(QLatin1String(name))));
+    }
+    [[nodiscard]] KeySpace &keys() const { return w->view->session().firstLink()->keys(); }
+
+    EtcdServer m_server;
+    std::optional<DrivenWindow> w;
+
+private slots:
+    void initTestCase() { QVERIFY(m_server.start()); }
+    void cleanup() { w.reset(); }
+
+    void itIsOfferedOnlyWhereThereAreObjects()
+    {
+        open({{"/app/port", "80"}});
+        const auto *const action = w->view->findChild<QAction *>(QStringLiteral("objects.check"));
+        QCOMPARE(menuOf(ActionRegistry::sectionOf(action)), MainMenu::Cluster);
+        ETCDSCOPE_SOON(ActionRegistry::reasonOf(action) == u"There are no Kubernetes objects here.");
+        w->view->reveal(w->view->workspace("cluster"));
+        ETCDSCOPE_SOON(w->part("clusterMembers"));
+        QVERIFY(!w->part("objectCheckOffer"));
+
+        QVERIFY(plant(m_server, healthyShop()));
+        QVERIFY(tells("objectCheckOffer", "Kubernetes objects"));
+        takePicture("board");
+        QVERIFY(w->click("objectCheckOfferLink") && tells("objectCheckTitle", "No problems found"));
+        QVERIFY(w->says("objectCheckState", "Checked 2 objects at revision"));
+        takePicture("well");
+        QTest::keyClick(w->window.focusWidget(), Qt::Key_Escape);
+        QVERIFY(w->part("clusterMembers"));
+    }
+
+    void eachFindingHasItsCauseAndItsNextStep()
+    {
+        open(brokenShop());
+        QVERIFY(checks("7 problems found"));
+        QVERIFY(w->says("adviceTitle", "/registry/pods/shop/cut") &&
+                w->says("adviceEffect", "Every list of pods"));
+        QCOMPARE(w->window.focusWidget(), w->part("objectFindings"));
+        QVERIFY(!w->part("adviceHistoryButton") && !w->part("adviceCopyButton"));
+        QVERIFY(w->select("objectFindings", "shop/settings") && w->says("adviceCause", "kind ConfigMap"));
+        QVERIFY(w->select("objectFindings", "web-copy") &&
+                w->says("adviceNextStep", "/registry/pods/shop/web exists"));
+        QCOMPARE(
+            copiedCommand("legacy/held"),
+            R"(kubectl patch configmaps/held -n legacy --type=merge -p '{"metadata":{"finalizers":null}}')");
+        QVERIFY(w->says("adviceCause", "example.com/never") && w->says("adviceCaution", "left behind"));
+        takePicture("stuck");
+        QCOMPARE(copiedCommand("namespaces/legacy"), "kubectl describe namespace legacy");
+        QVERIFY(!w->row("adviceObjects", "legacy/held").isEmpty());
+        takePicture("namespace");
+        QCOMPARE(copiedCommand("lost"), "kubectl create namespace lost");
+
+        QVERIFY(w->select("objectFindings", "shop/large") && w->says("adviceCause", "limits.memory") &&
+                w->says("adviceCause", "2GB"));
+        takePicture("quantity");
+        QVERIFY(w->click("adviceOpenButton"));
+        ETCDSCOPE_SOON(!w->part("objectCheckPage") && keys().lastOpened() == "/registry/pods/shop/large");
+    }
+
+    void aMendedObjectLeavesTheList()
+    {
+        open(healthyShop());
+        QVERIFY(plant(m_server, {{"/registry/pods/shop/web", "oops"}}) && checks("1 problem found"));
+        const QSignalSpy led(w->view->workspace("cluster"), &Workspace::itemRequested);
+        QVERIFY(w->click("adviceHistoryButton") && led.size() == 1);
+        QVERIFY(led.first().first().value<Destination>().wantsHistory);
+
+        QVERIFY(plant(m_server, healthyShop()));
+        w->view->reveal(w->view->workspace("cluster"));
+        QVERIFY(w->click("objectCheckRun") && tells("objectCheckTitle", "No problems found"));
+        QVERIFY(!w->part("objectFindings"));
+    }
+
+    void choosingTheKeysChecksAgain()
+    {
+        PlantedKeys planted = healthyShop();
+        for (const QByteArray provider : {"aescbc", "aesgcm"}) {
+            const QByteArray key = "/registry/secrets/shop/" + provider;
+            planted[key] = encrypted(PlantedObject{"Secret", "shop", provider}.bytes(), key, provider);
+        }
+        open(planted);
+        QVERIFY(checks("Not all objects could be checked") && w->says("objectCheckGaps", "2 objects"));
+        QVERIFY(w->select("objectFindings", "key1 (aescbc)") && w->part("adviceFileButton"));
+        takePicture("without-keys");
+
+        const QTemporaryDir folder;
+        keys().preferences().chooseEncryptionFile(writeEncryptionConfiguration(folder.path()));
+        QVERIFY(tells("objectCheckTitle", "No problems found") && !w->part("objectCheckGaps"));
+        QVERIFY(w->says("adviceEffect", "encrypts this resource with key2")); // the selection has stayed
+        QCOMPARE(copiedCommand("key1"), "kubectl get secrets -A -o json | kubectl replace -f -");
+        QVERIFY(w->row("objectFindings", "key2").contains("written like this now") &&
+                w->row("objectFindings", "key3").contains("No object needs"));
+        takePicture("with-keys");
+        QVERIFY(w->select("adviceObjects", "shop/aescbc"));
+        QTest::keyClick(w->part("adviceObjects"), Qt::Key_Return);
+        ETCDSCOPE_SOON(keys().lastOpened() == "/registry/secrets/shop/aescbc");
+
+        keys().preferences().chooseEncryptionFile({});
+        QVERIFY(!w->view->session().jobs().isRunning(Job::Type::ObjectCheck));
+        w->view->reveal(w->view->workspace("cluster"));
+        QVERIFY(tells("objectCheckTitle", "Not all objects could be checked"));
+    }
+
+    void aStoppedOrFailedCheckDoesNotSayThatAllIsWell()
+    {
+        open(healthyShop());
+        QVERIFY(w->trigger("objects.check") && w->says("objectCheckRun", "Stop"));
+        w->part<QAbstractButton>("objectCheckRun")->click();
+        QVERIFY(w->says("objectCheckTitle", "The check was stopped") &&
+                w->says("objectCheckGaps", "not checked"));
+
+        m_server.kill();
+        const bool hasFailed =
+            w->click("objectCheckRun") && tells("objectCheckTitle", "The check has failed");
+        QVERIFY(m_server.restart() && hasFailed && w->says("objectCheckNothing", "Nothing is known"));
+    }
+
+    void aLargeClusterIsNotReadBeforeTheUserAgrees()
+    {
+        open(healthyShop());
+        ETCDSCOPE_SOON(keys().feed().isComplete());
+        for (qint64 written = 0; written <= ObjectCheckPage::manyKeys;) {
+            Transaction many;
+            for (int i = 0; i < 128; ++i)
+                many.success.emplace_back(PutStep{.key = "/registry/notes/" + QByteArray::number(++written),
+                                                  .lease = LeaseChoice::detach()});
+            QVERIFY(awaited(keys().store().commit(many)));
+        }
+        ETCDSCOPE_SOON(keys().index().keyCount() > ObjectCheckPage::manyKeys);
+        QVERIFY(w->trigger("objects.check") && tells("objectCheckNothing", "It reads 50,0"));
+        QVERIFY(!w->view->session().jobs().isRunning(Job::Type::ObjectCheck));
+        takePicture("question");
+        QTest::keyClick(w->window.focusWidget(), Qt::Key_Space);
+        QVERIFY(tells("objectCheckTitle", "No problems found"));
+    }
+
+    void aSnapshotIsCheckedToo()
+    {
+        open(brokenShop());
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(QStringLiteral("a.db"));
+        m_server.etcdctl({"snapshot", "save", QFile::encodeName(path)});
+        const SnapshotOpening opening(path);
+        QVERIFY(QSignalSpy(&opening, &SnapshotOpening::finished).wait(30'000) && !opening.fault());
+        w->view = w->window.addSession(std::make_unique<Session>(SessionSettings(), opening.services()));
+        ETCDSCOPE_SOON(w->view->workspace("cluster"));
+        w->view->reveal(w->view->workspace("cluster"));
+        QVERIFY(tells("objectCheckOffer", "Kubernetes objects"));
+        takePicture("snapshot-offer");
+        QVERIFY(w->click("objectCheckOfferLink") && tells("objectCheckTitle", "7 problems found"));
+        QVERIFY(w->select("objectFindings", "legacy/held") && w->says("adviceCause", "when it was taken") &&
+                w->says("adviceNextStep", "A snapshot cannot be changed."));
+        takePicture("snapshot");
+        QVERIFY(w->click("snapshotBackButton") && w->part("snapshotMembers"));
+    }
+
+    void aNameReachesKubectlAsOneWord()
+    {
+        ObjectFinding finding{.fault = ObjectFault::Stuck,
+                              .resource = "clusterroles.rbac.authorization.k8s.io",
+                              .name = "--all it's $HOME; %1",
+                              .head = {.deletedAt = longAgo, .finalizers = {"a"}}};
+        QProcess shell;
+        shell.start(QStringLiteral("sh"),
+                    {QStringLiteral("-c"), QLatin1String("kubectl() { printf '%s|' \"$@\"; }; ") +
+                                               ObjectAdvice::of(finding, {}, {}).command});
+        QVERIFY(shell.waitForFinished());
+        QCOMPARE(shell.readAll(),
+                 "patch|clusterroles.rbac.authorization.k8s.io/--all it's $HOME; %1|--type=merge|-p|"
+                 R"({"metadata":{"finalizers":null}}|)");
+        finding.nameSpace = "$(date)";
+        QCOMPARE(ObjectAdvice::of(finding, {}, {}).command, QString());
+    }
+
+    void aNamespaceIsFinalizedOnlyWhenItIsKnownToBeEmpty()
+    {
+        const ObjectFinding finding{.fault = ObjectFault::Stuck,
+                                    .resource = "namespaces",
+                                    .name = "legacy",
+                                    .head = {.deletedAt = longAgo, .finalizers = {"kubernetes"}}};
+        QVERIFY(ObjectAdvice::of(finding, {.isComplete = true}, {}).command.contains(u"/legacy/finalize"));
+        QVERIFY(!ObjectAdvice::of(finding, {.isComplete = false}, {}).command.contains(u"finalize"));
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestObjectCheckWindow, QApplication)
+#include "tst_objectcheckwindow.moc"

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/objects/objectadvice.h"
+
+#include "ui/widgets/format.h"
+#include "ui/workspace/keytext.h"
+
+#include <QStringList>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+QString ObjectAdvice::keyText(const std::optional<EncryptedBy> &by)
+{
+    return by ? tr("%1 (%2)", "an encryption key, its provider")
+                    .arg(shortName(by->keyName), shortName(by->provider))
+              : tr("not encrypted");
+}
+
+QString ObjectAdvice::missingKeyStep(const std::optional<EncryptedBy> &by)
+{
+    return tr("If the API servers use another file, choose that one. Otherwise add %1 at the end of the "
+              "providers "
+              "for this resource, on every API server, and restart them.")
+        .arg(by ? keyText(by) : QStringLiteral("“identity: {}”"));
+}
+
+ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &report, Scope scope)
+{
+    const QString count = objectsText(use.keys.count);
+    ObjectAdvice advice{.title = tr("%1 · %2").arg(
+                            shortName(use.resource.isEmpty() ? use.folder : use.resource), keyText(use.by)),
+                        .heading = use.folder,
+                        .key = use.folder,
+                        .facts = {{QStringLiteral("%1"), keyText(use.by)},
+                                  {QStringLiteral("%1"), count},
+                                  {tr("last written at revision %1"), formatNumber(use.newest.value),
+                                   scope.hasHistory ? use.newest.value : 0}},
+                        .objects = use.keys};
+    QString status;
+    QStringList effects;
+    bool needsRewriting = false;
+    switch (use.status) {
+    case EncryptionUse::Status::Current:
+        status = tr("written like this now");
+        effects += tr("An API server with the chosen file stores this resource like this.");
+        advice.glyph = use.by ? Glyph::Check : Glyph::Information;
+        break;
+    case EncryptionUse::Status::Outdated:
+        status = tr("to be written again");
+        effects += use.writtenWith
+                       ? tr("An API server with the chosen file encrypts this resource with %1. These "
+                            "objects were written before that.")
+                             .arg(keyText(use.writtenWith))
+                       : tr("An API server with the chosen file no longer encrypts this resource. "
+                            "These objects were written before that.");
+        advice.glyph = Glyph::Warning;
+        needsRewriting = true;
+        break;
+    case EncryptionUse::Status::Missing:
+        status = tr("the file cannot read them");
+        effects +=
+            tr("An API server with the chosen file cannot read these objects, and its lists of them fail.");
+        advice.nextStep = missingKeyStep(use.by);
+        advice.glyph = Glyph::Error;
+        advice.offersFile = true;
+        break;
+    case EncryptionUse::Status::Unknown:
+        // Each API server writes a resource in one way only.
+        needsRewriting = std::ranges::count(report.encryption, use.folder, &EncryptionUse::folder) > 1;
+        status = tr("last written at revision %1").arg(formatNumber(use.newest.value));
+        if (needsRewriting)
+            effects +=
+                tr("This resource is stored in more than one way, so some objects were not written again "
+                   "after a change of keys.");
+        effects += scope.hasKeys ? tr("The chosen file does not tell how these objects are written now.")
+                                 : tr("The EncryptionConfiguration tells which key is written now.");
+        advice.offersFile = !scope.hasKeys;
+        break;
+    }
+    if (!use.by)
+        effects += tr("Anyone who can read etcd or a snapshot can read these objects.");
+    else if (use.by->provider == "kms")
+        effects += tr("Only the key management service can decrypt them, so they were not checked.");
+    advice.effect = effects.join(u'\n');
+    advice.summary = tr("%1 · %2").arg(count, status);
+    if (needsRewriting && isPlainName(use.resource)) {
+        advice.nextStep =
+            tr("Make sure that all API servers run with the same file. Then write all objects of this "
+               "resource again, and check again.");
+        advice.command = QStringLiteral("kubectl get %1 -A -o json | kubectl replace -f -")
+                             .arg(QString::fromLatin1(use.resource));
+        advice.caution =
+            tr("Remove a provider or a key from the file only when no object needs it any more.");
+    }
+    return advice;
+}
+
+ObjectAdvice ObjectAdvice::ofUnusedKey(const EncryptedBy &key, Scope scope)
+{
+    return {
+        .title = keyText(key),
+        .summary = tr("No object needs this key."),
+        .glyph = Glyph::Information,
+        .heading = keyText(key).toUtf8(),
+        .effect = tr("The chosen file has this key, but no object is encrypted with it, and nothing is "
+                     "written with it."),
+        .nextStep = scope.isSnapshot
+                        ? tr("Check the cluster itself before you remove the key. It may have newer objects.")
+                        : tr("If it is an old key, you can remove it from the file of every API server."),
+        .caution = tr("Keep a copy of the key for older snapshots. Objects in another etcd, such as one for "
+                      "events, were not counted.")};
+}
+
+} // namespace etcdscope

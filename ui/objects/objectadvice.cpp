@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/objects/objectadvice.h"
+
+#include "core/commands/quoting.h"
+#include "ui/values/decodingtext.h"
+#include "ui/widgets/format.h"
+#include "ui/workspace/keytext.h"
+
+#include <QDateTime>
+#include <QStringList>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+/// "shop/web", or "web" for an object of the whole cluster.
+QByteArray qualifiedObjectName(const QByteArray &nameSpace, const QByteArray &name)
+{
+    return nameSpace.isEmpty() ? name : QByteArray(nameSpace + '/' + name);
+}
+
+} // namespace
+
+QString ObjectAdvice::titleOf(ObjectFault fault)
+{
+    switch (fault) {
+    case ObjectFault::Undecodable:
+        return tr("Cannot be decoded");
+    case ObjectFault::WrongKind:
+        return tr("Kind and folder disagree");
+    case ObjectFault::InvalidQuantity:
+        return tr("Invalid quantity");
+    case ObjectFault::NotDecryptable:
+        return tr("Cannot be decrypted");
+    case ObjectFault::Misnamed:
+        return tr("Name and key disagree");
+    case ObjectFault::Stuck:
+        return tr("Stuck in deletion");
+    case ObjectFault::NamespaceGone:
+        break;
+    }
+    return tr("Namespace is gone");
+}
+
+QString ObjectAdvice::objectsText(qint64 objects)
+{
+    return tr("%1 object(s)", nullptr, int(objects)).arg(formatNumber(objects));
+}
+
+bool ObjectAdvice::isPlainName(const QByteArray &name)
+{
+    return !name.isEmpty() && !name.startsWith('-') && std::ranges::all_of(name, [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '.';
+    });
+}
+
+ObjectAdvice ObjectAdvice::of(const ObjectFinding &finding, const ObjectReport &report, Scope scope)
+{
+    const bool breaksLists = finding.fault <= ObjectFault::NotDecryptable;
+    ObjectAdvice advice{.title = shortName(finding.key),
+                        .glyph = breaksLists ? Glyph::Error : Glyph::Warning,
+                        .heading = finding.key,
+                        .key = finding.key,
+                        .facts = {{titleOf(finding.fault), {}}},
+                        .objects = finding.contents,
+                        .offersHistory = scope.hasHistory && finding.hasOlderVersions &&
+                                         finding.fault <= ObjectFault::Misnamed};
+    if (const qint64 revision = finding.modified.value; revision > 0)
+        advice.facts.append(
+            {tr("changed at revision %1"), formatNumber(revision), scope.hasHistory ? revision : 0});
+    if (finding.encryptedBy)
+        advice.facts.append({tr("encrypted with %1"), keyText(finding.encryptedBy)});
+    if (breaksLists && finding.resource.isEmpty())
+        advice.effect =
+            tr("This is one of the API server's own records. An API server that cannot read it may "
+               "fail to start.");
+    else if (breaksLists)
+        advice.effect =
+            tr("An API server cannot read this object. Every list of %1 that includes it fails, for "
+               "kubectl and for controllers.")
+                .arg(shortName(finding.resource));
+
+    if (finding.fault == ObjectFault::NotDecryptable)
+        advice.explainUndecryptable(finding);
+    else if (breaksLists)
+        advice.explainUnreadable(finding);
+    else if (finding.fault == ObjectFault::Misnamed)
+        advice.explainMisnamed(finding);
+    else if (finding.fault == ObjectFault::NamespaceGone)
+        advice.explainGone(finding);
+    else if (finding.resource == "namespaces")
+        advice.explainStuckNamespace(finding, report.isComplete);
+    else
+        advice.explainStuck(finding);
+
+    if (scope.isSnapshot && finding.fault == ObjectFault::Stuck)
+        advice.cause +=
+            u'\n' + tr("A snapshot does not tell when it was taken. The deletion may have been under "
+                       "way then, and have ended since.");
+    if (scope.isSnapshot)
+        advice.nextStep.prepend(
+            tr("A snapshot cannot be changed. If the cluster has this problem too, do the following there.") +
+            u'\n');
+    return advice;
+}
+
+void ObjectAdvice::explainUnreadable(const ObjectFinding &finding)
+{
+    const ObjectDefect defect = finding.head.defect.value_or(ObjectDefect());
+    if (finding.fault == ObjectFault::InvalidQuantity) {
+        summary = tr("%1 in %2", "a quantity, a field").arg(shortName(defect.text), shortName(defect.field));
+        cause = tr("%1: %2.", "a field, its problem")
+                    .arg(shortName(defect.field), DecodingText::problem(defect.error));
+        nextStep =
+            tr("Open the key, correct the quantity, and save it. kubectl cannot do that, because the API "
+               "server must read an object to change it.");
+        return;
+    }
+    if (finding.fault == ObjectFault::WrongKind)
+        cause = tr("The value is of the kind %1 (%2), but the folder is for %3.")
+                    .arg(shortName(finding.head.kind), shortName(finding.head.apiVersion),
+                         shortName(finding.resource));
+    else if (finding.isNoObject)
+        cause = tr("The value is not a Kubernetes object, but it is in a folder of objects.");
+    else
+        cause = DecodingText::notDecoded(defect.error);
+    summary = cause;
+    if (offersHistory)
+        nextStep =
+            tr("Show the history, and restore the newest version that is intact. If there is none, delete "
+               "the key, and create the object again with kubectl.");
+    else if (finding.isNoObject || finding.fault == ObjectFault::WrongKind)
+        nextStep = tr("Open the key, and delete it. To keep the value, rename the key to a place outside of "
+                      "the API server's prefix instead.");
+    else
+        nextStep =
+            tr("Open the key, and save its value to a file. Then delete the key, and create the object "
+               "again with kubectl.");
+}
+
+void ObjectAdvice::explainUndecryptable(const ObjectFinding &finding)
+{
+    const QString used = keyText(finding.encryptedBy);
+    offersFile = !finding.isKeyProven;
+    if (offersFile)
+        effect += u'\n' + tr("This applies if the API servers run with the chosen file.");
+    if (finding.problem == DecryptionProblem::MissingKey) {
+        offersHistory = false;
+        cause = finding.encryptedBy
+                    ? tr("The file does not have %1 for this resource.", "an encryption key").arg(used)
+                    : tr("The object is not encrypted, and the file lacks the provider identity for this "
+                         "resource.");
+        nextStep = missingKeyStep(finding.encryptedBy);
+    } else if (finding.isKeyProven) {
+        cause = tr("%1 decrypts other objects, but not this one. The value is damaged, or it was copied from "
+                   "another etcd key.")
+                    .arg(used);
+        nextStep =
+            tr("If the key was renamed, give it its former name back. If it is a copy, delete it. If it is "
+               "damaged, restore an older version, or delete it and create the object again.");
+    } else {
+        cause =
+            tr("%1 decrypts no object of this resource. The file probably has another key of the same name. "
+               "Otherwise the value is damaged, or it was copied from another etcd key.")
+                .arg(used);
+        nextStep =
+            tr("Choose the EncryptionConfiguration that the object was written with. Delete nothing while "
+               "the right file may still exist.");
+    }
+    summary = cause;
+}
+
+void ObjectAdvice::explainMisnamed(const ObjectFinding &finding)
+{
+    const QByteArray name = qualifiedObjectName(finding.head.nameSpace, finding.head.name);
+    summary = cause = finding.head.name.isEmpty() ? tr("The object has no name.")
+                                                  : tr("The object calls itself %1.").arg(shortName(name));
+    effect = tr(
+        "An API server believes the name in the object, not the key. Watchers take this key for the object "
+        "of that name, and deleting it tells them that the other object is gone.");
+    nextStep =
+        tr("Stop the API servers. If %1 exists, this key is a copy: delete it. Otherwise rename it to that "
+           "key. Then start the API servers again.")
+            .arg(shortName(finding.folder + name));
+    if (finding.head.name.isEmpty())
+        nextStep = tr("Stop the API servers, delete this key, and start them again.");
+    if (offersHistory)
+        caution =
+            tr("Look at the history first. If an edit has changed the name, restore the version before it "
+               "instead.");
+}
+
+void ObjectAdvice::explainStuck(const ObjectFinding &finding)
+{
+    QStringList finalizers;
+    for (const QByteArray &finalizer : finding.head.finalizers)
+        finalizers += shortName(finalizer);
+    summary = finalizers.isEmpty() ? tr("No finalizer holds it.")
+                                   : tr("Finalizers hold it: %1").arg(finalizers.join(tr(", ")));
+    cause = tr("Its deletion has been due since %1.")
+                .arg(formatExactTime(QDateTime::fromSecsSinceEpoch(finding.head.deletedAt.value_or(0)))) +
+            u'\n' + summary;
+    effect = tr("The object is still listed, and its name cannot be used again.");
+
+    // With the resource before it, a name that begins with a dash is no option.
+    QString target = shellWord(QString::fromUtf8(finding.resource + '/' + finding.name));
+    if (!finding.nameSpace.isEmpty())
+        target += QLatin1String(" -n ") + QString::fromLatin1(finding.nameSpace);
+    if (!finalizers.isEmpty()) {
+        nextStep =
+            tr("Find out why the controller behind each finalizer does not finish. If that controller is "
+               "gone for good, remove the finalizers.");
+        command = QStringLiteral(R"(kubectl patch %1 --type=merge -p '{"metadata":{"finalizers":null}}')")
+                      .arg(target);
+        caution =
+            tr("Removing finalizers skips their clean-up. Volumes, load balancers and other things outside "
+               "of the cluster may be left behind.");
+    } else if (finding.resource == "pods") {
+        nextStep =
+            tr("The node has not confirmed that the Pod has stopped. Bring its kubelet back. If the node "
+               "is gone for good, force the deletion.");
+        command = QStringLiteral("kubectl delete %1 --grace-period=0 --force").arg(target);
+        caution = tr("If the node still runs, the Pod may go on running beside its replacement.");
+    } else {
+        nextStep = tr("Delete it again.");
+        command = QStringLiteral("kubectl delete %1").arg(target);
+    }
+    if (!isPlainName(finding.resource) || !isPasteable(finding.name) ||
+        (!finding.nameSpace.isEmpty() && !isPlainName(finding.nameSpace)))
+        command.clear();
+}
+
+void ObjectAdvice::explainStuckNamespace(const ObjectFinding &finding, bool isComplete)
+{
+    explainStuck(finding);
+    effect = tr("Nothing can be created in the namespace, and its name cannot be used again.");
+    if (finding.head.finalizers.isEmpty())
+        return;
+    const QString name = QString::fromLatin1(finding.name);
+    if (finding.contents.count == 0 && isComplete) {
+        nextStep =
+            tr("No object is left in it. “kubectl describe namespace” tells what Kubernetes waits for, "
+               "usually an API service that does not answer. If that cannot be mended, remove the "
+               "finalizers.");
+        // Only this subresource can change the finalizers of the spec.
+        command =
+            QStringLiteral(R"(echo '{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"%1"}}' | )"
+                           "kubectl replace --raw /api/v1/namespaces/%1/finalize -f -")
+                .arg(name);
+    } else {
+        nextStep =
+            tr("Deal with the objects that are left in it first. Those that are stuck have rows of their "
+               "own. Then the namespace goes by itself. This command tells what Kubernetes waits for.");
+        command = QStringLiteral("kubectl describe namespace %1").arg(name);
+        caution = tr("Do not remove the finalizers of the namespace now. Its objects would stay behind.");
+    }
+    if (finding.contents.count > 0) {
+        summary = tr("Left in it: %1").arg(objectsText(finding.contents.count));
+        cause += u'\n' + summary;
+    }
+    if (!isPlainName(finding.name))
+        command.clear();
+}
+
+void ObjectAdvice::explainGone(const ObjectFinding &finding)
+{
+    key.clear();
+    title = shortName(finding.name);
+    summary = tr("Left in it: %1").arg(objectsText(finding.contents.count));
+    effect = tr("Its objects still appear in lists of all namespaces, and controllers may act on them. They "
+                "cannot be changed.");
+    cause =
+        tr("The Namespace was removed before its objects were. That happens when its finalizers or its key "
+           "are removed by hand.");
+    nextStep =
+        tr("Create the namespace again. Then you can use its objects, or delete the namespace with all of "
+           "them.");
+    if (isPlainName(finding.name))
+        command = QStringLiteral("kubectl create namespace %1").arg(QString::fromLatin1(finding.name));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/objects/objectcheckpage.h"
+
+#include "core/objects/apiserverprefixes.h"
+#include "core/objects/objectcheck.h"
+#include "core/preferences/preferences.h"
+#include "core/session/session.h"
+#include "ui/objects/objectadvice.h"
+#include "ui/objects/objectreportview.h"
+#include "ui/values/encryptionchooser.h"
+#include "ui/widgets/announce.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/jobbar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/itempage.h"
+#include "ui/workspace/keytext.h"
+
+#include <QFocusEvent>
+#include <QLabel>
+#include <QPushButton>
+#include <QShowEvent>
+#include <QStringList>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+ObjectCheckPage::ObjectCheckPage(Session &session, QAction *back)
+    : m_session(session)
+    , m_link(*session.firstLink())
+    , m_title(new CutLabel(this))
+    , m_state(new CutLabel(this))
+    , m_chooser(new EncryptionChooser(m_link.keys().preferences(), this))
+    , m_progress(new JobBar(QStringLiteral("objectCheckProgress"), this))
+    , m_run(new QPushButton(this))
+    , m_gaps(new NoteLine(Glyph::Warning, QStringLiteral("objectCheckGaps"), this))
+    , m_remarks(new NoteLine(Glyph::Information, QStringLiteral("objectCheckRemarks"), this))
+    , m_nothing(new EmptyView(this))
+    , m_view(new ObjectReportView(m_link.api(), this))
+{
+    setObjectName(QStringLiteral("objectCheckPage"));
+    buildLayout(back);
+    connect(m_run, &QPushButton::clicked, this,
+            [this] { m_check && m_check->isActive() ? m_check->stop() : start(); });
+    connect(m_nothing, &EmptyView::activated, this, &ObjectCheckPage::start);
+    connect(m_progress, &JobBar::ticked, this, &ObjectCheckPage::showProgress);
+    connect(m_gaps, &NoteLine::linkClicked, m_chooser, &EncryptionChooser::chooseFile);
+    connect(m_view, &ObjectReportView::fileRequested, m_chooser, &EncryptionChooser::chooseFile);
+    connect(m_view, &ObjectReportView::messageRequested, this, &ObjectCheckPage::messageRequested);
+    connect(&m_link.keys().preferences(), &Preferences::changed, this, &ObjectCheckPage::followKeys);
+    connect(&session, &Session::refreshed, this, [this] {
+        if (isVisible())
+            check();
+    });
+}
+
+ObjectCheckPage::~ObjectCheckPage()
+{
+    delete m_check;
+}
+
+void ObjectCheckPage::buildLayout(QAction *back)
+{
+    m_title->setObjectName(QStringLiteral("objectCheckTitle"));
+    makeBold(m_title);
+    m_state->setObjectName(QStringLiteral("objectCheckState"));
+    m_run->setObjectName(QStringLiteral("objectCheckRun"));
+    m_nothing->setObjectName(QStringLiteral("objectCheckNothing"));
+    m_progress->setFixedSize(160, 8);
+
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    head->parts().addWidget(m_title, 1);
+    head->parts().addWidget(m_chooser);
+    auto *const tools = new FrameRow(FrameRow::Kind::Tools, this);
+    tools->parts().setContentsMargins(head->parts().contentsMargins());
+    tools->parts().addWidget(m_state, 1);
+    tools->parts().addWidget(m_progress);
+    tools->parts().addWidget(m_run);
+    tools->parts().addWidget(newHeadButton(back, tools));
+
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(head);
+    layout->addWidget(tools);
+    for (NoteLine *note : {m_gaps, m_remarks}) {
+        note->setContentsMargins(16, 4, 12, 4);
+        layout->addWidget(note);
+    }
+    layout->addWidget(m_nothing, 1);
+    layout->addWidget(m_view, 1);
+}
+
+void ObjectCheckPage::check()
+{
+    if (m_check ? !m_check->isActive() : !asksFirst())
+        start();
+}
+
+/// Shows the question if it returns true.
+bool ObjectCheckPage::asksFirst()
+{
+    KeySpace &keys = m_link.keys();
+    qint64 count = 0;
+    for (const QByteArray &prefix : ApiServerPrefixes::of(keys).prefixes())
+        count += estimatedKeys(keys, prefix);
+    const MemberStatus status = m_link.pulse().status().value_or(MemberStatus());
+    const qint64 bytes = status.databaseInUse > 0 ? status.databaseInUse : status.databaseSize;
+    if (m_session.snapshot() || (count <= manyKeys && bytes <= manyBytes))
+        return false;
+
+    QStringList sentences;
+    if (count > 0 && keys.feed().isComplete())
+        sentences += tr("It reads %1 with their values.", "37,412 keys").arg(keysText(count));
+    if (bytes > 0)
+        sentences += tr("Up to %1 are transferred.", "a size").arg(formatSize(bytes));
+    sentences +=
+        tr("Nothing is changed, but the member has more to do meanwhile. Checking a snapshot spares it.");
+    m_title->setText(tr("Check Objects"));
+    m_nothing->setContent(tr("The check reads every object in the cluster"), sentences.join(u'\n'),
+                          tr("Start the Check"));
+    m_run->hide();
+    showBody(false);
+    return true;
+}
+
+void ObjectCheckPage::start()
+{
+    delete m_check;
+    KeySpace &keys = m_link.keys();
+    const ObjectCheck::Options options{.prefixes = ApiServerPrefixes::of(keys).prefixes(),
+                                       .encryptionKeys = keys.preferences().rules().encryptionKeys()};
+    m_keys = options.encryptionKeys;
+    m_hasKeys = options.encryptionKeys != nullptr;
+    m_check = m_session.jobs().adopt(std::make_unique<ObjectCheck>(keys, options));
+    connect(m_check, &Job::finished, this, &ObjectCheckPage::showOutcome);
+    m_progress->setJob(m_check);
+
+    m_title->setText(tr("Checking objects…"));
+    m_run->setText(tr("Stop"));
+    m_run->show();
+    m_gaps->setText({});
+    m_remarks->setText({});
+    showBody(false);
+    m_nothing->setContent({}, tr("Objects that break or block an API server will be listed here."));
+    showProgress();
+}
+
+/// A hidden page waits, because nobody expects a choice elsewhere to read the whole cluster.
+void ObjectCheckPage::followKeys()
+{
+    const auto &chosen = m_link.keys().preferences().rules().encryptionKeys();
+    if (m_check && isVisible() && (chosen != m_keys.lock() || m_hasKeys != (chosen != nullptr)))
+        start();
+}
+
+void ObjectCheckPage::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    followKeys();
+}
+
+void ObjectCheckPage::focusInEvent(QFocusEvent *)
+{
+    if (!m_view->isHidden())
+        m_view->focusList();
+    else if (m_run->isHidden())
+        m_nothing->focusButton();
+    else
+        m_run->setFocus(Qt::OtherFocusReason);
+}
+
+void ObjectCheckPage::showProgress()
+{
+    m_state->setText(tr("Read %1 so far", "37,412 keys").arg(keysText(m_check->progress())));
+}
+
+QString ObjectCheckPage::verdict(const ObjectReport &report) const
+{
+    if (m_check->state() != Job::State::Finished)
+        return m_check->failure() ? tr("The check has failed") : tr("The check was stopped");
+    if (const qint64 problems = report.findingCount(); problems > 0)
+        return tr("%1 problem(s) found", nullptr, int(problems)).arg(formatNumber(problems));
+    if (report.checked == 0)
+        return tr("No object could be checked");
+    return report.isComplete && report.notChecked.count() == 0 ? tr("No problems found")
+                                                               : tr("Not all objects could be checked");
+}
+
+void ObjectCheckPage::showOutcome()
+{
+    const ObjectReport &report = m_check->report();
+    const QString checked = ObjectAdvice::objectsText(report.checked);
+    m_title->setText(verdict(report));
+    m_state->setText(report.at.isValid()
+                         ? tr("Checked %1 at revision %2").arg(checked, formatNumber(report.at.value))
+                         : QString());
+    m_run->setText(tr("Check Again"));
+    showNotes(report);
+    m_view->setReport(report, {.isSnapshot = m_session.snapshot() != nullptr,
+                               .hasHistory = m_link.keys().store().features().history,
+                               .hasKeys = m_hasKeys});
+    const bool isClean = report.isComplete && report.notChecked.count() == 0 && report.checked > 0;
+    m_nothing->setContent({}, isClean ? tr("No object breaks or blocks an API server, and none is encrypted.")
+                                      : tr("Nothing is known about the objects that were not checked."));
+    showBody(!m_view->isEmpty());
+    if (isVisible())
+        announce(*m_title, m_title->text());
+    else
+        emit messageRequested(tr("Check Objects: %1").arg(m_title->text()));
+}
+
+void ObjectCheckPage::showNotes(const ObjectReport &report)
+{
+    QStringList gaps;
+    if (const std::optional<TransferFailure> &failure = m_check->failure())
+        gaps += failure->cause == TransferFailure::Cause::Closed ? tr("The connection was closed.")
+                                                                 : errorSentence(failure->error);
+    if (m_check->state() != Job::State::Finished)
+        gaps += tr("The remaining objects were not checked, and the counts are too low.");
+    if (!report.unread.isEmpty())
+        gaps +=
+            tr("Not checked: keys that this user may not read, or that the connection leaves out. They begin "
+               "at %1.")
+                .arg(shortName(report.unread.front().begin));
+    const auto addGap = [&gaps](qint64 objects, const QString &sentence) {
+        if (objects > 0)
+            gaps += sentence.arg(ObjectAdvice::objectsText(objects));
+    };
+    addGap(report.notChecked.withoutKeys, tr("Not checked without their EncryptionConfiguration: %1."));
+    addGap(report.notChecked.kms,
+           tr("Not checked, because only the key management service can decrypt them: %1."));
+    addGap(report.notChecked.tooLarge,
+           tr("Not checked, because they are too large or too deeply nested: %1."));
+    m_gaps->setText(gaps.join(u'\n'), report.notChecked.withoutKeys > 0 ? tr("Choose a File…") : QString());
+
+    QStringList remarks;
+    if (report.deleting > 0)
+        remarks += tr("Being deleted, but not yet %1 minutes overdue: %2.")
+                       .arg(ObjectCheck::stuckAfterSeconds / 60)
+                       .arg(ObjectAdvice::objectsText(report.deleting));
+    if (report.lacksNamespaces)
+        remarks +=
+            tr("The Namespaces could not be read here, so objects in a namespace that is gone were not "
+               "looked for.");
+    m_remarks->setText(remarks.join(u'\n'));
+}
+
+void ObjectCheckPage::showBody(bool hasRows)
+{
+    const QWidget *const focus = window()->focusWidget();
+    const bool takesFocus =
+        focus && (focus == m_run || m_view->isAncestorOf(focus) || m_nothing->isAncestorOf(focus));
+    if (takesFocus)
+        m_run->setFocus(Qt::OtherFocusReason); // before Qt passes it on
+    m_view->setVisible(hasRows);
+    m_nothing->setVisible(!hasRows);
+    if (takesFocus)
+        setFocus(Qt::OtherFocusReason);
+}
+
+} // namespace etcdscope

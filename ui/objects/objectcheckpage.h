@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/objects/objectreport.h"
+
+#include <QPointer>
+#include <QString>
+#include <QWidget>
+
+#include <memory>
+
+class QAction;
+class QFocusEvent;
+class QLabel;
+class QPushButton;
+class QShowEvent;
+
+namespace etcdscope {
+
+class EmptyView;
+class EncryptionChooser;
+class EncryptionKeys;
+class JobBar;
+class Link;
+class NoteLine;
+class ObjectCheck;
+class ObjectReportView;
+class Session;
+
+/// The page "Check Objects". It runs an ObjectCheck on the first link of a session, and runs it again when
+/// the user chooses another EncryptionConfiguration. Destroying the page ends the check.
+class ObjectCheckPage final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ObjectCheckPage)
+
+public:
+    /// A live cluster with more keys or bytes than these is read only after the user has agreed.
+    static constexpr qint64 manyKeys = 50'000;
+    static constexpr qint64 manyBytes = 256 * 1024 * 1024;
+
+    /// Both are borrowed and must outlive the page. `back` leaves it.
+    ObjectCheckPage(Session &session, QAction *back);
+    ~ObjectCheckPage() override;
+
+    /// Starts a check unless one is running. The first time, it may ask.
+    void check();
+
+signals:
+    void messageRequested(const QString &text);
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void focusInEvent(QFocusEvent *event) override;
+
+private:
+    void buildLayout(QAction *back);
+    [[nodiscard]] bool asksFirst();
+    void start();
+    void followKeys();
+    void showProgress();
+    void showOutcome();
+    void showNotes(const ObjectReport &report);
+    void showBody(bool hasRows);
+    [[nodiscard]] QString verdict(const ObjectReport &report) const;
+
+    Session &m_session;
+    Link &m_link;
+    QPointer<ObjectCheck> m_check;              // the session's list of jobs owns it
+    std::weak_ptr<const EncryptionKeys> m_keys; // of m_check; weak, so that unchosen keys leave the memory
+    bool m_hasKeys = false;
+    QLabel *m_title;
+    QLabel *m_state;
+    EncryptionChooser *m_chooser;
+    JobBar *m_progress;
+    QPushButton *m_run; // stops, or checks again
+    NoteLine *m_gaps;
+    NoteLine *m_remarks;
+    EmptyView *m_nothing;
+    ObjectReportView *m_view;
+};
+
+} // namespace etcdscope

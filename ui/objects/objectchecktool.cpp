@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/objects/objectchecktool.h"
+
+#include "core/objects/apiserverprefixes.h"
+#include "core/session/session.h"
+#include "ui/objects/objectcheckpage.h"
+#include "ui/widgets/noteline.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/workspace.h"
+
+#include <QAction>
+
+namespace etcdscope {
+
+ObjectCheckTool::ObjectCheckTool(Session &session, ActionRegistry &registry, QAction *back,
+                                 Workspace &workspace)
+    : QObject(&workspace)
+    , m_session(session)
+    , m_prefixes(ApiServerPrefixes::of(session.firstLink()->keys()))
+    , m_back(back)
+    , m_action(registry.add(&workspace, {.id = "objects.check",
+                                         .text = tr("Chec&k Objects"),
+                                         .group = tr("Kubernetes"),
+                                         .effect = ActionRegistry::Effect::Reads,
+                                         .section = MenuSection::Session}))
+{
+    connect(m_action, &QAction::triggered, this, &ObjectCheckTool::check);
+    connect(&m_prefixes, &ApiServerPrefixes::changed, this, &ObjectCheckTool::updateAction);
+    connect(this, &ObjectCheckTool::messageRequested, &workspace, &Workspace::messageRequested);
+    updateAction();
+}
+
+void ObjectCheckTool::updateAction()
+{
+    ActionRegistry::setUnavailableIf(
+        m_action, {{!m_prefixes.isKnown(), tr("It is not known yet whether there are Kubernetes objects.")},
+                   {m_prefixes.prefixes().isEmpty(), tr("There are no Kubernetes objects here.")}});
+}
+
+QWidget *ObjectCheckTool::newOffer(QWidget *parent)
+{
+    auto *const offer = new NoteLine(Glyph::Information, QStringLiteral("objectCheckOffer"), parent);
+    offer->setContentsMargins(12, 4, 12, 4);
+    const auto update = [offer, prefixes = &m_prefixes] {
+        offer->setText(
+            prefixes->prefixes().isEmpty()
+                ? QString()
+                : tr("There are Kubernetes objects here. A check finds those that break an API server, "
+                     "and shows how Secrets are encrypted."),
+            tr("Check Objects"));
+    };
+    connect(&m_prefixes, &ApiServerPrefixes::changed, offer, update);
+    connect(offer, &NoteLine::linkClicked, m_action, &QAction::trigger);
+    update();
+    return offer;
+}
+
+QWidget *ObjectCheckTool::page() const
+{
+    return m_page;
+}
+
+void ObjectCheckTool::check()
+{
+    if (!m_page) {
+        m_page = new ObjectCheckPage(m_session, m_back);
+        connect(m_page, &ObjectCheckPage::messageRequested, this, &ObjectCheckTool::messageRequested);
+    }
+    m_page->check();
+    emit pageRequested(m_page);
+}
+
+} // namespace etcdscope
