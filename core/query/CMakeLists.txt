@@ -30,6 +30,11 @@ etcdscope_room(
   hittable.h
   keybatches.cpp
   keybatches.h
+  kubectlcells.cpp
+  kubectlcells.h
+  kubectlcolumns.cpp
+  kubectlcolumns.h
+  kubectlcolumns.inc
   leasedeadlines.cpp
   leasedeadlines.h
   matcherpool.cpp

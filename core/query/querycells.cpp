@@ -5,6 +5,7 @@
 #include "core/query/exactdecimal.h"
 #include "core/query/fieldfinder.h"
 #include "core/query/fieldtree.h"
+#include "core/query/kubectlcolumns.h"
 #include "core/query/objectfacts.h"
 #include "core/query/queriedvalue.h"
 #include "core/values/secret.h"
@@ -111,6 +112,9 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
         } else if (const auto obstacle = column.kind == QuerySubject::Kind::Field ? value.obstacleToFields()
                                                                                   : value.obstacle()) {
             cell.obstacle = obstacle;
+        } else if (!kubectlHeading(column.path).isEmpty()) {
+            const std::optional<QByteArray> text = kubectlCell(secret ? *secret : value.datum(), column.path);
+            cell = text ? cellOfText(*text) : QueryCell();
         } else {
             FieldFinder finder(column.path);
             cell = cellOfField(masked ? *masked : value.tree(), finder);

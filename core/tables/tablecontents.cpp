@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/tables/tablecontents.h"
 
+#include "core/query/kubectlcolumns.h"
 #include "core/tables/tablefilter.h"
 #include "core/values/notation.h"
 #include "core/values/secret.h"
@@ -65,6 +66,18 @@ void coverCells(TableRow &row, const TableLayout &layout, const Datum &value, co
     }
 }
 
+/// These cells are made of several fields, so they cannot be edited.
+void addKubectlCells(TableRow &row, const TableLayout &layout, const Datum &object, const Datum &saved)
+{
+    for (size_t i = 0; i < row.cells.size(); ++i) {
+        const FieldPath &path = layout.fields[qsizetype(i)];
+        if (const auto text = kubectlHeading(path).isEmpty() ? std::nullopt : kubectlCell(object, path)) {
+            row.cells[i] = {fieldText(Datum::ofText(*text), TableCell::mostBytes).toStdString(),
+                            Datum::Kind::Text, false, row.staged && kubectlCell(saved, path) != text};
+        }
+    }
+}
+
 SharedRow decodedRow(TableRow row, const TableContents &table, FilterMatcher &matcher)
 {
     const TableLayout &layout = table.layout;
@@ -89,8 +102,10 @@ SharedRow decodedRow(TableRow row, const TableContents &table, FilterMatcher &ma
                         row.staged && (!findField(saved, path) || *findField(saved, path) != *field)};
             }
         }
-        if (const std::optional<Datum> secret = coveredSecret(value.layers.last(), {}, lineLimits()))
+        const std::optional<Datum> secret = coveredSecret(value.layers.last(), {}, lineLimits());
+        if (secret)
             coverCells(row, layout, value.datum, *secret);
+        addKubectlCells(row, layout, secret ? *secret : value.datum, saved);
     }
     return std::make_shared<TableRow>(std::move(row));
 }

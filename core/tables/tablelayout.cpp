@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/tables/tablelayout.h"
 
+#include "core/query/kubectlcolumns.h"
+#include "core/values/secret.h"
+
 #include <QByteArrayList>
 #include <QByteArrayView>
 #include <QHash>
@@ -77,19 +80,26 @@ TableLayout TableLayout::propose(const TableScope &scope, const TableChoices &ch
                                  const std::vector<Entry> &samples, const std::atomic<bool> &isCancelled)
 {
     TableLayout layout{scope};
-    layout.encoding = choices.rules.ruleOf(scope.prefix).encoding;
+    layout.rules.setEncryptionKeys(choices.rules.encryptionKeys());
+    layout.encoding = choices.rules.ruleOf(scope.prefix).encoding.withoutKeys();
     if (layout.encoding.isAutomatic())
-        layout.encoding = proposeEncoding(layout, samples, isCancelled);
+        layout.encoding = proposeEncoding(layout, samples, isCancelled).withoutKeys();
     layout.rules = choices.rules;
     QByteArrayList names;
     QHash<FieldPath, size_t> counts;
     size_t records = 0;
+    std::optional<QList<FieldPath>> ofKubectl; // if all records have the same
     for (const Entry &sample : samples) {
         if (isCancelled)
             return layout;
         names += sample.key.mid(scope.prefix.size());
-        const QList<FieldPath> paths = fieldsOf(layout.decode(sample.key, sample.value).datum);
+        const DecodedValue value = layout.decode(sample.key, sample.value);
+        // In a damaged Secret, a name may have swallowed a value.
+        const QList<FieldPath> paths =
+            value.error && looksLikeSecret(value.layers.last()) ? QList<FieldPath>() : fieldsOf(value.datum);
         records += !paths.isEmpty();
+        if (const QList<FieldPath> columns = kubectlColumns(value.datum); !paths.isEmpty() && !value.error)
+            ofKubectl = ofKubectl.value_or(columns) == columns ? columns : QList<FieldPath>();
         for (const FieldPath &path : paths) {
             if (++counts[path] == 1 && layout.offered.size() < 60)
                 layout.offered.append(path);
@@ -103,6 +113,10 @@ TableLayout TableLayout::propose(const TableScope &scope, const TableChoices &ch
     layout.fields = layout.fields.mid(0, mostProposedFields);
     if (records < samples.size() && layout.encoding.isAutomatic())
         layout.fields.prepend({});
+    if (ofKubectl && !ofKubectl->isEmpty()) {
+        layout.fields = *ofKubectl;
+        layout.offered = *ofKubectl + layout.offered;
+    }
     layout.fields = choices.fields.value_or(layout.fields);
     if (layout.fields.isEmpty())
         layout.fields.append(FieldPath());
@@ -112,7 +126,7 @@ TableLayout TableLayout::propose(const TableScope &scope, const TableChoices &ch
 Encoding TableLayout::encodingOf(const QByteArray &key) const
 {
     const Encoding chosen = rules.ruleOf(key).encoding;
-    return chosen.isAutomatic() ? encoding : chosen;
+    return chosen.isAutomatic() ? encoding.withKeysOf(chosen) : chosen;
 }
 
 DecodedValue TableLayout::decode(const QByteArray &key, const QByteArray &value) const

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/tables/tabletext.h"
 
+#include "core/query/kubectlcolumns.h"
 #include "core/values/notation.h"
 
 #include <QByteArrayList>
+#include <QDateTime>
 
 #include <algorithm>
 
@@ -36,7 +38,7 @@ std::optional<TableText> tableText(const TableContents &table, const std::vector
     const TableLayout &layout = table.layout;
     QByteArrayList names{"key"};
     for (const FieldPath &path : layout.fields) {
-        const QByteArray name = path.isEmpty() ? "value" : path.join('.');
+        const QByteArray name = path.isEmpty() ? "value" : columnName(path);
         names += names.contains(name) ? "value." + name : name;
     }
     TableText written;
@@ -50,6 +52,7 @@ std::optional<TableText> tableText(const TableContents &table, const std::vector
         lines += lineOf(names);
     if (format == TableFormat::Markdown)
         lines += tableLine(QByteArrayList(names.size(), "---"), format);
+    const qint64 now = QDateTime::currentSecsSinceEpoch();
     qsizetype room = 64 * 1024 * 1024;
     for (const int place : places) {
         const TableRow &row = *table.rows[table.shown[place]];
@@ -61,7 +64,9 @@ std::optional<TableText> tableText(const TableContents &table, const std::vector
         Datum object{Datum::Kind::Map};
         object.add(Datum::ofText(names[0]), Datum::ofText(cells[0]));
         for (const FieldPath &path : layout.fields) {
-            const Datum *const field = findField(value, path);
+            const auto cell = kubectlHeading(path).isEmpty() ? std::nullopt : kubectlCell(value, path);
+            const Datum printed = cell ? Datum::ofText(kubectlText(path, *cell, now)) : Datum();
+            const Datum *const field = cell ? &printed : findField(value, path);
             const QByteArray meaning = field ? meaningOf(*field).toUtf8() : QByteArray();
             if (field)
                 object.add(Datum::ofText(names[cells.size()]),

@@ -5,6 +5,7 @@
 #include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
 #include "core/kubernetes/objectkey.h"
+#include "core/query/kubectlcolumns.h"
 #include "core/values/valueline.h"
 #include "ui/values/decodingtext.h"
 #include "ui/widgets/format.h"
@@ -15,6 +16,7 @@
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 
+#include <QDateTime>
 #include <QFont>
 #include <QModelIndexList>
 #include <QStringList>
@@ -150,8 +152,11 @@ QString TableModel::text(const TableRow &row, const QModelIndex &index) const
                    : m_contents->layout.nameOf(
                          row.entry.key.left(m_contents->layout.scope.prefix.size() + 400));
     case Field:
-        if (const TableCell *const cell = cellAt(index))
-            return printable((cell->isWhole ? cellMeaning(*cell) : cellMeaning(*cell).simplified()).toUtf8());
+        if (const TableCell *const cell = cellAt(index)) {
+            const QString meaning = cell->isWhole ? cellMeaning(*cell) : cellMeaning(*cell).simplified();
+            return printable(kubectlText(m_columns[index.column()].path, meaning.toUtf8(),
+                                         QDateTime::currentSecsSinceEpoch()));
+        }
         return index.column() == 1 ? remark(row) : QString();
     case Size:
         return row.isFolder() ? QString() : formatSize(row.value().size());
@@ -234,12 +239,13 @@ QVariant TableModel::headerData(int section, Qt::Orientation orientation, int ro
     if (role == Qt::TextAlignmentRole)
         return int(alignmentOf(section));
     if (role == Qt::DisplayRole)
-        return QStringList{tr("Key"), column.path.isEmpty() ? tr("Value") : printable(column.path.join('.')),
+        return QStringList{tr("Key"),
+                           column.path.isEmpty() ? tr("Value") : printable(columnName(column.path)),
                            tr("Size"), m_keys.store().features().history ? tr("Revision") : tr("Index"),
                            tr("Expires")}[int(column.kind)];
     if (role == typeRole && section == 0)
         return formatName(m_contents->layout.keyType.name());
-    if (role == typeRole)
+    if (role == typeRole && kubectlHeading(column.path).isEmpty())
         return QStringList{QString(),   tr("boolean"), tr("number"), tr("number"), tr("text"),
                            tr("bytes"), tr("list"),    tr("map"),    tr("tagged")}[int(
             kindOf(section).value_or(Datum::Kind::Null))];

@@ -2,6 +2,7 @@
 #include "ui/tables/tabletools.h"
 
 #include "core/preferences/preferences.h"
+#include "core/query/kubectlcolumns.h"
 #include "core/tables/foldertable.h"
 #include "ui/query/queryfield.h"
 #include "ui/values/formatdialog.h"
@@ -133,7 +134,7 @@ void TableTools::fillColumns(QMenu &menu)
     for (const FieldPath &path : std::as_const(all)) {
         QList<FieldPath> fields = all;
         fields.removeIf([&](const FieldPath &one) { return layout.fields.contains(one) == (one == path); });
-        addChoice(menu, path.isEmpty() ? tr("Value") : shortName(path.join('.')),
+        addChoice(menu, path.isEmpty() ? tr("Value") : shortName(columnName(path)),
                   layout.fields.contains(path), [this, fields] { m_table.chooseFields(fields); });
     }
 }

@@ -3,6 +3,7 @@
 
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
+#include "core/query/kubectlcolumns.h"
 #include "core/query/queryplan.h"
 #include "core/query/querysearch.h"
 #include "ui/keys/results/conditionsearch.h"
@@ -40,7 +41,8 @@ QList<QuerySubject> ColumnCheck::doubtfulColumns() const
     QList<QuerySubject> columns = m_search.layout().columns;
     columns.removeIf([&](const QuerySubject &column) {
         return column.kind != QuerySubject::Kind::Field || m_present.contains(column) ||
-               search.query().subjects().contains(column) || search.tally().found.find(column.path).count > 0;
+               !kubectlHeading(column.path).isEmpty() || search.query().subjects().contains(column) ||
+               search.tally().found.find(column.path).count > 0;
     });
     return columns;
 }

@@ -110,7 +110,7 @@ void LayoutButtons::addSubjects(QMenu &menu, const QList<QuerySubject> &checked,
         addChoice(menu, text, isChecked, [=] { chosen(subject, !isChecked); });
     };
     for (const QuerySubject &field : std::as_const(fields))
-        add(menu.fontMetrics().elidedText(field.text(), Qt::ElideMiddle, 500), field);
+        add(menu.fontMetrics().elidedText(subjectName(field), Qt::ElideMiddle, 500), field);
 
     auto *const other = new QLineEdit(&menu);
     other->setObjectName(QStringLiteral("resultOtherField"));

@@ -3,12 +3,14 @@
 
 #include "core/models/markedtext.h"
 #include "core/query/fieldcatalog.h"
+#include "core/query/kubectlcolumns.h"
 #include "core/query/objectfacts.h"
 #include "core/query/query.h"
 #include "core/store/keystore.h"
 #include "ui/widgets/format.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 
 #include <algorithm>
 #include <chrono>
@@ -22,27 +24,19 @@ struct ColumnWords
     Q_DECLARE_TR_FUNCTIONS(ColumnWords)
 };
 
-/// The shallow fields of a Kubernetes object are the same in all of them. These tell them apart.
-QList<QuerySubject> usualKubernetesFields(const FieldCatalog &catalog)
+QList<QuerySubject> kubectlSubjects(const FieldCatalog &catalog)
 {
-    QList<QuerySubject> fields;
-    if (catalog.find({"apiVersion"}).count == 0 || catalog.find({"metadata", "name"}).count == 0)
-        return fields;
-    for (const char *name : {"status.phase", "metadata.ownerReferences.name", "spec.nodeName",
-                             "spec.replicas", "status.readyReplicas", "spec.type", "spec.clusterIP", "reason",
-                             "type", "metadata.namespace", "kind"}) {
-        const FieldPath path = QByteArray(name).split('.');
-        if (const qint64 count = catalog.find(path).count; 2 * count >= catalog.sampled())
-            fields.append({QuerySubject::Kind::Field, path});
-    }
-    return fields;
+    QList<QuerySubject> subjects;
+    for (const FieldPath &column : kubectlColumns(catalog))
+        subjects.append({QuerySubject::Kind::Field, column});
+    return subjects;
 }
 
 } // namespace
 
 QList<QuerySubject> usualFields(const FieldCatalog &catalog, qsizetype limit)
 {
-    QList<QuerySubject> fields = usualKubernetesFields(catalog);
+    QList<QuerySubject> fields = kubectlSubjects(catalog);
     const QList<FieldCatalog::Field> all = catalog.below({});
     for (const FieldCatalog::Field &field : all) {
         const QuerySubject subject{QuerySubject::Kind::Field, field.path};
@@ -61,10 +55,15 @@ QList<QuerySubject> defaultColumns(const Query &query, const FieldCatalog &found
         return subject.kind == QuerySubject::Kind::Key || subject.kind == QuerySubject::Kind::Modified;
     });
     const qsizetype wanted = std::min(columns.size() + maxUsual, maxColumns);
-    QList<QuerySubject> usual = usualKubernetesFields(found);
-    if (usual.isEmpty())
-        usual = usualFields(found, 4 * maxColumns);
-    for (const QuerySubject &field : std::as_const(usual)) {
+    const QList<QuerySubject> ofKubectl = kubectlSubjects(found);
+    if (const QuerySubject kind{QuerySubject::Kind::ObjectKind};
+        !ofKubectl.isEmpty() && found.find({"kind"}).values.size() > 1 && !columns.contains(kind) &&
+        !columns.contains(QuerySubject{QuerySubject::Kind::Field, {"kind"}}))
+        columns.append(kind);
+    columns += ofKubectl;
+    const QList<QuerySubject> usual =
+        ofKubectl.isEmpty() ? usualFields(found, 4 * maxColumns) : QList<QuerySubject>();
+    for (const QuerySubject &field : usual) {
         const bool isNew = std::ranges::none_of(std::as_const(columns), [&field](const QuerySubject &column) {
             return column.text().compare(field.text(), Qt::CaseInsensitive) == 0 ||
                    fieldOfObjectFact(column.kind) == field.path;
@@ -121,6 +120,8 @@ QString subjectTitle(const QuerySubject &subject, const QList<QuerySubject> &oth
         return ColumnWords::tr("Writer");
     }
     const FieldPath &path = subject.path;
+    if (!kubectlHeading(path).isEmpty())
+        return subjectName(subject);
     const QByteArray last = path.last();
     const bool saysLittle = last == "name" || last.isEmpty() || (last[0] >= '0' && last[0] <= '9') ||
                             path.value(path.size() - 2) == "labels";
@@ -131,6 +132,12 @@ QString subjectTitle(const QuerySubject &subject, const QList<QuerySubject> &oth
     while (names < path.size() && std::ranges::any_of(others, endsAlike))
         ++names;
     return markedValue(path.last(names).join('.')).text;
+}
+
+QString subjectName(const QuerySubject &subject)
+{
+    const QByteArray heading = kubectlHeading(subject.path);
+    return heading.isEmpty() ? subject.text() : markedValue(heading).text;
 }
 
 bool isNumericFact(const QuerySubject &subject)
@@ -147,7 +154,7 @@ QString resultCellText(const QuerySubject &subject, const QueryCell &cell, const
     bool isWhole = false;
     const qint64 number = cell.text->toLongLong(&isWhole);
     if (!isNumericFact(subject) || !isWhole)
-        return markedValue(*cell.text).text;
+        return markedValue(kubectlText(subject.path, *cell.text, QDateTime::currentSecsSinceEpoch())).text;
     if (subject.kind == QuerySubject::Kind::Size)
         return formatSize(number);
     if (subject.kind == QuerySubject::Kind::TimeToLive)

@@ -13,7 +13,8 @@ class FieldCatalog;
 class Query;
 struct StoreFeatures;
 
-/// The columns after the key: the subjects of the query, some usual fields of `found`, and Changed.
+/// The columns after the key: the subjects of the query, kubectl's columns or some usual fields of `found`,
+/// and Changed.
 [[nodiscard]] QList<QuerySubject> defaultColumns(const Query &query, const FieldCatalog &found);
 /// Up to `limit` fields that hold a plain value, the most telling first.
 [[nodiscard]] QList<QuerySubject> usualFields(const FieldCatalog &catalog, qsizetype limit);
@@ -22,6 +23,8 @@ struct StoreFeatures;
 
 /// "Size", or as much of the end of a path as tells it from those of `others`.
 [[nodiscard]] QString subjectTitle(const QuerySubject &subject, const QList<QuerySubject> &others = {});
+/// The whole path, or the heading of a column of kubectl.
+[[nodiscard]] QString subjectName(const QuerySubject &subject);
 /// Whether the cells of a fact are numbers, which stand at the right.
 [[nodiscard]] bool isNumericFact(const QuerySubject &subject);
 /// A cell in one line, with the unit of its fact. Empty if the key lacks it.

@@ -5,6 +5,7 @@
 #include "core/keys/keyindex.h"
 #include "core/models/keytreemodel.h"
 #include "core/models/searchresults.h"
+#include "core/query/kubectlcolumns.h"
 #include "ui/keys/results/conditionsearch.h"
 #include "ui/keys/results/resultcolumns.h"
 #include "ui/widgets/format.h"
@@ -278,7 +279,7 @@ MarkedText ResultModel::textOf(const QueryRow &row, int column, bool withMarks) 
         cell.text = QByteArray::number(row.modRevision);
     else if (row.cells && size_t(column) <= row.cells->size())
         cell = (*row.cells)[size_t(column) - 1];
-    if (!cell.text || isNumericFact(subject))
+    if (!cell.text || isNumericFact(subject) || !kubectlHeading(subject.path).isEmpty())
         return {resultCellText(subject, cell, m_features)};
     std::vector<ByteRange> marks;
     for (const auto &[marked, matcher] : m_markers) {
@@ -363,7 +364,7 @@ QVariant ResultModel::headerData(int section, Qt::Orientation orientation, int r
     case Qt::AccessibleTextRole:
         return subjectTitle(subject, m_columns);
     case Qt::ToolTipRole:
-        return plainToolTip(subject.text());
+        return plainToolTip(subjectName(subject));
     case Qt::TextAlignmentRole:
         return isNumericFact(subject) ? numberAlignment : int(Qt::AlignLeft | Qt::AlignVCenter);
     default:
