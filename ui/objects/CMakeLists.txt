@@ -17,6 +17,7 @@ etcdscope_room(
   values
   preferences
   store
+  keys
   edit
   transfer
   objects

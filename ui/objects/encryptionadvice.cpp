@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/objects/objectadvice.h"
 
+#include "ui/widgets/encryptiontext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/keytext.h"
 
@@ -12,9 +13,7 @@ namespace etcdscope {
 
 QString ObjectAdvice::keyText(const std::optional<EncryptedBy> &by)
 {
-    return by ? tr("%1 (%2)", "an encryption key, its provider")
-                    .arg(shortName(by->keyName), shortName(by->provider))
-              : tr("not encrypted");
+    return by ? EncryptionText::name(*by) : tr("not encrypted");
 }
 
 QString ObjectAdvice::missingKeyStep(const std::optional<EncryptedBy> &by)

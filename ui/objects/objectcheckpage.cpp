@@ -28,6 +28,8 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace etcdscope {
 
 ObjectCheckPage::ObjectCheckPage(Session &session, QAction *back)
@@ -76,6 +78,12 @@ void ObjectCheckPage::buildLayout(QAction *back)
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     head->parts().addWidget(m_title, 1);
     head->parts().addWidget(m_chooser);
+    const auto fitChooser = [this, head] { // it has further lines while a file cannot be used
+        const int needed = m_chooser->heightForWidth(m_chooser->sizeHint().width()) + 8;
+        head->setFixedHeight(std::max(FrameRow::heightOf(FrameRow::Kind::Head, fontMetrics()), needed));
+    };
+    connect(&m_link.keys().preferences(), &Preferences::encryptionFileChanged, this, fitChooser);
+    fitChooser();
     auto *const tools = new FrameRow(FrameRow::Kind::Tools, this);
     tools->parts().setContentsMargins(head->parts().contentsMargins());
     tools->parts().addWidget(m_state, 1);

@@ -6,6 +6,7 @@
 #include "ui/objects/objectcheckpage.h"
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/errortext.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
@@ -32,9 +33,18 @@ ObjectCheckTool::ObjectCheckTool(Session &session, ActionRegistry &registry, QAc
 
 void ObjectCheckTool::updateAction()
 {
-    ActionRegistry::setUnavailableIf(
-        m_action, {{!m_prefixes.isKnown(), tr("It is not known yet whether there are Kubernetes objects.")},
-                   {m_prefixes.prefixes().isEmpty(), tr("There are no Kubernetes objects here.")}});
+    if (!m_prefixes.prefixes().isEmpty())
+        return ActionRegistry::setUnavailable(m_action, {});
+    QString reason;
+    if (m_prefixes.error())
+        reason = errorSentence(*m_prefixes.error());
+    else if (!m_prefixes.isKnown())
+        reason = tr("It is not known yet whether there are Kubernetes objects.");
+    else if (m_session.firstLink()->keys().feed().mode() == LoadMode::OnDemand)
+        reason = tr("No Kubernetes objects were found so far. If there are any, open their folder first.");
+    else
+        reason = tr("There are no Kubernetes objects here.");
+    ActionRegistry::setUnavailable(m_action, reason);
 }
 
 QWidget *ObjectCheckTool::newOffer(QWidget *parent)

@@ -2,6 +2,7 @@
 #include "ui/objects/objectreportview.h"
 
 #include "ui/objects/advicepage.h"
+#include "ui/widgets/encryptiontext.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/listandpage.h"
@@ -38,8 +39,7 @@ ObjectReportView::ObjectReportView(Api api, QWidget *parent)
     const AdvicePage::Actions actions{
         .open = add("adviceOpen", tr("Open Key"), [this] { open(m_page->advice().key); }),
         .history = add("adviceHistory", tr("Show History"), [this] { open(m_page->advice().key, true); }),
-        .chooseFile =
-            add("adviceFile", tr("Choose the EncryptionConfiguration…"), [this] { emit fileRequested(); }),
+        .chooseFile = add("adviceFile", EncryptionText::chooseFile(), [this] { emit fileRequested(); }),
         .copy = add("adviceCopy", tr("Copy the Command"), copy)};
     actions.open->setIcon(glyphIcon(Glyph::Keys));
     m_page = new AdvicePage(actions);

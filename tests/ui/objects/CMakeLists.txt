@@ -24,6 +24,7 @@ etcdscope_tests(
   app
   keysaccess
   preferences
+  ui_objects
   ui_cluster
   testsupport
   LIBRARIES
