@@ -39,7 +39,7 @@ void FormatRules::set(const FormatRule &rule)
     const auto rank = [](const auto &one) {
         return std::tuple(-one.second.join().size(), one.second.size(), one.first.pattern);
     };
-    const std::pair added(rule, pieces);
+    const std::pair added(FormatRule{rule.pattern, rule.encoding.withoutKeys()}, pieces);
     m_rules.insert(std::ranges::lower_bound(std::as_const(m_rules), rank(added), {}, rank), added);
 }
 
@@ -58,11 +58,25 @@ QList<FormatRule> FormatRules::all() const
 
 FormatRule FormatRules::ruleOf(QByteArrayView key) const
 {
+    FormatRule rule = matching(key);
+    rule.encoding.encryptionKeys = m_keys;
+    rule.encoding.key = key.toByteArray();
+    return rule;
+}
+
+const Encoding &FormatRules::formatOf(QByteArrayView key) const
+{
+    return matching(key).encoding;
+}
+
+const FormatRule &FormatRules::matching(QByteArrayView key) const
+{
+    static const FormatRule none;
     for (const auto &[rule, pieces] : m_rules) {
         if (matchesPieces(key, pieces))
             return rule;
     }
-    return {};
+    return none;
 }
 
 } // namespace etcdscope

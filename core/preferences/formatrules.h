@@ -26,13 +26,16 @@ struct FormatRule
 class FormatRules final
 {
 public:
-    /// Replaces the rule with the same pattern.
+    /// Replaces the rule with the same pattern. The keys in its encoding are not kept.
     void set(const FormatRule &rule);
     void remove(const QString &pattern);
     [[nodiscard]] QList<FormatRule> all() const;
     /// Of the rules that match, the one with the most fixed bytes. An empty rule if none does. Its encoding
     /// has `key` and the encryptionKeys().
     [[nodiscard]] FormatRule ruleOf(QByteArrayView key) const;
+    /// Only the format and the wrappers of ruleOf(), to choose a quick way. It copies nothing, and does not
+    /// decrypt. Valid until the rules change.
+    [[nodiscard]] const Encoding &formatOf(QByteArrayView key) const;
 
     /// Null = encrypted values stay unread.
     [[nodiscard]] const std::shared_ptr<const EncryptionKeys> &encryptionKeys() const { return m_keys; }
@@ -41,6 +44,8 @@ public:
     bool operator==(const FormatRules &) const = default;
 
 private:
+    [[nodiscard]] const FormatRule &matching(QByteArrayView key) const;
+
     QList<std::pair<FormatRule, QByteArrayList>>
         m_rules; // with the bytes between the asterisks; the most specific first
     std::shared_ptr<const EncryptionKeys> m_keys;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/preferences/preferences.h"
 
+#include "core/base/onworker.h"
+
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -9,6 +11,8 @@
 #include <QMetaObject>
 #include <QSettings>
 #include <QStringList>
+
+#include <utility>
 
 namespace etcdscope {
 
@@ -24,6 +28,11 @@ QString entryName(const char *group, const QByteArray &bytes = {})
 QByteArray bytesOfEntry(const QString &name)
 {
     return QByteArray::fromHex(name.section(QLatin1String("/k"), 1).toLatin1());
+}
+
+QString encryptionEntry()
+{
+    return entryName("encryptionFile");
 }
 
 QVariantMap entriesIn(const QString &path)
@@ -57,7 +66,16 @@ void Preferences::keepIn(const QString &path, bool keepsRecent)
             forgetRecentIn(path);
         const QVariantMap saved = entriesIn(path);
         QMetaObject::invokeMethod(
-            this, [this, saved] { take(saved); }, Qt::QueuedConnection);
+            this,
+            [this, saved] {
+                const bool isChosen = m_entries.contains(encryptionEntry()) || m_readingKeys.isActive();
+                take(saved);
+                if (const QString file = saved[encryptionEntry()].toString(); !isChosen && !file.isEmpty()) {
+                    m_encryptionFile.path = file;
+                    readEncryptionFile(file);
+                }
+            },
+            Qt::QueuedConnection);
     });
     for (const auto [name, value] : m_entries.asKeyValueRange())
         save(name, value);
@@ -109,13 +127,51 @@ void Preferences::choose(const QByteArray &key, const FormatRule &rule)
 {
     FormatRules others = m_rules;
     others.remove(rule.pattern);
-    others.ruleOf(key).encoding == rule.encoding ? removeRule(rule.pattern) : setRule(rule);
+    others.formatOf(key) == rule.encoding.withoutKeys() ? removeRule(rule.pattern) : setRule(rule);
 }
 
 void Preferences::removeRule(const QString &pattern)
 {
     m_rules.remove(pattern);
     set(entryName("format", pattern.toUtf8()), {});
+}
+
+void Preferences::chooseEncryptionFile(const QString &path)
+{
+    if (!path.isEmpty())
+        return readEncryptionFile(QFileInfo(path).absoluteFilePath());
+    m_readingKeys.cancel();
+    m_encryptionFile = {};
+    m_rules.setEncryptionKeys({});
+    set(encryptionEntry(), {});
+    emit encryptionFileChanged();
+}
+
+void Preferences::readEncryptionFile(const QString &path)
+{
+    m_encryptionFile = {.path = m_encryptionFile.path, .attempt = path};
+    m_readingKeys = onWorker(
+        this, [path] { return EncryptionKeys::read(path); },
+        [this, path](const EncryptionKeys::Reading &reading) {
+            if (reading.error) {
+                m_encryptionFile.error = reading.error;
+            } else {
+                const bool isNew = std::exchange(m_encryptionFile, {.path = path}).path != path;
+                m_rules.setEncryptionKeys(reading.keys);
+                if (isNew)
+                    set(encryptionEntry(), path);
+                else
+                    emit changed();
+            }
+            emit encryptionFileChanged();
+        });
+    emit encryptionFileChanged();
+}
+
+void Preferences::setEncryptionKeys(std::shared_ptr<const EncryptionKeys> keys)
+{
+    m_rules.setEncryptionKeys(std::move(keys));
+    emit changed();
 }
 
 QVariant Preferences::tableChoice(const QByteArray &prefix, const char *name) const

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/preferences/formatrules.h"
+#include "core/values/encryption.h"
 
 #include <QByteArrayList>
 #include <QJsonObject>
@@ -10,6 +12,9 @@
 #include <QThreadPool>
 #include <QVariant>
 #include <QVariantMap>
+
+#include <memory>
+#include <optional>
 
 namespace etcdscope {
 
@@ -29,7 +34,7 @@ public:
     /// file: each writes only the entries that it has changed. Recent keys are saved at the end, and only
     /// with `keepsRecent`.
     void keepIn(const QString &path, bool keepsRecent);
-    /// Takes the choices in a file of keepIn(), and never writes to it. Blocks.
+    /// Takes the choices in a file of keepIn(), but no EncryptionConfiguration. Never writes. Blocks.
     void readOnly(const QString &path);
     /// Deletes the recent keys from a file of keepIn(). Blocks.
     static void forgetRecentIn(const QString &path);
@@ -39,6 +44,20 @@ public:
     /// As setRule(), but keeps no rule if the others give the same encoding to `key`.
     void choose(const QByteArray &key, const FormatRule &rule);
     void removeRule(const QString &pattern);
+
+    /// The EncryptionConfiguration whose keys are in rules(). Only its path is saved.
+    struct EncryptionFile
+    {
+        QString path = {};    ///< empty = none is chosen; the saved one may have failed, and given no keys
+        QString attempt = {}; ///< the file that is being read, or that has `error`; otherwise empty
+        std::optional<EncryptionFileError> error = {};
+    };
+    [[nodiscard]] const EncryptionFile &encryptionFile() const { return m_encryptionFile; }
+    /// Reads the file on a worker, as keepIn() does with the saved one. If it cannot be used, the former
+    /// choice stays. An empty path ends the choice at once.
+    void chooseEncryptionFile(const QString &path);
+    /// Uses keys that were read elsewhere. Nothing is saved.
+    void setEncryptionKeys(std::shared_ptr<const EncryptionKeys> keys);
 
     /// A choice for the table with this prefix; invalid = none was made.
     [[nodiscard]] QVariant tableChoice(const QByteArray &prefix, const char *name) const;
@@ -61,14 +80,19 @@ signals:
     void changed(); ///< not for recent keys
     /// A change could not be saved in this file.
     void failed(const QString &path);
+    /// encryptionFile() has changed. If the keys have too, changed() came first.
+    void encryptionFileChanged();
 
 private:
     void take(const QVariantMap &saved);
+    void readEncryptionFile(const QString &path);
     void set(const QString &name, const QVariant &value);
     void save(const QString &name, const QVariant &value);
 
     QVariantMap m_entries; // as in the file
     FormatRules m_rules;
+    EncryptionFile m_encryptionFile;
+    Call<void> m_readingKeys;
     QByteArrayList m_recent;
     QString m_path;
     bool m_keepsRecent = false;

@@ -62,7 +62,7 @@ QueryVerdict PlainTextSearch::inValue(QueriedValue &value)
         return stored;
     // No wrapper begins like this, and without escapes, every form of the value has the words of its bytes.
     if (bytes.starts_with("{\"") && bytes.find('\\') == std::string_view::npos &&
-        value.chosenEncoding().isAutomatic() && !mayBeInLayoutOf(bytes))
+        value.chosenFormat().isAutomatic() && !mayBeInLayoutOf(bytes))
         return stored;
     if (value.form() == QueriedValue::Form::Line)
         return stored;
@@ -117,8 +117,8 @@ QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
         (decoded.layers.size() > 1 && has(inText(asStdView(decoded.layers.last())))))
         return found;
     if (const std::optional<QueryVerdict> obstacle = value.obstacle()) {
-        const bool isAllText = obstacle == QueryVerdict::Undecodable && decoder.isText &&
-                               decoded.layers.size() > decoded.encoding.wrappers.size();
+        const bool isAllText =
+            obstacle == QueryVerdict::Undecodable && decoder.isText && decoded.isUnwrapped();
         return isAllText ? found : eitherVerdict(found, *obstacle);
     }
     // Most bytes have any two hexadecimal digits somewhere. Only a table, which decodes, shows them in rows.

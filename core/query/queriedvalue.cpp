@@ -52,7 +52,6 @@ bool beginsLikeJson(std::string_view bytes)
 
 QueriedValue::QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled)
     : m_rules(std::move(rules))
-    , m_hasRules(m_rules != FormatRules())
     , m_limits{.isCancelled = std::move(isCancelled)}
 {
 }
@@ -60,8 +59,7 @@ QueriedValue::QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>>
 void QueriedValue::reset(const QueriedKey &key)
 {
     m_key = &key;
-    if (m_hasRules)
-        m_chosen.reset();
+    m_chosen.reset();
     m_form.reset();
     m_decoded.reset();
     m_hasTree = false;
@@ -75,7 +73,7 @@ std::optional<QueryVerdict> QueriedValue::obstacle()
         return std::nullopt;
     const std::optional<DecodingError> &error = decoded().error;
     // A rule with another format does not make an encrypted value readable.
-    if ((error && error->problem == DecodingProblem::Encrypted) || bytes().startsWith("k8s:enc:"))
+    if ((error && error->problem == DecodingProblem::Encrypted) || decoded().decryptionProblem)
         return QueryVerdict::Encrypted;
     return error ? std::optional(QueryVerdict::Undecodable) : std::nullopt;
 }
@@ -83,7 +81,7 @@ std::optional<QueryVerdict> QueriedValue::obstacle()
 std::optional<QueryVerdict> QueriedValue::obstacleToFields()
 {
     const std::optional<QueryVerdict> found = obstacle();
-    if (found || form() != Form::Decoded || !chosenEncoding().format.isEmpty())
+    if (found || form() != Form::Decoded || !chosenFormat().format.isEmpty())
         return found;
     const DecodedValue &value = decoded();
     const bool isBroken = (value.encoding.format == "text" || value.encoding.format == "binary") &&
@@ -110,7 +108,7 @@ QueriedValue::Form QueriedValue::form()
 {
     if (m_form)
         return *m_form;
-    const Encoding &chosen = chosenEncoding();
+    const Encoding &chosen = chosenFormat();
     const bool isOurs = m_key->decoded == nullptr;
     if (isOurs && (chosen.isAutomatic() || chosen.isBare("json")) && m_tree.readJson(bytes())) {
         m_hasTree = true;

@@ -45,6 +45,8 @@ public:
     // The rest needs isKnown().
     [[nodiscard]] QByteArrayView bytes() const;
     [[nodiscard]] const Encoding &chosenEncoding() const;
+    /// The same without the keys, for the many values that are never decoded.
+    [[nodiscard]] const Encoding &chosenFormat() const { return m_rules.formatOf(m_key->key); }
     [[nodiscard]] Form form();
     [[nodiscard]] const FieldTree &tree();
     [[nodiscard]] const DecodedValue &decoded();
@@ -59,7 +61,6 @@ public:
 
 private:
     FormatRules m_rules;
-    bool m_hasRules;
     DecodingLimits m_limits;
     const QueriedKey *m_key = nullptr;
     mutable std::optional<Encoding> m_chosen;

@@ -36,6 +36,8 @@ QueryVerdict judgeFormat(QueriedValue &value, FieldComparison &comparison)
     const Encoding &encoding = value.encoding();
     QueryVerdict verdict = join(comparison.ofText(asStdView(encoding.format)),
                                 comparison.ofText(decoderOf(encoding.format).name));
+    if (isEncrypted(value.bytes()))
+        verdict = join(verdict, comparison.ofText("encrypted"));
     for (const QByteArray &id : encoding.wrappers) {
         verdict = join(verdict, comparison.ofText(asStdView(id)));
         for (const ValueWrapper &wrapper : valueWrappers())

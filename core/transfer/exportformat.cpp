@@ -92,7 +92,7 @@ private:
     {
         const DecodedValue value = decoded(part, i);
         const bool isText = !value.error && decoderOf(value.encoding.format).isText;
-        const QByteArray format = encodingName(value.error ? Encoding{"binary"} : value.encoding).toUtf8();
+        const QByteArray format = (value.error ? encodingName({"binary"}) : layersName(value)).toUtf8();
         for (const QByteArray &cell :
              {printable(part.keys.key(i)).toUtf8(),
               isText ? value.layers.last()

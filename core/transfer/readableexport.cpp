@@ -133,7 +133,7 @@ YamlNote YamlNote::of(const DecodedValue &value)
 {
     const QByteArray &stored = value.layers.first();
     if (value.layers.size() > 1 || (!value.error && !decoderOf(value.encoding.format).isText))
-        return {.format = encodingName(value.encoding).toUtf8()};
+        return {.format = layersName(value).toUtf8()};
     if (firstInvalidUtf8(stored) >= 0)
         return {.format = "Binary"};
     const bool isJson = !value.error && value.encoding.format == "json";

@@ -41,6 +41,15 @@ bool lacksFormatRules(KeySpace *keys)
     return !keys || (!keys->store().features().changes && keys->preferences().rules().all().isEmpty());
 }
 
+/// The rules of `lender` for `keys`, which may be null. A snapshot keeps its own EncryptionConfiguration.
+FormatRules borrowedRules(KeySpace &lender, KeySpace *keys)
+{
+    FormatRules rules = lender.preferences().rules();
+    if (keys && keys->preferences().rules().encryptionKeys())
+        rules.setEncryptionKeys(keys->preferences().rules().encryptionKeys());
+    return rules;
+}
+
 /// The pair of a key that both sides have, as if it had been found from the other side.
 KeyPair turnedPair(const KeyPair &pair)
 {
@@ -104,7 +113,7 @@ Survey::Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const M
     if (from) // its session may show other keys when the copy is resumed
         m_choice.ranges = choice.ranges.within(from->feed().ranges());
     if (!choice.rules && lacksFormatRules(from))
-        m_choice.rules = to.preferences().rules();
+        m_choice.rules = borrowedRules(to, from);
     m_choice.listsLeftOut = comparesFolder();
     if (comparesFolder())
         m_selectedThere = mappedSelection(ofDestination.ranges, {mapping.to, mapping.to});
@@ -305,7 +314,7 @@ void Survey::turnRound()
     if (!m_selectedThere.isEmpty())
         back.ranges = m_selectedThere;
     if (m_from && lacksFormatRules(m_to))
-        back.rules = m_from->preferences().rules();
+        back.rules = borrowedRules(*m_from, m_to);
     if (comparesFolder()) {
         for (const SkippedFile &file : std::as_const(m_facts.import.skipped))
             m_skippedNames.insert(file.key);

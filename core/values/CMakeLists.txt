@@ -18,6 +18,11 @@ etcdscope_room(
   difference.cpp
   difference.h
   encoding.h
+  encryption.cpp
+  encryption.h
+  encryptionentry.cpp
+  encryptionentry.h
+  encryptionfile.cpp
   fields.cpp
   fields.h
   formats/cbor.cpp
@@ -94,6 +99,7 @@ etcdscope_room(
   LIBRARIES
   OpenSSL::Crypto
   PkgConfig::Formats
+  PkgConfig::Sodium
   Qt6::Network
   protobuf::libprotobuf)
 # GCC 12 follows the path on which a buffer is empty into the header of FlatBuffers, although it was verified before.

@@ -160,8 +160,7 @@ ChangeLine changeWithin(const std::optional<QByteArray> &before, const std::opti
             return std::move(*line);
     }
     const auto isText = [](const DecodedValue &value) {
-        return decoderOf(value.encoding.format).isText &&
-               value.layers.size() > value.encoding.wrappers.size() &&
+        return decoderOf(value.encoding.format).isText && value.isUnwrapped() &&
                detectValue(value.layers.last()).format != ValueFormat::Binary &&
                richSummary(value.layers.last()).isEmpty();
     };

@@ -7,6 +7,8 @@
 
 namespace etcdscope {
 
+enum class DecryptionProblem;
+
 /// What can be wrong with bytes that are read as a format: JSON, or one that a ValueDecoder reads.
 enum class DecodingProblem {
     UnexpectedEnd,
@@ -62,7 +64,8 @@ struct DecodingError
     QString step = {};       ///< the name of the format or compression in whose bytes `offset` counts
     qsizetype mostBytes = 0; ///< with TooLarge: the limits that were in force
     qsizetype mostItems = 0;
-    QString field = {}; ///< in a Kubernetes object, if it is known: "spec.containers[0].image"
+    QString field = {};                ///< in a Kubernetes object, if it is known: "spec.containers[0].image"
+    DecryptionProblem decryption = {}; ///< with Encrypted: why it was not decrypted
 };
 
 /// An error in a text, with the line and column of `offset`.

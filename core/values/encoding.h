@@ -29,6 +29,14 @@ struct Encoding
     [[nodiscard]] bool isAutomatic() const { return format.isEmpty() && wrappers.isEmpty(); }
     /// Whether the value is in this format with nothing around it.
     [[nodiscard]] bool isBare(const char *id) const { return wrappers.isEmpty() && format == id; }
+    /// Returns this format and these wrappers for the value that `other` was made for. Without it, an
+    /// encoding that is built from parts does not decrypt.
+    [[nodiscard]] Encoding withKeysOf(const Encoding &other) const
+    {
+        return {format, wrappers, schemaFile, message, other.encryptionKeys, other.key};
+    }
+    /// Returns only what a user chooses and a rule keeps.
+    [[nodiscard]] Encoding withoutKeys() const { return {format, wrappers, schemaFile, message}; }
     bool operator==(const Encoding &other) const
     {
         return format == other.format && wrappers == other.wrappers && schemaFile == other.schemaFile &&

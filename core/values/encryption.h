@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/text/textinput.h"
+
 #include <QByteArray>
 #include <QByteArrayView>
 #include <QList>
@@ -8,6 +10,7 @@
 
 #include <memory>
 #include <optional>
+#include <vector>
 
 namespace etcdscope {
 
@@ -20,7 +23,13 @@ struct EncryptedBy
     bool operator==(const EncryptedBy &) const = default;
 };
 
-/// std::nullopt for a value that is not encrypted. Looks only at its first bytes.
+[[nodiscard]] inline bool isEncrypted(QByteArrayView value)
+{
+    return value.startsWith("k8s:enc:");
+}
+
+/// std::nullopt for a value that is not encrypted. Looks only at its first bytes. The name of a key ends
+/// at its first colon, unless that is in a time.
 [[nodiscard]] std::optional<EncryptedBy> encryptedBy(QByteArrayView value);
 
 enum class DecryptionProblem {
@@ -39,15 +48,28 @@ struct Decrypted
 /// Why a file is no usable EncryptionConfiguration. It never quotes the file, which holds keys.
 struct EncryptionFileError
 {
-    enum class Cause { Unreadable, TooLarge, Malformed, OtherKind, InvalidKey, NoKeys };
+    enum class Cause {
+        Unreadable, ///< see `fault`
+        TooLarge,   ///< beyond maxFileBytes, or with thousands of keys
+        Malformed,  ///< it is no YAML or JSON; `detail` may have libyaml's words
+        OtherKind,  ///< `detail` is the kind that the file has, if that is known to be no key
+        Misshapen,  ///< `detail` is our name of the field that is missing or has the wrong form
+        InvalidKey, ///< it is no Base64 of a fitting length; `detail` is its provider
+        NoKeys,     ///< it names only the provider identity, or none
+    };
 
     Cause cause = Cause::Unreadable;
-    qsizetype line = 0;  ///< from 1; 0 = unknown
-    QString detail = {}; ///< the system's words, the kind that the file has, or the name of the key
+    qsizetype line = 0; ///< from 1; 0 = unknown
+    QString detail = {};
+    TextFault fault = {};
 };
+
+struct EncryptionEntry;
 
 /// The keys of an EncryptionConfiguration. They never change, so threads share them. They stay in memory, and
 /// are overwritten there at the end.
+///
+/// A resource is named as in that file: "secrets", "deployments.apps" or "widgets.example.com".
 class EncryptionKeys final
 {
     Q_DISABLE_COPY_MOVE(EncryptionKeys)
@@ -59,24 +81,41 @@ public:
         std::optional<EncryptionFileError> error = {};
     };
 
+    static constexpr qsizetype maxFileBytes = qsizetype(1024) * 1024;
+
     /// Takes YAML or JSON. Blocks.
     [[nodiscard]] static Reading read(const QString &path);
     [[nodiscard]] static Reading parse(const QByteArray &contents);
 
-    EncryptionKeys();
+    explicit EncryptionKeys(std::vector<EncryptionEntry> entries);
     ~EncryptionKeys();
 
-    /// In the order of the file.
+    /// In the order of the file, each once. Plugins of KMS are among them.
     [[nodiscard]] QList<EncryptedBy> names() const;
-    /// What an API server with this file encrypts a resource with, such as "secrets" or
-    /// "widgets.example.com". std::nullopt = it stores that resource in the clear.
+    /// What an API server with this file encrypts a resource with. std::nullopt = it stores it in the clear.
     [[nodiscard]] std::optional<EncryptedBy> writesWith(const QByteArray &resource) const;
+    /// Whether such a server has this provider and key for the resource. std::nullopt stands for a value in
+    /// the clear, which needs the provider identity if the file names the resource.
+    [[nodiscard]] bool reads(const QByteArray &resource, const std::optional<EncryptedBy> &by) const;
+    /// Whether some entry of the file has this key first, so that new objects get it.
+    [[nodiscard]] bool isWritten(const EncryptedBy &by) const;
 
-    /// `value` is encrypted, and stored under the etcd key `key`.
+    /// `value` is encrypted, and stored under the etcd key `key`. Every key of that provider and name is
+    /// tried, whatever resource it is listed for. aescbc does not notice a wrong key, so its clear text must
+    /// also begin like a stored object.
     [[nodiscard]] Decrypted decrypt(QByteArrayView value, QByteArrayView key) const;
+    /// Returns the value to store under `key`, with a random nonce. std::nullopt if there is no such key.
+    [[nodiscard]] std::optional<QByteArray> encrypt(QByteArrayView clear, QByteArrayView key,
+                                                    const EncryptedBy &by) const;
+    /// The same with the very key that decrypts `former`, which is stored under `key`.
+    [[nodiscard]] std::optional<QByteArray> encryptLike(QByteArrayView former, QByteArrayView clear,
+                                                        QByteArrayView key) const;
+
+private:
+    std::vector<EncryptionEntry> m_entries;
 };
 
-/// Returns a value that is not encrypted as it is. `keys` may be null.
+/// Returns a value that is not encrypted as it is. `keys` may be null. With a problem, there are no bytes.
 [[nodiscard]] Decrypted clearValue(const QByteArray &value, QByteArrayView key, const EncryptionKeys *keys);
 
 } // namespace etcdscope

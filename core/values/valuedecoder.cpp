@@ -170,6 +170,47 @@ DecodedValue detectInCharset(const QByteArray &value, const Encoding &chosen, co
     return detectFormat(std::move(text), limits);
 }
 
+DecodedValue decodeAsStored(const QByteArray &value, const Encoding &encoding, const DecodingLimits &limits)
+{
+    if (encoding.isAutomatic())
+        return detectLayers({{binaryDecoder.id}, {value}}, limits);
+    if (encoding.format.isEmpty())
+        return detectInCharset(value, encoding, limits);
+    DecodedValue decoded = unwrapLayers(value, encoding, limits);
+    if (!decoded.error)
+        decodeContent(decoded, decoderOf(encoding.format), limits);
+    return decoded;
+}
+
+DecodingError errorOfEncrypted(const EncryptedBy &by, DecryptionProblem problem)
+{
+    return {.problem = DecodingProblem::Encrypted,
+            .detail = QString::fromUtf8(by.provider + ':' + by.keyName),
+            .step = QString::fromLatin1(kubernetesDecoder.name),
+            .decryption = problem};
+}
+
+/// Cipher text that stays unread may still be shown in a chosen format, such as "binary".
+DecodedValue decodeEncrypted(const QByteArray &value, const EncryptedBy &by, const Encoding &encoding,
+                             const DecodingLimits &limits)
+{
+    const Decrypted clear = clearValue(value, encoding.key, encoding.encryptionKeys.get());
+    DecodedValue decoded = decodeAsStored(clear.problem ? value : clear.bytes, encoding, limits);
+    decoded.encryptedBy = by;
+    decoded.decryptionProblem = clear.problem;
+    if (!clear.problem)
+        decoded.layers.prepend(value);
+    else if (decoded.error)
+        decoded.error = errorOfEncrypted(by, *clear.problem);
+    return decoded;
+}
+
+/// The bytes that the wrapper with this index was undone on; empty for a new value.
+QByteArray wrappedLayer(const DecodedValue &value, qsizetype wrapper)
+{
+    return value.layers.value(wrapper + (value.isDecrypted() ? 1 : 0));
+}
+
 } // namespace
 
 std::span<const ValueDecoder *const> valueDecoders()
@@ -203,6 +244,12 @@ QString encodingName(const Encoding &encoding)
     return names.join(QLatin1String(" > "));
 }
 
+QString layersName(const DecodedValue &value)
+{
+    const QString name = encodingName(value.encoding);
+    return value.isDecrypted() ? QString::fromLatin1(value.encryptedBy->provider + " > ") + name : name;
+}
+
 Charset charsetOf(const Encoding &encoding)
 {
     return encoding.wrappers.isEmpty()
@@ -221,13 +268,12 @@ Encoding withCharset(Encoding encoding, Charset charset)
 
 DecodedValue decodeValue(const QByteArray &value, const Encoding &encoding, const DecodingLimits &limits)
 {
-    if (encoding.isAutomatic())
-        return detectLayers({{binaryDecoder.id}, {value}}, limits);
-    if (encoding.format.isEmpty())
-        return detectInCharset(value, encoding, limits);
-    DecodedValue decoded = unwrapLayers(value, encoding, limits);
-    if (!decoded.error)
-        decodeContent(decoded, decoderOf(encoding.format), limits);
+    const std::optional<EncryptedBy> by = encryptedBy(value);
+    DecodedValue decoded =
+        by ? decodeEncrypted(value, *by, encoding, limits) : decodeAsStored(value, encoding, limits);
+    // Also for a value in the clear: its encoding is used for other versions, which may be encrypted.
+    decoded.encoding.encryptionKeys = encoding.encryptionKeys;
+    decoded.encoding.key = encoding.key;
     return decoded;
 }
 
@@ -266,23 +312,34 @@ EncodedValue valueOfContent(const DecodedValue &former, const QByteArray &conten
 {
     if (!former.layers.isEmpty() && content == former.layers.last())
         return {former.layers.first()};
-    const Charset charset = charsetOf(former.encoding);
-    if (charset == Charset::Utf8)
-        return {wrapValue(former, content)};
-    const Recoded stored =
-        recodeEdit(former.layers.value(former.encoding.wrappers.size() - 1), content, charset);
-    if (!stored.ok())
-        return {.error = unstorableAt(content, stored.failedAt, charset)};
-    return {wrapValue(former, stored.bytes)};
+    QByteArray stored = content;
+    if (const Charset charset = charsetOf(former.encoding); charset != Charset::Utf8) {
+        const Recoded recoded =
+            recodeEdit(wrappedLayer(former, former.encoding.wrappers.size() - 1), content, charset);
+        if (!recoded.ok())
+            return {.error = unstorableAt(content, recoded.failedAt, charset)};
+        stored = recoded.bytes;
+    }
+    stored = wrapValue(former, stored);
+    if (former.isDecrypted() && stored.isEmpty())
+        return {.error = errorOfEncrypted(*former.encryptedBy, DecryptionProblem::MissingKey)};
+    return {stored};
 }
 
 QByteArray wrapValue(const DecodedValue &former, QByteArray content)
 {
     for (qsizetype i = former.encoding.wrappers.size() - 1; i >= 0; --i) {
         if (const ValueWrapper *const wrapper = wrapperOf(former.encoding.wrappers[i]))
-            content = wrapper->wrap(content, former.layers.value(i));
+            content = wrapper->wrap(content, wrappedLayer(former, i));
     }
-    return content;
+    if (!former.isDecrypted())
+        return content;
+    if (content == former.layers.value(1))
+        return former.layers.value(0);
+    const EncryptionKeys *const keys = former.encoding.encryptionKeys.get();
+    return keys != nullptr ? keys->encryptLike(former.layers.value(0), content, former.encoding.key)
+                                 .value_or(QByteArray())
+                           : QByteArray();
 }
 
 } // namespace etcdscope

@@ -3,6 +3,7 @@
 
 #include "core/text/charset.h"
 #include "core/values/coding.h"
+#include "core/values/encryption.h"
 
 #include <QByteArrayList>
 
@@ -61,11 +62,25 @@ struct ValueWrapper
 
 struct DecodedValue
 {
-    Encoding encoding = {};     ///< always with a format
-    QByteArrayList layers = {}; ///< the value, and then the content of each wrapper that could be undone
+    Encoding encoding = {}; ///< always with a format, and with the keys of the encoding that was given
+    /// The value, its clear text if it isDecrypted(), and then the content of each wrapper that could be
+    /// undone.
+    QByteArrayList layers = {};
     Datum datum = {};
     std::optional<DecodingError> error = {};
+    std::optional<EncryptedBy> encryptedBy = {};             ///< whether or not it could be decrypted
+    std::optional<DecryptionProblem> decryptionProblem = {}; ///< why it could not
+
+    [[nodiscard]] bool isDecrypted() const { return encryptedBy && !decryptionProblem; }
+    /// Whether every wrapper could be undone, so that the last layer is what the format has read.
+    [[nodiscard]] bool isUnwrapped() const
+    {
+        return layers.size() > encoding.wrappers.size() + (isDecrypted() ? 1 : 0);
+    }
 };
+
+/// As encodingName(), after the provider of a decrypted value: "aesgcm > JSON".
+[[nodiscard]] QString layersName(const DecodedValue &value);
 
 struct EncodedValue
 {
@@ -76,6 +91,9 @@ struct EncodedValue
 /// Undoes the wrappers and reads the format. A chosen encoding that does not fit is an error. Detection ends
 /// with "text" or "binary", and takes a character set only from a byte order mark. If a character set is
 /// chosen but no format, it holds for texts without such a mark. Takes some 20 ms for 1 MiB.
+///
+/// A value that Kubernetes has encrypted is decrypted first, whatever the encoding is. The functions below
+/// encrypt it again with the same key and a new nonce, so they never return its clear text.
 [[nodiscard]] DecodedValue decodeValue(const QByteArray &value, const Encoding &encoding = {},
                                        const DecodingLimits &limits = {});
 /// Returns the value that holds `wanted` instead of `former.datum`. For a new value, `former` has only an
@@ -84,7 +102,8 @@ struct EncodedValue
 /// Returns the value that holds `content` instead of the last layer of `former`. The same content gives the
 /// very same bytes. Fails for a character that the character set does not have, with its place in `content`.
 [[nodiscard]] EncodedValue valueOfContent(const DecodedValue &former, const QByteArray &content);
-/// Puts the compressions and the Base64 of `former` around `content`.
+/// Puts the compressions, the Base64 and the encryption of `former` around `content`. Empty if encrypting
+/// fails.
 [[nodiscard]] QByteArray wrapValue(const DecodedValue &former, QByteArray content);
 
 } // namespace etcdscope

@@ -3,6 +3,7 @@
 
 #include "core/values/charsetedit.h"
 #include "core/values/datummerge.h"
+#include "core/values/encryption.h"
 #include "core/values/valuetext.h"
 
 #include <algorithm>
@@ -75,10 +76,8 @@ void mergeMembers(ValueMerge &merge, const DecodedValue &base, const DecodedValu
     }
 }
 
-} // namespace
-
-ValueMerge mergeValues(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
-                       const Encoding &encoding)
+ValueMerge mergeAsStored(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
+                         const Encoding &encoding)
 {
     const Encoding used =
         encoding.format.isEmpty()
@@ -118,12 +117,48 @@ ValueMerge mergeValues(const QByteArray &base, const QByteArray &mine, const QBy
     return merge;
 }
 
+/// Merges the clear texts: cipher text differs throughout, even if the object was only encrypted anew.
+ValueMerge mergeEncrypted(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
+                          const Encoding &encoding)
+{
+    const EncryptionKeys *const keys = encoding.encryptionKeys.get();
+    const std::array sides{clearValue(base, encoding.key, keys), clearValue(mine, encoding.key, keys),
+                           clearValue(theirs, encoding.key, keys)};
+    if (std::ranges::any_of(sides, [](const Decrypted &side) { return side.problem.has_value(); }))
+        return {mergeOf(base, mine, theirs), mine == base ? theirs : mine,
+                mine == base || theirs == base || mine == theirs, false};
+    ValueMerge merge = mergeAsStored(sides[0].bytes, sides[1].bytes, sides[2].bytes, encoding);
+    merge.isPlainText = false;
+    // Their key is the one that the API server has used last.
+    const QByteArray &model = isEncrypted(theirs) ? theirs : mine;
+    if (merge.bytes == sides[2].bytes) {
+        merge.bytes = theirs;
+    } else if (merge.bytes == sides[1].bytes && (encryptedBy(mine) == encryptedBy(model) || mine.isEmpty())) {
+        merge.bytes = mine;
+    } else if (isEncrypted(model)) {
+        const std::optional<QByteArray> both = keys->encryptLike(model, merge.bytes, encoding.key);
+        merge.bytes = both.value_or(mine);
+        merge.isWhole = merge.isWhole && both;
+    }
+    return merge;
+}
+
+} // namespace
+
+ValueMerge mergeValues(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
+                       const Encoding &encoding)
+{
+    return isEncrypted(base) || isEncrypted(mine) || isEncrypted(theirs)
+               ? mergeEncrypted(base, mine, theirs, encoding)
+               : mergeAsStored(base, mine, theirs, encoding);
+}
+
 QByteArray valueWithMarkers(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
                             const Encoding &encoding, const QByteArray &mineLabel,
                             const QByteArray &theirsLabel)
 {
     const ValueMerge merge = mergeValues(base, mine, theirs, encoding);
-    if (merge.isWhole)
+    if (merge.isWhole || isEncrypted(base) || isEncrypted(mine) || isEncrypted(theirs))
         return merge.bytes;
     if (merge.isPlainText)
         return mergedWithMarkers(mergeOf(base, mine, theirs), mineLabel, theirsLabel);

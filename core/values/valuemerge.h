@@ -17,7 +17,7 @@ struct ValueMerge
 
 /// Merges texts by line, and JSON and binary formats by member. My changes are written into their value like
 /// an edit, so all other bytes stay theirs. If the format refuses that, `bytes` is mine and the changes count
-/// as conflicts. Call it on a worker.
+/// as conflicts. If mine or theirs is encrypted, so is `bytes`. Call it on a worker.
 [[nodiscard]] ValueMerge mergeValues(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
                                      const Encoding &encoding = {});
 /// Returns the value with which a merge by hand begins. A text in any character set has its conflicts between

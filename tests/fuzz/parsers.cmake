@@ -86,7 +86,7 @@ configure_file(../unit/values/places.h.in places.h)
 target_include_directories(test_sanitized PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 target_precompile_headers(test_sanitized PRIVATE ${CORE_HEADERS} <QDataStream> <QFile> <QJsonDocument> <QJsonObject>)
 target_link_libraries(test_sanitized PRIVATE etcdscope_options etcdscope_testmain etcdscope_qttest etcdscope_proto
-                                             OpenSSL::Crypto PkgConfig::Archive PkgConfig::Formats Qt6::Core Qt6::Network)
+                                             OpenSSL::Crypto PkgConfig::Archive PkgConfig::Formats PkgConfig::Sodium Qt6::Core Qt6::Network)
 target_compile_definitions(test_sanitized PRIVATE QT_FORCE_ASSERTS _GLIBCXX_ASSERTIONS)
 # The rooms' own builds report the warnings. With sanitizers, GCC adds false ones.
 target_compile_options(test_sanitized PRIVATE -O0 -w -ffunction-sections -fdata-sections)

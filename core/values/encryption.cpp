@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/encryption.h"
+
+#include "core/values/encryptionentry.h"
+
+#include <QByteArrayList>
+#include <QSet>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// The keys that an API server has for a resource; empty if the file does not name it. The entries that name
+/// the resource itself add up. Only without any do those of its group count, and then those of "*.*".
+std::vector<const EncryptionKey *> keysOfResource(const std::vector<EncryptionEntry> &entries,
+                                                  const QByteArray &resource)
+{
+    const qsizetype dot = resource.indexOf('.');
+    const QByteArray ofGroup = dot < 0 ? QByteArray("*.") : QByteArray('*' + resource.sliced(dot));
+    std::vector<const EncryptionKey *> keys;
+    for (const QByteArray &name : {resource, ofGroup, QByteArray("*.*")}) {
+        for (const EncryptionEntry &entry : entries) {
+            if (!entry.resources.contains(name))
+                continue;
+            for (const EncryptionKey &key : entry.keys)
+                keys.push_back(&key);
+        }
+        if (!keys.empty())
+            break;
+    }
+    return keys;
+}
+
+struct KeyTrial
+{
+    Decrypted result = {.problem = DecryptionProblem::MissingKey};
+    const EncryptionKey *key = nullptr; ///< the one that fits
+};
+
+KeyTrial tryEncryptionKeys(const std::vector<EncryptionEntry> &entries, QByteArrayView value,
+                           QByteArrayView etcdKey)
+{
+    KeyTrial trial;
+    for (const EncryptionEntry &entry : entries) {
+        for (const EncryptionKey &key : entry.keys) {
+            if (key.prefix.isEmpty() || !value.startsWith(key.prefix))
+                continue;
+            if (std::optional<QByteArray> clear = key.decrypt(value.sliced(key.prefix.size()), etcdKey))
+                return {{std::move(*clear)}, &key};
+            trial.result.problem = DecryptionProblem::Rejected;
+        }
+    }
+    return trial;
+}
+
+/// A name may have colons, and nothing tells where it ends then. But k3s and RKE2 name each new key after the
+/// time: "aescbckey-2026-01-31T12:00:00Z". Returns how many bytes behind `name` belong to such a time.
+qsizetype restOfTime(QByteArrayView name, QByteArrayView rest)
+{
+    const auto beginsAs = [](QByteArrayView text, QByteArrayView form) {
+        return text.size() >= form.size() &&
+               std::equal(form.begin(), form.end(), text.begin(), [](char wanted, char c) {
+                   return wanted == '0' ? c >= '0' && c <= '9' : c == wanted;
+               });
+    };
+    if (name.size() < 3 || !beginsAs(name.last(3), "T00"))
+        return 0;
+    for (const QByteArrayView form : {"00:00Z:", "00:00+00:00:", "00:00-00:00:"}) {
+        if (beginsAs(rest, form))
+            return form.size();
+    }
+    return 0;
+}
+
+bool isEncryptedByKms(QByteArrayView value)
+{
+    return value.startsWith("k8s:enc:kms:");
+}
+
+} // namespace
+
+std::optional<EncryptedBy> encryptedBy(QByteArrayView value)
+{
+    constexpr qsizetype maxPrefixBytes = 512;
+    if (!isEncrypted(value))
+        return std::nullopt;
+    // A part without a colon behind it may be cipher text.
+    QByteArrayView rest = value.first(std::min(value.size(), maxPrefixBytes));
+    const auto takePart = [&rest] {
+        const qsizetype colon = rest.indexOf(':');
+        const QByteArrayView part = rest.first(std::max<qsizetype>(colon, 0));
+        rest = rest.sliced(colon + 1);
+        return part;
+    };
+    takePart();
+    takePart();
+    const QByteArrayView provider = takePart();
+    takePart(); // the version
+    const QByteArrayView name = takePart();
+    return EncryptedBy{provider.toByteArray(), QByteArray(name.data(), name.size() + restOfTime(name, rest))};
+}
+
+EncryptionKeys::EncryptionKeys(std::vector<EncryptionEntry> entries)
+    : m_entries(std::move(entries))
+{
+}
+
+EncryptionKeys::~EncryptionKeys()
+{
+    for (EncryptionEntry &entry : m_entries) {
+        for (EncryptionKey &key : entry.keys)
+            wipe(key.secret);
+    }
+}
+
+QList<EncryptedBy> EncryptionKeys::names() const
+{
+    QList<EncryptedBy> names;
+    QSet<std::pair<QByteArray, QByteArray>> seen;
+    for (const EncryptionEntry &entry : m_entries) {
+        for (const EncryptionKey &key : entry.keys) {
+            if (!key.by || seen.contains({key.by->provider, key.by->keyName}))
+                continue;
+            seen.insert({key.by->provider, key.by->keyName});
+            names += *key.by;
+        }
+    }
+    return names;
+}
+
+std::optional<EncryptedBy> EncryptionKeys::writesWith(const QByteArray &resource) const
+{
+    const std::vector<const EncryptionKey *> keys = keysOfResource(m_entries, resource);
+    return keys.empty() ? std::nullopt : keys.front()->by;
+}
+
+bool EncryptionKeys::reads(const QByteArray &resource, const std::optional<EncryptedBy> &by) const
+{
+    const std::vector<const EncryptionKey *> keys = keysOfResource(m_entries, resource);
+    return keys.empty()
+               ? !by
+               : std::ranges::any_of(keys, [&by](const EncryptionKey *key) { return key->by == by; });
+}
+
+bool EncryptionKeys::isWritten(const EncryptedBy &by) const
+{
+    return std::ranges::any_of(m_entries, [&by](const EncryptionEntry &entry) {
+        return !entry.keys.empty() && entry.keys.front().by == by;
+    });
+}
+
+Decrypted EncryptionKeys::decrypt(QByteArrayView value, QByteArrayView key) const
+{
+    if (isEncryptedByKms(value))
+        return {.problem = DecryptionProblem::Kms};
+    return tryEncryptionKeys(m_entries, value, key).result;
+}
+
+std::optional<QByteArray> EncryptionKeys::encrypt(QByteArrayView clear, QByteArrayView key,
+                                                  const EncryptedBy &by) const
+{
+    for (const EncryptionEntry &entry : m_entries) {
+        for (const EncryptionKey &one : entry.keys) {
+            if (one.by == by)
+                return one.encrypt(clear, key);
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<QByteArray> EncryptionKeys::encryptLike(QByteArrayView former, QByteArrayView clear,
+                                                      QByteArrayView key) const
+{
+    const EncryptionKey *const fitting = tryEncryptionKeys(m_entries, former, key).key;
+    return fitting != nullptr ? fitting->encrypt(clear, key) : std::nullopt;
+}
+
+Decrypted clearValue(const QByteArray &value, QByteArrayView key, const EncryptionKeys *keys)
+{
+    if (!isEncrypted(value))
+        return {value};
+    if (keys != nullptr)
+        return keys->decrypt(value, key);
+    return {.problem = isEncryptedByKms(value) ? DecryptionProblem::Kms : DecryptionProblem::NoKeys};
+}
+
+} // namespace etcdscope
