@@ -9,6 +9,7 @@
 #include "core/text/textinput.h"
 #include "core/text/unpacker.h"
 #include "core/transfer/import/recognition.h"
+#include "core/values/encryption.h"
 
 #include <QByteArrayView>
 #include <QDir>
@@ -97,6 +98,18 @@ bool isPemFile(const QByteArray &head)
     return head.trimmed().startsWith("-----BEGIN ");
 }
 
+/// Also a broken one: as a file of keys, its secrets would be offered for import.
+bool isEncryptionFile(const QByteArray &head)
+{
+    using enum EncryptionFileError::Cause;
+    if (!head.contains("EncryptionConfig"))
+        return false;
+    const std::optional<EncryptionFileError> error = EncryptionKeys::parse(head).error;
+    if (error && (error->cause == Malformed || error->cause == Unreadable || error->cause == TooLarge))
+        return headMatches(head, R"((?m)^(kind|[{ \t]{0,5}"kind"): *["']?EncryptionConfig)");
+    return !error || error->cause != OtherKind;
+}
+
 struct FileSignature
 {
     FileKind kind;
@@ -112,9 +125,12 @@ constexpr std::array fileSignatures{
 
 /// For the start of its text, unpacked and in UTF-8.
 constexpr std::array textSignatures{
-    FileSignature{FileKind::Keys, isExportFile},         FileSignature{FileKind::Recording, isRecordingFile},
-    FileSignature{FileKind::Script, isScriptExportFile}, FileSignature{FileKind::ServerLog, isServerLogFile},
+    FileSignature{FileKind::Keys, isExportFile},
+    FileSignature{FileKind::Recording, isRecordingFile},
+    FileSignature{FileKind::Script, isScriptExportFile},
+    FileSignature{FileKind::ServerLog, isServerLogFile},
     FileSignature{FileKind::Certificate, isPemFile},
+    FileSignature{FileKind::EncryptionConfiguration, isEncryptionFile},
 };
 
 /// The import says so itself if a newer version has written the file.

@@ -15,7 +15,8 @@ struct RecognisedFile
         Keys,      ///< in any format that can be imported
         KeyFolder, ///< a file for each key
         Recording,
-        Connections, ///< exported by this program or another, or commands and variables
+        Connections,             ///< exported by this program or another, or commands and variables
+        EncryptionConfiguration, ///< of a Kubernetes API server
         // These can only be named.
         Packed,      ///< in a way that is not read, or damaged
         Script,      ///< an export as commands of etcdctl

@@ -10,6 +10,7 @@
 #include "ui/connections/importdialog.h"
 #include "ui/transfer/importfaulttext.h"
 #include "ui/watch/watchworkspace.h"
+#include "ui/window/decryptionaction.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
 #include "ui/window/startpage.h"
@@ -56,6 +57,10 @@ QString whyNotOpened(const RecognisedFile &file, const QString &name)
     case Recording:
     case Connections:
         return {};
+    case EncryptionConfiguration:
+        return FileOpener::tr("%1 has the keys with which Kubernetes encrypts objects. Open the cluster or "
+                              "the snapshot first, and then this file again.")
+            .arg(name);
     case Packed:
         if (!file.detail.isEmpty())
             return FileOpener::tr("%1 is compressed with %2, which Etcdscope does not read. Unpack it, and "
@@ -180,6 +185,9 @@ void FileOpener::take(const RecognisedFile &file)
     if (file.kind == Kind::Snapshot || file.kind == Kind::DataDirectory || file.kind == Kind::Packed)
         return readSnapshot(file);
     stop();
+    if (SessionView *const view = m_window.currentSession();
+        view && file.kind == Kind::EncryptionConfiguration && DecryptionAction::useFile(*view, file.path))
+        return emit offered();
     if (const QString why = whyNotOpened(file, m_name); !why.isEmpty())
         return emit failed(why, {});
     if (file.kind == Kind::Connections) {

@@ -23,6 +23,7 @@ class StartPage;
 /// Opens what the user chooses, drops on the window or passes as an argument, one file at a time.
 /// - A snapshot or a data directory becomes a session.
 /// - Connections are imported.
+/// - An EncryptionConfiguration decrypts the tab in front.
 /// - A file or folder of keys, or a recording, goes to the cluster in front, or else waits for the next one.
 ///   That writes nothing.
 ///

@@ -10,6 +10,7 @@
 #include "core/base/error.h"
 #include "core/base/printable.h"
 #include "core/base/result.h"
+#include "core/preferences/preferences.h"
 #include "core/query/query.h"
 #include "core/session/link.h"
 #include "core/transfer/exportlines.h"
@@ -159,6 +160,10 @@ private:
     {
         const SourceFacts &facts = m_keys->facts();
         QStringList sentences{queryMissingSentence(m_query, facts.tally), querySkippedSentence(facts.tally)};
+        if (facts.tally.encrypted > 0)
+            sentences += m_source.link().keys().preferences().rules().encryptionKeys()
+                             ? tr("The EncryptionConfiguration has no key that decrypts those values.")
+                             : tr("To search encrypted values, add --encryption-config.");
         if (m_source.isSnapshot() && !m_source.at().isValid())
             sentences += snapshotTimeText(m_query);
         if (m_matches == 0) {
@@ -278,7 +283,7 @@ Verb findVerb()
                 u'\n' +
                 FindRun::tr("Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.\n"
                             "Exit status: 0 if a key was found, 1 if none was, 2 after an error."),
-            .options = own + sourceOptions(),
+            .options = own + QList{encryptionOption()} + sourceOptions(),
             .start = startFind};
 }
 

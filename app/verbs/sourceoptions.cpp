@@ -8,8 +8,10 @@
 #include "core/profiles/givenoptions.h"
 #include "core/profiles/profiledocument.h"
 #include "core/profiles/profileimport.h"
+#include "core/values/encryption.h"
 #include "ui/connections/importtext.h"
 #include "ui/connections/profiletext.h"
+#include "ui/widgets/encryptiontext.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
@@ -183,7 +185,29 @@ Result<void> takePlace(const QCommandLineParser &parser, const QProcessEnvironme
     return takeProfile(parser.value(u"profile"_s).trimmed(), request);
 }
 
+Result<void> takeEncryptionKeys(const QCommandLineParser &parser, SourceRequest &request)
+{
+    const QString name = encryptionOption().names().constFirst();
+    if (!parser.optionNames().contains(name)) // isSet() warns if the verb has no such option
+        return {};
+    const QString path = parser.value(name);
+    if (path.isEmpty() || parser.values(name).size() > 1)
+        return Error::local(OptionText::tr("--encryption-config needs the name of one file."));
+    const EncryptionKeys::Reading reading = EncryptionKeys::read(path);
+    if (reading.error)
+        return Error::local(EncryptionText::fileError(path, *reading.error));
+    request.encryptionKeys = reading.keys;
+    return {};
+}
+
 } // namespace
+
+QCommandLineOption encryptionOption()
+{
+    return {u"encryption-config"_s,
+            OptionText::tr("Decrypts Kubernetes objects with the keys in this EncryptionConfiguration."),
+            u"FILE"_s};
+}
 
 QList<QCommandLineOption> sourceOptions()
 {
@@ -235,6 +259,8 @@ Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
         if (!isNumber || request.at.value < 0) // 0 is now, as for etcdctl
             return Error::local(OptionText::tr("--rev needs a revision, such as 48213."));
     }
+    if (const Result<void> taken = takeEncryptionKeys(parser, request); !taken)
+        return taken.error();
     return request;
 }
 

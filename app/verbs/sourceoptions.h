@@ -11,12 +11,15 @@
 #include <QString>
 #include <QStringList>
 
+#include <memory>
 #include <optional>
 
 class QCommandLineParser;
 class QProcessEnvironment;
 
 namespace etcdscope {
+
+class EncryptionKeys;
 
 /// Which keys a verb shall read. It may have a secret.
 struct SourceRequest
@@ -27,11 +30,15 @@ struct SourceRequest
     QByteArrayList prefixes = {};         ///< empty = all keys of the source
     Position at = {};                     ///< invalid = now
     bool needsV3 = false;
-    QStringList warnings = {}; ///< sentences
+    std::shared_ptr<const EncryptionKeys> encryptionKeys = {}; ///< see encryptionOption()
+    QStringList warnings = {};                                 ///< sentences
 };
 
 /// The options with which every verb is given its source: its own, and the connection flags of etcdctl.
 [[nodiscard]] QList<QCommandLineOption> sourceOptions();
+/// For a verb that reads the objects of Kubernetes. VerbSource puts the keys of that file into the rules of
+/// its key space.
+[[nodiscard]] QCommandLineOption encryptionOption();
 /// A switch of etcdctl may have a value, which one of Qt may not. So a bare one becomes `--switch=true`.
 [[nodiscard]] QStringList withValuesOfSwitches(QStringList arguments);
 

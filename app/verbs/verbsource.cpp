@@ -262,6 +262,7 @@ void VerbSource::finishOpening()
         const QString state = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
         keys.preferences().readOnly(preferencesPath(state, m_session->settings(), link().api()));
     }
+    keys.preferences().setEncryptionKeys(m_request.encryptionKeys);
     emit opened();
 }
 

@@ -6,10 +6,12 @@
 #include "core/query/querytext.h"
 #include "ui/query/querysentences.h"
 #include "ui/widgets/announce.h"
+#include "ui/widgets/encryptiontext.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
+#include <QAction>
 #include <QColor>
 #include <QEvent>
 #include <QLabel>
@@ -34,6 +36,18 @@ QString markupInTone(const QWidget &widget, Tone tone, const QString &text)
         .arg(toneText(widget.palette(), tone, QPalette::Window).name(), text.toHtmlEscaped());
 }
 
+/// "Decrypt Kubernetes Objects…" of the tab; null outside of one.
+QAction *decryptionActionAround(const QWidget &widget)
+{
+    for (const QWidget *above = &widget; above != nullptr; above = above->parentWidget()) {
+        for (QAction *const action : above->actions()) {
+            if (action->objectName() == u"session.decrypt")
+                return action;
+        }
+    }
+    return nullptr;
+}
+
 } // namespace
 
 QueryLine::QueryLine(QWidget *parent)
@@ -46,6 +60,8 @@ QueryLine::QueryLine(QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_label);
     connect(m_label, &QLabel::linkActivated, this, [this](const QString &name) {
+        if (QAction *const decrypt = name == u"decrypt" ? decryptionActionAround(*this) : nullptr)
+            return decrypt->trigger();
         if (!m_links.contains(name))
             return;
         const QueryText target = m_links.value(name); // a receiver gives new facts, and so new links
@@ -80,6 +96,9 @@ void QueryLine::rewrite()
     QStringList parts{openingMarkup(), markupInTone(*this, Tone::Warning, m_facts.warning)};
     if (m_facts.tally && query.kind() != Query::Kind::Mistaken)
         parts += tallyMarkup(*m_facts.tally);
+    const bool skipsEncrypted = m_facts.skipsEncrypted || (m_facts.tally && m_facts.tally->encrypted > 0);
+    if (skipsEncrypted && query.kind() != Query::Kind::Mistaken && decryptionActionAround(*this) != nullptr)
+        parts += linkMarkup(QStringLiteral("decrypt"), EncryptionText::chooseFile(), query.text());
     if (!m_facts.asText.isEmpty()) {
         QueryText literal = query.text();
         literal.isLiteral = true;

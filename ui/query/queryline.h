@@ -33,6 +33,8 @@ public:
         /// The link that leads to the same text as plain text: "3 names contain this text". Empty = none.
         QString asText = {};
         QString warning = {}; ///< sentences of the caller on what could not be searched, and why
+        /// `scope` tells of encrypted values. The line offers to decrypt them, as it does for a tally.
+        bool skipsEncrypted = false;
     };
 
     explicit QueryLine(QWidget *parent = nullptr);

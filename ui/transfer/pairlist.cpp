@@ -96,7 +96,9 @@ public:
     {
         const Encoding own =
             (pair.isReversed ? destinationRules : sourceRules).ruleOf(pair.source.key).encoding;
-        return own.isAutomatic() && !pair.isReversed ? destinationRules.ruleOf(pair.name).encoding : own;
+        const Encoding other = (pair.isReversed ? sourceRules : destinationRules).ruleOf(pair.name).encoding;
+        return (own.isAutomatic() && !pair.isReversed ? other : own)
+            .withKeysOf(own.encryptionKeys || !other.encryptionKeys ? own : other);
     }
 
     [[nodiscard]] QString text(const KeyPair &pair, int column) const

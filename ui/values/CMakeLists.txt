@@ -7,6 +7,8 @@ etcdscope_room(
   credentialview.h
   decodingtext.cpp
   decodingtext.h
+  encryptionchooser.cpp
+  encryptionchooser.h
   formatdialog.cpp
   formatdialog.h
   formatmenu.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/decodingtext.h"
 
+#include "ui/widgets/encryptiontext.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/formatname.h"
 
@@ -127,7 +128,8 @@ QString DecodingText::notDecoded(const DecodingError &error)
                   "cannot read it.");
     switch (error.problem) {
     case DecodingProblem::Encrypted:
-        return tr("This Kubernetes object is %1. Only the API server can read it.").arg(problem(error));
+        return EncryptionText::problem(error.decryption, {error.detail.section(u':', 0, 0).toUtf8(),
+                                                          error.detail.section(u':', 1).toUtf8()});
     case DecodingProblem::NoSchema:
         return tr("The schema cannot be used: %1").arg(error.detail);
     case DecodingProblem::Repetitive:

@@ -1,14 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QPointer>
 #include <QWidget>
+
+class QLabel;
+class QMenu;
+class QPushButton;
 
 namespace etcdscope {
 
+class MessageBar;
 class Preferences;
+enum class DecryptionProblem;
 
 /// "Decrypt Secrets with", and the choice of the EncryptionConfiguration of one key space: a file, another
-/// one, or none. It says by itself why a file cannot be used. The keys arrive in
+/// one, or none. It says by itself why a file cannot be used, in some lines below. The keys arrive in
 /// FormatRules::encryptionKeys(), and Preferences::changed() announces them.
 class EncryptionChooser final : public QWidget
 {
@@ -22,6 +29,22 @@ public:
 
     /// Asks for a file, as "Choose a File…" does.
     void chooseFile();
+
+private:
+    void refresh();
+
+    QPointer<Preferences> m_preferences;
+    QPushButton *m_button;
+    QMenu *m_menu;
+    QLabel *m_problem;
 };
+
+/// Opens a file dialog, and gives the file to Preferences::chooseEncryptionFile(). The tab says if that
+/// fails.
+void askForEncryptionFile(Preferences &preferences, QWidget &parent);
+
+/// Adds "Choose EncryptionConfiguration…" to the message of the bar, for the caller to connect. Null if no
+/// file can help.
+[[nodiscard]] QPushButton *offerEncryptionFile(MessageBar &bar, DecryptionProblem problem);
 
 } // namespace etcdscope

@@ -157,7 +157,7 @@ void FormatDialog::check()
 void FormatDialog::accept()
 {
     m_encoding.message = m_message->currentText();
-    const FormatRule rule{m_pattern->currentText(), m_encoding};
+    const FormatRule rule{m_pattern->currentText(), m_encoding.withoutKeys()};
     FormatRules alone;
     alone.set(rule);
     if (alone.ruleOf(m_key) == rule) // an earlier choice for this key alone would hide the rule

@@ -26,6 +26,8 @@ etcdscope_room(
   diffview.h
   emptyview.cpp
   emptyview.h
+  encryptiontext.cpp
+  encryptiontext.h
   filefield.cpp
   filefield.h
   filterfield.cpp

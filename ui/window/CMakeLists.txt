@@ -17,6 +17,8 @@ etcdscope_room(
   connectcard.h
   connectingpage.cpp
   connectingpage.h
+  decryptionaction.cpp
+  decryptionaction.h
   endpointlearning.cpp
   endpointlearning.h
   joblabel.cpp
@@ -63,6 +65,8 @@ etcdscope_room(
   USES
   base
   text
+  values
+  preferences
   net
   store
   edit
@@ -75,6 +79,7 @@ etcdscope_room(
   widgets
   ui_values
   ui_workspace
+  ui_values
   ui_log
   ui_connections
   LIBRARIES

@@ -36,6 +36,7 @@ QHash<QByteArray, QStringList> paletteTerms()
         {"keys.differences", list(CommandPalette::tr("differences, compare clusters"))},
         {"keys.copyManifest", list(CommandPalette::tr("Copy as Manifest, kubectl apply"))},
         {"keys.copyTo", list(CommandPalette::tr("migrate from v2 to v3"))},
+        {"session.decrypt", list(CommandPalette::tr("EncryptionConfiguration, encrypted Secrets"))},
         {"file.settings", list(CommandPalette::tr("preferences, language, text size"))},
     };
 }

@@ -11,6 +11,7 @@
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/palette.h"
 #include "ui/window/connectingpage.h"
+#include "ui/window/decryptionaction.h"
 #include "ui/window/endpointlearning.h"
 #include "ui/window/joblabel.h"
 #include "ui/window/kubernetesquestion.h"
@@ -90,6 +91,7 @@ SessionView::SessionView(std::unique_ptr<Session> session, std::vector<Workspace
     buildLayout();
     buildEntries(std::move(workspaces), actions);
     buildSessionActions(actions);
+    new DecryptionAction(*this, actions);
     followSession();
     if (m_session->state() == Session::State::Open)
         makeWorkspaces();

@@ -35,6 +35,12 @@ PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Pl
                               tr("Key at r %1").arg(formatNumber(at.value)), Qt::DisplayRole);
     for (const FormatRule &rule : present.preferences().rules().all()) // the search asks m_keys for them
         m_keys.preferences().setRule(rule);
+    const auto takeKeys = [&own = m_keys.preferences(), &chosen = present.preferences()] {
+        if (own.rules().encryptionKeys() != chosen.rules().encryptionKeys())
+            own.setEncryptionKeys(chosen.rules().encryptionKeys());
+    };
+    connect(&present.preferences(), &Preferences::changed, &m_keys.preferences(), takeKeys);
+    takeKeys();
     tree.keys().readDetails(m_keys.store(), nullptr, &m_keys.preferences());
     tree.keys().setMarks(
         [&marks](const QByteArray &key, bool isFolder) { return marks.markOf(key, isFolder); });

@@ -59,8 +59,10 @@ void QueryStatus::showText(const Query &query, const QuerySearch &values, qint64
 {
     if (query.kind() != Query::Kind::Plain)
         return present({}, false);
-    QueryLine::Facts facts{
-        .query = query, .scope = querySkippedSentence(values.tally()), .warning = rightsText({})};
+    QueryLine::Facts facts{.query = query,
+                           .scope = querySkippedSentence(values.tally()),
+                           .warning = rightsText({}),
+                           .skipsEncrypted = values.tally().encrypted > 0};
     if (names == 0 && values.state() == QuerySearch::State::Complete &&
         !queryHints(query, values.tally()).isEmpty()) {
         facts.tally = values.tally(); // the line says itself what was skipped

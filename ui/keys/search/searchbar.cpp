@@ -88,6 +88,14 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueMatches &values,
     connect(&names, &SearchResults::progressed, this, progressed);
     connect(&values.search(), &QuerySearch::progressed, this, progressed);
     connect(&conditions, &ConditionSearch::restarted, this, &SearchBar::startValueSearch);
+    connect(&m_keys.preferences(), &Preferences::changed, this,
+            [this, used = m_keys.preferences().rules().encryptionKeys()]() mutable {
+                const auto &chosen = m_keys.preferences().rules().encryptionKeys();
+                if (std::exchange(used, chosen) == chosen)
+                    return;
+                m_valuePattern = {};
+                startValueSearch();
+            });
     connect(&conditions, &ConditionSearch::changed, this, [this] {
         updateCatalog();
         emit changed();

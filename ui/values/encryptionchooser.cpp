@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/values/encryptionchooser.h"
+
+#include "core/preferences/preferences.h"
+#include "core/values/encryption.h"
+#include "ui/widgets/announce.h"
+#include "ui/widgets/encryptiontext.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QGridLayout>
+#include <QLabel>
+#include <QMenu>
+#include <QPushButton>
+#include <QStringList>
+
+namespace etcdscope {
+
+EncryptionChooser::EncryptionChooser(Preferences &preferences, QWidget *parent)
+    : QWidget(parent)
+    , m_preferences(&preferences)
+    , m_button(new QPushButton(this))
+    , m_menu(new QMenu(this))
+    , m_problem(makeSentences(QStringLiteral("encryptionProblem"), this))
+{
+    setObjectName(QStringLiteral("encryptionChooser"));
+    QLabel *const label = plainLabel(tr("Decrypt Secrets with"), this);
+    label->setBuddy(m_button);
+    m_button->setObjectName(QStringLiteral("encryptionFile"));
+    m_button->setAutoDefault(false);
+    connect(m_button, &QPushButton::clicked, this, &EncryptionChooser::chooseFile); // while it has no menu
+    m_menu->setObjectName(QStringLiteral("encryptionMenu"));
+    m_menu->setAccessibleName(label->text());
+    const auto choose = [this](bool keepsFile) {
+        if (m_preferences)
+            m_preferences->chooseEncryptionFile(keepsFile ? m_preferences->encryptionFile().path : QString());
+    };
+    m_menu->addAction(tr("&Choose Another File…"), this, &EncryptionChooser::chooseFile)
+        ->setObjectName(QStringLiteral("encryptionChoose"));
+    m_menu->addAction(tr("&Read the File Again"), this, [choose] { choose(true); })
+        ->setObjectName(QStringLiteral("encryptionReload"));
+    m_menu->addAction(tr("&Stop Decrypting"), this, [choose] { choose(false); })
+        ->setObjectName(QStringLiteral("encryptionStop"));
+
+    auto *const layout = new QGridLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setHorizontalSpacing(8);
+    layout->setVerticalSpacing(4);
+    layout->addWidget(label, 0, 0, Qt::AlignRight);
+    layout->addWidget(m_button, 0, 1);
+    layout->addWidget(m_problem, 1, 0, 1, 2);
+    connect(&preferences, &Preferences::encryptionFileChanged, this, &EncryptionChooser::refresh);
+    refresh();
+}
+
+EncryptionChooser::~EncryptionChooser() = default;
+
+void EncryptionChooser::chooseFile()
+{
+    if (m_preferences)
+        askForEncryptionFile(*m_preferences, *this);
+}
+
+void EncryptionChooser::refresh()
+{
+    const Preferences::EncryptionFile &file = m_preferences->encryptionFile();
+    const bool isReading = !file.attempt.isEmpty() && !file.error;
+    const QString name = QFileInfo(isReading ? file.attempt : file.path).fileName();
+    const QString words = name.isEmpty() ? tr("Choose a File…")
+                                         : fontMetrics().elidedText(name, Qt::ElideMiddle,
+                                                                    32 * fontMetrics().averageCharWidth());
+    m_button->setText(withPlainAmpersands(words));
+    m_button->setAccessibleName(tr("Decrypt Secrets with: %1").arg(words));
+    m_button->setIcon(glyphIcon(file.error ? Glyph::Warning : isReading ? Glyph::Clock : Glyph::Keys));
+    m_button->setMenu(file.path.isEmpty() ? nullptr : m_menu);
+
+    QStringList tip{file.path.isEmpty() ? tr("The file that the API server gets with "
+                                             "--encryption-provider-config")
+                                        : QDir::toNativeSeparators(file.path)};
+    if (const auto &keys = m_preferences->rules().encryptionKeys()) {
+        for (const EncryptedBy &by : keys->names().mid(0, 12))
+            tip += EncryptionText::name(by);
+    }
+    tip += tr("Its keys stay in memory until the tab is closed.");
+    m_button->setToolTip(plainToolTip(tip.join(u'\n')));
+
+    const QString problem = file.error ? EncryptionText::fileError(file.attempt, *file.error) : QString();
+    const QString brief =
+        file.error ? EncryptionText::fileError(QFileInfo(file.attempt).fileName(), *file.error) : QString();
+    m_button->setAccessibleDescription(brief);
+    m_problem->setText(brief);
+    m_problem->setToolTip(plainToolTip(problem));
+    m_problem->setVisible(file.error.has_value());
+    if (isVisible())
+        announce(*this, brief);
+}
+
+void askForEncryptionFile(Preferences &preferences, QWidget &parent)
+{
+    const QString &former = preferences.encryptionFile().path;
+    auto *const dialog = new QFileDialog(&parent, EncryptionChooser::tr("Choose an EncryptionConfiguration"),
+                                         former.isEmpty() ? QString() : QFileInfo(former).path());
+    dialog->setObjectName(QStringLiteral("encryptionFileDialog"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    QObject::connect(dialog, &QFileDialog::fileSelected, &preferences, &Preferences::chooseEncryptionFile);
+    dialog->open();
+}
+
+QPushButton *offerEncryptionFile(MessageBar &bar, DecryptionProblem problem)
+{
+    return problem == DecryptionProblem::Kms
+               ? nullptr
+               : bar.addButton(EncryptionText::chooseFile(), QStringLiteral("noteChooseEncryption"));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/window/decryptionaction.h"
+
+#include "core/preferences/preferences.h"
+#include "core/session/link.h"
+#include "core/session/session.h"
+#include "ui/values/encryptionchooser.h"
+#include "ui/widgets/encryptiontext.h"
+#include "ui/window/messagestack.h"
+#include "ui/window/sessionview.h"
+#include "ui/workspace/actionregistry.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr char encryptionTopic[] = "encryption";
+
+/// API servers that encrypt use v3. Null until the session is open.
+Preferences *preferencesToDecrypt(const Session &session)
+{
+    const std::vector<Link *> links = session.links();
+    const auto ofV3 = std::ranges::find(links, Api::V3, &Link::api);
+    Link *const link = ofV3 != links.end() ? *ofV3 : session.firstLink();
+    return link != nullptr ? &link->keys().preferences() : nullptr;
+}
+
+} // namespace
+
+DecryptionAction::DecryptionAction(SessionView &view, ActionRegistry &actions)
+    : QObject(&view)
+    , m_view(view)
+    , m_action(actions.add(&view, {.id = "session.decrypt",
+                                   .text = tr("Decrypt &Kubernetes Objects…"),
+                                   .group = SessionView::tr("Session"),
+                                   .section = MenuSection::Session}))
+{
+    connect(m_action, &QAction::triggered, this, [this] {
+        m_saysSuccess = true;
+        if (Preferences *const preferences = preferencesToDecrypt(m_view.session()))
+            askForEncryptionFile(*preferences, m_view);
+    });
+    connect(&view.session(), &Session::opened, this, &DecryptionAction::followLinks);
+    connect(&view.session(), &Session::linkAdded, this, &DecryptionAction::followLinks);
+    followLinks();
+}
+
+bool DecryptionAction::useFile(SessionView &view, const QString &path)
+{
+    auto *const action = view.findChild<DecryptionAction *>();
+    Preferences *const preferences = preferencesToDecrypt(view.session());
+    if (action == nullptr || preferences == nullptr)
+        return false;
+    action->m_saysSuccess = true;
+    preferences->chooseEncryptionFile(path);
+    return true;
+}
+
+void DecryptionAction::followLinks()
+{
+    const std::vector<Link *> links = m_view.session().links();
+    ActionRegistry::setUnavailable(m_action, links.empty() ? tr("The cluster is not open yet.") : QString());
+    for (Link *const link : links) {
+        Preferences &preferences = link->keys().preferences();
+        preferences.disconnect(this);
+        connect(&preferences, &Preferences::encryptionFileChanged, this,
+                [this, &preferences] { tell(preferences); });
+    }
+}
+
+void DecryptionAction::tell(Preferences &preferences)
+{
+    const Preferences::EncryptionFile &file = preferences.encryptionFile();
+    m_view.messages().dismiss(encryptionTopic);
+    if (!file.attempt.isEmpty() && !file.error)
+        return; // it is being read
+    const bool saysSuccess = std::exchange(m_saysSuccess, false);
+    const QList<EncryptionChooser *> choosers = m_view.findChildren<EncryptionChooser *>();
+    if (std::ranges::any_of(choosers, &QWidget::isVisible))
+        return;
+    const MessageStack::Button stop{.text = tr("Stop Decrypting"),
+                                    .objectName = QStringLiteral("session.stopDecrypting"),
+                                    .clicked = [&preferences] { preferences.chooseEncryptionFile({}); }};
+    if (file.error) {
+        std::vector<MessageStack::Button> buttons{{.text = EncryptionText::chooseFile(),
+                                                   .objectName = QStringLiteral("session.chooseEncryption"),
+                                                   .clicked = [this] { m_action->trigger(); }}};
+        if (file.attempt == file.path) // or the saved path would fail at each start
+            buttons.push_back(stop);
+        m_view.messages().show(encryptionTopic, {.severity = MessageBar::Severity::Warning,
+                                                 .text = EncryptionText::fileError(file.attempt, *file.error),
+                                                 .buttons = buttons});
+    } else if (saysSuccess && !file.path.isEmpty()) {
+        m_view.messages().show(
+            encryptionTopic, {.text = tr("Encrypted objects are read with %1. Its keys stay in memory until "
+                                         "this tab is closed.")
+                                          .arg(QFileInfo(file.path).fileName()),
+                              .buttons = {stop}});
+    }
+}
+
+} // namespace etcdscope

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QObject>
+#include <QString>
+
+class QAction;
+
+namespace etcdscope {
+
+class ActionRegistry;
+class Preferences;
+class SessionView;
+
+/// "Decrypt Kubernetes Objects…" of one tab, and its messages about the EncryptionConfiguration. It is a
+/// child of the view.
+class DecryptionAction final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(DecryptionAction)
+
+public:
+    DecryptionAction(SessionView &view, ActionRegistry &actions);
+
+    /// Decrypts the tab's objects with this file. False if its session is not open yet.
+    [[nodiscard]] static bool useFile(SessionView &view, const QString &path);
+
+private:
+    void followLinks();
+    void tell(Preferences &preferences);
+
+    SessionView &m_view;
+    QAction *m_action;
+    bool m_saysSuccess = false; // the user has asked here, where nothing else may show the effect
+};
+
+} // namespace etcdscope
