@@ -6,6 +6,8 @@ etcdscope_room(
   protobuffields.h
   resourcepath.cpp
   resourcepath.h
+  secretmarks.cpp
+  secretmarks.h
   storedobject.cpp
   storedobject.h
   writeeffects.cpp

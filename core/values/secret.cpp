@@ -2,11 +2,11 @@
 #include "core/values/secret.h"
 
 #include "core/values/decodingerror.h"
+#include "core/values/encryption.h"
 #include "core/values/formats/yaml.h"
 #include "core/values/valuedecoder.h"
 
 #include <algorithm>
-#include <cctype>
 #include <cstddef>
 #include <map>
 #include <string>
@@ -27,50 +27,6 @@ std::string_view asStringView(QByteArrayView bytes)
     return {bytes.data(), size_t(bytes.size())};
 }
 
-/// Finds the member `kind` with the value `Secret` in JSON, YAML or CBOR.
-bool namesKindSecret(std::string_view bytes)
-{
-    constexpr std::string_view word = "Secret";
-    for (size_t at = bytes.find(word); at != std::string_view::npos; at = bytes.find(word, at + 1)) {
-        std::string_view before = bytes.substr(0, at);
-        if (before.ends_with("kindF") || before.ends_with("kindf")) // CBOR: 6 bytes, 6 characters
-            return true;
-        before = before.substr(0, before.find_last_not_of("\"': \t\r\n") + 1);
-        const size_t end = at + word.size();
-        if (before.ends_with("kind") && (end == bytes.size() || std::isalnum(uchar(bytes[end])) == 0))
-            return true;
-    }
-    return false;
-}
-
-/// With sorted members, `data` comes before `kind`. A value that ends before its kind is known may have
-/// been a Secret.
-bool endsBeforeKind(std::string_view bytes)
-{
-    const std::string_view start = bytes.substr(0, 64);
-    const auto has = [](std::string_view text, std::string_view part) {
-        return text.find(part) != std::string_view::npos;
-    };
-    const bool isObject = start.starts_with("\xd9\xd9\xf7") || (has(start, "apiVersion") && has(start, "v1"));
-    if (!isObject || !(has(bytes, "data") || has(bytes, "stringData")))
-        return false;
-    const size_t name = bytes.rfind("kind");
-    if (name == std::string_view::npos)
-        return true;
-    const size_t kind = bytes.find_first_not_of("\"': \t\r\nFf", name + 4); // F and f are lengths in CBOR
-    return kind == std::string_view::npos || std::string_view("Secret").starts_with(bytes.substr(kind));
-}
-
-/// The second test finds the usual type of Secret where the name of the kind is damaged.
-bool isProtobufSecret(std::string_view bytes)
-{
-    constexpr size_t edge = 32;
-    return bytes.substr(0, edge).find("\x12\x06Secret") != std::string_view::npos ||
-           (bytes.starts_with("k8s") &&
-            bytes.find("\x1a\x06Opaque", bytes.size() - std::min(bytes.size(), edge)) !=
-                std::string_view::npos);
-}
-
 bool isSecretObject(const Datum &datum)
 {
     const Datum *const kind = datum.kind == Datum::Kind::Map ? datum.find("kind") : nullptr;
@@ -89,7 +45,10 @@ std::optional<Datum> readSecret(const QByteArray &value, const Encoding &encodin
 {
     if (!mayBeSecret(value, encoding))
         return std::nullopt;
-    const QByteArray content = decodeValue(value,
+    const Decrypted clear = clearValue(value, encoding.key, encoding.encryptionKeys.get());
+    if (clear.problem)
+        return std::nullopt;
+    const QByteArray content = decodeValue(clear.bytes,
                                            encoding.format.isEmpty() && !encoding.isAutomatic()
                                                ? encoding
                                                : Encoding{"binary", encoding.wrappers},
@@ -218,13 +177,6 @@ void restoreMasks(QByteArray &text)
 
 } // namespace
 
-bool looksLikeSecret(QByteArrayView bytes)
-{
-    const std::string_view text = asStringView(bytes);
-    return isProtobufSecret(text) || endsBeforeKind(text) ||
-           (namesKindSecret(text) && (bytes.contains("data") || bytes.contains("stringData")));
-}
-
 bool mayBeSecret(const QByteArray &value, const Encoding &encoding)
 {
     const auto isWrappedIn = [&value](const ValueWrapper &wrapper) {
@@ -236,6 +188,8 @@ bool mayBeSecret(const QByteArray &value, const Encoding &encoding)
         (void)wrapper.unwrap(coding);
         return !coding.error || coding.error->problem == DecodingProblem::TooLarge;
     };
+    if (encryptedBy(value))
+        return encoding.encryptionKeys != nullptr;
     return !encoding.wrappers.isEmpty() || markedCharset(value).value_or(Charset::Utf8) != Charset::Utf8 ||
            looksLikeSecret(value) || std::ranges::any_of(valueWrappers(), isWrappedIn);
 }

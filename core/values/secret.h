@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/kubernetes/secretmarks.h"
 #include "core/values/coding.h"
 #include "core/values/datum.h"
 #include "core/values/difference.h"
@@ -10,7 +11,6 @@
 
 #include <QByteArray>
 #include <QByteArrayList>
-#include <QByteArrayView>
 
 #include <optional>
 #include <vector>
@@ -19,7 +19,8 @@ namespace etcdscope {
 
 // A Kubernetes Secret is shown with a mask in place of each of its values, until the user asks for them. It
 // is recognised by its content, whatever its key is and whatever format was chosen for it: as protobuf, JSON,
-// YAML or CBOR, also compressed or inside a list. A Secret that cannot be decoded is one mask as a whole.
+// YAML or CBOR, also compressed, inside a list, or encrypted with a key that the encoding has. A Secret that
+// cannot be decoded is one mask as a whole.
 //
 // What these functions return is only for the screen. They run on any thread. All that take an encoding and
 // return an optional may decode the whole value, and return std::nullopt if there is no Secret.
@@ -27,9 +28,6 @@ namespace etcdscope {
 /// Has this length whatever it stands for.
 inline constexpr char secretMask[] = "••••••••";
 
-/// Whether the bytes themselves have the marks of a Secret, also of one that is cut short. Decodes nothing,
-/// so it is also true for some objects that only refer to a Secret.
-[[nodiscard]] bool looksLikeSecret(QByteArrayView bytes);
 /// False if the value is certainly no Secret. Quick enough for the GUI thread.
 [[nodiscard]] bool mayBeSecret(const QByteArray &value, const Encoding &encoding = {});
 

@@ -3,6 +3,7 @@
 
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
+#include "core/values/secret.h"
 #include "ui/query/querysentences.h"
 #include "ui/tables/rowsheet.h"
 #include "ui/tables/tablemodel.h"
@@ -217,8 +218,9 @@ void TableActions::startRow()
     if (!row && !layout.encoding.isAutomatic())
         row = m_parts.model.rowAt(m_parts.model.index(m_parts.model.rowCount() - 1, 0));
     const Entry example = row ? Entry{row->entry.key, row->value()} : Entry();
-    auto *const sheet = new RowSheet(m_parts.target, m_parts.keys.store().features(), layout,
-                                     row && !row->cells.empty() ? &example : nullptr);
+    const bool isExample = row && !row->cells.empty() && !isAnySecret(example.key, example.value);
+    auto *const sheet =
+        new RowSheet(m_parts.target, m_parts.keys.store().features(), layout, isExample ? &example : nullptr);
     connect(sheet, &RowSheet::accepted, this, [this, layout](const Entry &made) {
         m_stager.stage({RowStager::Edit::Kind::Create, layout, {made}});
     });

@@ -5,6 +5,7 @@
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
+#include "core/values/encryption.h"
 #include "core/values/secret.h"
 #include "core/values/valuetext.h"
 #include "ui/review/reviewrows.h"
@@ -60,9 +61,15 @@ Compared compareValues(const std::array<QByteArray, 2> &values, const std::array
                    ? QByteArray(side.text + '\n')
                    : side.text;
     };
-    std::optional<Difference> covered = coveredDifference(values[0], values[1], encodings[0]);
+    // The encryption of each side may be bound to its own key.
+    const auto clear = [&](size_t side) {
+        const Decrypted value =
+            clearValue(values[side], encodings[side].key, encodings[side].encryptionKeys.get());
+        return value.problem ? values[side] : value.bytes;
+    };
+    std::optional<Difference> covered = coveredDifference(clear(0), clear(1), encodings[0]);
     if (!covered && encodings[1] != encodings[0])
-        covered = coveredDifference(values[0], values[1], encodings[1]);
+        covered = coveredDifference(clear(0), clear(1), encodings[1]);
     const Difference difference = covered && !showsSecret           ? *covered
                                   : hasText(left) && hasText(right) ? differenceOf(lines(left), lines(right))
                                                                     : differenceOf(values[0], values[1]);

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/kubernetes/secretmarks.h"
+
+#include "core/kubernetes/objectkey.h"
+#include "core/kubernetes/storedobject.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <cctype>
+#include <cstddef>
+#include <optional>
+
+namespace etcdscope {
+
+namespace {
+
+/// Finds the member `kind` with the value `Secret` in JSON, YAML or CBOR.
+bool namesKindSecret(std::string_view bytes)
+{
+    constexpr std::string_view word = "Secret";
+    for (size_t at = bytes.find(word); at != std::string_view::npos; at = bytes.find(word, at + 1)) {
+        std::string_view before = bytes.substr(0, at);
+        if (before.ends_with("kindF") || before.ends_with("kindf")) // CBOR: 6 bytes, 6 characters
+            return true;
+        before = before.substr(0, before.find_last_not_of("\"': \t\r\n") + 1);
+        const size_t end = at + word.size();
+        if (before.ends_with("kind") && (end == bytes.size() || std::isalnum(uchar(bytes[end])) == 0))
+            return true;
+    }
+    return false;
+}
+
+bool isCipherText(const QByteArray &value)
+{
+    return value.startsWith("k8s:enc:");
+}
+
+} // namespace
+
+bool endsBeforeKind(std::string_view bytes)
+{
+    const std::string_view start = bytes.substr(0, 64);
+    const auto has = [](std::string_view text, std::string_view part) {
+        return text.find(part) != std::string_view::npos;
+    };
+    const bool isObject = start.starts_with("\xd9\xd9\xf7") || (has(start, "apiVersion") && has(start, "v1"));
+    if (!isObject || !(has(bytes, "data") || has(bytes, "stringData")))
+        return false;
+    const size_t name = bytes.rfind("kind");
+    if (name == std::string_view::npos)
+        return true;
+    const size_t kind = bytes.find_first_not_of("\"': \t\r\nFf", name + 4); // F and f are lengths in CBOR
+    return kind == std::string_view::npos || std::string_view("Secret").starts_with(bytes.substr(kind));
+}
+
+/// The second test finds the usual type of Secret where the name of the kind is damaged.
+bool isProtobufSecret(std::string_view bytes)
+{
+    constexpr size_t edge = 32;
+    return bytes.substr(0, edge).find("\x12\x06Secret") != std::string_view::npos ||
+           (bytes.starts_with("k8s") &&
+            bytes.find("\x1a\x06Opaque", bytes.size() - std::min(bytes.size(), edge)) !=
+                std::string_view::npos);
+}
+
+bool looksLikeSecret(QByteArrayView bytes)
+{
+    const std::string_view text(bytes.data(), size_t(bytes.size()));
+    return isProtobufSecret(text) || endsBeforeKind(text) ||
+           (namesKindSecret(text) && (bytes.contains("data") || bytes.contains("stringData")));
+}
+
+bool isClearSecret(const QByteArray &key, const QByteArray &value)
+{
+    if (value.isEmpty() || isCipherText(value))
+        return false;
+    if (key.contains("/secrets/") && usualResourceFolder(key).endsWith("/secrets/"))
+        return true;
+    if (!looksLikeSecret(value))
+        return false;
+    // A Gateway refers to a Secret by its kind, and some custom resources hold a whole one.
+    const std::optional<StoredObject> object = storedObject(value);
+    return !object || object->isDamaged || object->kind == "Secret" || !value.startsWith('{') ||
+           value.contains("\"data\":") || value.contains("\"stringData\":");
+}
+
+bool isAnySecret(const QByteArray &key, const QByteArray &value)
+{
+    if (!isCipherText(value))
+        return isClearSecret(key, value);
+    const std::optional<StoredObject> named = objectNamedBy(key);
+    return !named || named->kind == "Secret";
+}
+
+bool quotesSecret(const QString &transaction)
+{
+    static const QRegularExpression marks(QStringLiteral(
+        R"re(kind[\\"':\s]*F?Secret|k8s\\.{0,60}Secret|\b(put|val|value)[\s("']+/(registry|kubernetes\.io)/secrets/)re"));
+    return transaction.contains(marks);
+}
+
+} // namespace etcdscope
