@@ -161,6 +161,8 @@ void WorkOffer::takeOver(const QString &path)
                 m_again.start();
                 return m_view.showInformation(tr("That work is open in another tab or window now."));
             }
+            if (WorkKeeper *const keeper = m_keys.workKeeper())
+                keeper->addStoredSecrets(*work);
             if (!restoreWork(*work, m_keys.drafts(), m_keys.journal(), m_keys.stage(), m_keys.templates()))
                 return m_view.showInformation(
                     tr("A part of the work was taken over. The rest stays on disk, because this tab has "

@@ -253,7 +253,34 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
     connect(&space.drafts(), &DraftStore::changed, &keeper, noteOrigin);
     connect(&space.stage(), &Stage::edited, &keeper, noteOrigin);
     noteOrigin();
+    followSecrets(keeper);
     keeper.start();
+}
+
+void WorkShelf::followSecrets(WorkKeeper &keeper)
+{
+    if (m_view.session().settings().keepSecrets)
+        return keeper.keepSecrets();
+    connect(&keeper, &WorkKeeper::secretsWithheld, this, [this] {
+        m_view.messages().show("secrets",
+                               {.text = tr("The values of Secrets are not kept on disk. Their staged changes "
+                                           "and their undo last until this tab is closed.")});
+    });
+    connect(&keeper, &WorkKeeper::storedSecretsFound, this, [this, &keeper] {
+        const auto remove = [this, &keeper] {
+            m_view.messages().dismiss("stored secrets");
+            keeper.removeStoredSecrets();
+        };
+        m_view.messages().show(
+            "stored secrets",
+            {.severity = MessageBar::Severity::Warning,
+             .text = tr("Earlier work on disk has the values of Secrets. If you remove them, those edits and "
+                        "their undo last until this tab is closed."),
+             .details = keeper.path(),
+             .buttons = {{.text = tr("Remove from Disk"),
+                          .objectName = QStringLiteral("session.removeSecrets"),
+                          .clicked = remove}}});
+    });
 }
 
 /// They belong to the connection, whichever cluster answers there.

@@ -13,6 +13,7 @@ class Journal;
 class KeySpace;
 class Link;
 class SessionView;
+class WorkKeeper;
 struct SavedWork;
 struct SessionSettings;
 
@@ -39,6 +40,7 @@ public:
 private:
     void look();
     void keep(KeySpace &space, const QString &path);
+    void followSecrets(WorkKeeper &keeper);
     void tellOfSettled(const Journal &journal, quint64 run);
     void keepPreferences(Link &link);
     void clear();

@@ -44,6 +44,8 @@ etcdscope_room(
   renewal.h
   savedwork.cpp
   savedwork.h
+  secretfilter.cpp
+  secretfilter.h
   stage/stage.cpp
   stage/stage.h
   stage/stageapply.cpp

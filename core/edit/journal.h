@@ -4,6 +4,7 @@
 #include "core/base/call.h"
 #include "core/edit/write.h"
 
+#include <QByteArrayList>
 #include <QList>
 #include <QObject>
 
@@ -78,8 +79,15 @@ public:
     Position takenBackAt;
     qint64 displaced = 0;      ///< older runs that the journal forgot to make room for this one
     bool isIncomplete = false; ///< it is not known how many keys were written besides the entries
+    QByteArrayList withheld;   ///< those of the missing keys that were Secrets; see SecretFilter
 
     void append(JournalEntry entry);
+    void removeEntries()
+    {
+        m_blocks.clear();
+        m_size = 0;
+        m_summary = {};
+    }
     [[nodiscard]] qsizetype size() const { return m_size; }
     [[nodiscard]] const JournalEntry &at(qsizetype i) const { return m_blocks[i / blockSize][i % blockSize]; }
     [[nodiscard]] const Summary &summary() const { return m_summary; }

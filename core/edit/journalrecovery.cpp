@@ -48,6 +48,7 @@ JournalRun emptied(const JournalRun &run)
     empty.tag = run.tag;
     empty.time = run.time;
     empty.missing = run.missing;
+    empty.withheld = run.withheld;
     empty.displaced = run.displaced;
     empty.isIncomplete = run.isIncomplete;
     return empty;

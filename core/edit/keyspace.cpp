@@ -7,6 +7,8 @@
 #include "core/edit/stage/stageapply.h"
 #include "core/preferences/preferences.h"
 
+#include <algorithm>
+
 namespace etcdscope {
 
 namespace {
@@ -69,6 +71,29 @@ WorkKeeper &KeySpace::keepWork(const QString &path)
     m_workPath = path;
     emit workKept();
     return *m_work;
+}
+
+qsizetype KeySpace::draftsInMemoryOnly() const
+{
+    if (!m_drafts.isKept() || !m_work)
+        return m_drafts.isKept() ? 0 : m_drafts.size();
+    return std::ranges::count_if(m_drafts.keys(), [this](const QByteArray &key) {
+        return m_work->secrets().withholds(*m_drafts.find(key));
+    });
+}
+
+qsizetype KeySpace::changesInMemoryOnly() const
+{
+    if (!m_drafts.isKept() || !m_work)
+        return m_drafts.isKept() ? 0 : m_stage.counts().changes;
+    return m_stage.counts().changes -
+           std::ranges::count_if(m_work->secrets().passed(m_stage.changes()),
+                                 [](const SharedChange &change) { return !change->isNewName(); });
+}
+
+bool KeySpace::keepsTemplate(const QString &text) const
+{
+    return m_drafts.isKept() && !(m_work && m_work->secrets().withholdsTemplate(text));
 }
 
 void KeySpace::useJobs(JobList &jobs)

@@ -55,6 +55,11 @@ public:
     WorkKeeper &keepWork(const QString &path);
     [[nodiscard]] WorkKeeper *workKeeper() const { return m_work.get(); } ///< null before keepWork()
     [[nodiscard]] const QString &workPath() const { return m_workPath; }  ///< empty = nothing is kept
+    /// Both count what would not come back after a restart: all where no work is kept, and else the Secrets
+    /// that the keeper withholds. They look at each value. A renaming counts as one change.
+    [[nodiscard]] qsizetype draftsInMemoryOnly() const;
+    [[nodiscard]] qsizetype changesInMemoryOnly() const;
+    [[nodiscard]] bool keepsTemplate(const QString &text) const;
 
     /// Lists Apply and the bulk operations in `jobs`, which is borrowed. Without a session, a key space has a
     /// list of its own.

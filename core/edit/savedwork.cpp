@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/savedwork.h"
 
+#include "core/kubernetes/secretmarks.h"
+
 #include <QCryptographicHash>
 #include <QDataStream>
 #include <QIODevice>
@@ -10,13 +12,14 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <utility>
 
 namespace etcdscope {
 
 namespace {
 
 constexpr auto magic = "etcdscope work\n";
-constexpr quint32 formatVersion = 4;
+constexpr quint32 formatVersion = 5;
 constexpr auto checksum = QCryptographicHash::Sha256;
 
 /// Reads or writes the fields of the file. One description serves both directions, so that they cannot
@@ -110,6 +113,8 @@ private:
             run.takenBackAt.value);
         if (m_version > 3)
             all(run.displaced, run.isIncomplete);
+        if (m_version > 4)
+            one(run.withheld);
         each(quint32(run.size()), [&](quint32 i) {
             JournalEntry entry = m_reads ? JournalEntry() : run.at(i);
             all(entry.key, entry.before, entry.after, entry.lease, entry.timeToLive, entry.partner,
@@ -215,6 +220,47 @@ void SavedWork::recover(const std::vector<WriteAheadFile::Record> &records)
         run->missing = std::max(run->missing, intended.missing);
     }
     openIntents.clear();
+}
+
+void SavedWork::findSecrets()
+{
+    const auto note = [this](const QByteArray &key, const std::optional<Entry> &before,
+                             const std::optional<QByteArray> &after) {
+        if (before && isClearSecret(key, before->value))
+            secrets.insert(before->value);
+        if (after && isClearSecret(key, *after))
+            secrets.insert(*after);
+    };
+    for (const Draft &draft : std::as_const(drafts))
+        note(draft.key, draft.base, draft.value);
+    for (const SharedChange &change : std::as_const(staged))
+        note(change->write.key, change->write.expected, change->write.value);
+    for (const JournalRun &run : runs) {
+        for (qsizetype i = 0; i < run.size(); ++i)
+            note(run.at(i).key, run.at(i).before, run.at(i).after);
+    }
+    for (const QString &text : std::as_const(templates)) {
+        if (quotesSecret(text))
+            secrets.insert(text.toUtf8());
+    }
+}
+
+bool SavedWork::withhold(const SecretFilter &filter)
+{
+    drafts.removeIf([&filter](const Draft &draft) { return filter.withholds(draft); });
+    for (const QString &name : templates.keys()) {
+        if (filter.withholdsTemplate(templates.value(name)))
+            templates.remove(name);
+    }
+    const qsizetype changes = staged.size();
+    staged = filter.passed(staged);
+    bool hasWithheld = staged.size() < changes;
+    for (JournalRun &run : runs) {
+        const qsizetype entries = run.size();
+        run = filter.passed(run);
+        hasWithheld = hasWithheld || run.size() < entries;
+    }
+    return hasWithheld;
 }
 
 bool restoreWork(const SavedWork &work, DraftStore &drafts, Journal &journal, Stage &stage,

@@ -4,12 +4,14 @@
 #include "core/base/result.h"
 #include "core/edit/draft.h"
 #include "core/edit/journal.h"
+#include "core/edit/secretfilter.h"
 #include "core/edit/stage/stage.h"
 #include "core/edit/templatestore.h"
 #include "core/edit/workorigin.h"
 #include "core/edit/writeaheadfile.h"
 
 #include <QList>
+#include <QSet>
 
 #include <vector>
 
@@ -32,12 +34,16 @@ struct SavedWork
     QList<quint64> openIntents;
     bool isOfOlderFormat = false; ///< the file was written before files had an origin
     qsizetype draftsLeftOut = 0;  ///< drafts that did not fit; this number is not saved
+    QSet<QByteArray> secrets;     ///< after findSecrets(), for SecretFilter::stored
 
     /// Whether there is work that the cluster does not have.
     [[nodiscard]] bool hasUnwritten() const { return !drafts.isEmpty() || !staged.isEmpty(); }
     [[nodiscard]] bool isEmpty() const { return !hasUnwritten() && runs.empty() && templates.isEmpty(); }
     /// Adds the writes of the log that `runs` may lack, as unfinished entries.
     void recover(const std::vector<WriteAheadFile::Record> &records);
+    void findSecrets();
+    /// Takes out what the filter withholds. Returns whether the stage or the journal had any of it.
+    bool withhold(const SecretFilter &filter);
     /// Returns the contents of the file, with a version and a checksum.
     [[nodiscard]] QByteArray toBytes() const;
     /// Returns an error of kind Local if the bytes are damaged, of a later version, or of another file.

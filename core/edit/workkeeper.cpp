@@ -15,6 +15,7 @@
 #include <QMutex>
 
 #include <algorithm>
+#include <atomic>
 #include <utility>
 
 namespace etcdscope {
@@ -71,8 +72,10 @@ Result<SavedWork> readWorkAndLog(const QString &path)
     const auto records = WriteAheadFile(path).read();
     if (!records)
         return records.error();
-    if (work)
+    if (work) {
         work->recover(*records);
+        work->findSecrets();
+    }
     return work;
 }
 
@@ -100,6 +103,7 @@ struct WorkKeeper::File
     quint64 asked = 0; // on the thread of the keeper
     quint64 written = 0;
     QString complaint; // about the newest writing
+    std::atomic<bool> withholds = false;
 };
 
 struct WorkKeeper::Reading
@@ -121,7 +125,7 @@ WorkKeeper::WorkKeeper(DraftStore &drafts, Journal &journal, Stage &stage, Templ
     , m_path(path)
     , m_firstWait(firstWait)
     , m_file(std::make_shared<File>(path))
-    , m_log(std::make_unique<WriteAheadLog>(m_file->log))
+    , m_log(std::make_unique<WriteAheadLog>(m_file->log, m_secrets))
 {
     m_pause.setSingleShot(true);
     m_pause.setInterval(usualPause);
@@ -216,6 +220,7 @@ WorkKeeper::Reading WorkKeeper::readFile(const QString &path, File &file)
         reading.work.recover(*records);
     else
         setAside(file.log->path(), records.error());
+    reading.work.findSecrets();
     return reading;
 }
 
@@ -269,6 +274,7 @@ void WorkKeeper::take(const Reading &reading)
         if (!m_drafts.contains(draft.key))
             keys += draft.key;
     }
+    addStoredSecrets(reading.work);
     restoreWork(reading.work, m_drafts, m_journal, m_stage, m_templates);
     addOrigin(std::exchange(m_origin, reading.work.origin));
     m_pause.stop();
@@ -294,6 +300,21 @@ void WorkKeeper::addOrigin(const WorkOrigin &origin)
         changed();
 }
 
+void WorkKeeper::addStoredSecrets(const SavedWork &work)
+{
+    if (m_secrets.keepsAll || work.secrets.isEmpty())
+        return;
+    m_secrets.stored += work.secrets;
+    emit storedSecretsFound();
+}
+
+void WorkKeeper::removeStoredSecrets()
+{
+    m_secrets.stored.clear();
+    emit m_drafts.keptChanged();
+    (void)save();
+}
+
 void WorkKeeper::changed()
 {
     m_dirty = true;
@@ -315,24 +336,31 @@ Call<void> WorkKeeper::save()
     m_drafts.setKept(isWhole);
     if (work.draftsLeftOut > 0)
         emit failed(QStringLiteral("%1 drafts are too large to be kept").arg(work.draftsLeftOut));
-    auto writing = onWorker<QString>(
-        this, [path = m_path, work = std::move(work), file = m_file, number = ++m_file->asked] {
-            const QMutexLocker lock(&file->mutex);
-            if (number <= file->written)
-                return file->complaint;
-            file->written = number;
-            file->complaint = ensureFolder(path);
-            if (file->complaint.isEmpty())
-                file->complaint = file->claim.take() == FileClaim::Outcome::Ours
-                                      ? writeFile(path, work, *file->log)
-                                      : QStringLiteral("%1 cannot be locked").arg(path);
+    auto writing = onWorker<QString>(this, [path = m_path, all = std::move(work), secrets = m_secrets,
+                                            file = m_file, number = ++m_file->asked] {
+        const QMutexLocker lock(&file->mutex);
+        if (number <= file->written)
             return file->complaint;
-        });
+        file->written = number;
+        SavedWork kept = all;
+        file->withholds = !secrets.keepsAll && kept.withhold(secrets);
+        file->complaint = ensureFolder(path);
+        if (file->complaint.isEmpty())
+            file->complaint = file->claim.take() == FileClaim::Outcome::Ours
+                                  ? writeFile(path, kept, *file->log)
+                                  : QStringLiteral("%1 cannot be locked").arg(path);
+        return file->complaint;
+    });
     const Promise<void> promise;
     letFinish(std::move(writing), this, [this, promise, isWhole](const Result<QString> &complaint) {
         if (!complaint->isEmpty()) {
             m_drafts.setKept(false);
             emit failed(*complaint);
+        }
+        if (const bool now = m_file->withholds; std::exchange(m_withholds, now) != now) {
+            emit m_drafts.keptChanged();
+            if (now)
+                emit secretsWithheld();
         }
         promise.finish(complaint->isEmpty() && isWhole ? Result<void>() : Error::local(*complaint));
     });

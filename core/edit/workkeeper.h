@@ -3,6 +3,7 @@
 
 #include "core/base/call.h"
 #include "core/edit/draft.h"
+#include "core/edit/secretfilter.h"
 #include "core/edit/workorigin.h"
 
 #include <QByteArrayList>
@@ -29,6 +30,9 @@ struct SavedWork;
 /// that cannot be read is never overwritten: it is renamed with the suffix ".unreadable". If the renaming
 /// fails, nothing is saved.
 ///
+/// Work with the values of a Kubernetes Secret stays out of both files, unless keepSecrets() was called. The
+/// Secrets that the files have already stay there until removeStoredSecrets().
+///
 /// A file has one keeper at a time, among all running programs. If another keeper has the file, this one
 /// waits and saves nothing until then. It also waits if the file has a draft of a key that has a different
 /// draft here, because writing would lose the draft in the file.
@@ -51,6 +55,16 @@ public:
     /// Adds to the origin in the file. A connection that is not empty replaces the former one.
     void addOrigin(const WorkOrigin &origin);
     [[nodiscard]] const WorkOrigin &origin() const { return m_origin; }
+
+    /// Call it before start().
+    void keepSecrets() { m_secrets.keepsAll = true; }
+    [[nodiscard]] const SecretFilter &secrets() const { return m_secrets; }
+    /// Whether the file lacks staged changes or entries of the journal, because they have Secrets.
+    [[nodiscard]] bool withholdsSecrets() const { return m_withholds; }
+    /// Lets the Secrets of a file that was read stay on disk. Call it when this keeper takes over that work.
+    void addStoredSecrets(const SavedWork &work);
+    /// Takes them out of the file. The work on them stays in memory.
+    void removeStoredSecrets();
 
     /// Returns the paths of the files in `folder` whose names match `pattern`, which ends with ".work". Of
     /// some there may only be a write-ahead log so far. Blocks.
@@ -80,6 +94,10 @@ signals:
     void failed(const QString &detail);
     /// A write goes on although its former values are not on the disk.
     void undoNotKept(const QString &detail);
+    /// withholdsSecrets() has become true.
+    void secretsWithheld();
+    /// Work that was read has Secrets, although keepSecrets() was not called.
+    void storedSecretsFound();
 
 private:
     struct File;
@@ -103,6 +121,8 @@ private:
     int m_waits = 0;        // how often the file had another keeper
     bool m_started = false; // the file was read or set aside, and may be written
     bool m_dirty = false;
+    bool m_withholds = false;
+    SecretFilter m_secrets;
     std::shared_ptr<File> m_file; // shared with the workers
     std::unique_ptr<WriteAheadLog> m_log;
     WorkOrigin m_origin;

@@ -177,11 +177,20 @@ Result<void> writeIntent(QFile &file, const WriteIntent &intent)
     qsizetype room = intent.maxBytes;
     qint64 missing = 0;
     for (quint32 group = 0; group < writes.size(); ++group) {
-        for (const Write &write : writes.at(group)) {
+        const std::vector<Write> together = writes.at(group);
+        const auto isWithheld = [&](const Write &half, const JournalEntry &entry) {
+            const auto other = half.partner.isEmpty()
+                                   ? together.end()
+                                   : std::ranges::find(together, half.partner, &Write::key);
+            return intent.secrets.withholds(entry) ||
+                   (other != together.end() &&
+                    intent.secrets.withholds(JournalEntry::of(*other).value_or(JournalEntry())));
+        };
+        for (const Write &write : together) {
             std::optional<JournalEntry> entry = JournalEntry::of(write);
             if (!entry)
                 continue;
-            if (write.guard == Write::Guard::Nothing || entry->bytes() > room) {
+            if (write.guard == Write::Guard::Nothing || entry->bytes() > room || isWithheld(write, *entry)) {
                 ++missing;
                 continue;
             }

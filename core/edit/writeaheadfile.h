@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/edit/journal.h"
+#include "core/edit/secretfilter.h"
 
 #include <QMutex>
 #include <QString>
@@ -18,7 +19,8 @@ struct WriteIntent
     RunTag tag = {};
     qint64 time = 0; ///< milliseconds since 1970
     std::shared_ptr<const Writes> writes = {};
-    qsizetype maxBytes = 0; ///< as JournalEntry::bytes(); the keys beyond that are only counted
+    qsizetype maxBytes = 0;    ///< as JournalEntry::bytes(); the keys beyond that are only counted
+    SecretFilter secrets = {}; ///< the keys that it withholds are only counted, too
 };
 
 /// The file of a WriteAheadLog. Intents are appended as records with a checksum each, so the end of the

@@ -7,8 +7,9 @@
 
 namespace etcdscope {
 
-WriteAheadLog::WriteAheadLog(std::shared_ptr<WriteAheadFile> file)
+WriteAheadLog::WriteAheadLog(std::shared_ptr<WriteAheadFile> file, const SecretFilter &secrets)
     : m_file(std::move(file))
+    , m_secrets(secrets)
 {
     m_thread.setMaxThreadCount(1);
 }
@@ -47,6 +48,7 @@ void WriteAheadLog::append(Waiting waiting)
     if (waiting.promise.ended()) // cancelled while it waited, so nothing is sent
         return;
     waiting.intent.number = ++m_lastNumber;
+    waiting.intent.secrets = m_secrets;
     m_open[waiting.intent.tag.id] = m_lastNumber;
     m_underWay.emplace(m_lastNumber, std::move(waiting.promise));
     m_thread.start([this, intent = std::move(waiting.intent)] {

@@ -24,7 +24,8 @@ class WriteAheadLog final : public QObject
     Q_DISABLE_COPY_MOVE(WriteAheadLog)
 
 public:
-    explicit WriteAheadLog(std::shared_ptr<WriteAheadFile> file);
+    /// `secrets` is borrowed.
+    WriteAheadLog(std::shared_ptr<WriteAheadFile> file, const SecretFilter &secrets);
     ~WriteAheadLog() override;
 
     /// Says that the file was read, and may be written. Intents wait for this or for giveUp().
@@ -32,7 +33,8 @@ public:
     /// Answers the intents that wait with an error: the file is not this log's to write.
     void giveUp();
 
-    /// See Journal::beginWrites(). The log gives the intent its number. Cancelling only drops the answer.
+    /// See Journal::beginWrites(). The log gives the intent its number and its filter. Cancelling only drops
+    /// the answer.
     [[nodiscard]] Call<void> begin(const WriteIntent &intent);
     void end(quint64 run);
     /// Whether the disk would take an intent of this size now.
@@ -58,6 +60,7 @@ private:
     void append(Waiting waiting);
 
     const std::shared_ptr<WriteAheadFile> m_file;
+    const SecretFilter &m_secrets;
     bool m_isStarted = false;
     quint64 m_lastNumber = 0;
     std::vector<Waiting> m_waiting;              // for start()

@@ -77,7 +77,8 @@ struct Profile
     int connectTimeout = 10'000; ///< milliseconds for one attempt at one endpoint
     int callTimeout = 10'000;    ///< milliseconds for one small call
     bool autoOpen = false;       ///< open when the program starts
-    bool keepWork = true; ///< save drafts and journal on disk (0600); false in a new production profile
+    bool keepWork = true;     ///< save drafts and journal on disk (0600); false in a new production profile
+    bool keepSecrets = false; ///< that work may have the values of Kubernetes Secrets
 
     /// The address comes from an imported file or a link, and the user has not saved the profile since. Such
     /// an address gets only secrets that the user typed for this profile.

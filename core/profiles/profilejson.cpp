@@ -288,6 +288,7 @@ QJsonObject profileToJson(const Profile &profile)
         {text("callTimeout"), profile.callTimeout},
         {text("autoOpen"), profile.autoOpen},
         {text("keepWork"), profile.keepWork},
+        {text("keepSecrets"), profile.keepSecrets},
         {text("fromOthers"), profile.isFromOthers},
     };
 }
@@ -342,6 +343,7 @@ Profile profileFromJson(const QJsonObject &json, QStringList *unreadable)
     fields.read("autoOpen", profile.autoOpen, false);
     profile.keepWork = !profile.environment.isProduction(); // where nothing is said
     fields.read("keepWork", profile.keepWork, false);
+    fields.read("keepSecrets", profile.keepSecrets, false);
     fields.read("fromOthers", profile.isFromOthers, true);
     return profile;
 }

@@ -328,6 +328,7 @@ Result<ProfileStore::Imported> ProfileStore::import(const QByteArray &bytes, con
     for (const ProfileDocument::Entry &entry : std::as_const(document->entries)) {
         Profile profile = entry.profile;
         profile.autoOpen = false;
+        profile.keepSecrets = false; // nobody agrees to that for somebody else
         profile.isFromOthers = true;
         profile.name = inOneLine(profile.name);
         profile.folder = importedFolder(folder + profile.folder);
@@ -338,6 +339,7 @@ Result<ProfileStore::Imported> ProfileStore::import(const QByteArray &bytes, con
             Profile known = there->profile;
             known.folder = profile.folder;
             known.autoOpen = false;
+            known.keepSecrets = false;
             known.isFromOthers = true;
             known.tls.acceptedFingerprints.clear();
             if (known == profile) {

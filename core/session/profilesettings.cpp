@@ -81,6 +81,7 @@ Result<SessionSettings> sessionSettings(const Profile &profile)
     settings.environment = profile.environment;
     settings.readOnly = profile.readOnly;
     settings.keepWork = profile.keepWork;
+    settings.keepSecrets = profile.keepSecrets;
     settings.profile = profile.id;
     settings.isFromOthers = profile.isFromOthers;
     return settings;
@@ -111,6 +112,7 @@ Profile profileOf(const SessionSettings &settings)
     profile.environment = settings.environment;
     profile.readOnly = settings.readOnly;
     profile.keepWork = settings.keepWork;
+    profile.keepSecrets = settings.keepSecrets;
     profile.isFromOthers = settings.isFromOthers;
     return profile;
 }

@@ -38,6 +38,7 @@ struct SessionSettings
     Environment environment = {};
     bool readOnly = false;     ///< the initial state; see Session::setReadOnly()
     bool keepWork = true;      ///< whether drafts, journal and key names may be saved on disk
+    bool keepSecrets = false;  ///< as Profile::keepSecrets
     QUuid profile = {};        ///< null = opened by its address, without a profile
     bool isFromOthers = false; ///< as Profile::isFromOthers
     bool loadsKeys = true;     ///< false = opening only asks for the status of the cluster

@@ -315,8 +315,7 @@ void ChangesView::askToForget()
 
 int ChangesView::unsavedCount() const
 {
-    return (m_keys.drafts().isKept() ? 0 : int(m_keys.stage().counts().changes)) +
-           (m_transaction && m_transaction->hasUnsaved());
+    return int(m_keys.changesInMemoryOnly()) + (m_transaction && m_transaction->hasUnsaved());
 }
 
 bool ChangesView::showsTransaction() const

@@ -66,6 +66,8 @@ QString ChangeText::title(const JournalRun &run, const Journal &journal, char se
         return shortName(keys == 1 ? prefix : prefix.first(prefix.lastIndexOf(separator) + 1));
     };
     const auto keysIn = [&](const QByteArray &prefix) {
+        if (keys == 1 && !run.withheld.isEmpty())
+            return shortName(run.withheld.first());
         const QString where = run.missing > 0 ? QString() : place(prefix);
         if (keys == 1 && !where.isEmpty())
             return where;
@@ -122,6 +124,8 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features)
         parts += run.isTakenBack() ? tr("undone") : tr("partly undone");
     if (run.missing > 0)
         parts += tr("%1 cannot be undone").arg(keysText(run.missing));
+    if (!run.withheld.isEmpty())
+        parts += tr("values of %Ln Secret(s) not kept on disk", nullptr, int(run.withheld.size()));
     if (run.size() == 1)
         parts += onlyEffect;
     for (const auto &[count, words] : {std::pair{sum.created, tr("%1 created")},

@@ -161,6 +161,8 @@ void JournalPanel::showMatches(const Matches &matches)
                                                  : tr("None of the keys that you changed matches.");
     if (!m_keys.drafts().isKept())
         notes += tr("This list and the stage are kept until you close this tab.");
+    else if (m_keys.workKeeper() && m_keys.workKeeper()->withholdsSecrets())
+        notes += tr("Changes of Secrets are kept until you close this tab.");
     m_note->setText(notes.join(u' '));
     m_note->setVisible(!notes.isEmpty());
     emit refreshed();
@@ -204,10 +206,11 @@ void JournalPanel::fill(ReviewPage &review)
 {
     const Match match = m_matches.value(current());
     review.setTitle(ChangeText::title(match.run, m_keys.journal(), m_keys.index().separator()));
-    review.nothing().setContent(tr("The former values are not known"),
-                                match.run.missing > 0
-                                    ? tr("They were too large to keep, or they were not read.")
-                                    : tr("No answer came. The transaction may have run."));
+    review.nothing().setContent(
+        tr("The former values are not known"),
+        !match.run.withheld.isEmpty() ? tr("The values of Secrets were not kept on disk.")
+        : match.run.missing > 0 ? tr("They were too large to keep, were not read, or belong to a Secret.")
+                                : tr("No answer came. The transaction may have run."));
     review.setItems(match.entries.size(), [this, match](qsizetype row) {
         ReviewItem item = ChangeText::item(match.run, match.entries[row]);
         item.encoding = m_keys.preferences().rules().ruleOf(item.key).encoding;

@@ -52,6 +52,8 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     , m_keepWork(named(new QCheckBox(tr("&Keep unsaved edits, undo history and key names on disk"), this),
                        "form.keepWork", tr("Keep unsaved edits, undo history and key names on disk")))
     , m_keepNote(new FieldNote(m_keepWork))
+    , m_keepSecrets(named(new QCheckBox(tr("Also keep the &values of Kubernetes Secrets"), this),
+                          "form.keepSecrets", tr("Also keep the values of Kubernetes Secrets")))
 {
     m_folder->setEditable(true);
     m_folder->setInsertPolicy(QComboBox::NoInsert);
@@ -74,6 +76,12 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
         "names and some values from the cluster. Only you can read them. Favourites and chosen formats are "
         "always kept."));
 
+    auto *const secretsNote = new FieldNote(m_keepSecrets);
+    secretsNote->explain(
+        tr("The files are not encrypted. Without this, edits of a Secret and their undo last "
+           "until its tab is closed."));
+    m_keepSecrets->setEnabled(false);
+
     auto *environmentRow = new QHBoxLayout;
     environmentRow->setSpacing(8);
     environmentRow->addWidget(m_kind);
@@ -89,7 +97,11 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     layout->addRow(QString(), m_autoOpen);
     layout->addRow(QString(), m_keepWork);
     layout->addRow(QString(), m_keepNote);
+    layout->addRow(QString(), m_keepSecrets);
+    layout->addRow(QString(), secretsNote);
 
+    connect(m_keepWork, &QCheckBox::toggled, m_keepSecrets, &QWidget::setEnabled);
+    connect(m_keepSecrets, &QCheckBox::clicked, this, &FormGroup::changed);
     connect(m_name, &QLineEdit::textEdited, this, &FormGroup::changed);
     connect(m_folder, &QComboBox::editTextChanged, this, &FormGroup::changed);
     connect(m_kind, &QComboBox::activated, this, &GeneralGroup::environmentChosen);
@@ -126,6 +138,7 @@ void GeneralGroup::present(const Profile &profile)
     m_readOnly->setChecked(profile.readOnly);
     m_autoOpen->setChecked(profile.autoOpen);
     m_keepWork->setChecked(profile.keepWork);
+    m_keepSecrets->setChecked(profile.keepSecrets);
     updateEnvironment();
 }
 
@@ -137,6 +150,7 @@ void GeneralGroup::apply(Profile &profile) const
     profile.readOnly = m_readOnly->isChecked();
     profile.autoOpen = m_autoOpen->isChecked();
     profile.keepWork = m_keepWork->isChecked();
+    profile.keepSecrets = m_keepSecrets->isChecked();
 }
 
 void GeneralGroup::focusFirst()

@@ -52,6 +52,7 @@ private:
     QCheckBox *m_autoOpen;
     QCheckBox *m_keepWork;
     FieldNote *m_keepNote;
+    QCheckBox *m_keepSecrets;
     QString m_colour;
     bool m_wasProduction = false; // as it was presented
     bool m_wasReadOnly = false;

@@ -240,7 +240,7 @@ void KeySpaceView::focusValue()
 int KeySpaceView::unsavedCount() const
 {
     m_panel->page().flush();
-    return (m_keys.drafts().isKept() ? 0 : int(m_keys.drafts().size())) + (m_panel->hasNewKey() ? 1 : 0);
+    return int(m_keys.draftsInMemoryOnly()) + (m_panel->hasNewKey() ? 1 : 0);
 }
 
 StoreFeatures KeySpaceView::features() const

@@ -96,8 +96,8 @@ void TemplateMenu::askForName()
         TemplateStore::Texts texts = m_keys.templates().texts();
         texts[name] = parsed.input.value_or(m_text());
         m_keys.templates().setTexts(texts);
-        emit noted((m_keys.drafts().isKept() ? tr("“%1” is kept with this connection.")
-                                             : tr("“%1” is kept until you close this tab."))
+        emit noted((m_keys.keepsTemplate(texts[name]) ? tr("“%1” is kept with this connection.")
+                                                      : tr("“%1” is kept until you close this tab."))
                        .arg(name));
     });
     question->open();

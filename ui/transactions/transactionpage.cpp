@@ -203,7 +203,7 @@ bool TransactionPage::hasUnsaved() const
 {
     const QString text = m_editor->text();
     return text != m_settled && !text.trimmed().isEmpty() &&
-           !(m_keys.drafts().isKept() && m_keys.templates().texts().values().contains(text));
+           !(m_keys.keepsTemplate(text) && m_keys.templates().texts().values().contains(text));
 }
 
 void TransactionPage::replaceText(const QString &text)

@@ -271,14 +271,21 @@ void describeEdits(SessionSummary &summary, const Session &session)
 {
     int kept = 0;
     int lost = 0;
+    bool losesOnlySecrets = true;
     for (Link *link : session.links()) {
         const DraftStore &drafts = link->keys().drafts();
-        (drafts.isKept() ? kept : lost) += int(drafts.size());
+        const int inMemory = int(link->keys().draftsInMemoryOnly());
+        lost += inMemory;
+        kept += int(drafts.size()) - inMemory;
+        losesOnlySecrets = losesOnlySecrets && (inMemory == 0 || drafts.isKept());
     }
     if (lost > 0) {
         summary.unsaved = SessionWords::tr("%n unsaved edit(s), only in this window", nullptr, kept + lost);
-        summary.unsavedDetail = SessionWords::tr(
-            "This session does not keep edits on disk. They are lost if Etcdscope or the computer crashes.");
+        summary.unsavedDetail = losesOnlySecrets
+                                    ? SessionWords::tr("Edits of Secrets are not kept on disk. They are lost "
+                                                       "if Etcdscope or the computer crashes.")
+                                    : SessionWords::tr("This session does not keep edits on disk. They are "
+                                                       "lost if Etcdscope or the computer crashes.");
     } else if (kept > 0) {
         summary.unsaved = SessionWords::tr("%n unsaved edit(s)", nullptr, kept);
         summary.unsavedDetail = SessionWords::tr("They are also kept on disk and come back after a restart.");

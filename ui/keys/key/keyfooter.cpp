@@ -128,7 +128,10 @@ QString KeyFooter::noteText()
         return m_passing;
     if (!m_key.mayWrite())
         return tr("Not saved: this user may not write this key");
-    return draft->base.modRevision == 0 ? tr("Not saved: new key") : changedText(*draft);
+    const QString text = draft->base.modRevision == 0 ? tr("Not saved: new key") : changedText(*draft);
+    const WorkKeeper *const keeper = m_key.keys().workKeeper();
+    return keeper && keeper->secrets().withholds(*draft) ? tr("%1. A Secret is not kept on disk").arg(text)
+                                                         : text;
 }
 
 QString KeyFooter::changedText(const Draft &draft)
