@@ -9,6 +9,7 @@
 #include "ui/tables/tablemodel.h"
 #include "ui/tables/tableview.h"
 #include "ui/values/decodingtext.h"
+#include "ui/values/objecttext.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
@@ -280,6 +281,8 @@ void TableActions::sayRefusal(const RowStager::Refusal &refusal)
     const QString name = layout.nameOf(refusal.key).left(100);
     if (refusal.reading)
         warn(tr("Nothing was staged. %1").arg(errorSentence(*refusal.reading)));
+    else if (refusal.breaksObject && refusal.encoding)
+        warn(tr("Nothing was staged for row %1. %2").arg(name, ObjectText::refusal(*refusal.encoding)));
     else if (refusal.isRenamed)
         warn(tr("Nothing was staged. A renaming of %1 is staged. Apply it first.").arg(name));
     else if (refusal.encoding && refusal.encoding->problem == DecodingProblem::NotANumber)
