@@ -25,6 +25,8 @@ etcdscope_room(
   objecttext.h
   secretbutton.cpp
   secretbutton.h
+  secretcover.cpp
+  secretcover.h
   valueanalysis.cpp
   valueanalysis.h
   valuebar.cpp

@@ -5,6 +5,7 @@
 #include "core/values/secret.h"
 #include "core/values/valuetext.h"
 #include "ui/values/secretbutton.h"
+#include "ui/values/secretcover.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/diffrows.h"
@@ -128,16 +129,7 @@ void ValueChangeView::showValue()
     m_rows->setRows({});
     m_stack->setCurrentWidget(m_rows);
     m_comparing = onWorker(
-        this,
-        [value, encoding = m_encoding] {
-            constexpr qsizetype maxRows = 2'000;
-            QList<TextRow> rows;
-            if (const std::optional<ValueText> covered = coveredText(value, encoding)) {
-                for (const QByteArray &line : covered->text.trimmed().split('\n').mid(0, maxRows))
-                    rows += TextRow{QString::fromUtf8(line.left(1'000)), {}};
-            }
-            return rows;
-        },
+        this, [value, encoding = m_encoding] { return coveredRows(value, encoding); },
         [this](const QList<TextRow> &rows) {
             m_secret->setVisible(!rows.isEmpty());
             rows.isEmpty() ? openEditor() : m_rows->setRows(rows);

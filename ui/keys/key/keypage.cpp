@@ -3,6 +3,7 @@
 
 #include "core/edit/guard/writeguard.h"
 #include "core/edit/openkey.h"
+#include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "core/values/safefilename.h"
 #include "core/values/valuetext.h"
@@ -21,6 +22,7 @@
 #include "ui/keys/key/timetolivepanel.h"
 #include "ui/keys/keyactions.h"
 #include "ui/values/objecttext.h"
+#include "ui/values/secretcover.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/widgets/announce.h"
@@ -57,6 +59,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     , m_body(new PageStack(this))
     , m_merging(new MergePanel(key.features(), this))
     , m_editor(new ValueEditor(QStringLiteral("value"), this))
+    , m_cover(new SecretCover(QStringLiteral("key"), m_editor, this))
     , m_fileMessage(new MessageBar(this))
     , m_refusal(new MessageBar(this))
     , m_files(new ValueFiles(*m_editor, *m_fileMessage, this))
@@ -73,7 +76,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     auto *const editing = new QSplitter(Qt::Vertical, this);
     editing->setChildrenCollapsible(false);
     editing->addWidget(m_merging);
-    editing->addWidget(m_editor);
+    editing->addWidget(m_cover);
     for (QWidget *page : std::initializer_list<QWidget *>{editing, m_save, m_notice})
         m_body->addWidget(page);
 
@@ -154,6 +157,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     connect(m_save, &SaveSheet::cancelled, this, &KeyPage::backToEditor);
     connect(m_save, &SaveSheet::staged, this, &KeyPage::stage);
     connect(m_save, &SaveSheet::confirmed, this, [this] { confirmSave(m_save->warnsOfApiServer()); });
+    connect(&key.keys().preferences(), &Preferences::changed, this, &KeyPage::coverSecret);
     connect(&key, &OpenKey::opened, this, &KeyPage::showKey);
     connect(&key, &OpenKey::valueReplaced, this, &KeyPage::showValue);
     connect(&key, &OpenKey::factsChanged, this, &KeyPage::showFacts);
@@ -170,6 +174,7 @@ void KeyPage::connectFiles(char separator)
     const auto save = [this, separator] { m_files->askSave(safeFileName(m_key.key(), separator)); };
     connect(m_actions.saveFile, &QAction::triggered, this, save);
     connect(m_editor, &ValueEditor::saveToFileRequested, this, save);
+    connect(m_actions.find, &QAction::triggered, m_cover, &SecretCover::uncover);
     connect(m_actions.find, &QAction::triggered, m_editor, &ValueEditor::find);
     connect(m_actions.findNext, &QAction::triggered, m_editor, [this] { m_editor->findNext(true); });
     connect(m_actions.findPrevious, &QAction::triggered, m_editor, [this] { m_editor->findNext(false); });
@@ -179,6 +184,7 @@ void KeyPage::showKey()
 {
     if (m_header->key() != m_key.key()) {
         m_files->leave();
+        m_cover->reset();
         m_refusal->dismiss();
         m_messages->reset();
         m_footer->forgetPassing();
@@ -191,6 +197,7 @@ void KeyPage::showKey()
     m_header->setKey(m_key.key());
     m_editor->setAccessibleName(m_header->findChild<KeyLabel *>()->accessibleName());
     const OpenKey::State state = m_key.state();
+    coverSecret();
     if (m_key.hasValue()) {
         if (m_body->currentIndex() == NoticePage) {
             if (m_focusWhenRead && isVisible()) {
@@ -276,8 +283,15 @@ void KeyPage::showValue()
     } else if (m_body->currentIndex() == NoticePage) {
         showKey();
     } else {
+        coverSecret();
         m_editor->setValue(m_key.value());
     }
+}
+
+void KeyPage::coverSecret()
+{
+    if (m_key.hasValue())
+        m_cover->present(m_key.value(), m_format->encoding());
 }
 
 void KeyPage::showFacts()
@@ -518,9 +532,11 @@ void KeyPage::flush()
 
 void KeyPage::focusValue()
 {
-    if (m_body->currentIndex() == EditorPage)
-        m_editor->focusViewer();
-    else if (m_key.state() == OpenKey::State::Reading)
+    if (m_body->currentIndex() == EditorPage) {
+        m_cover->uncover();
+        return m_editor->focusViewer();
+    }
+    if (m_key.state() == OpenKey::State::Reading)
         m_focusWhenRead = true; // what is typed meanwhile must not end up elsewhere
     else if (m_body->currentIndex() != NoticePage)
         m_body->currentWidget()->setFocus(Qt::OtherFocusReason);

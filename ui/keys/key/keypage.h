@@ -26,6 +26,7 @@ class MergePanel;
 class MessageBar;
 class OpenKey;
 class SaveSheet;
+class SecretCover;
 class TimeToLivePanel;
 class ValueFiles;
 class WriteTarget;
@@ -50,6 +51,7 @@ public:
     void editTimeToLive();
     /// Hands the keystrokes that the editor holds back to the open key. Call this before another key opens.
     void flush();
+    /// Also shows the values of a Secret.
     void focusValue();
     [[nodiscard]] ValueEditor &editor() { return *m_editor; }
 
@@ -66,6 +68,7 @@ private:
     enum Page { EditorPage, SavePage, NoticePage, ConflictPage };
     void showKey();
     void showValue();
+    void coverSecret();
     void showFacts();
     void showMessage();
     void showNotice();
@@ -100,6 +103,7 @@ private:
     QStackedWidget *m_body;
     MergePanel *m_merging;
     ValueEditor *m_editor;
+    SecretCover *m_cover; // holds m_editor
     MessageBar *m_fileMessage;
     MessageBar *m_refusal;
     ValueFiles *m_files;

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/values/secretcover.h"
+
+#include "core/base/onworker.h"
+#include "core/values/secret.h"
+#include "ui/values/secretbutton.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/pagestack.h"
+
+#include <QVBoxLayout>
+
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+QList<TextRow> coveredRows(const QByteArray &value, const Encoding &encoding)
+{
+    constexpr qsizetype maxRows = 2'000;
+    QList<TextRow> rows;
+    if (const std::optional<ValueText> covered = coveredText(value, encoding)) {
+        for (const QByteArray &line : covered->text.trimmed().split('\n').mid(0, maxRows))
+            rows += TextRow{QString::fromUtf8(line.left(1'000)), {}};
+    }
+    return rows;
+}
+
+SecretCover::SecretCover(const QString &name, QWidget *editor, QWidget *parent)
+    : QWidget(parent)
+    , m_editor(editor)
+    , m_tools(new FrameRow(FrameRow::Kind::Tools, this))
+    , m_button(new SecretButton(name, this))
+    , m_stack(new PageStack(this))
+    , m_rows(new RowTextView(this))
+{
+    m_rows->setObjectName(name + QStringLiteral("CoveredRows"));
+    m_rows->setAccessibleName(tr("Secret without its values"));
+    m_tools->parts().addWidget(m_button);
+    m_tools->parts().addStretch(1);
+    m_button->show();
+    m_stack->addWidget(editor);
+    m_stack->addWidget(m_rows);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_tools);
+    layout->addWidget(m_stack, 1);
+    connect(m_button, &SecretButton::switched, this, &SecretCover::arrange);
+    arrange();
+}
+
+void SecretCover::present(const QByteArray &value, const Encoding &encoding)
+{
+    // A value that the user is typing may become a Secret.
+    const bool hadMarks = std::exchange(m_hasMarks, isAnySecret(encoding.key, value));
+    if (!hadMarks && m_editor->isVisible() && m_editor->isAncestorOf(window()->focusWidget()))
+        uncover();
+    m_covering.cancel();
+    m_isSecret = m_hasMarks && mayBeSecret(value, encoding);
+    arrange();
+    if (!m_isSecret)
+        return;
+    m_covering = onWorker(
+        this, [value, encoding] { return coveredRows(value, encoding); },
+        [this](const QList<TextRow> &rows) {
+            m_rows->setRows(rows);
+            m_isSecret = !rows.isEmpty();
+            arrange();
+        });
+}
+
+void SecretCover::uncover()
+{
+    if (!m_button->showsValues())
+        m_button->click();
+}
+
+void SecretCover::reset()
+{
+    m_covering.cancel();
+    m_button->cover();
+    m_rows->setRows({});
+}
+
+void SecretCover::arrange()
+{
+    m_tools->setVisible(m_isSecret);
+    m_stack->setCurrentWidget(m_isSecret && !m_button->showsValues() ? m_rows : m_editor);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/values/encoding.h"
+#include "ui/widgets/rowtextview.h"
+
+#include <QByteArray>
+#include <QList>
+#include <QWidget>
+
+class QStackedWidget;
+
+namespace etcdscope {
+
+class FrameRow;
+class SecretButton;
+
+/// The lines of a Secret with masks; none for any other value. Call it on a worker.
+[[nodiscard]] QList<TextRow> coveredRows(const QByteArray &value, const Encoding &encoding);
+
+/// Shows a Kubernetes Secret with masks in place of its editor, until the user asks for the values. For any
+/// other value it is only the editor.
+class SecretCover final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(SecretCover)
+
+public:
+    /// Takes over `editor`. The object names of its parts are `name` + "CoveredRows" and "ShowValues".
+    SecretCover(const QString &name, QWidget *editor, QWidget *parent);
+
+    /// Call it before the editor gets this value or this encoding, which has the key.
+    void present(const QByteArray &value, const Encoding &encoding);
+    /// The user wants the editor.
+    void uncover();
+    /// Another key is opened.
+    void reset();
+
+private:
+    void arrange();
+
+    QWidget *m_editor;
+    FrameRow *m_tools;
+    SecretButton *m_button;
+    QStackedWidget *m_stack;
+    RowTextView *m_rows;
+    bool m_hasMarks = false; // as isAnySecret()
+    bool m_isSecret = false; // and it can be read
+    Call<void> m_covering;
+};
+
+} // namespace etcdscope
