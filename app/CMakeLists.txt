@@ -32,6 +32,8 @@ add_library(
   measure/processclock.h
   playgroundlauncher.cpp
   playgroundlauncher.h
+  productionoffer.cpp
+  productionoffer.h
   profileservices.cpp
   profileservices.h
   program.cpp
@@ -102,6 +104,7 @@ target_link_libraries(
           etcdscope_edit
           etcdscope_history
           etcdscope_transfer
+          etcdscope_objects
           etcdscope_coordination
           etcdscope_cluster
           etcdscope_preferences

@@ -5,6 +5,7 @@
 #include "app/cacheshelf.h"
 #include "app/fileopener.h"
 #include "app/playgroundlauncher.h"
+#include "app/productionoffer.h"
 #include "app/profileservices.h"
 #include "app/programdialogs.h"
 #include "app/sessionrestore.h"
@@ -473,6 +474,8 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
     if (cache)
         CacheShelf::tellOf(*cache, *view);
     m_tabs->follow(view);
+    connect(new ProductionOffer(*view, m_settings), &ProductionOffer::accepted, m_tabs.get(),
+            [this, view] { m_tabs->treatAsProduction(view); });
     connect(view, &SessionView::snapshotRequested, m_files.get(), &FileOpener::openSnapshot);
     if (!m_firstShown && m_commandLine.opensSession()) {
         auto *arrival = new Arrival(*view, m_commandLine);

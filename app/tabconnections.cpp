@@ -71,6 +71,25 @@ void TabConnections::follow(SessionView *view)
         attach(view, *profile);
 }
 
+void TabConnections::treatAsProduction(SessionView *view)
+{
+    ProfileStore &store = m_connections.store();
+    const Profile inUse = store.profile(idOf(view)).value_or(profileOf(view->session().settings()));
+    Profile careful = inUse;
+    careful.environment.kind = Environment::Kind::Production;
+    careful.readOnly = true;
+    careful.keepWork = false;
+    if (!store.replace(careful)) {
+        Profile openedWith = inUse;
+        openedWith.id = store.add(careful);
+        emit addressSaved(view);
+        attach(view, openedWith);
+        view->setKept(true);
+        note(openedWith.id, {}); // if the user keeps this tab open, it offers to open again
+    }
+    openAnew(view, {});
+}
+
 QUuid TabConnections::idOf(SessionView *view) const
 {
     const auto openedWith = m_openedWith.constFind(view);

@@ -30,6 +30,9 @@ public:
 
     /// Call this for every session that is shown.
     void follow(SessionView *view);
+    /// Changes the connection of the tab as its form does for Production, and opens it again. A tab that was
+    /// opened by address gets a saved connection.
+    void treatAsProduction(SessionView *view);
 
 signals:
     /// Replace the session of this view by one with these settings.

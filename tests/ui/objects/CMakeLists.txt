@@ -20,6 +20,10 @@ etcdscope_tests(
   watch
   ui_changes
   ui_query
+  models
+  ui_connections
+  ui_leases
+  ui_transfer
   ui_window
   app
   keysaccess
@@ -34,3 +38,4 @@ etcdscope_tests(
 etcdscope_test_classes(ui_objects CLASSES objectedits objectpage LABELS ui)
 etcdscope_test_classes(ui_objects CLASSES apiserverprefixes objectnames LABELS ui)
 etcdscope_test_classes(ui_objects CLASSES objectcheckwindow LABELS ui)
+etcdscope_test_classes(ui_objects CLASSES coveredsecrets kubernetescare LABELS ui integration TIMEOUT 400)
