@@ -19,7 +19,7 @@ endfunction()
 etcdscope_sanitized_sources(base error printable steadytime threadclock utf8 wholefile)
 etcdscope_sanitized_sources(cluster metrics)
 etcdscope_sanitized_sources(commands quoting txnsource)
-etcdscope_sanitized_sources(edit journal savedwork stage/stagedchange write writeaheadfile)
+etcdscope_sanitized_sources(edit journal savedwork secretfilter stage/stagedchange write writeaheadfile)
 etcdscope_sanitized_sources(keys decodedkey fuzzypattern indexfile indexwalk keyblock keychanges keycursor keyindex
                             keymatcher keytree)
 etcdscope_sanitized_sources(kubernetes)
@@ -30,7 +30,8 @@ etcdscope_sanitized_sources(
   profiledocument profileimport profilejson shellwords unusedwords)
 etcdscope_sanitized_sources(
   query bareliteral catalogsampler completion exactdecimal fieldcatalog fieldcomparison fieldfinder fieldtree
-  fieldtreejson matchinglines plaintextsearch queriedvalue query querycells querycondition querymatcher querynumber
+  fieldtreejson kubectlcells kubectlcolumns
+  matchinglines plaintextsearch queriedvalue query querycells querycondition querymatcher querynumber
   queryparser querysyntax querytally querytext querytree textpattern)
 etcdscope_sanitized_sources(rpc gatewayjson status)
 etcdscope_sanitized_sources(snapshot boltreader keyorder packedreader packedsnapshot packedstream rawfile scratchfile

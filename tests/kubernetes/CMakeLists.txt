@@ -10,6 +10,7 @@ etcdscope_tests(
   values
   store
   keys
+  query
   edit
   objects
   session

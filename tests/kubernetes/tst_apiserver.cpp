@@ -3,6 +3,7 @@
 #include "core/objects/apiserverprefixes.h"
 #include "core/objects/manifest.h"
 #include "core/objects/objectcheck.h"
+#include "core/query/kubectlcolumns.h"
 #include "core/values/kubernetesobject.h"
 #include "core/values/notation.h"
 #include "core/values/valuetext.h"
@@ -208,6 +209,50 @@ private slots:
         QVERIFY2(differences.isEmpty(), qPrintable(differences.join(u'\n')));
         qInfo() << theirs.size() << "objects of" << kinds.size() << "kinds";
         QVERIFY2(kinds.size() == m_api.resources().size(), "objects.yaml lacks a kind of this release");
+    }
+
+    void columnsAreWhatKubectlPrints()
+    {
+        static const QRegularExpression heading(uR"(\S+( \S+)*)"_s);
+        std::map<QByteArray, QStringList> tables; // by kind
+        QStringList differences;
+        qsizetype compared = 0;
+        for (const auto &[key, value] : stored()) {
+            const Datum object = decodeValue(value, encodingFor(key)).datum;
+            const QList<FieldPath> columns = kubectlColumns(object);
+            const ObjectHead head = headOfObject(clearValue(value, key, m_keys.get()).bytes);
+            if (columns.isEmpty() || head.kind == "Event" ||
+                !key.endsWith('/' + head.name)) // Events have no names there
+                continue;
+            QStringList &lines = tables[head.kind];
+            if (lines.isEmpty())
+                lines = QString::fromUtf8(printedBy(u"get -A -o wide "_s + QString::fromUtf8(head.kind)))
+                            .split(u'\n');
+            const QString start =
+                QString::fromUtf8(QByteArray(head.nameSpace + ' ' + head.name).trimmed()) + u' ';
+            const auto line = std::ranges::find_if(
+                lines, [&](const QString &one) { return one.simplified().startsWith(start); });
+            QList<QRegularExpressionMatch> heads;
+            for (const QRegularExpressionMatch &match : heading.globalMatch(lines.first()))
+                heads += match;
+            for (qsizetype i = 0; i < heads.size() && line != lines.end(); ++i) {
+                const auto column = std::ranges::find_if(columns, [&](const FieldPath &one) {
+                    return QString::fromUtf8(kubectlHeading(one)).toUpper() == heads[i].captured();
+                });
+                const qsizetype end = i + 1 < heads.size() ? heads[i + 1].capturedStart() : line->size();
+                const QString theirs = line->left(end).mid(heads[i].capturedStart()).trimmed();
+                const QByteArray ours =
+                    column == columns.end() ? QByteArray() : kubectlCell(object, *column).value_or("?");
+                if (column == columns.end() || kubectlText(*column, ours, 0) != ours) // a time moves on
+                    continue;
+                ++compared;
+                if (QString::fromUtf8(ours) != theirs)
+                    differences += u"%1 %2: %3, not %4"_s.arg(QString::fromUtf8(key), heads[i].captured(),
+                                                              QString::fromUtf8(ours), theirs);
+            }
+        }
+        QCOMPARE(differences.join(u'\n'), QString());
+        QVERIFY2(tables.size() >= 20 && compared > 100, QByteArray::number(compared).constData());
     }
 
     void anEditedObjectIsReadByTheApiServer()
