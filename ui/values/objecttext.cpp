@@ -7,7 +7,7 @@
 #include "core/values/kubernetesobject.h"
 #include "core/values/valuetext.h"
 #include "ui/values/decodingtext.h"
-#include "ui/widgets/format.h"
+#include "ui/widgets/encryptiontext.h"
 
 #include <QStringList>
 
@@ -34,9 +34,8 @@ QString placeAndCause(const DecodingError &error)
 QString ObjectText::remarks(const ValueText &shown)
 {
     QStringList sentences;
-    if (const auto &by = shown.value.encryptedBy; by && !shown.value.decryptionProblem)
-        sentences +=
-            tr("Decrypted with %1 (%2).").arg(briefObjectName(by->keyName), briefObjectName(by->provider));
+    if (shown.value.isDecrypted())
+        sentences += tr("Decrypted with %1.").arg(EncryptionText::name(*shown.value.encryptedBy));
     const QString release = QString::fromLatin1(newestKubernetes());
     if (shown.isKindUnknown) {
         sentences += tr("Kubernetes %1 does not have this kind, so only its metadata has names. The other "
@@ -57,29 +56,14 @@ QString ObjectText::notDecrypted(const DecodedValue &value, const QByteArray &ke
 {
     if (!value.encryptedBy || !value.decryptionProblem)
         return {};
-    const StoredObject named = objectNamedBy(key).value_or(StoredObject());
+    const QString why = EncryptionText::problem(*value.decryptionProblem, *value.encryptedBy);
+    const std::optional<StoredObject> named = objectNamedBy(key);
+    if (!named)
+        return why;
     const QByteArray path =
-        named.nameSpace.isEmpty() ? named.name : QByteArray(named.nameSpace + '/' + named.name);
-    const QString subject = !named.kind.isEmpty() ? briefObjectName(named.subject())
-                            : !path.isEmpty()     ? tr("The object %1").arg(briefObjectName(path))
-                                                  : tr("This Kubernetes object");
-    const QString keyName = briefObjectName(value.encryptedBy->keyName);
-    const QString encrypted = tr("%1 is encrypted with %2 (%3).")
-                                  .arg(subject, keyName, briefObjectName(value.encryptedBy->provider)) +
-                              u' ';
-    switch (*value.decryptionProblem) {
-    case DecryptionProblem::NoKeys:
-        return encrypted + tr("To read it, choose the EncryptionConfiguration of the API server.");
-    case DecryptionProblem::MissingKey:
-        return encrypted + tr("The chosen EncryptionConfiguration does not have this key.");
-    case DecryptionProblem::Kms:
-        return tr("%1 is encrypted by the KMS plugin %2. Only its key management service can decrypt it.")
-            .arg(subject, keyName);
-    case DecryptionProblem::Rejected:
-        return encrypted + tr("The chosen key of that name does not decrypt it: it is another key, the value "
-                              "is damaged, or it was copied from another etcd key.");
-    }
-    return {};
+        named->nameSpace.isEmpty() ? named->name : QByteArray(named->nameSpace + '/' + named->name);
+    return tr("%1: %2", "a Kubernetes object, and sentences about it")
+        .arg(briefObjectName(named->kind.isEmpty() ? path : named->subject()), why);
 }
 
 QString ObjectText::defect(const ObjectDefect &defect)

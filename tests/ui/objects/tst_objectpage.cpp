@@ -131,19 +131,20 @@ private slots:
         store(secretKey + "-old", "k8s:enc:aescbc:v1:key0:\xff\x01");
         store(secretKey + "-kms", "k8s:enc:kms:v2:vault:\xff\x01");
         open();
-        QVERIFY(goTo(secretKey) && tells("valueNote", "Secret shop/db is encrypted with key2 (aesgcm)") &&
+        QVERIFY(goTo(secretKey) &&
+                tells("valueNote", "Secret shop/db: This object is encrypted with key2 (aesgcm)") &&
                 w->part("noteChooseEncryption"));
         picture("encrypted");
-        QCOMPARE(copiedManifest("Nothing was copied. Secret shop/db is encrypted"), "");
+        QCOMPARE(copiedManifest("Nothing was copied. Secret shop/db: This object is encrypted"), "");
 
         keys().preferences().setEncryptionKeys(testing::encryptionKeys());
         const QByteArray password = "password: " + "hunter22"_qba.toBase64();
-        QVERIFY(shows(password) && tells("valueObjectNote", "ecrypted with key2 (aesgcm)"));
+        QVERIFY(shows(password) && tells("valueObjectNote", "Decrypted with key2 (aesgcm)"));
         picture("decrypted");
         QVERIFY(copiedManifest("with the values of Secrets").contains(password));
         QVERIFY(goTo(secretKey + "-copy") && tells("valueNote", "copied from another"));
-        QVERIFY(goTo(secretKey + "-old") && tells("valueNote", "does not have this key"));
-        QVERIFY(goTo(secretKey + "-kms") && tells("valueNote", "KMS plugin vault") &&
+        QVERIFY(goTo(secretKey + "-old") && tells("valueNote", "has no such key"));
+        QVERIFY(goTo(secretKey + "-kms") && tells("valueNote", "KMS plugin “vault”") &&
                 !w->part("noteChooseEncryption"));
 
         QVERIFY(goTo(secretKey) && shows(password));
