@@ -42,12 +42,14 @@ enum class DecodingProblem {
     MissingKind,     ///< it does not say its apiVersion and kind
     InvalidQuantity, ///< `detail` is the text, such as "2GB"
     InvalidTime,     ///< `detail` is the text
+    WrongType,       ///< a field of protobuf has another wire type than in our table
     InvalidBase64,
     ExpectedText,
     ExpectedList,
     ExpectedMap,
     UnknownField,   ///< when writing: the type has no field `detail`
     DuplicateField, ///< when writing: the name `detail` stands twice in one map
+    NumberedField,  ///< when writing: the field `detail` is not in our table, and was changed
     ChangedKind,    ///< when writing: `detail` is "kind" or "apiVersion"
     NeedsQuotes,    ///< when writing: `detail` has no quotes, and may be meant as a text or as something else
 };

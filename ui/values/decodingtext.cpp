@@ -91,6 +91,11 @@ QString DecodingText::problem(const DecodingError &error)
         return invalidQuantity(error.detail);
     case DecodingProblem::InvalidTime:
         return tr("“%1” is not a time; write it like 2026-01-31T12:00:00Z").arg(error.detail);
+    case DecodingProblem::WrongType:
+        return tr("the field is stored with another type than it has");
+    case DecodingProblem::NumberedField:
+        return tr("the field %1 is known only by its number; change it in the format “Kubernetes Fields”")
+            .arg(error.detail);
     case DecodingProblem::InvalidBase64:
         return tr("this field holds bytes, which are written in Base64");
     case DecodingProblem::ExpectedText:
@@ -106,7 +111,7 @@ QString DecodingText::problem(const DecodingError &error)
     case DecodingProblem::ChangedKind:
         return tr("the %1 of a stored object cannot be changed").arg(error.detail);
     case DecodingProblem::NeedsQuotes:
-        return tr("%1 is ambiguous; write \"%1\" for a text, or else true, false or a plain number")
+        return tr("%1 may be read as another type than you mean; write \"%1\" if it is a text")
             .arg(error.detail);
     }
     return {};
@@ -115,7 +120,8 @@ QString DecodingText::problem(const DecodingError &error)
 QString DecodingText::place(const DecodingError &error)
 {
     if (error.line == 0 && !error.field.isEmpty())
-        return error.field;
+        return error.offset > 0 ? tr("%1, byte %2").arg(error.field, formatNumber(error.offset))
+                                : error.field;
     return error.line > 0 ? tr("line %1, column %2").arg(formatNumber(error.line), formatNumber(error.column))
                           : tr("byte %1").arg(formatNumber(error.offset));
 }
