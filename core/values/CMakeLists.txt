@@ -31,6 +31,18 @@ etcdscope_room(
   formats/formats.h
   formats/json.cpp
   formats/kubernetes.cpp
+  formats/kubernetescheck.cpp
+  formats/kubernetescheck.h
+  formats/kubernetesreader.cpp
+  formats/kubernetesreader.h
+  formats/kubernetesscalars.cpp
+  formats/kubernetesscalars.h
+  formats/kubernetestypes.cpp
+  formats/kubernetestypes.h
+  formats/kuberneteswire.cpp
+  formats/kuberneteswire.h
+  formats/kuberneteswriter.cpp
+  formats/kuberneteswriter.h
   formats/messagepack.cpp
   formats/pickle.cpp
   formats/picklereader.cpp
@@ -58,6 +70,8 @@ etcdscope_room(
   jsonscanner.h
   jsonstyle.cpp
   jsonstyle.h
+  kubernetesobject.cpp
+  kubernetesobject.h
   linematch.cpp
   linematch.h
   merge.cpp

@@ -21,7 +21,7 @@ struct ObjectDefect
     enum class Kind { Undecodable, InvalidQuantity };
 
     Kind kind = Kind::Undecodable;
-    DecodingError error = {}; ///< of Undecodable
+    DecodingError error = {}; ///< for the sentence; TooLarge and TooDeep are our limits, and no fault
     QByteArray field = {};    ///< "spec.containers[0].resources.limits.memory"; may be empty for Undecodable
     QByteArray text = {};     ///< the quantity as it is stored: "2GB"
 };
@@ -54,13 +54,16 @@ struct ObjectHead
 [[nodiscard]] ObjectHead examineObject(const QByteArray &value, const DecodingLimits &limits = {});
 /// Reads only the metadata. It names a defect only if that is in the way.
 [[nodiscard]] ObjectHead headOfObject(const QByteArray &value);
+/// Returns the cause if an API server can read `before`, and cannot read `after` in its place.
+[[nodiscard]] std::optional<DecodingError> damageToObject(const QByteArray &before, const QByteArray &after);
 
 /// An object as `kubectl get -o json --show-managed-fields` shows it, without a resourceVersion.
 struct ApiObject
 {
     Datum datum = {};
     std::optional<DecodingError> error = {};
-    /// The fields that are newer than our table, which `datum` has by their numbers: "spec.43".
+    /// The fields that are newer than our table, which `datum` has by their numbers: "spec.43". Their names
+    /// there are of the kind Integer. At most 1,000 are listed.
     QByteArrayList unknownFields = {};
     bool isKindUnknown = false; ///< it is stored as protobuf, and only its metadata has names
 };

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/valuetext.h"
 
+#include "core/kubernetes/storedobject.h"
 #include "core/values/charsetedit.h"
+#include "core/values/encryption.h"
 #include "core/values/formats/formats.h"
+#include "core/values/formats/kubernetescheck.h"
+#include "core/values/formats/kubernetesreader.h"
 #include "core/values/formats/yaml.h"
 #include "core/values/jsonrewriter.h"
 #include "core/values/jsonstyle.h"
+#include "core/values/kubernetesobject.h"
 #include "core/values/notation.h"
 #include "core/values/valuedetector.h"
 
@@ -45,7 +50,7 @@ void showReadablePart(ValueText &shown, const DecodingLimits &limits)
 {
     using enum DecodingProblem;
     const DecodingProblem problem = shown.value.error->problem;
-    if (problem != Malformed && problem != UnexpectedEnd && problem != TrailingContent)
+    if (problem == TooLarge || problem == TooDeep)
         return;
     if (const Datum part = readablePartOfKubernetes(shown.value.layers.last(), limits); !part.items.empty()) {
         shown.text = yamlOf(part);
@@ -80,6 +85,8 @@ ValueText textOfValue(const QByteArray &value, const Encoding &encoding, Decodin
     } else if (decoder.syntax == TextSyntax::Yaml) {
         shown.text = yamlOf(datum);
         shown.subject = kubernetesSubject(datum);
+        shown.unknownFields = unknownKubernetesFields(content, datum);
+        shown.isKindUnknown = isUnknownKubernetesKind(content, datum);
     } else {
         shown.text = notationOf(datum, longestText);
     }
@@ -87,8 +94,9 @@ ValueText textOfValue(const QByteArray &value, const Encoding &encoding, Decodin
         QThreadPool::globalInstance()->start([last = std::make_shared<Datum>(std::move(datum))] {});
     const bool lacksSchema = shown.value.encoding.format == "flatbuffers" && encoding.schemaFile.isEmpty();
     // No other viewer could mend a text inside a wrapper.
+    const qsizetype layers = shown.value.layers.size() - (shown.value.isDecrypted() ? 1 : 0);
     const bool needsMending =
-        !shown.text.isEmpty() && shown.value.layers.size() > std::max<qsizetype>(1, encoding.wrappers.size());
+        decoder.isText && !shown.text.isEmpty() && layers > std::max<qsizetype>(1, encoding.wrappers.size());
     shown.isEditable = decoder.encode && (!shown.value.error || needsMending) && !lacksSchema &&
                        shown.text.size() < longestText;
     return shown;
@@ -99,7 +107,8 @@ EncodedValue valueOfText(const ValueText &former, const QByteArray &edited)
     const DecodedValue &value = former.value;
     if (edited == former.text)
         return {value.layers.first()};
-    if (former.syntax != TextSyntax::Notation) {
+    const bool isObject = value.encoding.format == kubernetesDecoder.id;
+    if (former.syntax != TextSyntax::Notation && !isObject) {
         const bool isLaidOut = former.syntax == TextSyntax::Json && !value.error;
         EncodedValue encoded =
             valueOfContent(value, isLaidOut ? jsonInStyleOf(value.layers.last(), edited) : edited);
@@ -107,11 +116,12 @@ EncodedValue valueOfText(const ValueText &former, const QByteArray &edited)
             encoded.error = firstUnstorable(edited, charsetOf(value.encoding)).value_or(*encoded.error);
         return encoded;
     }
-    Coding notation(edited);
-    const Datum wanted = parseNotation(notation);
-    EncodedValue encoded = notation.ok()
-                               ? encodeValue(decodeValue(value.layers.first(), value.encoding), wanted)
-                               : EncodedValue{.error = notation.error};
+    const DecodedValue stored = decodeValue(value.layers.first(), value.encoding);
+    Coding text(edited);
+    Datum wanted = isObject ? yamlDecoder.decode(text) : parseNotation(text);
+    if (isObject && text.ok() && !stored.error)
+        text.error = conformEditedObject(wanted, asJson(stored.datum), edited);
+    EncodedValue encoded = text.ok() ? encodeValue(stored, wanted) : EncodedValue{.error = text.error};
     if (auto &error = encoded.error) {
         const QString detail = error->detail;
         error = errorInText(error->problem, std::min(error->offset, edited.size()), edited);
@@ -130,7 +140,7 @@ std::optional<QByteArray> comparedText(const QByteArray &value, const Encoding &
         return shown.value.error || shown.text.size() >= longestText
                    ? std::nullopt
                    : std::optional(shown.text.endsWith('\n') ? shown.text : shown.text + '\n');
-    if (shown.value.layers.size() <= encoding.wrappers.size())
+    if (!shown.value.isUnwrapped())
         return std::nullopt;
     const QByteArray &content = shown.value.layers.last();
     const bool isMinified = shown.syntax == TextSyntax::Json && (shown.value.error || isOneLine(content)) &&
@@ -147,7 +157,8 @@ Difference readableDifference(const QByteArray &left, const QByteArray &right, c
     const bool isReadable = used.isBare("json") ? !isOneLine(example) || right.count('\n') >= 3 ||
                                                       std::max(left.size(), right.size()) <= readableLine
                                                 : used.isBare("text") || used.isBare("yaml");
-    if (isReadable || used.format == "binary")
+    const bool isDecrypted = used.encryptionKeys && (isEncrypted(left) || isEncrypted(right));
+    if ((isReadable && !isDecrypted) || used.format == "binary")
         return differenceOf(left, right);
     const auto before = comparedText(left, used);
     const auto after = comparedText(right, used);
@@ -158,9 +169,27 @@ Difference readableDifference(const QByteArray &left, const QByteArray &right, c
     return difference;
 }
 
+std::optional<DecodingError> objectDamageOf(const QByteArray &saved, const QByteArray &edited,
+                                            const Encoding &encoding)
+{
+    const Decrypted before = clearValue(saved, encoding.key, encoding.encryptionKeys.get());
+    if (before.problem || !storedObject(before.bytes))
+        return std::nullopt;
+    const Decrypted after = clearValue(edited, encoding.key, encoding.encryptionKeys.get());
+    if (!after.problem)
+        return damageToObject(before.bytes, after.bytes);
+    const bool isBeyondOurKeys =
+        after.problem == DecryptionProblem::NoKeys || after.problem == DecryptionProblem::Kms;
+    if (isBeyondOurKeys || examineObject(before.bytes).defect)
+        return std::nullopt;
+    return decodeValue(edited, Encoding{kubernetesDecoder.id}.withKeysOf(encoding)).error;
+}
+
 std::optional<DecodingError> damageOf(const QByteArray &saved, const QByteArray &edited,
                                       const Encoding &encoding)
 {
+    if (std::optional<DecodingError> damage = objectDamageOf(saved, edited, encoding))
+        return damage;
     const DecodedValue before = decodeValue(saved, encoding, {.needsTree = false});
     if (before.error || before.encoding.isBare("text"))
         return std::nullopt;

@@ -63,6 +63,7 @@ foreach(
   fuzz/tst_mutatedfiles
   fuzz/tst_mutatedjsonfiles
   fuzz/tst_mutatedlogins
+  fuzz/tst_mutatedobjects
   fuzz/tst_mutatedpackings
   fuzz/tst_mutatedqueries
   fuzz/tst_mutatedtext

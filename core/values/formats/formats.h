@@ -24,9 +24,6 @@ extern const ValueDecoder oidSetDecoder;
 extern const ValueDecoder uuidSetDecoder;
 extern const ValueDecoder stringSetDecoder;
 
-/// What can still be read of a damaged Kubernetes object in protobuf. Null if that is nothing.
-[[nodiscard]] Datum readablePartOfKubernetes(const QByteArray &value, const DecodingLimits &limits);
-
 [[nodiscard]] inline ValueDecoder::Guess maybeIf(bool fits)
 {
     return fits ? ValueDecoder::Guess::Maybe : ValueDecoder::Guess::No;

@@ -129,8 +129,9 @@ void emitYaml(yaml_emitter_t &emitter, const Datum &datum)
     if (datum.isScalar()) {
         const bool isText = datum.kind == Datum::Kind::Text;
         QByteArray text = isText ? datum.bytes() : notationLine(datum);
-        // Only YAML 1.1 ends a line at U+2028 and U+2029. In double quotes they are escaped.
-        const bool hasSeparator = text.contains("\u2028") || text.contains("\u2029");
+        // Only YAML 1.1 ends a line at U+0085, U+2028 and U+2029. In double quotes they are escaped.
+        const bool hasSeparator =
+            text.contains("\xc2\x85") || text.contains("\u2028") || text.contains("\u2029");
         const auto style = text.contains('\n') && !hasSeparator           ? YAML_LITERAL_SCALAR_STYLE
                            : hasSeparator || (isText && looksTyped(text)) ? YAML_DOUBLE_QUOTED_SCALAR_STYLE
                                                                           : YAML_ANY_SCALAR_STYLE;

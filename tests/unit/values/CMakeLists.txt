@@ -13,6 +13,8 @@ etcdscope_test_classes(
   jsonline
   jsonrewriter
   jsonscanner
+  kubernetesedits
+  kubernetesobject
   merge
   numbertypes
   richcontent

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
-#include "tests/unit/values/formatsupport.h"
+#include "tests/unit/values/kubernetessamples.h"
 
 #include <QByteArrayList>
 #include <QCoreApplication>
@@ -28,18 +28,6 @@ class TestFormatConformance : public QObject
     {
         QFile file(m_folder.filePath(name));
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-    }
-
-    /// A line for each scalar, in any order of the members.
-    static QByteArrayList leaves(const Datum &datum, const QByteArray &path = {})
-    {
-        QByteArrayList all;
-        const bool isMap = datum.kind == Datum::Kind::Map;
-        for (size_t i = isMap; i < datum.items.size(); i += 1 + isMap)
-            all += leaves(datum.items[i],
-                          path + '.' + (isMap ? datum.items[i - 1].bytes() : QByteArray::number(i)));
-        std::ranges::sort(all);
-        return all.isEmpty() ? QByteArrayList{path + '=' + notationLine(datum)} : all;
     }
 
 private slots:
@@ -128,10 +116,10 @@ private slots:
                 QCOMPARE(damaged.text, textOfValue(stored).text);
             }
             const ValueText shown = textOfValue(stored);
-            QVERIFY(!shown.isEditable);
+            QVERIFY(shown.isEditable);
             QVERIFY2(shown.subject.contains(u" default/pi"), qPrintable(shown.subject));
-            const QByteArrayList got = leaves(decodeValue(shown.text, {"yaml"}).datum);
-            const QByteArrayList expected = leaves(datumOf(read(u"kubernetes/json/%1.json"_s.arg(kind))));
+            const QByteArrayList got = leavesOf(decodeValue(shown.text, {"yaml"}).datum);
+            const QByteArrayList expected = leavesOf(datumOf(read(u"kubernetes/json/%1.json"_s.arg(kind))));
             for (const QByteArray &leaf : got + expected)
                 QVERIFY2(got.contains(leaf) && expected.contains(leaf), leaf.constData());
             QCOMPARE(retyped(stored, "Never", "Later", {"kubernetes-fields"}).bytes,
@@ -139,8 +127,8 @@ private slots:
         }
         // k8s.io/api has an object of each kind with all fields in its folder testdata.
         for (QDirIterator files(m_folder.filePath(u"kubernetes/testdata"_s), {u"*.pb"_s}); files.hasNext();) {
-            const QByteArrayList got = leaves(decodeValue(read(files.next())).datum);
-            for (const QByteArray &leaf : leaves(datumOf(read(files.filePath().chopped(2) + u"json"_s))))
+            const QByteArrayList got = leavesOf(decodeValue(read(files.next())).datum);
+            for (const QByteArray &leaf : leavesOf(datumOf(read(files.filePath().chopped(2) + u"json"_s))))
                 QVERIFY2(got.contains(leaf) || leaf.endsWith("=null"),
                          qPrintable(files.fileName() + QString::fromUtf8(leaf)));
         }
@@ -152,15 +140,12 @@ private slots:
         QStringList names = objects.entryList({u"*.bin"_s});
         names.removeOne(u"CustomResourceDefinition.bin"_s); // stored as v1beta1, which has another shape
         QVERIFY(names.size() > 50);
-        // The stored version may be another, and null counts as absent. The API server adds the type of a
-        // StatefulSet's claims when it reads them.
+        // The stored version may be another, and null counts as absent.
         const auto compared = [](const Datum &object) {
-            QByteArrayList all = leaves(object);
+            QByteArrayList all = leavesOf(object);
             all.removeIf([](const QByteArray &leaf) {
                 return leaf.startsWith(".metadata.resourceVersion=") || leaf.startsWith(".apiVersion=") ||
-                       leaf.endsWith("=null") ||
-                       leaf.startsWith(".spec.volumeClaimTemplates.0.apiVersion=") ||
-                       leaf.startsWith(".spec.volumeClaimTemplates.0.kind=");
+                       leaf.endsWith("=null");
             });
             return all;
         };
@@ -180,12 +165,12 @@ private slots:
     void aCutObjectShowsOnlyWhatTheWholeOneHas()
     {
         const QByteArray pod = read(sharedPath(u"kubernetes/objects/Pod.bin"_s));
-        const QByteArrayList whole = leaves(decodeValue(pod).datum);
+        const QByteArrayList whole = leavesOf(decodeValue(pod).datum);
         for (qsizetype size = 100; size < pod.size() - 4; size += 7) {
             const ValueText cut = textOfValue(pod.first(size));
             QVERIFY(cut.value.error && cut.value.error->problem == DecodingProblem::UnexpectedEnd);
             QVERIFY(!cut.isEditable && cut.subject.startsWith(u"Pod "));
-            for (const QByteArray &leaf : leaves(decodeValue(cut.text, {"yaml"}).datum))
+            for (const QByteArray &leaf : leavesOf(decodeValue(cut.text, {"yaml"}).datum))
                 QVERIFY2(whole.contains(leaf) || leaf.endsWith("={}"), leaf.constData());
         }
     }

@@ -262,7 +262,8 @@ private slots:
             QVERIFY2(decodeValue(retyped(pod, "1Gi", text, fields).bytes).datum.find("spec"), text);
         for (const char *text : {"2GB", "2 Gi", "2K", "1,5Gi", ""}) {
             const EncodedValue edited = retyped(pod, "1Gi", text, fields);
-            QVERIFY2(edited.error && edited.error->problem == DecodingProblem::CannotStore, text);
+            QVERIFY2(edited.error && edited.error->problem == DecodingProblem::InvalidQuantity, text);
+            QVERIFY(edited.error->line > 1);
         }
         QCOMPARE(retyped(QByteArray(pod).replace("1Gi", "2GB"), "2GB", "1Gi", fields).bytes, pod);
     }

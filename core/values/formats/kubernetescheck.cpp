@@ -1,0 +1,318 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/formats/kubernetescheck.h"
+
+#include "core/values/formats/kubernetesreader.h"
+#include "core/values/formats/kubernetesscalars.h"
+#include "core/values/formats/kubernetestypes.h"
+#include "core/values/formats/protobuf.h"
+#include "core/values/notation.h"
+
+#include <QByteArray>
+#include <QRegularExpression>
+#include <QString>
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Whether kubectl, which reads YAML 1.1, takes these words for something else than a text.
+bool isTypedInOldYaml(const std::string &text)
+{
+    static const QRegularExpression typed(
+        QStringLiteral(R"(^(y|n|yes|no|on|off|true|false|null|[-+]?(\.inf|\.nan|0[xob][0-9a-f_]+|)"
+                       R"((\d[\d_]*\.?[\d_]*|\.\d[\d_]*)(e[-+]?\d+)?))\z)"),
+        QRegularExpression::CaseInsensitiveOption);
+    return typed.match(QString::fromStdString(text)).hasMatch();
+}
+
+/// Each function returns false after a problem. `former` is null for a new part, and for all of a stored
+/// object.
+class DocumentCheck
+{
+public:
+    enum class Mode {
+        Stored, ///< judges as an API server does, which passes over unknown fields
+        Edited,
+    };
+
+    explicit DocumentCheck(Mode mode, QByteArrayView yaml = {})
+        : m_isEdit(mode == Mode::Edited)
+        , m_yaml(yaml)
+    {
+    }
+
+    std::optional<DecodingError> problem(Datum &object, const Datum *former, const KubernetesType &type)
+    {
+        if (!members(object, former, &type, nullptr) && m_error)
+            m_error->field.remove(0, 1);
+        return std::move(m_error);
+    }
+
+private:
+    bool fail(DecodingProblem problem, const Datum &datum)
+    {
+        const bool isInYaml = datum.begin < datum.end && datum.end <= m_yaml.size();
+        const bool showsQuotes = problem == DecodingProblem::NotAnInteger ||
+                                 problem == DecodingProblem::NotABoolean || !datum.isScalar();
+        QByteArray written = datum.bytes();
+        if (showsQuotes)
+            written = isInYaml && datum.isScalar() ? token(datum).toByteArray() : notationLine(datum, 40);
+        // The other problems may be about the data of a Secret, and their sentences need no detail.
+        const bool isQuoted =
+            problem != DecodingProblem::InvalidBase64 && problem != DecodingProblem::ExpectedText &&
+            problem != DecodingProblem::ExpectedList && problem != DecodingProblem::ExpectedMap;
+        m_error = DecodingError{.problem = problem,
+                                .offset = datum.begin,
+                                .detail = isQuoted ? QString::fromUtf8(written).left(40) : QString()};
+        return false;
+    }
+
+    bool failedIn(const QString &place)
+    {
+        if (m_error && !m_isEdit)
+            m_error->field.prepend(place);
+        return false;
+    }
+
+    [[nodiscard]] QByteArrayView token(const Datum &datum) const
+    {
+        return m_yaml.sliced(datum.begin, datum.end - datum.begin);
+    }
+
+    /// `type` is that of a message. Otherwise `values` describes each value of a map, or is null if they are
+    /// free.
+    bool members(Datum &map, const Datum *former, const KubernetesType *type, const MessageField *values)
+    {
+        if (map.kind != Datum::Kind::Map)
+            return fail(DecodingProblem::ExpectedMap, map);
+        std::set<std::string_view> names;
+        const std::vector<const Datum *> origins = formerItemsOf(map, former);
+        for (size_t i = 0; i < map.items.size(); i += 2) {
+            Datum &name = map.items[i];
+            Datum &value = map.items[i + 1];
+            const Datum *const origin = origins[i + 1];
+            if (!text(name))
+                return false;
+            if (m_isEdit && !names.insert(name.text).second)
+                return fail(DecodingProblem::DuplicateField, name);
+            const MessageField *const field = type ? apiFieldNamed(*type, name.text) : nullptr;
+            if (m_isEdit && type && !field && !origin && type != &typeOfOtherKinds() &&
+                !isImpliedMember(*type, name, value))
+                return fail(DecodingProblem::UnknownField, name);
+            if (!(field ? fieldValue(value, origin, *field) : element(value, origin, values)))
+                return failedIn(u'.' + QString::fromStdString(name.text).left(253));
+        }
+        return true;
+    }
+
+    bool items(Datum &list, const Datum *former, const MessageField *field)
+    {
+        if (list.kind != Datum::Kind::List)
+            return fail(DecodingProblem::ExpectedList, list);
+        const std::vector<const Datum *> origins = formerItemsOf(list, former);
+        for (size_t i = 0; i < list.items.size(); ++i) {
+            if (!element(list.items[i], origins[i], field))
+                return failedIn(u'[' + QString::number(i) + u']');
+        }
+        return true;
+    }
+
+    bool fieldValue(Datum &value, const Datum *former, const MessageField &field)
+    {
+        if (value.kind == Datum::Kind::Null || (former && value == *former))
+            return true;
+        if (field.isMap)
+            return members(value, former, nullptr, &valueFieldOf(field));
+        return field.isRepeated ? items(value, former, &field) : element(value, former, &field);
+    }
+
+    /// One value of `field`, which is null if the type is not known.
+    bool element(Datum &value, const Datum *former, const MessageField *field)
+    {
+        using enum MessageField::Type;
+        if (m_isEdit ? former && value == *former : !field || value.kind == Datum::Kind::Null)
+            return true;
+        if (value.kind == Datum::Kind::Tagged) // an alias of YAML, or a tag of CBOR
+            return !m_isEdit || fail(DecodingProblem::CannotStore, value);
+        switch (field ? field->type : Unknown) {
+        case Unknown:
+            return untyped(value, former);
+        case Message:
+            return message(value, former, *kubernetesTypeOf(*field));
+        case String:
+            return text(value);
+        case Bytes:
+            return text(value) &&
+                   (parseKubernetesBytes(value.bytes()) || fail(DecodingProblem::InvalidBase64, value));
+        case Bool:
+            return value.kind == Datum::Kind::Boolean || fail(DecodingProblem::NotABoolean, value);
+        case Double:
+            return value.toDouble() || fail(DecodingProblem::NotANumber, value);
+        default:
+            return integer(value, field->type == Int32 ? 4 : 8);
+        }
+    }
+
+    bool message(Datum &value, const Datum *former, const KubernetesType &type)
+    {
+        using enum KubernetesType::Shape;
+        switch (type.shape) {
+        case Time:
+        case MicroTime:
+            return time(value, type.shape == MicroTime);
+        case Quantity:
+            return quantity(value);
+        case IntOrString:
+            return value.kind == Datum::Kind::Text || integer(value, 4);
+        case Json:
+            return element(value, former, nullptr);
+        case Strings:
+            return fieldValue(value, former, fieldOf(&type, 1));
+        default:
+            return members(value, former, &type, nullptr);
+        }
+    }
+
+    /// Where only a text can stand, `1.10` and `true` are the texts that were typed.
+    bool text(Datum &value)
+    {
+        if (m_isEdit && (value.isNumber() || value.kind == Datum::Kind::Boolean))
+            value.kind = Datum::Kind::Text;
+        return value.kind == Datum::Kind::Text || (!m_isEdit && value.kind == Datum::Kind::Bytes) ||
+               fail(DecodingProblem::ExpectedText, value);
+    }
+
+    bool integer(Datum &value, int size)
+    {
+        if (isBare(value) &&
+            value.text.starts_with('0')) { // the mode of a file, which kubectl reads as octal
+            bool isOctal = false;
+            if (const qint64 number = value.bytes().toLongLong(&isOctal, 8); isOctal)
+                value = placed(Datum::ofSigned(quint64(number)), value.begin, value.end);
+        }
+        return value.toSigned(size) ||
+               fail(value.kind == Datum::Kind::Integer ? DecodingProblem::CannotStore
+                                                       : DecodingProblem::NotAnInteger,
+                    value);
+    }
+
+    bool time(Datum &value, bool hasMicroseconds)
+    {
+        const std::optional<KubernetesTime> read = parseKubernetesTime(value.text);
+        const QByteArray usual = read ? kubernetesTimeText(*read, hasMicroseconds) : QByteArray();
+        if (!read || (m_isEdit ? usual.isEmpty() : hasMicroseconds && read->digits != 6))
+            return fail(DecodingProblem::InvalidTime, value);
+        value.text = usual.toStdString();
+        return true;
+    }
+
+    bool quantity(Datum &value)
+    {
+        const QByteArray written = m_isEdit ? value.bytes() : value.bytes().trimmed();
+        if (!value.isScalar() || !isKubernetesQuantity(written.toStdString()))
+            return fail(DecodingProblem::InvalidQuantity, value);
+        value.kind = Datum::Kind::Text;
+        return true;
+    }
+
+    bool untyped(Datum &value, const Datum *former)
+    {
+        if (value.kind == Datum::Kind::Map)
+            return members(value, former, nullptr, nullptr);
+        if (value.kind == Datum::Kind::List)
+            return items(value, former, nullptr);
+        if (value.kind == Datum::Kind::Integer ? !value.toSigned() : value.isNumber() && !value.toDouble())
+            return fail(DecodingProblem::CannotStore, value);
+        return m_yaml.isEmpty() || !isAmbiguous(value, former) || fail(DecodingProblem::NeedsQuotes, value);
+    }
+
+    [[nodiscard]] bool isBare(const Datum &value) const
+    {
+        return value.kind == Datum::Kind::Text && !m_yaml.isEmpty() &&
+               token(value) == QByteArrayView(value.text);
+    }
+
+    /// Without a type, only the former value tells what was meant. A text becomes a number by losing its
+    /// quotes, or if it was a percentage.
+    [[nodiscard]] bool isAmbiguous(const Datum &value, const Datum *former) const
+    {
+        if (value.kind == Datum::Kind::Text || value.kind == Datum::Kind::Null)
+            return isBare(value) && isTypedInOldYaml(value.text);
+        if (former && former->kind == Datum::Kind::Text)
+            return former->text != value.text && !former->text.ends_with('%');
+        const bool looksLikeVersion = value.kind == Datum::Kind::Float && value.text.ends_with('0') &&
+                                      !value.text.ends_with(".0") &&
+                                      value.text.find_first_of("eE") == std::string::npos;
+        return looksLikeVersion && !(former && former->isNumber());
+    }
+
+    bool m_isEdit;
+    QByteArrayView m_yaml;
+    std::optional<DecodingError> m_error;
+};
+
+const Datum *movedItem(const Datum &item, const Datum &former)
+{
+    auto found = std::ranges::find(former.items, item);
+    if (const QByteArrayView name = textOfMember(&item, "name");
+        found == former.items.end() && !name.isEmpty())
+        found = std::ranges::find_if(
+            former.items, [name](const Datum &other) { return textOfMember(&other, "name") == name; });
+    return found == former.items.end() ? nullptr : &*found;
+}
+
+} // namespace
+
+std::optional<DecodingError> storedDocumentProblem(Datum object)
+{
+    const QByteArrayView apiVersion = textOfMember(&object, "apiVersion");
+    const KubernetesType *type = typeOfKind(apiVersion, textOfMember(&object, "kind"));
+    // These two are built in, but not in the table. Of a custom resource, the API server drops invalid
+    // metadata.
+    if (apiVersion.startsWith("apiextensions.k8s.io/") || apiVersion.startsWith("apiregistration.k8s.io/"))
+        type = &typeOfOtherKinds();
+    return type ? DocumentCheck(DocumentCheck::Mode::Stored).problem(object, nullptr, *type) : std::nullopt;
+}
+
+std::optional<DecodingError> conformEditedObject(Datum &wanted, const Datum &former, QByteArrayView yaml)
+{
+    if (wanted == former)
+        return std::nullopt;
+    for (const char *const name : {"apiVersion", "kind"}) {
+        if (wanted.kind == Datum::Kind::Map && textOfMember(&wanted, name) != textOfMember(&former, name))
+            return DecodingError{.problem = DecodingProblem::ChangedKind,
+                                 .offset = wanted.find(name) ? wanted.find(name)->begin : 0,
+                                 .detail = QString::fromLatin1(name)};
+    }
+    const KubernetesType *const type =
+        typeOfKind(textOfMember(&former, "apiVersion"), textOfMember(&former, "kind"));
+    return DocumentCheck(DocumentCheck::Mode::Edited, yaml)
+        .problem(wanted, &former, type ? *type : typeOfOtherKinds());
+}
+
+std::vector<const Datum *> formerItemsOf(const Datum &wanted, const Datum *former)
+{
+    constexpr size_t maxSearched = 2'000; // the search takes quadratic time
+    std::vector<const Datum *> origins = counterparts(wanted, former);
+    if (!former || former->kind != wanted.kind)
+        return origins;
+    for (size_t i = 0; i < origins.size(); ++i) {
+        const Datum &item = wanted.items[i];
+        if (wanted.kind == Datum::Kind::Map) {
+            if (i % 2 == 0 && origins[i] && origins[i]->text != item.text)
+                origins[i] = origins[i + 1] = nullptr;
+        } else if (former->items.size() <= maxSearched && (!origins[i] || *origins[i] != item)) {
+            if (const Datum *const moved = movedItem(item, *former))
+                origins[i] = moved;
+        }
+    }
+    return origins;
+}
+
+} // namespace etcdscope

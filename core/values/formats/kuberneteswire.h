@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/kubernetesobject.h"
+
+#include <QByteArrayView>
+
+#include <optional>
+
+namespace etcdscope {
+
+// These walk over an object in protobuf, which begins with kubernetesProtobufMagic. They build no tree.
+
+/// Fills `head`, except for its defect, as far as the bytes can be read. Returns whether the kind and the
+/// metadata are whole.
+bool readWireHead(QByteArrayView value, ObjectHead &head);
+
+enum class WireCheck {
+    Structure, ///< lengths, and the wire type of each field
+    Values,    ///< also quantities and embedded JSON
+};
+
+/// Returns the first problem, with the path of its field.
+[[nodiscard]] std::optional<DecodingError> wireProblemOf(QByteArrayView value, const ObjectHead &head,
+                                                         WireCheck check);
+
+} // namespace etcdscope

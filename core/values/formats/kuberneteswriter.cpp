@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/formats/kuberneteswriter.h"
+
+#include "core/kubernetes/protobuffields.h"
+#include "core/values/formats/formats.h"
+#include "core/values/formats/kubernetescheck.h"
+#include "core/values/formats/kubernetesreader.h"
+#include "core/values/formats/kubernetesscalars.h"
+#include "core/values/formats/kubernetestypes.h"
+#include "core/values/formats/protobuf.h"
+#include "core/values/notation.h"
+
+#include <QString>
+
+#include <initializer_list>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+/// New JSON takes its white space from this.
+constexpr char minifiedJsonSample[] = R"({"a":[0,0],"b":0})";
+
+/// A part of the object before the edit, in its API form and as it is stored. Both are null for a new part.
+struct FormerPart
+{
+    const Datum *shown = nullptr;
+    const Datum *stored = nullptr;
+
+    [[nodiscard]] bool shows(const Datum &wanted) const { return shown && stored && wanted == *shown; }
+
+    /// For each item of a list or a map. The items have the same order in both forms.
+    [[nodiscard]] std::vector<FormerPart> partsFor(const Datum &wanted) const
+    {
+        const bool isAlike = shown && stored && shown->items.size() == stored->items.size();
+        std::vector<FormerPart> parts;
+        for (const Datum *const origin : formerItemsOf(wanted, isAlike ? shown : nullptr))
+            parts.push_back(
+                {origin, origin ? &stored->items[size_t(origin - shown->items.data())] : nullptr});
+        return parts;
+    }
+};
+
+const Datum *memberOrNull(const Datum *map, std::string_view name)
+{
+    return map ? map->find(name) : nullptr;
+}
+
+/// Turns the API form back into the fields of protobuf, for encodeMessage().
+class StoredFields
+{
+public:
+    explicit StoredFields(Coding &coding)
+        : m_coding(coding)
+    {
+    }
+
+    Datum message(const Datum &wanted, const FormerPart &former, const MessageType &type)
+    {
+        if (wanted.kind != Datum::Kind::Map)
+            return fail(DecodingProblem::ExpectedMap, wanted);
+        for (size_t i = 0; i < wanted.items.size(); i += 2) {
+            const Datum &name = wanted.items[i];
+            if (apiFieldNamed(type, name.text) || isImpliedMember(type, name, wanted.items[i + 1]))
+                continue;
+            // The text does not say whether "7" is a text or a message, nor how an API server reads it.
+            const Datum *const before = memberOrNull(former.shown, name.text);
+            if (!before || *before != wanted.items[i + 1])
+                return fail(before ? DecodingProblem::NumberedField : DecodingProblem::UnknownField, name);
+        }
+        return fields(wanted, former, type);
+    }
+
+private:
+    Datum fail(DecodingProblem problem, const Datum &wanted)
+    {
+        if (m_coding.ok())
+            m_coding.error = DecodingError{.problem = problem,
+                                           .offset = wanted.begin,
+                                           .detail = QString::fromStdString(wanted.text).left(40)};
+        return {};
+    }
+
+    /// For an inline message, `wanted` and `former.shown` are the maps of its parent.
+    Datum fields(const Datum &wanted, const FormerPart &former, const MessageType &type)
+    {
+        Datum all{Datum::Kind::Map};
+        for (const auto &[number, field] : type.fields) {
+            const Datum *const stored = memberOrNull(former.stored, field.name);
+            std::optional<Datum> value =
+                field.isInline ? inlineFields(wanted, {former.shown, stored}, field)
+                               : fieldValue(wanted.find(field.name),
+                                            {memberOrNull(former.shown, field.name), stored}, field);
+            if (value)
+                all.add(Datum::ofText(field.name), std::move(*value));
+        }
+        const bool hasStored = former.stored && former.stored->kind == Datum::Kind::Map;
+        for (size_t i = 0; hasStored && i < former.stored->items.size(); i += 2) {
+            if (const Datum &name = former.stored->items[i];
+                name.kind == Datum::Kind::Integer && wanted.find(name.text))
+                all.add(name, former.stored->items[i + 1]);
+        }
+        return all;
+    }
+
+    std::optional<Datum> inlineFields(const Datum &wanted, const FormerPart &former,
+                                      const MessageField &field)
+    {
+        if (former.stored && former.stored->kind != Datum::Kind::Map) // it is stored twice
+            return fail(DecodingProblem::DuplicateField, Datum::ofText(field.name));
+        Datum inner = fields(wanted, former, *field.message);
+        return former.stored || !inner.items.empty() ? std::optional(std::move(inner)) : std::nullopt;
+    }
+
+    /// std::nullopt = the field is not stored.
+    std::optional<Datum> fieldValue(const Datum *wanted, const FormerPart &former, const MessageField &field)
+    {
+        if (wanted && former.shows(*wanted))
+            return *former.stored;
+        if (!wanted || wanted->kind == Datum::Kind::Null) // a zero that was not shown stays
+            return former.stored && !former.shown ? std::optional(*former.stored) : std::nullopt;
+        if (!field.isRepeated)
+            return element(*wanted, former, field);
+        Datum all = placed({wanted->kind}, wanted->begin, wanted->end);
+        const std::vector<FormerPart> parts = former.partsFor(*wanted);
+        for (size_t i = 0; i < parts.size(); ++i)
+            all.items.push_back(element(wanted->items[i], parts[i], fieldOfItem(field, i)));
+        return all;
+    }
+
+    Datum element(const Datum &wanted, const FormerPart &former, const MessageField &field)
+    {
+        if (former.shows(wanted))
+            return *former.stored;
+        if (field.message)
+            return shaped(wanted, former, *kubernetesTypeOf(field));
+        if (field.type != MessageField::Type::Bytes)
+            return wanted;
+        const std::optional<QByteArray> bytes = parseKubernetesBytes(wanted.bytes());
+        return bytes ? Datum::ofBytes(*bytes) : fail(DecodingProblem::InvalidBase64, wanted);
+    }
+
+    /// A single value gets all fields that an API server would write for it.
+    Datum shaped(const Datum &wanted, const FormerPart &former, const KubernetesType &type)
+    {
+        using enum KubernetesType::Shape;
+        const auto withFields = [&type](std::initializer_list<Datum> values) {
+            Datum all{Datum::Kind::Map};
+            for (const Datum &value : values)
+                all.add(Datum::ofText(fieldOf(&type, quint32(all.items.size() / 2 + 1)).name), value);
+            return all;
+        };
+        const auto number = [](qint64 value) { return Datum::ofSigned(quint64(value)); };
+        switch (type.shape) {
+        case Time:
+        case MicroTime:
+            if (const std::optional<KubernetesTime> time = parseKubernetesTime(wanted.text))
+                return withFields({number(time->seconds), number(time->nanoseconds)});
+            return fail(DecodingProblem::InvalidTime, wanted);
+        case Quantity:
+        case Strings:
+            return withFields({wanted});
+        case IntOrString:
+            return wanted.kind == Datum::Kind::Text ? withFields({number(1), number(0), wanted})
+                                                    : withFields({number(0), wanted, Datum::ofText("")});
+        case Json:
+            return withFields({embeddedJson(wanted, memberOrNull(former.stored, fieldOf(&type, 1).name))});
+        default:
+            return message(wanted, former, type);
+        }
+    }
+
+    Datum embeddedJson(const Datum &wanted, const Datum *raw)
+    {
+        Coding before(raw ? raw->bytes() : QByteArray());
+        const Datum former = jsonDecoder.decode(before);
+        Coding json(before.ok() ? before.source : QByteArray(minifiedJsonSample));
+        const QByteArray bytes = jsonDecoder.encode(json, wanted, before.ok() ? &former : nullptr);
+        if (m_coding.ok())
+            m_coding.error = json.error;
+        return Datum::ofBytes(bytes);
+    }
+
+    Coding &m_coding;
+};
+
+/// The way back of apiFormOfCbor(). `type` is that of a map with fields; `field` describes a scalar, or each
+/// item of a list or a map. Either is null if it is not known.
+Datum storedCbor(const Datum &wanted, const FormerPart &former, const MessageType *type,
+                 const MessageField *field)
+{
+    using enum Datum::Kind;
+    if (former.shows(wanted))
+        return *former.stored;
+    if (former.stored && former.stored->hasTag("55799"))
+        return Datum::tagged("55799",
+                             storedCbor(wanted, {former.shown, &former.stored->items.front()}, type, field));
+    if (wanted.kind ==
+        Float) // an API server writes the narrowest float that fits, so the width means nothing
+        return Datum::tagged("float64", wanted);
+    if (wanted.kind == Text) {
+        const bool holdsBytes =
+            field ? field->type == MessageField::Type::Bytes : former.stored && former.stored->hasTag("22");
+        if (const auto bytes = holdsBytes ? parseKubernetesBytes(wanted.bytes()) : std::nullopt)
+            return Datum::tagged("22", Datum::ofBytes(*bytes));
+        return {former.stored && former.stored->kind == Text ? Text : Bytes, wanted.text};
+    }
+    Datum all{wanted.kind, wanted.text};
+    const std::vector<FormerPart> parts = former.partsFor(wanted);
+    for (size_t i = 0; i < parts.size(); ++i) {
+        const MessageField *inner = field;
+        if (wanted.kind == Map && i % 2 == 0)
+            inner = nullptr;
+        else if (wanted.kind == Map && type)
+            inner = apiFieldNamed(*type, wanted.items[i - 1].text);
+        const Datum &item = wanted.items[i];
+        const bool isMapField = inner && inner->isMap;
+        const KubernetesType *const message = inner && item.kind == Map ? kubernetesTypeOf(*inner) : nullptr;
+        all.items.push_back(storedCbor(item, parts[i], isMapField ? nullptr : message,
+                                       isMapField ? &valueFieldOf(*inner) : inner));
+    }
+    return all;
+}
+
+} // namespace
+
+QByteArray writeKubernetesObject(Coding &coding, const Datum &wanted, const Datum &former)
+{
+    // YAML has shown only what JSON can say.
+    const Datum shown = asJson(former);
+    Datum object = asJson(wanted);
+    coding.error = conformEditedObject(object, shown);
+    if (!coding.ok() || object == shown)
+        return coding.source;
+    if (coding.source.startsWith(kubernetesProtobufMagic)) {
+        const Datum stored = readKubernetesEnvelope(coding);
+        const Datum fields =
+            StoredFields(coding).message(object, {&shown, &stored}, envelopeTypeOfValue(coding.source));
+        return coding.ok() ? writeKubernetesEnvelope(coding, fields, &stored) : QByteArray();
+    }
+    if (!coding.source.startsWith(kubernetesCborMagic))
+        return jsonDecoder.encode(coding, object, &former);
+    const Datum stored = cborDecoder.decode(coding);
+    const KubernetesType *const type =
+        typeOfKind(textOfMember(&shown, "apiVersion"), textOfMember(&shown, "kind"));
+    return cborDecoder.encode(coding, storedCbor(object, {&shown, &stored}, type, nullptr), &stored);
+}
+
+QByteArray writeNewKubernetesObject(Coding &coding, const Datum &wanted)
+{
+    const QByteArrayView apiVersion = textOfMember(&wanted, "apiVersion");
+    const QByteArrayView kind = textOfMember(&wanted, "kind");
+    if (apiVersion.isEmpty() || kind.isEmpty()) {
+        coding.fail(DecodingProblem::MissingKind, 0);
+        return {};
+    }
+    Datum blank{Datum::Kind::Map};
+    blank.add(Datum::ofText("apiVersion"), Datum::ofText(apiVersion));
+    blank.add(Datum::ofText("kind"), Datum::ofText(kind));
+    Datum object = asJson(wanted);
+    coding.error = conformEditedObject(object, blank);
+    if (!coding.ok())
+        return {};
+    if (!typeOfKind(apiVersion, kind)) {
+        Coding json{QByteArray(minifiedJsonSample) + '\n'};
+        const QByteArray bytes = jsonDecoder.encode(json, object, nullptr);
+        coding.error = json.error;
+        return bytes;
+    }
+    const MessageType type = envelopeTypeOf(apiVersion, kind);
+    Datum fields = StoredFields(coding).message(object, {}, type);
+    for (const char *const name : {"contentEncoding", "contentType"})
+        fields.add(Datum::ofText(name), Datum::ofText(""));
+    return kubernetesProtobufMagic.toByteArray() + encodeMessage(coding, &type, fields, nullptr);
+}
+
+QByteArray writeKubernetesEnvelope(Coding &coding, const Datum &wanted, const Datum *former)
+{
+    Coding message(coding.source.mid(kubernetesProtobufMagic.size()));
+    const MessageType type = envelopeTypeOfValue(coding.source);
+    const QByteArray bytes = encodeMessage(message, &type, wanted, former);
+    coding.error = message.error;
+    return kubernetesProtobufMagic.toByteArray() + bytes;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/kubernetesobject.h"
+#include "tests/fuzz/mutations.h"
+#include "tests/support/testclass.h"
+#include "tests/unit/values/kubernetessamples.h"
+
+#include <QByteArray>
+#include <QCoreApplication>
+#include <QObject>
+#include <QTest>
+
+using namespace etcdscope;
+
+/// Mutations of stored Kubernetes objects, and of their YAML.
+class TestMutatedObjects : public QObject
+{
+    Q_OBJECT
+
+    static void compareWithTheDecoder(const QByteArray &bytes, const ObjectHead &head)
+    {
+        const ValueText shown = textOfValue(bytes, {"kubernetes"});
+        (void)headOfObject(bytes);
+        if (!bytes.startsWith("k8s")) {
+            // An API server also reads YAML, and JSON that is not UTF-8.
+            QVERIFY(head.defect || !shown.value.error ||
+                    shown.value.error->problem == DecodingProblem::InvalidUtf8 ||
+                    shown.value.error->problem == DecodingProblem::UnknownType);
+            return;
+        }
+        QVERIFY(head.defect || !shown.value.error);
+        if (head.defect && !shown.value.error) {
+            // The decoder does not look into values, and it cuts a tag or a number that has too many bits.
+            const DecodingProblem problem = head.defect->error.problem;
+            QVERIFY(problem == DecodingProblem::InvalidQuantity || problem == DecodingProblem::MissingKind ||
+                    problem == DecodingProblem::Malformed || head.defect->field.endsWith("fieldsV1"));
+        }
+    }
+
+private slots:
+    void examiningAgreesWithDecoding_data() { addStorageRows(samplePodJson); }
+
+    void examiningAgreesWithDecoding()
+    {
+        QFETCH(const QByteArray, stored);
+        parseMutations(stored, [](const QByteArray &bytes) {
+            const ObjectHead head = examineObject(bytes);
+            compareWithTheDecoder(bytes, head);
+            return !head.defect;
+        });
+    }
+
+    void anAcceptedEditIsReadable_data() { addStorageRows(samplePodJson); }
+
+    void anAcceptedEditIsReadable()
+    {
+        QFETCH(const QByteArray, stored);
+        const ValueText shown = textOfValue(stored);
+        parseMutations(shown.text, [&shown](const QByteArray &text) {
+            const EncodedValue edited = valueOfText(shown, text);
+            if (edited.error ? edited.error->line == 0 : examineObject(edited.bytes).defect.has_value())
+                QTest::qFail("an error has no place, or an unreadable object was written", __FILE__,
+                             __LINE__);
+            return !edited.error;
+        });
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestMutatedObjects, QCoreApplication)
+#include "tst_mutatedobjects.moc"
