@@ -3,19 +3,35 @@ etcdscope_room(
   SOURCES
   apiserverprefixes.cpp
   apiserverprefixes.h
+  assignedfields.cpp
+  assignedfields.h
+  manifest.cpp
   manifest.h
+  manifestexport.cpp
+  manifestexport.h
+  manifesttext.cpp
+  namespaceplan.cpp
   namespaceplan.h
   objectcheck.cpp
   objectcheck.h
   objectjudge.cpp
   objectjudge.h
+  objectmembers.cpp
+  objectmembers.h
   objectreport.h
   objecttally.cpp
   objecttally.h
   owners.cpp
   owners.h
+  planadvice.cpp
+  planentry.cpp
+  planentry.h
   prefixscan.cpp
   prefixscan.h
+  resourcefolders.cpp
+  resourcefolders.h
+  servedversion.cpp
+  servedversion.h
   USES
   base
   text

@@ -8,6 +8,7 @@
 
 #include <QBitArray>
 #include <QByteArrayList>
+#include <QList>
 
 #include <atomic>
 #include <memory>
@@ -16,10 +17,14 @@
 
 namespace etcdscope {
 
+/// Groups the prefixes of findApiServerPrefixes() by cluster, and keeps their order. OpenShift has
+/// "/kubernetes.io/" beside "/openshift.io/". Any other prefix is a cluster of its own, such as a tenant's.
+[[nodiscard]] QList<QByteArrayList> clustersOf(const QByteArrayList &prefixes);
+
 /// Where objects are read.
 struct ObjectSource
 {
-    QByteArrayList prefixes = {}; ///< see findApiServerPrefixes()
+    QByteArrayList prefixes = {}; ///< one of clustersOf(); those of several clusters are an error
     Position at = {};             ///< invalid = now
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {};
 };
@@ -45,9 +50,16 @@ struct PlannedObject
         Definition,     ///< the CustomResourceDefinition of objects in the namespace
         CustomResource, ///< it needs its definition; `detail` is the name of that
         RunsAgain,      ///< a Job or a Pod that had finished
-        UnknownFields,  ///< fields that are newer than our table are lost; `detail` lists them
+        UnknownFields,  ///< see Manifest::lost; `detail` lists them
         Undecodable,
-        Encrypted, ///< see `problem`
+        Encrypted,       ///< see `problem`
+        VolumeRetained,  ///< a claim asks for its volume `detail` again, which outlives it
+        NewToken,        ///< the Secret of a ServiceAccount gets another token
+        WasTerminating,  ///< the Namespace was being deleted, so objects may be missing already
+        NamespaceGone,   ///< only objects are stored, so the Namespace is a bare one; `value` is empty
+        InvalidQuantity, ///< kubectl refuses it until the field `detail` is corrected
+        UnknownKind,     ///< it is stored as protobuf of a type that is not in our table
+        Misplaced,       ///< it calls itself `detail`, unlike its key, and would overwrite that object
     };
 
     QByteArray key = {};
@@ -62,7 +74,9 @@ struct PlannedObject
     Advice advice = Advice::Restore;
     Remark remark = Remark::None;
     QByteArray detail = {};
-    Manifest manifest = {}; ///< its datum is Null if the advice is Impossible
+    /// Empty if the advice is Impossible. Also empty for a Pod, a ReplicaSet or an Event that is NotNeeded,
+    /// because these are many: plannedManifest() has it.
+    Manifest manifest = {};
 };
 
 /// What it takes to bring a namespace back.
@@ -72,12 +86,16 @@ struct NamespacePlan
     Position at = {};
     /// In an order that applies. Objects of one kind stand together, by name. Empty = no such namespace.
     std::vector<PlannedObject> objects = {};
+    std::shared_ptr<const EncryptionKeys> encryptionKeys = {};
 
     /// A bit for each object, set if the advice is Restore.
     [[nodiscard]] QBitArray advised() const;
 };
 
 using SharedPlan = std::shared_ptr<const NamespacePlan>;
+
+/// The manifest of any object of the plan. It may decode that object. Empty if the advice is Impossible.
+[[nodiscard]] Manifest plannedManifest(const NamespacePlan &plan, qsizetype index);
 
 // These borrow `store` until the call ends, decode on workers, and fail rather than leave anything out.
 
@@ -99,7 +117,8 @@ struct ManifestFile
     std::vector<qsizetype> lineCounts = {};
     qsizetype objects = 0;
     qsizetype secrets = 0;
-    bool hasDefinitions = false; ///< kubectl must be run twice: it finds a new kind only the second time
+    bool hasDefinitions = false;  ///< kubectl must be run twice: it finds a new kind only the second time
+    bool needsServerSide = false; ///< for `kubectl apply --server-side`, see Manifest::needsServerSide
 };
 
 enum class SecretValues { Shown, Covered };

@@ -14,6 +14,7 @@ struct ListedPage
     EntryBatch entries;
     qint64 total = 0; ///< see Listing
     bool more = false;
+    Position position = {};
 };
 
 /// A small listing as a call. `owner` must not outlive the store.
@@ -26,14 +27,15 @@ struct ListedPage
         if (alive)
             alive->deleteLater();
     });
-    QObject::connect(
-        listing, &Listing::finished, listing, [listing, promise](const std::optional<Error> &error) {
-            listing->deleteLater();
-            if (error)
-                promise.finish(*error);
-            else
-                promise.finish(ListedPage{std::move(listing->pending()), listing->total(), listing->more()});
-        });
+    QObject::connect(listing, &Listing::finished, listing,
+                     [listing, promise](const std::optional<Error> &error) {
+                         listing->deleteLater();
+                         if (error)
+                             promise.finish(*error);
+                         else
+                             promise.finish(ListedPage{std::move(listing->pending()), listing->total(),
+                                                       listing->more(), listing->position()});
+                     });
     return promise.call();
 }
 

@@ -1,0 +1,297 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/objects/assignedfields.h"
+
+#include "core/objects/objectmembers.h"
+
+#include <QByteArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QJsonValue>
+#include <QVariant>
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+/// When a field is dropped. The managedFields list what clients have sent, and not what the API server or its
+/// admission has filled in. So a field without a manager was assigned.
+enum class Dropping {
+    Always,
+    UnlessChosen,      ///< also if the object has no managedFields
+    IfSurelyAssigned,  ///< the same, but it stays if the object has no managedFields
+    UnlessVolumeIsKept ///< see BoundVolume
+};
+
+struct AssignedField
+{
+    std::string_view kind; ///< see qualifiedKind(); empty = all
+    std::string_view path; ///< names with spaces between them; * is each item of a list
+    Dropping dropping = Dropping::Always;
+    bool (*applies)(const Datum &object, const Datum &value) = nullptr;
+};
+
+bool isClusterAddress(const Datum &, const Datum &value)
+{
+    return (value.items.empty() ? value.text : value.items.front().text) != "None";
+}
+
+bool hasGeneratedSelector(const Datum &job, const Datum &)
+{
+    return memberAt(job, {"spec", "manualSelector"}).text != "true";
+}
+
+/// Of a volume or of its mount. Before Kubernetes 1.21, the volume was named after the account's Secret.
+bool isTokenVolume(const Datum &pod, const Datum &item)
+{
+    const std::string &name = memberAt(item, {"name"}).text;
+    return isGeneratedName(name, "kube-api-access-") ||
+           isGeneratedName(name, memberAt(pod, {"spec", "serviceAccountName"}).text + "-token-");
+}
+
+bool isGeneratedSecret(const Datum &account, const Datum &reference)
+{
+    const std::string &owner = memberAt(account, {"metadata", "name"}).text;
+    const std::string &name = memberAt(reference, {"name"}).text;
+    return isGeneratedName(name, owner + "-token-") || isGeneratedName(name, owner + "-dockercfg-");
+}
+
+bool isAccountToken(const Datum &secret, const Datum &)
+{
+    return memberAt(secret, {"type"}).text == "kubernetes.io/service-account-token";
+}
+
+bool isBoundByController(const Datum &claim, const Datum &)
+{
+    return memberAt(claim, {"metadata", "annotations"}).find("pv.kubernetes.io/bound-by-controller") !=
+           nullptr;
+}
+
+bool isAggregated(const Datum &role, const Datum &)
+{
+    return memberAt(role, {"aggregationRule"}).kind == Datum::Kind::Map;
+}
+
+/// A rule that asks for another field stands before the rule that drops it.
+constexpr AssignedField assignedFields[] = {
+    {"", "metadata uid"},
+    {"", "metadata resourceVersion"},
+    {"", "metadata generation"},
+    {"", "metadata creationTimestamp"},
+    {"", "metadata deletionTimestamp"},
+    {"", "metadata deletionGracePeriodSeconds"},
+    {"", "metadata ownerReferences"},
+    {"", "metadata finalizers"},
+    {"", "metadata selfLink"},
+    {"", "metadata clusterName"},
+    {"", "metadata annotations kubectl.kubernetes.io/last-applied-configuration"},
+    {"", "status"},
+
+    {"Namespace", "metadata labels kubernetes.io/metadata.name"},
+    {"Namespace", "spec finalizers"},
+
+    {"Service", "spec clusterIP", Dropping::UnlessChosen, isClusterAddress},
+    {"Service", "spec clusterIPs", Dropping::UnlessChosen, isClusterAddress},
+    {"Service", "spec ipFamilies", Dropping::IfSurelyAssigned},
+    // A port that is taken fails aloud. Another port than the chosen one would cut off its clients silently.
+    {"Service", "spec ports * nodePort", Dropping::IfSurelyAssigned},
+    {"Service", "spec healthCheckNodePort", Dropping::IfSurelyAssigned},
+    {"Endpoints", "metadata annotations endpoints.kubernetes.io/last-change-trigger-time"},
+    {"EndpointSlice.discovery.k8s.io",
+     "metadata annotations endpoints.kubernetes.io/last-change-trigger-time"},
+
+    {"Pod", "spec nodeName", Dropping::UnlessChosen},
+    // Admission refuses these if they are not what the Pod's classes say by now.
+    {"Pod", "spec priority"},
+    {"Pod", "spec preemptionPolicy"},
+    {"Pod", "spec overhead"},
+    {"Pod", "spec ephemeralContainers"},
+    {"Pod", "spec volumes *", Dropping::UnlessChosen, isTokenVolume},
+    {"Pod", "spec containers * volumeMounts *", Dropping::UnlessChosen, isTokenVolume},
+    {"Pod", "spec initContainers * volumeMounts *", Dropping::UnlessChosen, isTokenVolume},
+    {"Pod", "metadata annotations cni.projectcalico.org/containerID"},
+    {"Pod", "metadata annotations cni.projectcalico.org/podIP"},
+    {"Pod", "metadata annotations cni.projectcalico.org/podIPs"},
+    {"Pod", "metadata annotations k8s.ovn.org/pod-networks"},
+    {"Pod", "metadata annotations k8s.v1.cni.cncf.io/network-status"},
+
+    {"Job.batch", "spec selector", Dropping::Always, hasGeneratedSelector},
+    {"Job.batch", "metadata labels controller-uid", Dropping::Always, hasGeneratedSelector},
+    {"Job.batch", "metadata labels batch.kubernetes.io/controller-uid", Dropping::Always,
+     hasGeneratedSelector},
+    {"Job.batch", "spec template metadata labels controller-uid", Dropping::Always, hasGeneratedSelector},
+    {"Job.batch", "spec template metadata labels batch.kubernetes.io/controller-uid", Dropping::Always,
+     hasGeneratedSelector},
+    {"Job.batch", "metadata annotations batch.kubernetes.io/job-tracking"},
+
+    {"Deployment.apps", "metadata annotations deployment.kubernetes.io/revision"},
+    {"ReplicaSet.apps", "metadata annotations deployment.kubernetes.io/revision"},
+    {"ReplicaSet.apps", "metadata annotations deployment.kubernetes.io/revision-history"},
+    {"ReplicaSet.apps", "metadata annotations deployment.kubernetes.io/desired-replicas"},
+    {"ReplicaSet.apps", "metadata annotations deployment.kubernetes.io/max-replicas"},
+    {"DaemonSet.apps", "metadata annotations deprecated.daemonset.template.generation"},
+    {"StatefulSet.apps", "spec volumeClaimTemplates * status"},
+    // Version 1 keeps a part of its status here.
+    {"HorizontalPodAutoscaler.autoscaling",
+     "metadata annotations autoscaling.alpha.kubernetes.io/conditions"},
+    {"HorizontalPodAutoscaler.autoscaling",
+     "metadata annotations autoscaling.alpha.kubernetes.io/current-metrics"},
+
+    {"PersistentVolumeClaim", "spec volumeName", Dropping::UnlessVolumeIsKept, isBoundByController},
+    {"PersistentVolumeClaim", "metadata annotations pv.kubernetes.io/bind-completed"},
+    {"PersistentVolumeClaim", "metadata annotations pv.kubernetes.io/bound-by-controller"},
+    {"PersistentVolumeClaim", "metadata annotations pv.kubernetes.io/migrated-to"},
+    {"PersistentVolumeClaim", "metadata annotations volume.kubernetes.io/selected-node"},
+    {"PersistentVolumeClaim", "metadata annotations volume.kubernetes.io/storage-provisioner"},
+    {"PersistentVolumeClaim", "metadata annotations volume.kubernetes.io/storage-resizer"},
+    {"PersistentVolumeClaim", "metadata annotations volume.beta.kubernetes.io/storage-provisioner"},
+    {"PersistentVolume", "spec claimRef uid"},
+    {"PersistentVolume", "spec claimRef resourceVersion"},
+    {"PersistentVolume", "metadata annotations pv.kubernetes.io/bound-by-controller"},
+
+    {"ServiceAccount", "secrets *", Dropping::Always, isGeneratedSecret},
+    {"ServiceAccount", "imagePullSecrets *", Dropping::Always, isGeneratedSecret},
+    {"ServiceAccount", "metadata annotations openshift.io/internal-registry-pull-secret-ref"},
+    // Kubernetes deletes a token Secret that has the uid of a former account, and fills one that has no
+    // token.
+    {"Secret", "metadata annotations kubernetes.io/service-account.uid", Dropping::Always, isAccountToken},
+    {"Secret", "metadata labels kubernetes.io/legacy-token-last-used", Dropping::Always, isAccountToken},
+    {"Secret", "metadata labels kubernetes.io/legacy-token-invalid-since", Dropping::Always, isAccountToken},
+    {"Secret", "data token", Dropping::Always, isAccountToken},
+    {"Secret", "data ca.crt", Dropping::Always, isAccountToken},
+    {"Secret", "data namespace", Dropping::Always, isAccountToken},
+
+    {"ClusterRole.rbac.authorization.k8s.io", "rules", Dropping::Always, isAggregated},
+    {"CertificateSigningRequest.certificates.k8s.io", "spec username"},
+    {"CertificateSigningRequest.certificates.k8s.io", "spec uid"},
+    {"CertificateSigningRequest.certificates.k8s.io", "spec groups"},
+    {"CertificateSigningRequest.certificates.k8s.io", "spec extra"},
+};
+
+/// The parts of the managers' fieldsV1 that stand for one place of the object. Empty = nobody has set it.
+using FieldSets = std::vector<const Datum *>;
+
+FieldSets setsOfMember(const FieldSets &sets, std::string_view name)
+{
+    FieldSets inner;
+    for (const Datum *const set : sets) {
+        if (const Datum *const member = set->find(std::string("f:").append(name)))
+            inner.push_back(member);
+    }
+    return inner;
+}
+
+/// An item is named by some of its members: k:{"port":80,"protocol":"TCP"}.
+bool namesListItem(const Datum &name, const Datum &item)
+{
+    if (!name.text.starts_with("k:"))
+        return false;
+    const QJsonObject members = QJsonDocument::fromJson(name.bytes().sliced(2)).object();
+    return std::ranges::all_of(members.keys(), [&](const QString &key) {
+        return memberAt(item, {key.toStdString()}).text == members[key].toVariant().toString().toStdString();
+    });
+}
+
+FieldSets setsOfItem(const FieldSets &sets, const Datum &item)
+{
+    FieldSets inner;
+    for (const Datum *const set : sets) {
+        for (size_t i = 0; i + 1 < set->items.size(); i += 2) {
+            if (namesListItem(set->items[i], item))
+                inner.push_back(&set->items[i + 1]);
+        }
+    }
+    return inner;
+}
+
+/// Applies one rule to one object.
+struct FieldDropper
+{
+    const AssignedField &field;
+    const Datum &object;
+    bool hasManagers = false;
+    bool hasDropped = false;
+
+    bool drops(const Datum &value, const FieldSets &sets)
+    {
+        if (field.applies != nullptr && !field.applies(object, value))
+            return false;
+        if (!sets.empty() || (field.dropping == Dropping::IfSurelyAssigned && !hasManagers))
+            return false;
+        hasDropped =
+            hasDropped || (value.isScalar() ? value.kind != Datum::Kind::Null : !value.items.empty());
+        return true;
+    }
+
+    /// Returns whether `parent` has lost its last member or item.
+    bool visit(Datum &parent, std::string_view path, const FieldSets &sets)
+    {
+        const size_t space = path.find(' ');
+        const bool isLast = space == std::string_view::npos;
+        const std::string_view name = path.substr(0, space);
+        const std::string_view rest = isLast ? std::string_view() : path.substr(space + 1);
+        const size_t before = parent.items.size();
+        if (name != "*") {
+            Datum *const value = writableMember(parent, name);
+            const FieldSets inner = setsOfMember(sets, name);
+            if (value != nullptr && (isLast ? drops(*value, inner) : visit(*value, rest, inner)))
+                takeMember(parent, name);
+        } else if (parent.kind == Datum::Kind::List && isLast) {
+            std::erase_if(parent.items,
+                          [&](const Datum &item) { return drops(item, setsOfItem(sets, item)); });
+        } else if (parent.kind == Datum::Kind::List) {
+            for (Datum &item : parent.items)
+                visit(item, rest, setsOfItem(sets, item));
+        }
+        return before > 0 && parent.items.empty();
+    }
+};
+
+QByteArray droppedName(std::string_view path)
+{
+    constexpr std::string_view metadata = "metadata ";
+    if (path.starts_with(metadata))
+        path.remove_prefix(metadata.size());
+    return QByteArray(path.data(), qsizetype(path.size())).replace(" *", "").replace(' ', '.');
+}
+
+} // namespace
+
+QByteArrayList dropAssignedFields(Datum &object, BoundVolume volume)
+{
+    Datum *const metadata = writableMember(object, "metadata");
+    const Datum managers =
+        (metadata ? takeMember(*metadata, "managedFields") : std::nullopt).value_or(Datum());
+    FieldSets chosen;
+    for (const Datum &manager : managers.items) {
+        const Datum *const set = manager.find("fieldsV1");
+        if (set != nullptr && memberAt(manager, {"subresource"}).text.empty())
+            chosen.push_back(set);
+    }
+
+    const std::string kind = qualifiedKind(object).toStdString();
+    QByteArrayList dropped;
+    for (const AssignedField &field : assignedFields) {
+        if ((!field.kind.empty() && field.kind != kind) ||
+            (field.dropping == Dropping::UnlessVolumeIsKept && volume == BoundVolume::Kept))
+            continue;
+        const bool mayBeChosen =
+            field.dropping == Dropping::UnlessChosen || field.dropping == Dropping::IfSurelyAssigned;
+        FieldDropper dropper{.field = field, .object = object, .hasManagers = !chosen.empty()};
+        dropper.visit(object, field.path, mayBeChosen ? chosen : FieldSets());
+        if (dropper.hasDropped)
+            dropped += droppedName(field.path);
+    }
+    if (!managers.items.empty())
+        dropped += "managedFields";
+    return dropped;
+}
+
+} // namespace etcdscope

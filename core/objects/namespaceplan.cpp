@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/objects/namespaceplan.h"
+
+#include "core/base/chained.h"
+#include "core/base/foreachcall.h"
+#include "core/base/onworker.h"
+#include "core/objects/objectmembers.h"
+#include "core/objects/planentry.h"
+#include "core/objects/resourcefolders.h"
+#include "core/store/keyrange.h"
+
+#include <QSet>
+
+#include <algorithm>
+#include <cstddef>
+#include <set>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr size_t rangesAtOnce = 4;
+
+/// What the steps of planNamespace() share. Only one thread at a time touches `entries`.
+struct NamespaceReading
+{
+    ObjectSource source = {};
+    QByteArray name = {};
+    std::shared_ptr<std::atomic<qint64>> objectsRead = {};
+    std::vector<PlanEntry> entries = {};
+    std::set<QByteArray> relatedPaths = {}; ///< below a prefix: what the entries need of the whole cluster
+
+    void add(PlanEntry entry)
+    {
+        if (!entry.definition.isEmpty())
+            relatedPaths.insert("apiextensions.k8s.io/customresourcedefinitions/" + entry.definition);
+        if (const Datum &volume = memberAt(entry.datum, {"spec", "volumeName"});
+            !volume.text.empty() && entry.kind() == "PersistentVolumeClaim")
+            relatedPaths.insert("persistentvolumes/" + volume.bytes());
+        entries.push_back(std::move(entry));
+    }
+
+    /// Without it, none of the objects could be applied.
+    [[nodiscard]] PlanEntry bareNamespace() const
+    {
+        PlanEntry bare{.object = {.key = source.prefixes.first() + "namespaces/" + name,
+                                  .kind = "Namespace",
+                                  .name = name,
+                                  .isNamespaced = false}};
+        Datum metadata;
+        setMember(metadata, "name", Datum::ofText(name));
+        setMember(bare.datum, "apiVersion", Datum::ofText("v1"));
+        setMember(bare.datum, "kind", Datum::ofText("Namespace"));
+        setMember(bare.datum, "metadata", std::move(metadata));
+        return bare;
+    }
+
+    [[nodiscard]] SharedPlan finish()
+    {
+        const auto isNamespace = [](const PlanEntry &entry) { return entry.kind() == "Namespace"; };
+        if (!entries.empty() && std::ranges::none_of(entries, isNamespace))
+            entries.push_back(bareNamespace());
+        return std::make_shared<const NamespacePlan>(
+            NamespacePlan{.name = name,
+                          .at = source.at,
+                          .objects = advisedObjects(std::move(entries), source.encryptionKeys.get()),
+                          .encryptionKeys = source.encryptionKeys});
+    }
+};
+
+using SharedNamespaceReading = std::shared_ptr<NamespaceReading>;
+
+Call<QByteArray> takeObjects(KeyStore &store, const SharedNamespaceReading &reading, EntryBatch page)
+{
+    using Entries = std::shared_ptr<std::vector<PlanEntry>>;
+    const QByteArray next = successorOf(page.key(page.size() - 1).toByteArray());
+    auto decode = [page = std::make_shared<EntryBatch>(std::move(page)), source = reading->source] {
+        auto entries = std::make_shared<std::vector<PlanEntry>>();
+        for (qsizetype i = 0; i < page->size(); ++i)
+            entries->push_back(readPlanEntry(page->entry(i), source));
+        return entries;
+    };
+    return onWorker<Entries>(&store, std::move(decode))
+        .transform([reading, next](const Result<Entries> &entries) {
+            for (PlanEntry &entry : **entries)
+                reading->add(std::move(entry));
+            if (reading->objectsRead)
+                *reading->objectsRead += qint64((*entries)->size());
+            return Result<QByteArray>(next);
+        });
+}
+
+Call<void> readObjects(KeyStore &store, const SharedNamespaceReading &reading,
+                       const std::vector<KeyRange> &ranges)
+{
+    return forEachCall(ranges.size(), rangesAtOnce, &store, [&store, reading, ranges](size_t i) {
+        return withoutValue(forEachPage(
+            store, {.range = ranges[i], .limit = 200, .at = reading->source.at},
+            [&store, reading](EntryBatch page) { return takeObjects(store, reading, std::move(page)); }));
+    });
+}
+
+std::vector<KeyRange> relatedKeys(const NamespaceReading &reading)
+{
+    std::vector<KeyRange> keys;
+    for (const QByteArray &prefix : reading.source.prefixes) {
+        for (const QByteArray &path : reading.relatedPaths)
+            keys.push_back(KeyRange::single(prefix + path));
+    }
+    return keys;
+}
+
+} // namespace
+
+QBitArray NamespacePlan::advised() const
+{
+    QBitArray bits(qsizetype(objects.size()));
+    for (qsizetype i = 0; i < bits.size(); ++i)
+        bits.setBit(i, objects[size_t(i)].advice == PlannedObject::Advice::Restore);
+    return bits;
+}
+
+Call<SharedPlan> planNamespace(KeyStore &store, const ObjectSource &source, const QByteArray &name,
+                               std::shared_ptr<std::atomic<qint64>> objectsRead)
+{
+    const auto reading =
+        std::make_shared<NamespaceReading>(NamespaceReading{.source = source,
+                                                            .name = name,
+                                                            .objectsRead = std::move(objectsRead),
+                                                            .relatedPaths = {"namespaces/" + name}});
+    const auto ranges = std::make_shared<std::vector<KeyRange>>();
+    const auto takeFolders = [reading, ranges](const ListedFolders &folders) {
+        reading->source.at = folders.at;
+        for (const QByteArray &folder : folders.names)
+            ranges->push_back(KeyRange::prefix(folder + reading->name + '/'));
+    };
+    Call<void> read = inSequence(
+        &store, {[&store, source, takeFolders] {
+                     return withoutValue(listFolders(store, source, FolderDepth::Resources), takeFolders);
+                 },
+                 [&store, reading, ranges] { return readObjects(store, reading, *ranges); },
+                 [&store, reading] { return readObjects(store, reading, relatedKeys(*reading)); }});
+    return chained<SharedPlan>(std::move(read), &store, [&store, reading](const Result<void> &done) {
+        return done ? onWorker<SharedPlan>(&store, [reading] { return reading->finish(); })
+                    : answered<SharedPlan>(done.error());
+    });
+}
+
+Call<QBitArray> findExisting(KeyStore &store, const SharedPlan &plan)
+{
+    // The objects of one kind stand together, and share a folder.
+    std::vector<KeyRange> ranges;
+    for (const PlannedObject &object : plan->objects) {
+        const KeyRange range = object.isNamespaced ? KeyRange::prefix(object.key.chopped(object.name.size()))
+                                                   : KeyRange::single(object.key);
+        if (ranges.empty() || ranges.back() != range)
+            ranges.push_back(range);
+    }
+    const auto keys = std::make_shared<QSet<QByteArray>>();
+    const auto take = [keys](const EntryBatch &page) {
+        for (qsizetype i = 0; i < page.size(); ++i)
+            keys->insert(page.key(i).toByteArray());
+        return answered<QByteArray>(successorOf(page.key(page.size() - 1).toByteArray()));
+    };
+    Call<void> listed = forEachCall(ranges.size(), rangesAtOnce, &store, [&store, ranges, take](size_t i) {
+        return withoutValue(forEachPage(store, {.range = ranges[i], .limit = 2'000, .keysOnly = true}, take));
+    });
+    return std::move(listed).transform([plan, keys](const Result<void> &done) -> Result<QBitArray> {
+        if (!done)
+            return done.error();
+        QBitArray bits(qsizetype(plan->objects.size()));
+        for (qsizetype i = 0; i < bits.size(); ++i)
+            bits.setBit(i, keys->contains(plan->objects[size_t(i)].key));
+        return bits;
+    });
+}
+
+Manifest plannedManifest(const NamespacePlan &plan, qsizetype index)
+{
+    const PlannedObject &object = plan.objects[size_t(index)];
+    if (object.advice == PlannedObject::Advice::Impossible || object.manifest.datum.kind != Datum::Kind::Null)
+        return object.manifest;
+    PlannedObject copy = object;
+    return manifestOf(decodePlannedObject(copy, plan.encryptionKeys.get()));
+}
+
+ManifestFile manifestFile(const NamespacePlan &plan, const QBitArray &chosen, SecretValues values,
+                          qsizetype uncovered)
+{
+    ManifestFile file{.firstLines = std::vector<qsizetype>(plan.objects.size(), -1),
+                      .lineCounts = std::vector<qsizetype>(plan.objects.size(), 0)};
+    qsizetype line = 0;
+    for (qsizetype i = 0; i < std::min(chosen.size(), qsizetype(plan.objects.size())); ++i) {
+        const Manifest manifest = chosen.testBit(i) ? plannedManifest(plan, i) : Manifest();
+        if (manifest.datum.kind == Datum::Kind::Null)
+            continue;
+        if (file.objects++ > 0) {
+            file.text += "---\n";
+            ++line;
+        }
+        const QByteArray text = values == SecretValues::Covered && i != uncovered
+                                    ? coveredManifestText(manifest)
+                                    : manifestText(manifest);
+        file.text += text;
+        file.firstLines[size_t(i)] = line;
+        line += file.lineCounts[size_t(i)] = text.count('\n');
+        file.secrets += manifest.isSecret ? 1 : 0;
+        file.hasDefinitions |=
+            qualifiedKind(manifest.datum) == "CustomResourceDefinition.apiextensions.k8s.io";
+        file.needsServerSide |= manifest.needsServerSide;
+    }
+    return file;
+}
+
+} // namespace etcdscope

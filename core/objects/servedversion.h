@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/datum.h"
+
+namespace etcdscope {
+
+/// An API server may store an object in a version that it does not serve. This converts such an object to the
+/// stable version, if the conversion is certain. Any other object stays as it is.
+void convertToServedVersion(Datum &object);
+
+/// The same for a custom resource, by the manifest of its CustomResourceDefinition. Only a conversion without
+/// a webhook is certain.
+void convertToServedVersion(Datum &resource, const Datum &definition);
+
+} // namespace etcdscope
