@@ -47,9 +47,11 @@ etcdscope_room(
   edit
   tables
   transfer
+  objects
   session
   commands
   widgets
+  ui_objectstext
   ui_query
   ui_workspace
   ui_values

@@ -3,12 +3,14 @@
 
 #include "core/commands/scriptformat.h"
 #include "core/edit/keyspace.h"
+#include "core/objects/manifestexport.h"
 #include "core/preferences/preferences.h"
 #include "core/query/query.h"
 #include "core/session/session.h"
 #include "core/tables/slots.h"
 #include "core/transfer/import/filenames.h"
 #include "core/values/safefilename.h"
+#include "ui/objectstext/manifestsentences.h"
 #include "ui/transfer/folderplanview.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
@@ -97,7 +99,13 @@ QList<OfferedFormat> offeredFormats()
         {ExportPage::tr("etcdctl script"), "sh",
          ExportPage::tr("A shell script that puts the exact bytes, with new leases. It overwrites keys "
                         "without comparing them."),
-         [](const FormatRules &) { return scriptFormat(); }}};
+         [](const FormatRules &) { return scriptFormat(); }},
+        {ExportPage::tr("Kubernetes manifests"), "yaml",
+         ExportPage::tr("For kubectl apply: each object without what its cluster has assigned. Secrets are "
+                        "written decrypted, with their values. Other keys are left out."),
+         [](const FormatRules &rules) -> std::unique_ptr<ExportFormat> {
+             return std::make_unique<ManifestExport>(rules.encryptionKeys());
+         }}};
 }
 
 } // namespace
@@ -333,24 +341,33 @@ void ExportPage::start(const QString &path)
     KeySpace &keys = *m_source->keys();
     const FormatRules rules = keys.preferences().rules();
     const SourceChoice choice = m_source->choice();
-    ExportRun::Order order{path, m_source->prefix(), offeredFormats()[m_format->currentIndex()].make(rules)};
+    const std::shared_ptr<ExportFormat> format = offeredFormats()[m_format->currentIndex()].make(rules);
+    ExportRun::Order order{path, m_source->prefix(), format};
     order.expectedKeys = expectedKeys();
     m_path = path;
     ExportRun *const run =
         keys.jobs().adopt(std::make_unique<ExportRun>(KeySource::open(choice, &keys), std::move(order)));
-    connect(run, &Job::finished, this, [this, run] { finish(*run); });
+    connect(run, &Job::finished, this, [this, run, format] { finish(*run, *format); });
     connect(run, &Job::finished, run, &QObject::deleteLater);
     message().dismiss();
     beginWork(*run, tr("Exporting: %1"));
 }
 
-void ExportPage::finish(const ExportRun &run)
+void ExportPage::finish(const ExportRun &run, const ExportFormat &format)
 {
     const Position position = run.facts().position;
     const QString path = QDir::toNativeSeparators(m_path);
-    const QString missing = TransferText::leftOut(run.facts());
-    if (run.state() == Job::State::Finished)
+    QString exported = keysText(run.counts().keys);
+    QString missing = TransferText::leftOut(run.facts());
+    QString use;
+    if (run.state() == Job::State::Finished) {
         m_source->queryRows()->showTally(run.facts().tally);
+        if (const auto *const manifests = dynamic_cast<const ManifestExport *>(&format)) {
+            exported = manifestsText(manifests->tally().manifests);
+            missing = QString(missing + u' ' + exportLossSentences(manifests->tally())).trimmed();
+            use = exportUseSentences(manifests->tally());
+        }
+    }
     if (run.state() == Job::State::Stopped)
         message().showMessage(MessageBar::Severity::Information,
                               tr("The export was stopped. No file was written."));
@@ -358,13 +375,12 @@ void ExportPage::finish(const ExportRun &run)
         message().showMessage(MessageBar::Severity::Error,
                               tr("%1 was not written. %2").arg(path, TransferText::failure(run.failure())));
     else
-        message().showMessage(missing.isEmpty() ? MessageBar::Severity::Information
-                                                : MessageBar::Severity::Warning,
-                              tr("Exported %1 at %2 to %3 (%4). %5")
-                                  .arg(keysText(run.counts().keys),
-                                       positionText(m_source->keys()->store().features(), position.value),
-                                       path, formatSize(QFileInfo(m_path).size()), missing)
-                                  .trimmed());
+        message().showMessage(
+            missing.isEmpty() ? MessageBar::Severity::Information : MessageBar::Severity::Warning,
+            tr("Exported %1 at %2 to %3 (%4). %5")
+                .arg(exported, positionText(m_source->keys()->store().features(), position.value), path,
+                     formatSize(QFileInfo(m_path).size()), QString(missing + u' ' + use).trimmed())
+                .trimmed());
     endWork();
 }
 

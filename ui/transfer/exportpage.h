@@ -47,7 +47,7 @@ private:
     [[nodiscard]] ListCell cell(const QByteArray &row, int column) const;
     void askForFile();
     void start(const QString &path);
-    void finish(const ExportRun &run);
+    void finish(const ExportRun &run, const ExportFormat &format);
     [[nodiscard]] bool isToFolder() const;
     [[nodiscard]] qint64 expectedKeys() const;
     void refresh();

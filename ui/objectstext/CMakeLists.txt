@@ -1,0 +1,17 @@
+etcdscope_room(
+  ui_objectstext
+  SOURCES
+  manifestsentences.cpp
+  manifestsentences.h
+  remarktext.cpp
+  remarktext.h
+  USES
+  base
+  values
+  objects
+  widgets
+  ui_workspace
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)
