@@ -66,6 +66,8 @@ add_library(
   verbs/find.h
   verbs/findtext.cpp
   verbs/findtext.h
+  verbs/manifests.cpp
+  verbs/manifests.h
   verbs/sourceoptions.cpp
   verbs/sourceoptions.h
   verbs/terminal.cpp
@@ -118,6 +120,7 @@ target_link_libraries(
           etcdscope_models
           etcdscope_widgets
           etcdscope_ui_workspace
+          etcdscope_ui_objectstext
           etcdscope_ui_query
           etcdscope_ui_usagetext
           etcdscope_ui_values

@@ -4,6 +4,7 @@
 #include "app/commandline.h"
 #include "app/verbs/console.h"
 #include "app/verbs/find.h"
+#include "app/verbs/manifests.h"
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/terminal.h"
 #include "app/verbs/usage.h"
@@ -29,7 +30,7 @@ struct VerbText
 
 std::vector<Verb> allVerbs()
 {
-    return {findVerb(), usageVerb()};
+    return {findVerb(), usageVerb(), manifestsVerb()};
 }
 
 struct VerbCall

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/verbs/manifests.h"
+
+#include "app/verbs/console.h"
+#include "app/verbs/sourceoptions.h"
+#include "app/verbs/verbsource.h"
+#include "core/base/call.h"
+#include "core/base/onworker.h"
+#include "core/base/printable.h"
+#include "core/base/result.h"
+#include "core/edit/keyspace.h"
+#include "core/objects/apiserverprefixes.h"
+#include "core/objects/namespaceplan.h"
+#include "core/preferences/preferences.h"
+#include "core/session/link.h"
+#include "core/store/keyrange.h"
+#include "ui/objectstext/manifestsentences.h"
+#include "ui/widgets/format.h"
+
+#include <QBitArray>
+#include <QByteArray>
+#include <QByteArrayList>
+#include <QCommandLineParser>
+#include <QCoreApplication>
+#include <QObject>
+#include <QProcessEnvironment>
+
+#include <algorithm>
+#include <atomic>
+#include <memory>
+#include <utility>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Prints nothing until all is read and verified, because the reader may be kubectl.
+class ManifestsRun final : public QObject
+{
+    Q_DECLARE_TR_FUNCTIONS(Manifests)
+    Q_DISABLE_COPY_MOVE(ManifestsRun)
+
+public:
+    ManifestsRun(QByteArray name, bool wantsAll, SourceRequest request, Console &console)
+        : m_name(std::move(name))
+        , m_wantsAll(wantsAll)
+        , m_givenPrefixes(request.prefixes)
+        , m_console(console)
+        , m_source(std::move(request), console)
+    {
+        connect(&m_source, &VerbSource::opened, this, &ManifestsRun::findPrefixes);
+    }
+
+private:
+    [[nodiscard]] KeySpace &keys() const { return m_source.link().keys(); }
+
+    /// Ends the verb unless the result is good.
+    template<class T> [[nodiscard]] bool succeeded(const Result<T> &result)
+    {
+        if (!result)
+            m_console.fail(m_source.failureText(result.error()));
+        return result.ok();
+    }
+
+    void findPrefixes()
+    {
+        if (!keys().store().features().history)
+            return m_console.fail(tr("Manifests need the v3 API."));
+        m_console.showProgress([this] { return tr("Read %Ln object(s)…", nullptr, int(*m_objectsRead)); });
+        m_names = findApiServerPrefixes(keys().store(), m_source.ranges());
+        m_names.then(this, [this](const Result<QByteArrayList> &found) {
+            if (succeeded(found))
+                plan(found->isEmpty() ? givenFolders() : *found);
+        });
+    }
+
+    /// The search may miss a prefix, for example one that has objects only at an older revision.
+    [[nodiscard]] QByteArrayList givenFolders() const
+    {
+        QByteArrayList folders = m_givenPrefixes;
+        for (QByteArray &folder : folders)
+            folder += folder.endsWith('/') ? "" : "/";
+        folders.erase(std::unique(folders.begin(), folders.end()), folders.end());
+        return folders;
+    }
+
+    /// Why the objects of exactly one cluster cannot be read whole; empty if they can.
+    [[nodiscard]] QString prefixProblem(const QByteArrayList &prefixes) const
+    {
+        if (prefixes.isEmpty())
+            return QStringList(
+                       QStringList{tr("No Kubernetes objects were found. If you know their prefix, give "
+                                      "it with --prefix.")} +
+                       m_source.omissions())
+                .join(u' ');
+        if (clustersOf(prefixes).size() > 1)
+            return tr("Several clusters keep their objects here: %1. Choose one with --prefix.")
+                .arg(printable(prefixes.join(", ")));
+        for (const QByteArray &prefix : prefixes) {
+            if (!m_source.ranges().covers(KeyRange::prefix(prefix)))
+                return tr("A namespace has objects all over %1, but only a part of that may be read.")
+                    .arg(printable(prefix));
+        }
+        return {};
+    }
+
+    void plan(const QByteArrayList &prefixes)
+    {
+        if (const QString problem = prefixProblem(prefixes); !problem.isEmpty())
+            return m_console.fail(problem);
+        m_objects = {prefixes, m_source.at(), keys().preferences().rules().encryptionKeys()};
+        m_planning = planNamespace(keys().store(), m_objects, m_name, m_objectsRead);
+        m_planning.then(this, [this](const Result<SharedPlan> &planned) {
+            if (!succeeded(planned))
+                return;
+            m_plan = *planned;
+            m_plan->objects.empty() ? refuseName() : write();
+        });
+    }
+
+    void refuseName()
+    {
+        m_names = listNamespaces(keys().store(), m_objects);
+        m_names.then(this, [this](const Result<QByteArrayList> &existing) {
+            if (!succeeded(existing))
+                return;
+            m_console.say(unknownNamespaceSentence(m_name, *existing));
+            m_console.fail(
+                m_source.at().isValid()
+                    ? QString()
+                    : tr("If it was deleted, try an older revision with --rev, or an older snapshot."));
+        });
+    }
+
+    void write()
+    {
+        const QBitArray chosen =
+            m_wantsAll ? QBitArray(qsizetype(m_plan->objects.size()), true) : m_plan->advised();
+        m_writing = onWorker(
+            this, [plan = m_plan, chosen] { return manifestFile(*plan, chosen, SecretValues::Shown); },
+            [this](ManifestFile file) {
+                m_file = std::move(file);
+                m_source.whenVerified([this] { print(); });
+            });
+    }
+
+    void print()
+    {
+        m_printing = m_console.write(m_file.text);
+        m_printing.then(this, [this](const Result<Console::Reader> &reader) {
+            if (reader)
+                conclude();
+            else
+                m_console.fail(tr("The output cannot be written: %1").arg(reader.error().detail));
+        });
+    }
+
+    void conclude()
+    {
+        const auto total = qsizetype(m_plan->objects.size());
+        m_console.say(
+            tr("Printed %1 of %Ln object(s) of the namespace “%2”, as at revision %3.", nullptr, int(total))
+                .arg(formatNumber(m_file.objects), printable(m_name), formatNumber(m_plan->at.value)));
+        for (const QString &line : manifestFileLines(*m_plan, m_file))
+            m_console.say(line);
+        if (std::ranges::count(m_plan->objects, DecryptionProblem::NoKeys, &PlannedObject::problem) > 0)
+            m_console.say(tr("Give the EncryptionConfiguration with --encryption-config."));
+        const qsizetype impossible =
+            std::ranges::count(m_plan->objects, PlannedObject::Advice::Impossible, &PlannedObject::advice);
+        const qsizetype missing =
+            (m_wantsAll ? total : m_plan->advised().count(true) + impossible) - m_file.objects;
+        if (missing > 0)
+            m_console.fail(tr("%Ln object(s) have no manifest.", nullptr, int(missing)));
+        else
+            m_console.finish(ExitStatus::Success);
+    }
+
+    const QByteArray m_name;
+    const bool m_wantsAll;
+    const QByteArrayList m_givenPrefixes;
+    const std::shared_ptr<std::atomic<qint64>> m_objectsRead = std::make_shared<std::atomic<qint64>>(0);
+    Console &m_console;
+    VerbSource m_source;
+    ObjectSource m_objects;
+    SharedPlan m_plan;
+    ManifestFile m_file;
+    Call<QByteArrayList> m_names;
+    Call<SharedPlan> m_planning;
+    Call<void> m_writing;
+    Call<Console::Reader> m_printing;
+};
+
+std::unique_ptr<QObject> startManifests(const QCommandLineParser &parser, Console &console)
+{
+    const QStringList names = parser.values(u"namespace"_s);
+    if (names.size() != 1 || names.first().isEmpty() || parser.positionalArguments().size() > 1) {
+        refuseUsage(console, parser, ManifestsRun::tr("Give exactly one namespace, with --namespace NAME."));
+        return nullptr;
+    }
+    Result<SourceRequest> request = readSourceOptions(parser, QProcessEnvironment::systemEnvironment());
+    if (!request) {
+        refuseUsage(console, parser, request.error().detail);
+        return nullptr;
+    }
+    return std::make_unique<ManifestsRun>(names.first().toUtf8(), parser.isSet(u"all"_s), std::move(*request),
+                                          console);
+}
+
+} // namespace
+
+Verb manifestsVerb()
+{
+    const QList<QCommandLineOption> own{
+        {{u"n"_s, u"namespace"_s}, ManifestsRun::tr("The namespace whose objects are printed."), u"NAME"_s},
+        {u"all"_s, ManifestsRun::tr("Also prints Events, and the objects that Kubernetes makes again.")},
+        encryptionOption()};
+    const QString examples =
+        u"  etcdscope manifests --snapshot backup.db --namespace shop --encryption-config enc.yaml\n"
+        u"  etcdscope manifests --profile staging --rev 48213 -n shop | kubectl apply -f -\n"_s;
+    return {.name = u"manifests"_s,
+            .arguments = {},
+            .summary = ManifestsRun::tr("Prints a namespace of Kubernetes for kubectl apply."),
+            .details =
+                ManifestsRun::tr("The output has the real values of Secrets. Standard error says what was "
+                                 "left out.") +
+                u'\n' + examples + u'\n' +
+                ManifestsRun::tr("Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.\n"
+                                 "Exit status: 0, or 2 after an error or if an object has no manifest."),
+            .options = own + sourceOptions(),
+            .start = startManifests};
+}
+
+} // namespace etcdscope
