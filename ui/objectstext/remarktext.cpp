@@ -151,7 +151,7 @@ public:
         switch (m_object.remark) {
         case Remark::ClaimOnly:
             return memberAt(m_object.manifest.datum, {"spec", "volumeName"}).text.empty()
-                       ? tr("The claim comes back without its data. Restore these from a backup of the "
+                       ? tr("The claim comes back without its data. Restore them from a backup of the "
                             "volume.")
                        : tr("The claim comes back without its data, and waits until the volume %1 exists and "
                             "is "
