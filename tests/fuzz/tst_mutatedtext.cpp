@@ -2,7 +2,9 @@
 #include "core/text/textinput.h"
 #include "core/text/typednumbers.h"
 #include "core/transactions/txnparser.h"
+#include "core/values/encryption.h"
 #include "tests/fuzz/mutations.h"
+#include "tests/support/kubernetesencryption.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>
@@ -34,6 +36,31 @@ private slots:
                     QVERIFY(whole.fault || joined == whole.utf8 || joined == whole.utf8 + '\n');
                 }();
                 return !whole.fault;
+            });
+        }
+    }
+
+    void encryptionConfigurations()
+    {
+        const QByteArray value = testing::encrypted("{\"kind\":1}", "/a", "aescbc");
+        const QByteArray anchored = "a: &a {name: n}\nb: {<<: [*a]}\n";
+        parseMutations(anchored + testing::encryptionConfiguration(), [&value](const QByteArray &bytes) {
+            const EncryptionKeys::Reading reading = EncryptionKeys::parse(bytes);
+            [&] {
+                QCOMPARE(reading.error.has_value(), !reading.keys);
+                QVERIFY(reading.keys || !reading.error->detail.contains(u"LWtleS1v")); // "-key-o"
+            }();
+            return reading.keys && !reading.keys->decrypt(value, "/a").problem;
+        });
+    }
+
+    void encryptedValues()
+    {
+        for (const char *const provider : {"aescbc", "aesgcm", "secretbox"}) {
+            // A value counts as accepted if it reaches the cipher.
+            parseMutations(testing::encrypted("{\"kind\":1}", "/a", provider), [](const QByteArray &bytes) {
+                const Decrypted clear = clearValue(bytes, "/a", testing::encryptionKeys().get());
+                return encryptedBy(bytes) && clear.problem != DecryptionProblem::MissingKey;
             });
         }
     }

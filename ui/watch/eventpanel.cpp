@@ -2,6 +2,7 @@
 #include "ui/watch/eventpanel.h"
 
 #include "core/base/background.h"
+#include "core/preferences/preferences.h"
 #include "ui/query/filterfacts.h"
 #include "ui/query/queryfield.h"
 #include "ui/query/queryline.h"
@@ -159,6 +160,12 @@ void EventPanel::keepQueriesIn(Preferences &preferences)
     m_star = m_filter->makeStar(preferences, m_head);
     m_head->parts().insertWidget(m_head->parts().indexOf(m_filter) + 1, m_star);
     setTabOrder(m_filter, m_star);
+    connect(&preferences, &Preferences::changed, this,
+            [this, &preferences, used = preferences.rules().encryptionKeys()]() mutable {
+                const auto &chosen = preferences.rules().encryptionKeys();
+                if (std::exchange(used, chosen) != chosen)
+                    m_model->restart();
+            });
 }
 
 void EventPanel::connectTable()

@@ -13,6 +13,7 @@ etcdscope_tests(
   playground
   widgets
   ui_workspace
+  ui_values
   ui_keys
   ui_watch
   snapshot
@@ -35,6 +36,7 @@ etcdscope_tests(
   etcdscope_proto
   Qt6::Network
   Qt6::Widgets)
+etcdscope_test_classes(ui_objects CLASSES encryptionwindow LABELS ui)
 etcdscope_test_classes(ui_objects CLASSES objectedits objectpage LABELS ui)
 etcdscope_test_classes(ui_objects CLASSES apiserverprefixes objectnames LABELS ui)
 etcdscope_test_classes(ui_objects CLASSES objectcheckwindow LABELS ui)
