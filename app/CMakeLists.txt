@@ -54,6 +54,8 @@ add_library(
   tabconnections.h
   theme.cpp
   theme.h
+  tour/samplecluster.cpp
+  tour/samplecluster.h
   tour/samplewriter.cpp
   tour/samplewriter.h
   tour/tourstop.cpp
@@ -95,6 +97,7 @@ target_link_libraries(
   PRIVATE etcdscope_options
           etcdscope_base
           etcdscope_text
+          etcdscope_kubernetes
           etcdscope_values
           etcdscope_net
           etcdscope_rpc

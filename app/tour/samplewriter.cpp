@@ -32,6 +32,7 @@ SampleWriter::SampleWriter(const EndpointSet &endpoints, const std::vector<TourS
 {
     for (const TourStop &stop : stops) {
         m_keys.insert(m_keys.end(), stop.keys.begin(), stop.keys.end());
+        m_deletedKeys += stop.deletedKeys;
         m_v2Keys.insert(m_v2Keys.end(), stop.v2Keys.begin(), stop.v2Keys.end());
         m_accounts.insert(m_accounts.end(), stop.accounts.begin(), stop.accounts.end());
         for (const SampleClient &client : stop.clients)
@@ -64,12 +65,13 @@ void SampleWriter::startFilling()
 
 void SampleWriter::fill(int attempt)
 {
-    const WriterSteps lanes{
-        [this] {
-            return inSequence(this, {[this] { return grantFor(m_keys); }, [this] { return writeKeys(); }});
-        },
-        [this] { return writeV2Keys(); }, [this] { return writeAccounts(); },
-        [this] { return runClients(); }};
+    const WriterSteps lanes{[this] {
+                                return inSequence(this, {[this] { return grantFor(m_keys); },
+                                                         [this] { return writeKeys(); },
+                                                         [this] { return deleteKeys(); }});
+                            },
+                            [this] { return writeV2Keys(); }, [this] { return writeAccounts(); },
+                            [this] { return runClients(); }};
     m_writing = forEachCall(lanes.size(), lanes.size(), this, [lanes](size_t lane) { return lanes[lane](); });
     m_writing.then(this, [this, attempt](const Result<void> &written) {
         if (written) {
@@ -130,6 +132,14 @@ Call<void> SampleWriter::writeKeys()
                                return withoutValue(link().keys().store().commit(batches[batch]));
                            });
     });
+}
+
+Call<void> SampleWriter::deleteKeys()
+{
+    Transaction deletion;
+    for (const QByteArray &key : std::as_const(m_deletedKeys))
+        deletion.success.emplace_back(RemoveStep{.range = KeyRange::single(key)});
+    return withoutValue(link().keys().store().commit(deletion));
 }
 
 Call<void> SampleWriter::writeV2Keys()

@@ -55,6 +55,7 @@ private:
     void fill(int attempt);
     [[nodiscard]] Call<void> grantFor(const std::vector<SampleKey> &samples);
     [[nodiscard]] Call<void> writeKeys();
+    [[nodiscard]] Call<void> deleteKeys();
     [[nodiscard]] Call<void> writeV2Keys();
     [[nodiscard]] Call<void> writeAccounts();
     [[nodiscard]] Call<void> runClients();
@@ -65,6 +66,7 @@ private:
 
     Session m_session;
     std::vector<SampleKey> m_keys;
+    QByteArrayList m_deletedKeys;
     std::vector<SampleKey> m_v2Keys;
     AccountChanges m_accounts;
     std::vector<Client> m_clients;

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tour/tourstop.h"
 
+#include "app/tour/samplecluster.h"
 #include "core/base/chained.h"
+#include "core/base/wholefile.h"
+#include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/workspace/transferrequest.h"
@@ -24,7 +27,7 @@ struct Tour
     Q_DECLARE_TR_FUNCTIONS(Tour)
 };
 
-TourStop keysStop()
+TourStop keysStop(const QString &folder)
 {
     std::vector<SampleKey> keys = sampleData();
     SampleKey &limits = *std::ranges::find(keys, QByteArray("/config/payments/limits.json"), &SampleKey::key);
@@ -32,17 +35,27 @@ TourStop keysStop()
     const SampleKey older{limits.key, limits.value.replace("\"refundDays\": 30", "\"refundDays\": 14")};
     limits.value.replace("\"perDay\": 10000.00", "\"perDay\": 5000.00");
     keys.insert(keys.end(), {older, newest});
+    // The objects come first, so that the namespace staging has a long life in the history.
+    const SampleCluster cluster = sampleCluster();
+    keys.insert(keys.begin(), cluster.keys.begin(), cluster.keys.end());
+    const auto decrypt =
+        [path = QDir(folder).filePath(QStringLiteral("encryption-config.yaml"))](Workspace &, Link &link) {
+            if (WholeFile(path, WholeFile::Rights::Owner).write(sampleEncryptionConfiguration()))
+                link.keys().preferences().chooseEncryptionFile(path);
+        };
     return {.workspace = "keys",
             .title = Tour::tr("Keys"),
             .hint = Tour::tr("Open /config/payments/limits.json. Change a number and\n"
                              "press Ctrl+S. Ctrl+H shows the older versions.") +
-                    u'\n' +
+                    u'\n' + Tour::tr("Below /registry, follow a Pod of shop to its owners.") + u'\n' +
                     Tour::tr("Type this into the search field, and press Enter:\n%1")
                         .arg(QLatin1String("  zone = north and weight >= 50")),
             .keys = std::move(keys),
+            .deletedKeys = cluster.deletedKeys,
             .v2Keys = {{"/old-shop/motto", "Tea first"},
                        {"/old-shop/database/host", "db.shop.example"},
-                       {"/old-shop/database/port", "5432"}}};
+                       {"/old-shop/database/port", "5432"}},
+            .prepare = decrypt};
 }
 
 TourStop watchStop()
@@ -112,7 +125,8 @@ TourStop clusterStop()
     return {.workspace = "cluster",
             .title = Tour::tr("Cluster"),
             .hint = Tour::tr("Click Cause Trouble at the top right. Stop the leader or\n"
-                             "fill the quota, then practise the recovery.")};
+                             "fill the quota, then practise the recovery.") +
+                    u'\n' + Tour::tr("Check Objects finds a broken Pod and a stuck namespace.")};
 }
 
 TourStop usageStop()
@@ -174,7 +188,8 @@ TourStop transferStop(const QString &folder)
             .title = Tour::tr("Transfer"),
             .hint = Tour::tr("Under Differences, compare /config/features/ with\n"
                              "/staging/features/. Under Import and Copy, a table from\n"
-                             "a spreadsheet waits for you to click Preview."),
+                             "a spreadsheet waits for you to click Preview.") +
+                    u'\n' + Tour::tr("Under Restore a Namespace, get the deleted staging back."),
             .keys = {{"/staging/features/answer", "42"},
                      {"/staging/features/free-samples", "true"},
                      {"/staging/features/gift-wrap", "true"},
@@ -195,8 +210,8 @@ TourStop logStop()
 
 std::vector<TourStop> tourStops(const QString &folder)
 {
-    return {keysStop(),    watchStop(), leasesStop(), locksStop(),          changesStop(),
-            clusterStop(), usageStop(), accessStop(), transferStop(folder), logStop()};
+    return {keysStop(folder), watchStop(), leasesStop(), locksStop(),          changesStop(),
+            clusterStop(),    usageStop(), accessStop(), transferStop(folder), logStop()};
 }
 
 QString welcomeText(const std::vector<TourStop> &stops, int members)
@@ -216,7 +231,7 @@ QString welcomeText(const std::vector<TourStop> &stops, int members)
                     "  /binary     an image, and other values that are not text\n"
                     "  /services   select a folder to see it as a table\n"
                     "  /metrics    a folder with 5,000 keys\n"
-                    "  /registry   Kubernetes objects, with a Secret\n"
+                    "  /registry   a Kubernetes cluster, with encrypted Secrets\n"
                     "  /odd        unusual names\n"
                     "The first rows of the tree are a typed table and its index.\n");
 }

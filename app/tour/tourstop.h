@@ -5,6 +5,7 @@
 #include "core/store/accounts.h"
 
 #include <QByteArray>
+#include <QByteArrayList>
 #include <QString>
 
 #include <functional>
@@ -38,6 +39,7 @@ struct TourStop
     QString hint;         ///< translated, for welcome.txt, in lines of at most 60 characters
     /// A key that occurs several times gets these versions, in this order.
     std::vector<SampleKey> keys = {};
+    QByteArrayList deletedKeys = {};        ///< they go in one step, after all `keys` are written
     std::vector<SampleKey> v2Keys = {};     ///< left out where the server has no v2 API
     std::vector<SampleClient> clients = {}; ///< they join their queues in this order
     AccountChanges accounts = {};

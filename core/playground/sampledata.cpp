@@ -108,7 +108,6 @@ std::vector<SampleKey> sampleData()
     std::vector<SampleKey> keys = sampleFiles();
     std::ranges::move(sampleServices(0), std::back_inserter(keys));
     std::ranges::move(oddKeys(), std::back_inserter(keys));
-    std::ranges::move(sampleKubernetesObjects(), std::back_inserter(keys));
     std::ranges::move(sampleTypedTable(), std::back_inserter(keys));
     addSessions(keys);
     addBinaries(keys);

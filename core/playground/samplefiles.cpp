@@ -26,4 +26,11 @@ std::vector<SampleKey> sampleFiles()
     return keys;
 }
 
+QByteArray sampleClusterFile(const char *name)
+{
+    initResources();
+    QFile file(QLatin1String(":/playground-cluster/") + QLatin1String(name));
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
 } // namespace etcdscope

@@ -9,48 +9,6 @@
 
 namespace etcdscope {
 
-namespace {
-
-/// A field of protobuf with bytes or a message in it.
-QByteArray protobufField(int number, const QByteArray &content)
-{
-    QByteArray field(1, char(number << 3 | 2));
-    qsizetype size = content.size();
-    for (; size >= 0x80; size >>= 7)
-        field += char((size & 0x7f) | 0x80);
-    return field + char(size) + content;
-}
-
-QByteArray storedObject(const QByteArray &kind, const QByteArray &metadata, const QByteArray &rest)
-{
-    const QByteArray created = protobufField(8, "\x08\xa2\xfa\x80\xaf\x06");
-    return QByteArrayLiteral("k8s\0") + protobufField(1, protobufField(1, "v1") + protobufField(2, kind)) +
-           protobufField(2, protobufField(1, metadata + created) + rest) + protobufField(3, {}) +
-           protobufField(4, {});
-}
-
-} // namespace
-
-std::vector<SampleKey> sampleKubernetesObjects()
-{
-    const auto data = [](const QByteArray &name, const QByteArray &value) {
-        return protobufField(2, protobufField(1, name) + protobufField(2, value));
-    };
-    return {
-        {"/registry/namespaces/shop",
-         storedObject("Namespace",
-                      protobufField(1, "shop") + protobufField(5, "6c1f3c1e-7a0b-4f0e-9d53-0c0ffee00100"),
-                      protobufField(2, protobufField(1, "kubernetes")) +
-                          protobufField(3, protobufField(1, "Active")))},
-        {"/registry/secrets/shop/database",
-         storedObject("Secret",
-                      protobufField(1, "database") + protobufField(3, "shop") +
-                          protobufField(5, "6c1f3c1e-7a0b-4f0e-9d53-0c0ffee00102"),
-                      data("password", "only-a-sample") + data("username", "shop") +
-                          protobufField(3, "Opaque"))},
-    };
-}
-
 std::vector<SampleKey> sampleTypedTable()
 {
     struct Tea

@@ -7,9 +7,6 @@
 
 namespace etcdscope {
 
-/// Returns a Namespace and a Secret, as a Kubernetes API server stores them.
-[[nodiscard]] std::vector<SampleKey> sampleKubernetesObjects();
-
 /// Returns a typed table as txaioetcd keeps it: slot 1 has teas in CBOR, by UUID. Slot 2 is its index by
 /// name.
 [[nodiscard]] std::vector<SampleKey> sampleTypedTable();

@@ -105,13 +105,11 @@ void TestSampleData::holdsEveryKind_data()
     row("zstd", "/binary/order-2041.json.zst", "\x28\xb5\x2f\xfd");
     row("PNG", "/binary/fox.png", "\x89PNG\r\n\x1a\n");
     row("CBOR", "/binary/basket.cbor", "\xd9\xd9\xf7");
-    row("Kubernetes", "/registry/configmaps/shop/storefront", QByteArray("k8s\0", 4));
     row("all bytes", "/binary/all-256-bytes", QByteArray("\0\1\2\3", 4));
     row("empty value", "/binary/empty", "");
     row("Latin-1", "/binary/menu.latin1.txt", "Tee des Tages: Gr\xfcner Drache, 4 Euro\n");
     row("certificate", "/config/security/shop.crt", "-----BEGIN CERTIFICATE-----");
     row("JWT", "/config/security/checkout.jwt", "eyJ");
-    row("Secret", "/registry/secrets/shop/database", QByteArray("k8s\0\n", 5));
     row("key and directory", "/odd/a", "");
     row("in the directory", "/odd/a/b", "");
     row("doubled slash", "/odd//two//slashes", "");
